@@ -288,7 +288,7 @@ async def voting(walk: Walk) -> None:
     await walk.chair.ask(OpenVote(vote=again))
     await lose_the_deciding_tablet(walk, again)
     await walk.chair.ask(DeclareResult(vote=again))
-    for style in ("bars", "numbers", "seats"):
+    for style in ("numbers", "seats"):
         await walk.chair.ask(FollowMeeting(style=style))
         await walk.look(f"result-{style}", wall=f".layer:only-child .as-{style} h1 b")
     await from_menu(walk.hall, "Kết quả các lần biểu quyết")

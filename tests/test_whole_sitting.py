@@ -193,7 +193,7 @@ async def vote(
     await desk.press("Đóng biểu quyết")
     await desk.press("Công bố kết quả")
     await all_see(walls, "THÔNG QUA")
-    await all_see(walls, f"cần 43/85, có {8 + len(ON_SOCKETS)}")
+    await all_see(walls, f"Tán thành{8 + len(ON_SOCKETS)}")
     await desk.picture("declared")
     for tablet in tablets:
         await tablet.page.get_by_text("THÔNG QUA").first.wait_for()

@@ -12,7 +12,7 @@ import { FormFrame } from "./FormFrame.tsx";
 import { FOLLOW, type Offer, happening, scenes } from "./scenes.ts";
 import { say } from "./words.ts";
 
-const STYLES = ["bars", "numbers", "seats"] as const;
+const STYLES = ["numbers", "seats"] as const;
 const OF_A_VOTE: ReadonlySet<Offer> = new Set(["vote", "result", "trackers"]);
 
 function commandOf(kind: Offer, f: Facts, style: string, text: string): Command {
@@ -25,7 +25,7 @@ export function SceneForm({ desk }: { desk: Desk }): JSX.Element {
   const f = desk.facts.value;
   const offers = scenes(f);
   const [kind, choose] = useState<Offer>(f.scene?.follow === false ? f.scene.kind : FOLLOW);
-  const [style, dress] = useState(f.scene?.style ?? "bars");
+  const [style, dress] = useState(f.scene?.style === "seats" ? "seats" : "numbers");
   const [text, write] = useState(f.scene?.text ?? "");
   const shows = kind === FOLLOW ? happening(f) : kind;
   const vote = OF_A_VOTE.has(shows) ? f.vote : undefined;

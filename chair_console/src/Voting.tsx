@@ -1,18 +1,17 @@
 /** The vote in the middle of the desk, from the ready roll to the declared result. */
 
 import type { ComponentChildren, JSX } from "preact";
-import { text } from "../../hub/client/catalogue.ts";
 import { absentFrom, issuedIn, voteClock } from "../../hub/client/figures.ts";
 import { moment, of } from "../../hub/client/format.ts";
 import { CombTally } from "../../hub/client/parts/CombTally.tsx";
 import { DrumClock } from "../../hub/client/parts/DrumClock.tsx";
 import { Key } from "../../hub/client/parts/Key.tsx";
-import { LiveBars, ResultBars } from "../../hub/client/parts/ResultBars.tsx";
-import { Verdict } from "../../hub/client/parts/Verdict.tsx";
+import { DeclaredResult, LiveCounts } from "../../hub/client/parts/ResultCounts.tsx";
+import { NoVerdict } from "../../hub/client/parts/Verdict.tsx";
 import type { VotePart } from "../../hub/client/protocol.ts";
 import { standingNotes } from "../../hub/client/results.ts";
 import { ballotWords } from "../../hub/client/scenes/box-facts.ts";
-import { cited, explainFailed } from "../../hub/client/why.ts";
+import { cited } from "../../hub/client/why.ts";
 import { sayBallot } from "../../hub/client/sheet-words.ts";
 import { unreachedNote } from "../../hub/client/unreached.ts";
 import { withOwnTexts } from "../../hub/client/vote-texts.ts";
@@ -155,7 +154,7 @@ function Open(props: VoteProps): JSX.Element {
         </div>
         {warning && <p class={props.f.connectionsUnknown ? "connections" : "connections loss"} role="alert">{told(warning)}</p>}
         {live && vote.tally
-          ? <LiveBars counts={countsOf(vote, vote.tally)} needed={vote.needed} />
+          ? <LiveCounts counts={countsOf(vote, vote.tally)} needed={vote.needed} />
           : <CombTally pressed={vote.pressed} waiting={issuedIn(vote) - vote.pressed} absent={absentFrom(vote)} />}
         {!live && (
           <div class="say ends">
@@ -206,7 +205,7 @@ function Counted({ desk, f, vote, children }: VoteProps & { children?: Component
   const counts = countsOf(vote, { ...entry, not_voted: vote.present - entry.in_favour - entry.against - entry.abstain - entry.invalid });
   return (
     <div class="closed">
-      <LiveBars counts={counts} needed={vote.needed} />
+      <LiveCounts counts={counts} needed={vote.needed} />
       <p class="sub">
         {say("desk.entered_by", { name: nameOf(f, entry.entered_by) })}
         {vote.form === "paper" && ` · ${say("desk.paper_counts", { issued: entry.issued, returned: entry.returned, invalid: entry.invalid })}`}
@@ -226,7 +225,7 @@ function Closed(props: VoteProps): JSX.Element {
   const how = vote.closed_by === "clock" ? say("desk.closed_by_clock") : say("desk.closed_by_hand");
   return (
     <div class="closed">
-      <LiveBars counts={countsOf(vote, vote.tally)} needed={vote.needed} />
+      <LiveCounts counts={countsOf(vote, vote.tally)} needed={vote.needed} />
       <p class="sub">
         {how}{vote.closed_at !== undefined && ` ${moment(vote.closed_at / 1000)}`} · {say("desk.silent_absent", { silent: countsOf(vote, vote.tally).silent, absent: absentFrom(vote) })} · {told(whoSees(f, vote))}
         {vote.unissued && ` · ${say("desk.box.unissued_count", { count: vote.unissued })}`}
@@ -240,20 +239,14 @@ function Declared({ desk, vote }: VoteProps): JSX.Element {
   const { result, tally } = vote;
   if (vote.sheet_result) return <SheetFigures desk={desk} vote={vote} />;
   if (result === undefined || tally === undefined) return <div class="quiet"><p class="sub">{say("desk.declared")}</p></div>;
-  return (
-    <>
-      <Verdict outcome={result.passed ? "adopted" : "rejected"} needed={result.needed} got={tally.in_favour} total={result.base} present={vote.present} note={told(ruleName(vote.rule))} />
-      {!result.passed && <Key look="plain" class="asks" onPress={() => desk.tellWhy(explainFailed(vote.rule, told(ruleName(vote.rule)), result.needed, result.base, tally.in_favour))}>{text("words.why")}</Key>}
-      <ResultBars counts={countsOf(vote, tally)} needed={result.needed} head={result.digest} />
-    </>
-  );
+  return <DeclaredResult vote={vote} result={result} counts={countsOf(vote, tally)} />;
 }
 
 function Annulled({ f, vote }: VoteProps): JSX.Element {
   const note = vote.annulled_at === undefined ? undefined : say("desk.annulled_at", { time: moment(vote.annulled_at / 1000) });
   return (
     <>
-      <Verdict outcome="annulled" needed={vote.needed} got={vote.tally?.in_favour ?? 0} total={vote.base} present={vote.present} note={note} />
+      <NoVerdict outcome="annulled" note={note} />
       <p class="sub why">{say("desk.reason_was", { reason: vote.reason ?? "" })}</p>
       {standingNotes(f.agenda, vote.standing).map((one) => <p key={one} class="sub why"><b>{one}</b></p>)}
     </>

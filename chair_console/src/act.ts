@@ -1,6 +1,7 @@
 /** What the gold key can say, and the act that is next whenever nothing else is: on to the next item. */
 
 import { stateOf } from "../../hub/client/item-state.ts";
+import { itemSubject } from "../../hub/client/item-subject.ts";
 import type { GoldMode } from "../../hub/client/parts/gold.ts";
 import type { IconName } from "../../hub/client/parts/Icon.tsx";
 import type { Why } from "../../hub/client/why.ts";
@@ -49,7 +50,7 @@ export function onwards(f: Facts, bold: Phrase, ready = true): NextAct | undefin
   const begun = next.used > 0;
   const waits = back && strayed(f);
   return {
-    ...shared, act: back ? returnTo(f, next.id) : `start:${next.id}`, label: next.title.replace(/^thông qua dự thảo (?=nghị quyết)/iu, ""), bold: why,
+    ...shared, act: back ? returnTo(f, next.id) : `start:${next.id}`, label: itemSubject(next.title), bold: why,
     ...(waits ? { small: [begun ? "desk.begun_waits" : "desk.opened_early"], bold: ["desk.waits_for_turn"] } : {}),
     reason: next.unvoted ? ["desk.back_to_unvoted"] : back ? [begun ? "desk.back_to_begun" : "desk.back_to_skipped"] : f.agenda?.under_way === undefined ? ["desk.start_item"] : ["words.next_item"],
     ...(number === undefined ? {} : { number }),

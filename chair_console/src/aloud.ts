@@ -3,7 +3,6 @@
 import { adoptedIn, amendedNote, withPublicAmendments } from "../../hub/client/adopted-amendments.ts";
 import { dated, percent } from "../../hub/client/format.ts";
 import { matterOf } from "../../hub/client/matter.ts";
-import { bars } from "../../hub/client/parts/bars.ts";
 import type { PastVoteShape, TallyShape, VotePart } from "../../hub/client/protocol.ts";
 import { standingNotes } from "../../hub/client/results.ts";
 import { boxOf, objectionWords } from "../../hub/client/scenes/box-facts.ts";
@@ -14,7 +13,6 @@ import { differenceWords, versionsOf } from "../../hub/client/versions.ts";
 import { textNames, textNamesOfItem } from "../../hub/client/vote-texts.ts";
 import { type Aloud, sheetAloud, uncapped, withHonorific } from "./aloud-sheet.ts";
 import { type Shown, itemOf } from "./facts.ts";
-import { countsOf } from "./tally.ts";
 import { ruleName, say, told } from "./words.ts";
 
 const LEVELS = { "tỉnh": "province", "thành phố": "city", "tp": "city", "xã": "commune", "phường": "ward", "đặc khu": "zone" } as const;
@@ -77,8 +75,7 @@ function resultAloud(f: Shown, vote: VotePart): Aloud | undefined {
 function figures(council: string, vote: VotePart, tally: TallyShape, passed: boolean): string {
   const { id } = vote.rule;
   const base = vote.rule.base === "returned" ? "total" : vote.rule.base; // only confidence sheets count ballots
-  const [bar] = bars(countsOf(vote, tally), language.value);
-  const share = { total: bar?.ofAll, present: bar?.ofPresent, remaining: percent(tally.in_favour, vote.base, language.value) }[base] ?? "";
+  const share = percent(tally.in_favour, { total: vote.total, present: vote.present, remaining: vote.base }[base], language.value);
   const counted = say(`desk.aloud_of.${base}`, { count: tally.in_favour, share, council });
   const usual = id === "majority_of_total" && base === "total" && vote.needed === Math.floor(vote.base / 2) + 1;
   if (usual) return passed ? `${counted}.` : say("desk.aloud_under_half", { counted });

@@ -4,11 +4,10 @@ import type { JSX } from "preact";
 import { text } from "../../hub/client/catalogue.ts";
 import { countsOf, numberOf } from "../../hub/client/figures.ts";
 import { dated, digest } from "../../hub/client/format.ts";
-import { apart } from "../../hub/client/parts/bars.ts";
-import { CHOICES } from "../../hub/client/parts/choices.ts";
 import { ChoiceMark, Icon } from "../../hub/client/parts/Icon.tsx";
 import { SheetTable } from "../../hub/client/parts/SheetTable.tsx";
-import { Verdict } from "../../hub/client/parts/Verdict.tsx";
+import { ChoiceCounts, OtherCounts } from "../../hub/client/parts/ResultCounts.tsx";
+import { NoVerdict, Verdict } from "../../hub/client/parts/Verdict.tsx";
 import { WhyFold } from "../../hub/client/parts/Why.tsx";
 import type { PastVoteShape, TallyShape } from "../../hub/client/protocol.ts";
 import { pastOutcome, repeatReason, stands } from "../../hub/client/results.ts";
@@ -106,26 +105,13 @@ export function PastVote({ tablet, id }: { tablet: Tablet; id: string }): JSX.El
 
 function End({ past }: { past: PastVoteShape }): JSX.Element {
   const outcome = pastOutcome(past);
-  if (outcome === "unseen") return <p class="l">{say("tablet.vote_unseen")}</p>;
-  return (
-    <Verdict
-      outcome={outcome} needed={past.result?.needed ?? 0} got={past.tally?.in_favour ?? 0}
-      total={past.result?.base ?? 0} present={0}
-    />
-  );
+  if (outcome === "annulled" || outcome === "replaced") return <NoVerdict outcome={outcome} />;
+  if (past.result === undefined || past.tally === undefined) return <p class="l">{say("tablet.vote_unseen")}</p>;
+  return <Verdict vote={past} result={past.result} inFavour={past.tally.in_favour} />;
 }
 
 function Counts({ past, tally }: { past: PastVoteShape; tally: TallyShape }): JSX.Element {
   // The list of past votes does not tell how many were absent.
-  const by = countsOf({ ...past, absent: 0 }, tally);
-  return (
-    <ul class="counts">
-      {CHOICES.map((choice) => (
-        <li key={choice} class={choice}>
-          <ChoiceMark choice={choice} filled small />{text(`words.${choice}`)} <b>{by[choice]}</b>
-        </li>
-      ))}
-      {apart(by).map(({ word, count }) => word !== "words.absent" && <li key={word}>{text(word)} <b>{count}</b></li>)}
-    </ul>
-  );
+  const counts = countsOf({ ...past, absent: 0 }, tally);
+  return <div class="res"><ChoiceCounts counts={counts} /><OtherCounts counts={counts} without="words.absent" /></div>;
 }

@@ -6,11 +6,9 @@ import { countsSeen, numberOf } from "../../hub/client/figures.ts";
 import { moment } from "../../hub/client/format.ts";
 import { DrumClock } from "../../hub/client/parts/DrumClock.tsx";
 import { Icon } from "../../hub/client/parts/Icon.tsx";
-import { LiveBars, ResultBars } from "../../hub/client/parts/ResultBars.tsx";
+import { DeclaredResult, LiveCounts } from "../../hub/client/parts/ResultCounts.tsx";
 import { SheetTable } from "../../hub/client/parts/SheetTable.tsx";
-import { Verdict } from "../../hub/client/parts/Verdict.tsx";
-import { WhyFold } from "../../hub/client/parts/Why.tsx";
-import { explainOutcome } from "../../hub/client/why-outcome.ts";
+import { NoVerdict } from "../../hub/client/parts/Verdict.tsx";
 import type { VotePart } from "../../hub/client/protocol.ts";
 import { standingNotes } from "../../hub/client/results.ts";
 import { itemOf } from "../../hub/client/series.ts";
@@ -82,7 +80,7 @@ function Closed({ tablet, vote }: { tablet: Tablet; vote: VotePart }): JSX.Eleme
   return (
     <>
       <p class="st">{say(vote.stage === "counting" ? "tablet.vote_counting" : "tablet.vote_closed")}</p>
-      {counts ? <LiveBars counts={counts} needed={vote.needed} /> : <p class="l">{say("tablet.vote_result_later")}</p>}
+      {counts ? <LiveCounts counts={counts} needed={vote.needed} /> : <p class="l">{say("tablet.vote_result_later")}</p>}
     </>
   );
 }
@@ -92,23 +90,14 @@ function Declared({ vote }: { vote: VotePart }): JSX.Element | null {
   const counts = countsSeen(vote);
   if (vote.sheet && vote.sheet_result) return <SheetTable sheet={vote.sheet} result={vote.sheet_result} unreached={vote.unreached} />;
   if (result === undefined || tally === undefined || counts === undefined) return <p class="l">{say("tablet.vote_unseen")}</p>;
-  return (
-    <>
-      <Verdict
-        outcome={result.passed ? "adopted" : "rejected"}
-        needed={result.needed} got={tally.in_favour} total={result.base} present={vote.present}
-        {...(vote.declared_at === undefined ? {} : { note: say("tablet.declared_at", { time: moment(vote.declared_at / 1000) }) })}
-      />
-      <ResultBars counts={counts} needed={result.needed} head={result.digest} />
-      <WhyFold why={explainOutcome(vote)} />
-    </>
-  );
+  const note = vote.declared_at === undefined ? undefined : say("tablet.declared_at", { time: moment(vote.declared_at / 1000) });
+  return <DeclaredResult vote={vote} result={result} counts={counts} note={note} />;
 }
 
 function Annulled({ tablet, vote }: { tablet: Tablet; vote: VotePart }): JSX.Element {
   return (
     <>
-      <Verdict outcome="annulled" needed={0} got={0} total={0} present={0} />
+      <NoVerdict outcome="annulled" />
       {vote.box_lost && <p class="l">{say("tablet.box_lost")}</p>}
       {vote.reason && <p class="l">{say("tablet.reason", { reason: vote.reason })}</p>}
       {standingNotes(tablet.live.parts.agenda.value, vote.standing).map((note) => <p key={note} class="l"><b>{note}</b></p>)}

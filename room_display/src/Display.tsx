@@ -10,7 +10,7 @@ import { say } from "../../hub/client/scenes/words.ts";
 import type { Cameras } from "./cameras.tsx";
 import type { Loudspeaker } from "./loudspeaker.ts";
 import type { Warning } from "./sound.ts";
-import { Horn, SoundCheck } from "./SoundCheck.tsx";
+import { SoundCheck } from "./SoundCheck.tsx";
 import type { Stage } from "./stage.ts";
 
 interface DisplayProps {
@@ -23,10 +23,9 @@ export function Display({ stage, now, cameras, recording, loudspeaker, warning, 
   const layers = stage.layers.value;
   const films = cameras.films();
   const said = caption.value;
-  const marked = recording.value || warning.value === "mark";
   return (
     <>
-      <div class={`stage${marked ? " marked" : ""}${said ? " captioned" : ""}`}>
+      <div class={`stage${recording.value ? " marked" : ""}${said ? " captioned" : ""}`}>
         {layers.map(({ id, key, picture }, place) => (
           <div key={id} class={id === 0 ? "layer" : "layer coming"} data-key={key} aria-hidden={place < layers.length - 1}>
             {warning.value === "page" && place === layers.length - 1
@@ -37,7 +36,6 @@ export function Display({ stage, now, cameras, recording, loudspeaker, warning, 
       </div>
       <div class="recorded">
         <RecordingMark on={recording} />
-        {warning.value === "mark" && <p class="soundless" role="status"><Horn silent />{say("hall.no_sound")}</p>}
       </div>
       {said && <div class="caption"><small>{say("hall.caption", { delay: said.delay ?? 0 })}</small><p lang="vi">{said.text}</p></div>}
       <cameras.Behind />

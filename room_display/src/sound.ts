@@ -55,11 +55,10 @@ export function isIdle(picture: Picture): boolean {
   return !inSitting(picture) && drawn(picture) === "welcome";
 }
 
-export type Warning = "page" | "mark" | "none";
+export type Warning = "page" | "none";
 
 /** A sitting keeps its scene unless the technician has `asked`; a vote and its result keep it even then. */
 export function warning(picture: Picture, { silent, asked }: { silent: boolean; asked: boolean }): Warning {
   const kept = ["vote", "result", "product"].includes(drawn(picture));
-  if (!kept && (asked || (silent && isIdle(picture)))) return "page";
-  return silent ? "mark" : "none";
+  return !kept && (asked || (silent && isIdle(picture))) ? "page" : "none";
 }

@@ -79,7 +79,7 @@ async def test_a_vote_is_prepared_opened_closed_by_holding_declared_and_left(
     await take(chamber, page, await vote_of(chamber, "prepared"))
     await press_gold(page, "Công bố kết quả")
     await page.locator(".stage").get_by_text("KHÔNG THÔNG QUA", exact=True).wait_for()
-    await page.locator(".stage").get_by_text("cần 43/85, có 9", exact=True).wait_for()
+    await page.locator(".stage:has(.vd) .for dd").get_by_text("9", exact=True).wait_for()
     await page.locator(".side .ps .nm").nth(2).wait_for()
     await sound(page, "vote-result")
     await ask_why_it_failed(page)
@@ -108,7 +108,7 @@ async def take(chamber: Chamber, page: Page, vote: str) -> None:
     await press(chamber, vote, *VOTERS[:9])
     await press(chamber, vote, *VOTERS[9:], choice=Choice.AGAINST)
     await page.locator(".pressed .fg", has_text="12/80").wait_for()
-    await page.locator(".bars").get_by_role("row", name="Không tán thành").wait_for()
+    await page.locator(".stage .choice-counts .against", has_text="Không tán thành3").wait_for()
     await sound(page, "vote-open-live")
     await page.get_by_role("button", name="15 giây").click()
     await hold(page, "đại biểu có máy")
@@ -124,7 +124,7 @@ async def test_the_clock_closes_a_vote_and_the_chair_declares_it(chamber: Chambe
     await press_gold(page, "Mở biểu quyết")
     await skip_hands(page)
     await press_gold(page, "Công bố kết quả")
-    await page.locator(".stage").get_by_text("cần 43/85, có 0", exact=True).wait_for()
+    await page.locator(".stage:has(.vd) .for dd").get_by_text("0", exact=True).wait_for()
 
 
 @pytest.mark.slow
@@ -276,7 +276,7 @@ async def test_hands_are_entered_by_one_and_confirmed_by_another(chamber: Chambe
     await clerk.locator(".gold.lock").get_by_text("Chờ người thứ hai xác nhận").wait_for()
     await press_gold(page, "Xác nhận kết quả kiểm phiếu")
     await press_gold(page, "Công bố kết quả")
-    await page.locator(".stage").get_by_text("cần 43/85, có 61", exact=True).wait_for()
+    await page.locator(".stage:has(.vd) .for dd").get_by_text("61", exact=True).wait_for()
     assert vote == await vote_of(chamber, "declared")
 
 

@@ -59,4 +59,4 @@ async def test_a_delegate_is_nominated_and_the_vote_on_the_list_is_looked_up(hal
     await closed_list(hall, election)
     await tablet.other("Kết quả các lần biểu quyết")
     await tablet.page.locator(".past li button").click()
-    await tablet.page.locator(".view .counts", has_text="Tán thành 82").wait_for()
+    await tablet.page.locator(".view .choice-counts", has_text="Tán thành82").wait_for()

@@ -123,15 +123,15 @@ async def test_the_result_is_told_with_my_own_choice_until_the_next_item(hall: H
     await tablet.says("Tán thành")
     await hall.ask(DeclareResult(vote=vote))
     await tablet.page.locator(".vd", has_text="KHÔNG THÔNG QUA").wait_for()
-    await tablet.page.locator(".vd", has_text="cần 43/85, có 1").wait_for()
-    await tablet.page.get_by_text("Mã đối chiếu").wait_for()
+    await tablet.page.locator(".vd", has_text="Cần 43 tán thành").wait_for()
     await tablet.page.get_by_text("Vì sao?").click()
+    await tablet.page.get_by_text("Mã đối chiếu").wait_for()
     await tablet.page.get_by_text("Cần 43 trên 85, được 1.").wait_for()
     await hall.ask(StartItem(item="47"))
     await tablet.page.get_by_role("heading", name="nội dung thứ 47").wait_for()
     await tablet.other("Kết quả các lần biểu quyết")
     await tablet.page.locator(".past li", has_text="cần 43/85, có 1").get_by_role("button").click()
-    await tablet.page.locator(".counts", has_text="Có mặt không bấm").wait_for()
+    await tablet.page.locator(".other-counts", has_text="Có mặt không bấm").wait_for()
     await explained(tablet)
 
 
@@ -155,7 +155,7 @@ async def test_a_vote_that_has_passed_says_by_which_rule(hall: Hall) -> None:
     await hall.ask(ConfirmCount(vote=vote, entry=entry), CLERK_2)
     await hall.ask(DeclareResult(vote=vote))
     tablet = await hall.tablet(size=PORTRAIT, color_scheme="dark")
-    await tablet.page.locator(".vd", has_text="cần 43/85, có 80").wait_for()
+    await tablet.page.locator(".vd", has_text="94,12").wait_for()
     for _ in range(2):  # while it is before everybody, and in the list of what is over
         why = tablet.page.locator(".whyfold")
         await why.get_by_text("Vì sao?").click()
@@ -212,7 +212,7 @@ async def test_counts_stay_unseen_until_they_may_be_seen(hall: Hall) -> None:
     await tablet.mine("Đã ghi nhận")
     await hall.ask(CloseVote(vote=vote))
     await tablet.page.get_by_text("Kết quả hiện tại đây sau khi chủ tọa công bố.").wait_for()
-    assert await tablet.page.locator(".bars").count() == 0
+    assert await tablet.page.locator(".choice-counts").count() == 0
 
 
 async def test_a_secret_ballot_is_cast_once_and_its_choice_is_nowhere(hall: Hall) -> None:

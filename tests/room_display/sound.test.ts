@@ -38,10 +38,10 @@ test("a voice sounds through a breath, and is never credited with the voice befo
 
 test("the page comes by itself only outside a sitting, and never over a vote", () => {
   const stages = ["planned", "open", "suspended", "closed"] as const;
-  assert.deepEqual(stages.map((stage) => warning(at(stage), { silent: true, asked: false })), ["page", "mark", "mark", "page"]);
+  assert.deepEqual(stages.map((stage) => warning(at(stage), { silent: true, asked: false })), ["page", "none", "none", "page"]);
   assert.equal(warning(at("planned"), { silent: false, asked: false }), "none");
   assert.equal(warning(at("open"), { silent: false, asked: true }), "page");
-  assert.equal(warning({ ...at("open"), scene: { ...PICTURE.scene!, kind: "vote", vote: VOTE } }, { silent: true, asked: true }), "mark");
+  assert.equal(warning({ ...at("open"), scene: { ...PICTURE.scene!, kind: "vote", vote: VOTE } }, { silent: true, asked: true }), "none");
 });
 
 test("a wall that plays is upgraded after the sitting", () => {

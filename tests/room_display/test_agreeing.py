@@ -153,20 +153,19 @@ def share(part: int, whole: int) -> str:
 
 async def all_tell(all_of: Screens, n: Counter[str], total: int) -> None:
     """Compare every screen with figures that are worked out here, from what people did."""
-    counts, bases = [n["for"], n["against"], n["abstain"]], (total, n.total())
+    counts, needed = [n["for"], n["against"], n["abstain"]], total // 2 + 1
     apart = [n["silent"], *([n["invalid"]] if n["invalid"] else []), total - n.total()]
-    rule = f"cần {total // 2 + 1}/{total}, có {n['for']}"
+    said = f"Tán thành đạt {share(n['for'], total)} tổng số {total} đại biểu"
+    said += "" if n["for"] >= needed else f"Cần {needed} tán thành"
+    own = (page.locator(".stage, .votes") for page in (all_of.desk, all_of.tablet))
+    for screen in (*own, *all_of.walls):
+        await reads(screen.locator(".vd p"), said)
+        await reads(screen.locator(".choice-counts dd"), *counts)
+        await reads(screen.locator(".other-counts > span b"), *apart)
     for page in (all_of.desk, all_of.tablet):
-        await reads(page.locator(".vd .why b"), rule)
-        await reads(page.locator(".bars .ct"), *counts)
-        await reads(page.locator(".bars .pc"), *(share(one, of) for one in counts for of in bases))
-        await reads(page.locator(".res .apart b"), *apart, total)
-    for wall in all_of.walls:
-        await reads(wall.locator(".w-why"), rule)
-        await reads(wall.locator(".w-votes"), *counts)
-        await reads(wall.locator(".w-share"), *(share(one, total) for one in counts))
-        await reads(wall.locator(".w-shares dd"), *(share(n["for"], of) for of in bases))
-        await reads(wall.locator(".w-apart b"), *apart)
+        why = await page.locator(".res .whytext").text_content()
+        assert f"{share(n['for'], n.total())} số {n.total()} đại" in " ".join(why.split())
+        assert f"{' + '.join(map(str, counts + apart))} = {total}" in why
 
 
 @pytest.mark.parametrize(

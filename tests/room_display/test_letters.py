@@ -173,14 +173,14 @@ async def test_a_result_in_each_of_its_styles(
         lambda past: past.opened(LONGEST).declared(LONGEST, against=against), council(delegates)
     )
     wall = await chamber.wall(size)
-    for style in ("seats", "numbers", "bars"):
+    for style in ("numbers", "seats", "bars"):
         await chamber.ask(FollowMeeting(style=style))
-        await wall.wait_for_selector(f".layer:only-child .w-result.as-{style}")
-        figures = ".w-numbers b" if style == "numbers" else ".w-votes"
-        await readable(wall, ".w-word", ".w-why", ".w-shares dd", figures)
+        shown = "seats" if style == "seats" else "numbers"
+        await wall.wait_for_selector(f".layer:only-child .w-result.as-{shown}")
+        await readable(wall, ".vd > b", ".choice-counts dd")
         said = {line.text for line in await lines(wall)}
         assert LONGEST_TITLE.split() == (await wall.locator("h1").inner_text()).split()
-        assert said >= {"Có mặt không bấm", "Vắng mặt", "tổng số đại biểu", "đại biểu có mặt"}
+        assert said >= {"Có mặt không bấm", "Vắng mặt"}
 
 
 @pytest.mark.slow

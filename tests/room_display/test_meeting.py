@@ -119,7 +119,7 @@ async def test_the_wall_counts_who_has_pressed_and_tells_nobody_who(chamber: Cha
     shown = await words_on(wall)
     assert LONGEST_NAME not in shown
     assert "Tán thành" not in shown
-    assert await wall.locator(".w-bars").count() == 0
+    assert await wall.locator(".choice-counts").count() == 0
     await chamber.ask(CloseVote(vote=vote))
     await says(wall, "Đã đóng biểu quyết")
     assert "Không tán thành" not in await words_on(wall)
@@ -131,9 +131,8 @@ async def tells_the_result(chamber: Chamber, wall: Page, vote: str) -> None:
     await shows(wall, "result")
     shown = await words_on(wall)
     assert "KHÔNG THÔNG QUA" in shown
-    assert "cần 43/85, có 1" in shown
-    digest = (await chamber.seen("scene"))["vote"]["result"]["digest"]
-    assert f"Mã đối chiếu {digest[:4]} {digest[4:8]}" in shown
+    assert "Cần 43 tán thành" in shown
+    assert "Mã đối chiếu" not in shown
 
 
 @pytest.mark.slow
@@ -144,7 +143,7 @@ async def test_counts_by_choice_are_provisional_where_they_may_be_seen(chamber: 
     await chamber.ask(OpenVote(vote=vote))
     async with chamber.hub.screen("D003") as tablet:
         await tablet.ask(CastBallot(vote=vote, choice=Choice.AGAINST))
-    await until(wall, "document.querySelector('.w-bar.against .w-votes')?.innerText === '1'")
+    await until(wall, "document.querySelector('.choice-counts .against dd')?.innerText === '1'")
     shown = await words_on(wall)
     assert "Tạm tính" in shown
     assert "%" not in shown
@@ -185,7 +184,7 @@ async def test_a_secret_vote_shows_totals_and_no_seats(chamber: Chamber) -> None
     wall = await chamber.wall()
     await shows(wall, "result")
     shown = await words_on(wall)
-    assert "cần 43/85, có 43" in shown
+    assert "50,59 % tổng số 85 đại biểu" in shown
     assert "Có mặt không bỏ phiếu 35" in " ".join(shown.split())
     assert await wall.locator(".w-seats").count() == 0
 

@@ -12,13 +12,13 @@ import { ChoiceMark, Icon, ICON_NAMES, Logo } from "../parts/Icon.tsx";
 import { DangerKey, Key, UndoKey } from "../parts/Key.tsx";
 import { LinkBanner, LinkState } from "../parts/LinkState.tsx";
 import { Menu } from "../parts/Menu.tsx";
-import { LiveBars, ResultBars } from "../parts/ResultBars.tsx";
+import { ChoiceCounts, LiveCounts } from "../parts/ResultCounts.tsx";
 import { AgendaRow, PersonLine, QueueRow } from "../parts/Rows.tsx";
 import { SeatLegend, SeatMark } from "../parts/SeatMark.tsx";
 import { SeatPlan } from "../parts/SeatPlan.tsx";
 import { LanguageSwitch, ThemeSwitch } from "../parts/Switches.tsx";
-import { Verdict } from "../parts/Verdict.tsx";
-import { COUNTS, MORNING, nameOf, PLAN, stateOf, TITLE } from "./data.ts";
+import { NoVerdict, Verdict } from "../parts/Verdict.tsx";
+import { COUNTS, MORNING, nameOf, PLAN, RESULT, stateOf, TITLE } from "./data.ts";
 import { Captioned, nothing, Specimen } from "./Specimen.tsx";
 
 const ACTS = [
@@ -39,10 +39,10 @@ export function DeskGallery(): JSX.Element {
       <Clocks />
       <Verdicts />
       <Specimen title="Kết quả">
-        <ResultBars counts={COUNTS} needed={43} head="7f3a91c2" />
+        <ChoiceCounts counts={COUNTS} />
       </Specimen>
       <Specimen title="Tạm tính, nơi được phép">
-        <LiveBars counts={{ for: 52, against: 8, abstain: 6, silent: 14, absent: 5 }} needed={43} />
+        <LiveCounts counts={{ for: 52, against: 8, abstain: 6, silent: 14, absent: 5 }} needed={43} />
       </Specimen>
       <Plans />
       <Lists />
@@ -153,12 +153,11 @@ function Clocks(): JSX.Element {
 }
 
 function Verdicts(): JSX.Element {
-  const rule = { needed: 43, total: 85, present: 80 };
   return (
     <Specimen title="Kết luận" wide>
-      <Verdict outcome="adopted" got={61} {...rule} note="quá nửa tổng số · công bố lúc 10:43:10" />
-      <Verdict outcome="rejected" got={41} {...rule} note="quá nửa tổng số · công bố lúc 10:43:10" />
-      <Verdict outcome="annulled" got={61} {...rule} note="lúc 10:44:02" />
+      <Verdict vote={{ title: TITLE }} result={RESULT} inFavour={61} />
+      <Verdict vote={{ title: TITLE }} result={{ ...RESULT, passed: false }} inFavour={41} />
+      <NoVerdict outcome="annulled" note="lúc 10:44:02" />
     </Specimen>
   );
 }

@@ -6,36 +6,21 @@ import { CombTally } from "../parts/CombTally.tsx";
 import { DrumClock } from "../parts/DrumClock.tsx";
 import { HalfDrum } from "../parts/HalfDrum.tsx";
 import { CombLine } from "../parts/Icon.tsx";
-import { HallBars } from "../parts/ResultBars.tsx";
 import { SeatLegend } from "../parts/SeatMark.tsx";
 import { SeatPlan } from "../parts/SeatPlan.tsx";
-import { HallVerdict } from "../parts/Verdict.tsx";
-import { COUNTS, PLAN, stateOf } from "./data.ts";
+import { PLAN, stateOf } from "./data.ts";
 import { Specimen } from "./Specimen.tsx";
-
-const RULE = { needed: 43, total: 85, present: 80, head: "7f3a91c2" };
 
 export function HallGallery(): JSX.Element {
   return (
     <main class="page">
       <h1>Thành phần và trạng thái: màn hình hội trường</h1>
       <CombLine />
-      <Specimen title="Kết quả">
+      <Specimen title="Sơ đồ chỗ ngồi">
         <div class="hallresult">
-          <HallVerdict outcome="adopted" got={61} {...RULE} />
           <SeatPlan plan={PLAN} view="wall" stateOf={stateOf("declared")} />
-        </div>
-        <HallBars counts={COUNTS} needed={43} />
-      </Specimen>
-      <Specimen title="Không thông qua">
-        <div class="hallresult">
-          <HallVerdict outcome="rejected" got={41} {...RULE} />
           <SeatPlan plan={PLAN} view="wall" stateOf={stateOf("open")} />
         </div>
-        <HallBars live counts={{ for: 41, against: 29, abstain: 7, silent: 3, absent: 5 }} needed={43} />
-      </Specimen>
-      <Specimen title="Đã hủy">
-        <HallVerdict outcome="annulled" got={61} {...RULE} />
       </Specimen>
       <Specimen title="Đồng hồ">
         <div class="row">

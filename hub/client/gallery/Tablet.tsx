@@ -15,9 +15,9 @@ import { Key } from "../parts/Key.tsx";
 import { LinkBanner, LinkState } from "../parts/LinkState.tsx";
 import { ballotAlarm, MyBallotLine } from "../parts/MyBallotLine.tsx";
 import { AgendaRow, PersonLine } from "../parts/Rows.tsx";
-import { ResultBars } from "../parts/ResultBars.tsx";
+import { ChoiceCounts } from "../parts/ResultCounts.tsx";
 import { Verdict } from "../parts/Verdict.tsx";
-import { COUNTS, MORNING, TITLE } from "./data.ts";
+import { COUNTS, MORNING, RESULT, TITLE } from "./data.ts";
 import { nothing, Specimen } from "./Specimen.tsx";
 
 const OPEN: Ballot = { secret: false, open: true };
@@ -68,8 +68,8 @@ export function TabletGallery(): JSX.Element {
           <PersonLine look="me" lead={<b class="disc">3</b>} name="Nguyễn Minh Kim Hà" trail="đăng ký lúc 09:29:02" />
           <PersonLine lead={<Icon name="page" />} name="Báo cáo thẩm tra, Ban Kinh tế - Ngân sách" trail="9 trang" />
         </ol>
-        <Verdict outcome="rejected" needed={43} got={41} total={85} present={80} note="quá nửa tổng số" />
-        <ResultBars counts={COUNTS} needed={43} head="7f3a91c2" />
+        <Verdict vote={{ title: TITLE }} result={RESULT} inFavour={61} />
+        <ChoiceCounts counts={COUNTS} />
         <LinkState link={{ kind: "live" }} />
       </Specimen>
     </main>

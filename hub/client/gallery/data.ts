@@ -92,6 +92,7 @@ function factsOf(seat: Seat): SeatFacts {
 
 export const stateOf = (phase: SeatPhase) => (seat: Seat): SeatState => seatState(factsOf(seat), phase);
 
+export const RESULT = { passed: true, needed: 43, base: 85, percent_total: 7176, percent_present: 7625, digest: "7f3a91c2" };
 export const COUNTS = { for: 61, against: 9, abstain: 7, silent: 3, absent: 5 };
 
 export const TITLE =

@@ -1,14 +1,15 @@
 /** The answer to "why not?": what is so, the rule behind it, and where that rule is laid down. */
 
-import type { JSX } from "preact";
+import type { ComponentChildren, JSX } from "preact";
 import { text } from "../catalogue.ts";
 import { type Explained, ruleText } from "../why.ts";
 
 /** `folded`: the fact already stands above, unless it is all there is to say. */
-export function WhyText({ why, folded = false }: { why: Explained; folded?: boolean }): JSX.Element {
+export function WhyText({ why, folded = false, children }: { why: Explained; folded?: boolean; children?: ComponentChildren }): JSX.Element {
   return (
     <div class="whytext">
       {!(folded && why.rule) && <p class="said">{why.fact}</p>}
+      {children}
       {why.rule !== undefined && <p class="serif">{why.rule}</p>}
       {why.citation !== undefined && (
         <p class="cited">
@@ -20,12 +21,12 @@ export function WhyText({ why, folded = false }: { why: Explained; folded?: bool
   );
 }
 
-/** The same, folded under a word to press where the refusal itself already stands. */
-export function WhyFold({ why }: { why: Explained | undefined }): JSX.Element | null {
+/** The same, folded under a word to press. Unless `whole`, the fact itself already stands above it. */
+export function WhyFold({ why, whole = false, children }: { why: Explained | undefined; whole?: boolean; children?: ComponentChildren }): JSX.Element | null {
   return why === undefined ? null : (
     <details class="whyfold">
       <summary>{text("words.why")}</summary>
-      <WhyText why={why} folded />
+      <WhyText why={why} folded={!whole}>{children}</WhyText>
     </details>
   );
 }

@@ -1,11 +1,7 @@
-/** The three bars of a vote on one scale from nobody to everybody. */
+/** The counts of a vote, in which everybody stands exactly once. */
 
 import type { Word } from "../catalogue.ts";
-import { percent } from "../format.ts";
-import type { Language } from "../format.ts";
 import type { Form, Unreached, VotePart } from "../protocol.ts";
-import { CHOICES } from "./choices.ts";
-import type { ChoiceName } from "./choices.ts";
 
 /** The counts of a vote; present = for + against + abstain + invalid + silent + unissued + unreached, and present + absent = everybody. */
 export interface Counts {
@@ -24,15 +20,6 @@ export interface Counts {
   readonly invalid?: number;
   /** Unless it is a named vote. */
   readonly form?: Form;
-}
-
-export interface Bar {
-  readonly choice: ChoiceName;
-  readonly count: number;
-  /** Length on the scale, in percent of the track. */
-  readonly length: number;
-  readonly ofAll: string;
-  readonly ofPresent: string;
 }
 
 const UNREACHED: readonly Unreached[] = ["cut_off", "maybe_cut_off", "unreported"];
@@ -58,17 +45,6 @@ export function everybody(counts: Counts): number {
 export function place(count: number, all: number): number {
   if (all <= 0) return 0;
   return Math.min(100, Math.round((count / all) * 10_000) / 100);
-}
-
-export function bars(counts: Counts, language: Language): Bar[] {
-  const all = everybody(counts);
-  return CHOICES.map((choice) => ({
-    choice,
-    count: counts[choice],
-    length: place(counts[choice], all),
-    ofAll: percent(counts[choice], all, language),
-    ofPresent: percent(counts[choice], present(counts), language),
-  }));
 }
 
 const SILENT: Readonly<Record<Form, Word>> = {

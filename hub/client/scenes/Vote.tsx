@@ -5,9 +5,9 @@ import { text } from "../catalogue.ts";
 import { absentFrom, countsSeen, issuedIn, numberOf, presenceAt, voteClock } from "../figures.ts";
 import { CombTally } from "../parts/CombTally.tsx";
 import { DrumClock } from "../parts/DrumClock.tsx";
+import { ChoiceCounts } from "../parts/ResultCounts.tsx";
 import type { Form, VotePart } from "../protocol.ts";
 import { itemOf } from "../series.ts";
-import { ChoiceBars } from "./ChoiceBars.tsx";
 import { Matter, wallMatter } from "./Matter.tsx";
 import { type Picture, stoppedAt } from "./picture.ts";
 import { unbroken } from "./unbroken.ts";
@@ -48,7 +48,7 @@ function Band({ picture, vote }: { picture: Picture; vote: VotePart }): JSX.Elem
         {counts && <b class="w-gilt">{text("words.provisional")}</b>}
         {say(counts ? "hall.need" : "hall.passes_when", { needed: vote.needed, base: vote.base })}
       </div>
-      {counts ? <ChoiceBars counts={counts} needed={vote.needed} /> : <Comb picture={picture} vote={vote} />}
+      {counts ? <ChoiceCounts counts={counts} provisional /> : <Comb picture={picture} vote={vote} />}
     </div>
   );
 }

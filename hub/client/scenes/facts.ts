@@ -2,6 +2,7 @@
 
 import { numberOf } from "../figures.ts";
 import { HOME } from "../media/party.ts";
+import { itemSubject } from "../item-subject.ts";
 import type { AgendaPart, AttendancePart, PeoplePart, PersonShape } from "../protocol.ts";
 import { isShutOut } from "../shut-out.ts";
 import type { Picture } from "./picture.ts";
@@ -14,7 +15,7 @@ export interface Entry {
 
 export function entryOf(agenda: AgendaPart | undefined, id: string | undefined): Entry | undefined {
   const item = id === undefined ? undefined : agenda?.items[id];
-  return item && { number: numberOf(agenda, id), title: item.title };
+  return item && { number: numberOf(agenda, id), title: itemSubject(item.title) };
 }
 
 /** What a break leads to: the item it interrupted, or the one that follows. */

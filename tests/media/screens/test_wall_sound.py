@@ -42,7 +42,7 @@ pytestmark = [
     pytest.mark.asyncio(loop_scope="session"),
 ]
 SPEAKER = Party(person=REMOTE)
-PAGE, MARK = "[data-scene=sound]", ".soundless"
+PAGE = "[data-scene=sound]"
 
 
 @pytest_asyncio.fixture(loop_scope="session")
@@ -68,13 +68,13 @@ async def test_in_a_sitting_the_wall_keeps_its_scene_and_a_key_brings_the_voice(
     async with a_machine() as machine:
         wall = await a_wall(machine, hall)
         await wall.says(state="blocked", sounding=[], moving=[SPEAKER.key])
-        await wall.shows(f"body:has([data-scene=camera]) {MARK}")
+        await wall.shows("[data-scene=camera]")
         assert not await machine.card.sounds(seconds=1)
         await picture(wall.page, "wall-no-sound")
         await wall.page.keyboard.press("Space")
         await wall.says(state="plays", sounding=[SPEAKER.key])
         assert await machine.card.sounds()
-        assert await wall.page.locator(f"{MARK}, {PAGE}").count() == 0
+        assert await wall.page.locator(PAGE).count() == 0
         await wall.page.keyboard.press("Shift+K")
         await wall.page.get_by_text("nhận được từ 1 nơi").wait_for()
         await picture(wall.page, "wall-sound-asked")
@@ -84,7 +84,6 @@ async def test_in_a_sitting_the_wall_keeps_its_scene_and_a_key_brings_the_voice(
         await wall.says(state="plays", sounding=[])
         await wall.reload()
         await wall.says(state="blocked")
-        await wall.shows(MARK)
 
 
 def said_while_killed(hall: Hall, wall: Wall) -> bool:
@@ -142,7 +141,7 @@ async def test_a_session_with_nobody_afar_is_not_nagged(hall: Hall) -> None:
         wall = await a_wall(machine, hall)
         await wall.says(state="blocked")
         await wall.shows("[data-scene=welcome]")
-        assert await wall.page.locator(f"{MARK}, {PAGE}").count() == 0
+        assert await wall.page.locator(PAGE).count() == 0
 
 
 @pytest.mark.long
@@ -155,7 +154,7 @@ async def test_the_display_of_a_commune_plays_the_hall_after_a_touch(hall: Hall)
     await technician.publish(Party(room="hall"), {Track.VOICE: Tone(600)}, place=True)
     async with a_machine() as machine:
         wall = await a_wall(machine, hall, "?room=ks")
-        await wall.shows(MARK)
+        await wall.says(state="blocked")
         await touch(wall.page)
         await wall.says(state="plays", sounding=["room/hall"])
         assert await machine.card.sounds()

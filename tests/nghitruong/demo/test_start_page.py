@@ -75,12 +75,12 @@ async def test_a_vote_in_three_clicks(demo, browser):
 
     await page.get_by_text("trong đó có phiếu của bạn").wait_for()
     for screen in (tablet, desk, display):
-        await screen.locator(".vd, .w-said").get_by_text("THÔNG QUA").first.wait_for()
+        await screen.locator(".vd").get_by_text("THÔNG QUA").first.wait_for()
 
     await button(page, "English").click()
     await button(page, "Vote again").wait_for()
     for screen in (tablet, desk, display):
-        await screen.locator("html[lang=en] :is(.vd, .w-said)").first.wait_for()
+        await screen.locator("html[lang=en] .vd").first.wait_for()
 
 
 @pytest.mark.slow

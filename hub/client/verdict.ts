@@ -1,0 +1,39 @@
+/** Word a result the same way on every screen: what was decided, and by which share. */
+
+import { type Word, text } from "./catalogue.ts";
+import { percent } from "./format.ts";
+import { namesResolution } from "./item-subject.ts";
+import type { PastVoteShape, ResultShape, VotePart } from "./protocol.ts";
+import { language } from "./theme.ts";
+
+export type Decided = Pick<VotePart | PastVoteShape, "title" | "about" | "rule">;
+
+function decidedThing({ about, title }: Decided): Word | undefined {
+  switch (about?.kind) {
+    case "amendment":
+      return "words.decided_amendment";
+    case "issue":
+      return "words.decided_issue";
+    case "agenda":
+      return about.of === undefined ? "words.decided_agenda" : "words.decided_agenda_change";
+    case "procedure":
+      return about.part === "candidates" ? "words.decided_candidates" : "words.decided_procedure";
+    case "consent":
+      return about.part === undefined ? "words.decided_drafts" : "words.decided_resolution";
+    default:
+      return namesResolution(title) ? "words.decided_resolution" : undefined;
+  }
+}
+
+/** Return "THÔNG QUA SỬA ĐỔI" and the like. A vote of no known kind gets the bare verdict. */
+export function verdictText(vote: Decided, passed: boolean): string {
+  const verdict = text(passed ? "words.adopted" : "words.rejected");
+  const thing = decidedThing(vote);
+  return thing === undefined ? verdict : text("words.verdict", { verdict, thing: text(thing) });
+}
+
+/** Return the share of those in favour, with the number of people that the vote's rule counts. */
+export function shareText({ rule }: Decided, result: ResultShape, inFavour: number): string {
+  const share = percent(inFavour, result.base, language.value);
+  return text(`words.share_of_${rule?.base ?? "total"}`, { share, base: result.base });
+}
