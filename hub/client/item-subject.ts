@@ -1,7 +1,8 @@
 /** Shorten an agenda item's title to its subject, for lists in which many titles begin alike. */
 
 const ADOPTING = /^(?:(?:thảo luận|xem xét|biểu quyết|quyết định)(?:,| và)? )*(?:thông qua )?/iu;
-const RESOLUTION = /^(?:dự thảo )?nghị quyết(?: của (?:hđnd|hội đồng nhân dân)(?: (?:tỉnh|thành phố|xã|phường|đặc khu))?)?:? /iu;
+const RESOLUTION =
+  /^(?:dự thảo )?nghị quyết(?: của (?:hđnd|hội đồng nhân dân)(?: (?:tỉnh|thành phố|xã|phường|đặc khu))?)?:? /iu;
 const LINKING = /^(?:về việc |về |v\/v )?(?:quy định (?:về |(?!chi tiết|một số|tạm thời))|thông qua )?/iu;
 /** After these words "Nghị quyết" is part of the subject: "Nghị quyết kỳ họp thứ 3". */
 const NAMED = /^(?:và|số|kỳ họp|chung|chuyên đề|\p{N}|\p{P})(?!\p{L})/iu;
@@ -24,7 +25,11 @@ export function namesResolution(title: string): boolean {
 /** "Thông qua dự thảo Nghị quyết quy định bảng giá đất" gives "Bảng giá đất". Other titles stay whole. */
 export function itemSubject(title: string): string {
   const rest = afterFormula(title);
-  const isProperName = rest !== undefined && rest !== rest.toUpperCase() && /^\p{Lu}/u.test(rest) && /hđnd|nhân dân/iu.test(title.slice(0, -rest.length));
+  const isProperName =
+    rest !== undefined &&
+    rest !== rest.toUpperCase() &&
+    /^\p{Lu}/u.test(rest) &&
+    /hđnd|nhân dân/iu.test(title.slice(0, -rest.length));
   if (rest === undefined || NAMED.test(rest) || isProperName) return title;
   return capitalised(rest.replace(LINKING, "")) || title;
 }

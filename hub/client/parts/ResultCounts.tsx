@@ -63,7 +63,17 @@ export function LiveCounts({ counts, needed }: { counts: Counts; needed: number 
 }
 
 /** A declared result on the tablet and the desk. What a checker needs is folded under "Why?". */
-export function DeclaredResult({ vote, result, counts, note }: { vote: VotePart; result: ResultShape; counts: Counts; note?: string | undefined }): JSX.Element {
+export function DeclaredResult({
+  vote,
+  result,
+  counts,
+  note,
+}: {
+  vote: VotePart;
+  result: ResultShape;
+  counts: Counts;
+  note?: string | undefined;
+}): JSX.Element {
   return (
     <>
       <Verdict vote={vote} result={result} inFavour={counts.for} />
@@ -71,7 +81,12 @@ export function DeclaredResult({ vote, result, counts, note }: { vote: VotePart;
         <ChoiceCounts counts={counts} />
         <OtherCounts counts={counts}>
           <WhyFold why={explainOutcome(vote)} whole>
-            <p>{text("words.share_of_present", { share: percent(counts.for, present(counts), language.value), base: present(counts) })}</p>
+            <p>
+              {text("words.share_of_present", {
+                share: percent(counts.for, present(counts), language.value),
+                base: present(counts),
+              })}
+            </p>
             <p class="sum">
               {sum(counts)} = {everybody(counts)}
             </p>
