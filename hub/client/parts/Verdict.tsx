@@ -6,9 +6,14 @@ import type { ResultShape } from "../protocol.ts";
 import { type Decided, shareText, verdictText } from "../verdict.ts";
 
 export function Verdict({ vote, result, inFavour }: { vote: Decided; result: ResultShape; inFavour: number }): JSX.Element {
+  // A line that broke inside "KHÔNG THÔNG QUA" would leave "THÔNG QUA" standing alone.
+  const verdict = text(result.passed ? "words.adopted" : "words.rejected");
+  const [before, after] = verdictText(vote, result.passed).split(verdict);
   return (
     <div class={result.passed ? "vd adopted" : "vd rejected"}>
-      <b class="serif">{verdictText(vote, result.passed)}</b>
+      <b class="serif">
+        {before}<span>{verdict}</span>{after}
+      </b>
       <p>
         {shareText(vote, result, inFavour)}
         {!result.passed && <b class="lacks">{text("words.needed_for", { needed: result.needed })}</b>}
