@@ -1,65 +1,110 @@
-/** The head of the screen: whose it is, how it stands with the hub, the hub's time, and what else can be done. */
+/** The header: one line with whose screen this is, its marks, the documents, the secretary, the time and ⋯. */
 
-import type { JSX } from "preact";
+import type { ComponentChildren, JSX } from "preact";
+import { say as readerSay } from "../../hub/client/documents/words.ts";
 import { HOME } from "../../hub/client/media/party.ts";
 import { CallLink } from "../../hub/client/media/CallLink.tsx";
 import { RecordingMark } from "../../hub/client/media/RecordingMark.tsx";
-import { hour, moment } from "../../hub/client/format.ts";
+import { hour } from "../../hub/client/format.ts";
 import { Logo } from "../../hub/client/parts/Icon.tsx";
 import { Key } from "../../hub/client/parts/Key.tsx";
 import { LinkState } from "../../hub/client/parts/LinkState.tsx";
-import { Menu } from "../../hub/client/parts/Menu.tsx";
+import { Menu, type MenuAct } from "../../hub/client/parts/Menu.tsx";
+import { SessionBadge } from "../../hub/client/parts/SessionBadge.tsx";
 import type { SessionPart } from "../../hub/client/protocol.ts";
 import { linkShown } from "../../hub/client/told.ts";
 import { otherActs, secretaryAct } from "./acts.ts";
-import { DocumentKeys } from "./documents/InSitting.tsx";
-import { HelpKey } from "./Help.tsx";
+import { hasDocuments, maySearch, toSearch, toShelf } from "./documents/showing.ts";
 import { MicrophoneTab } from "./Microphone.tsx";
+import { narrow } from "./narrow.ts";
 import { callOf } from "./notices.ts";
 import { inPrivate } from "./page.ts";
 import { belongsTo, ownName, siteOf } from "./people.ts";
+import { attendanceLine } from "./standing.ts";
 import type { Tablet } from "./tablet.ts";
-import { say } from "./words.ts";
+import { said, say } from "./words.ts";
 
-export function Header({ tablet }: { tablet: Tablet }): JSX.Element {
-  const { session, people, own } = tablet.live.parts;
-  const me = own.value;
+export interface HeaderProps {
+  tablet: Tablet;
+  /** Replaces the logo and the name: a way back, and a title of the class `who`, which alone may shorten. */
+  lead?: ComponentChildren;
+  /** Replaces the key to the documents, which then moves into the menu. A phone shows no keys. */
+  keys?: ComponentChildren;
+  /** The menu's first entries. */
+  acts?: readonly MenuAct[];
+  class?: string;
+}
+
+export function Header({ tablet, lead, keys, acts = [], class: more = "" }: HeaderProps): JSX.Element {
+  const { people, own } = tablet.live.parts;
   const link = linkShown(tablet.live.link.value, tablet.quarter.value);
-  const site = me && siteOf(session.value, me.room);
-  const facts = [session.value?.host && session.value.name, me && belongsTo(people.value, me.person), site && (me?.room === HOME ? site : say("tablet.at_site", { name: site }))];
+  const roomy = !narrow.value;
+  const calls = tablet.live.allowed("CallSecretary");
+  const inLine = roomy ? ["secretary", ...(keys === undefined ? ["documents", "search"] : [])] : [];
+  const entries = [...acts, ...(calls ? [secretaryAct(tablet)] : []), ...otherActs(tablet)].filter(({ id }) => !inLine.includes(id));
   return (
-    <header class="top">
-      <Logo />
-      <div class="who">
-        <b>{ownName(people.value, me)}</b>
-        <span><Marks tablet={tablet} />{facts.filter(Boolean).join(" · ")}</span>
-      </div>
-      <CallLink live={tablet.live} />
+    <header class={`top ${more}`}>
+      {lead ?? <><Logo /><div class="who"><b>{ownName(people.value, own.value)}</b></div></>}
+      <div class="marks-line"><Marks tablet={tablet} /></div>
       <MicrophoneTab tablet={tablet} />
-      <DocumentKeys tablet={tablet} />
-      {tablet.live.allowed("CallSecretary") && <CallSecretary tablet={tablet} />}
-      {/* A lost link has a line of its own under this head: the name keeps its room. */}
-      {link.kind !== "lost" && <LinkState link={link} />}
+      {/* Anything worse has a banner under this line. */}
+      {link.kind === "late" && <LinkState link={link} />}
+      <CallLink live={tablet.live} />
+      {roomy && (keys ?? <DocumentsKey tablet={tablet} />)}
+      {roomy && calls && <CallSecretary tablet={tablet} />}
       <Time tablet={tablet} />
-      <HelpKey tablet={tablet} />
-      <Menu acts={otherActs(tablet)} label={say("tablet.other_acts")} look="bare" />
+      <Menu acts={entries} label={say("tablet.other_acts")} look="bare" note={<Facts tablet={tablet} />} />
     </header>
   );
 }
 
-export function Marks({ tablet }: { tablet: Tablet }): JSX.Element {
-  const { session } = tablet.live.parts;
-  return <><RecordingMark on={tablet.live.media.recording} /><Marked session={session.value} />{inPrivate(session.value) && <b class="tag">{say("tablet.private")}</b>}</>;
+/** Who and where I am, since when, and how the connection stands. */
+function Facts({ tablet }: { tablet: Tablet }): JSX.Element {
+  const { session, people, own } = tablet.live.parts;
+  const me = own.value;
+  const site = me && siteOf(session.value, me.room);
+  const attends = me && attendanceLine(me);
+  const facts = [
+    me && belongsTo(people.value, me.person),
+    site && (me?.room === HOME ? site : say("tablet.at_site", { name: site })),
+    attends && said(attends),
+  ];
+  return (
+    <>
+      <p><b>{ownName(people.value, me)}</b></p>
+      <p>{facts.filter(Boolean).join(" · ")}</p>
+      {(session.value?.host || site) && <p>{session.value?.name}</p>}
+      <LinkState link={linkShown(tablet.live.link.value, tablet.quarter.value)} />
+    </>
+  );
 }
 
-/** Why this is no real session, where it is none. */
+/** A session without documents still has the library to search. */
+function DocumentsKey({ tablet }: { tablet: Tablet }): JSX.Element | null {
+  if (hasDocuments(tablet)) return <Key look="plain" icon="page" class="to-documents" onPress={() => toShelf(tablet)}><span>{readerSay("reader.documents")}</span></Key>;
+  if (!maySearch(tablet)) return null;
+  return <Key look="plain" icon="search" class="to-documents" onPress={() => toSearch(tablet)}><span>{readerSay("reader.search_documents")}</span></Key>;
+}
+
+export function Marks({ tablet }: { tablet: Tablet }): JSX.Element {
+  const session = tablet.live.parts.session.value;
+  return (
+    <>
+      {session?.mark && <SessionBadge label={say(`tablet.mark_${session.mark}`)} />}
+      <RecordingMark on={tablet.live.media.recording} />
+      {inPrivate(session) && <b class="tag private">{say("tablet.private")}</b>}
+    </>
+  );
+}
+
+/** Why this is no real session, where it is none. On a ballot it is no link. */
 export function Marked({ session }: { session: SessionPart | undefined }): JSX.Element | null {
   return session?.mark === undefined ? null : <b class="tag">{say(`tablet.mark_${session.mark}`)}</b>;
 }
 
 export function Time({ tablet }: { tablet: Tablet }): JSX.Element {
-  const ms = tablet.live.now.value / 1000;
-  return <time class="tm" dateTime={hour(ms)}>{moment(ms)}</time>;
+  const time = hour(tablet.quarter.value / 1000);
+  return <time class="tm" dateTime={time}>{time}</time>;
 }
 
 export function CallSecretary({ tablet }: { tablet: Tablet }): JSX.Element {

@@ -1,16 +1,11 @@
-/** The "?" of a tablet, and the manual behind it. A vote covers it as it covers any view. */
+/** The manual on a tablet. A vote covers it as it covers any view. */
 
 import type { JSX } from "preact";
 import { text } from "../../hub/client/catalogue.ts";
 import { HOME } from "../../hub/client/media/party.ts";
-import { Key } from "../../hub/client/parts/Key.tsx";
 import { Manual } from "../../hub/client/parts/Manual.tsx";
 import { Panel } from "./Panel.tsx";
 import type { Tablet } from "./tablet.ts";
-
-export function HelpKey({ tablet }: { tablet: Tablet }): JSX.Element {
-  return <Key icon="help" look="bare" class="help" label={text("words.manual")} onPress={() => { tablet.view.value = { is: "manual" }; }} />;
-}
 
 function pageFor({ live }: Tablet): string {
   const own = live.parts.own.value;

@@ -1,5 +1,6 @@
 /** What a person may do beside the one thing that is due: the list behind ⋯, shorter or longer by who they are. */
 
+import { text } from "../../hub/client/catalogue.ts";
 import type { MenuAct } from "../../hub/client/parts/Menu.tsx";
 import { sayBox } from "./box/words.ts";
 import { documentActs } from "./documents/acts.ts";
@@ -11,7 +12,7 @@ import type { Tablet } from "./tablet.ts";
 import { say } from "./words.ts";
 
 export function otherActs(tablet: Tablet): readonly MenuAct[] {
-  return [...speaking(tablet), ...documentActs(tablet), ...ownPageActs(tablet), ...looking(tablet), ...calling(tablet), ...leaving(tablet)];
+  return [...ownPageActs(tablet), ...speaking(tablet), ...documentActs(tablet), ...looking(tablet), ...calling(tablet), ...leaving(tablet)];
 }
 
 function speaking(tablet: Tablet): readonly MenuAct[] {
@@ -54,7 +55,7 @@ export function openMicrophone(tablet: Tablet): void {
 
 function looking({ live, view, booth }: Tablet): readonly MenuAct[] {
   const { plan, votes, versions, own, questioning, elections } = live.parts;
-  const look = (is: "questions" | "elections" | "seats" | "votes" | "versions" | "notices" | "settings" | "site" | "keys", label: string, icon: NonNullable<MenuAct["icon"]>): MenuAct =>
+  const look = (is: "questions" | "elections" | "seats" | "votes" | "versions" | "notices" | "manual" | "settings" | "site" | "keys", label: string, icon: NonNullable<MenuAct["icon"]>): MenuAct =>
     ({ id: is, label, icon, onAct: () => { view.value = { is }; } });
   const acts: MenuAct[] = [];
   if (own.value?.roles.includes("room_operator")) acts.push(look("site", say("tablet.afar.room_roll"), "people"));
@@ -69,7 +70,7 @@ function looking({ live, view, booth }: Tablet): readonly MenuAct[] {
   if (decided && decided.order.length + decided.proposals_order.length > 0) acts.push(look("versions", say("tablet.versions"), "page"));
   const count = messagesOf(own.value).length;
   if (count > 0) acts.push(look("notices", say("tablet.notices_count", { count }), "bell"));
-  return [...acts, look("settings", say("tablet.settings"), "screen")];
+  return [...acts, look("manual", text("words.manual"), "help"), look("settings", say("tablet.settings"), "screen")];
 }
 
 /** Calls, takes the call back, or says that somebody is on the way. */

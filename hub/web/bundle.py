@@ -99,7 +99,8 @@ def screen_page(
     """Return a live screen's page. It contains no data of the sitting.
 
     `session` is the requested session. `data` may hold the `room`, the session `served` (for links
-    to the office), the `origin` at which phones reach the hub, and whether the desk `enrols`.
+    to the office), the `origin` at which phones reach the hub, the demonstration's `start` page,
+    and whether the desk `enrols`.
     """
     bundle = bundle or load_bundle(screen)
     page = PAGE.format(

@@ -21,6 +21,8 @@ if TYPE_CHECKING:
 
     from hub.web.requests import Endpoint, PageRequest
 
+DEMO_START = "/demo"  # only `nghitruong demo` serves it
+
 
 def _user_theme(request: PageRequest) -> str:
     return request.user.theme
@@ -84,6 +86,7 @@ def screen_endpoint(
             served=served,
             room=room(request),
             origin=request.origin,
+            start=DEMO_START if DEMO_START in request.site.pages.rules else "",
             enrols="yes"
             if kind == "desk" and request.site.auth.settings.has_security_level
             else "",

@@ -1,4 +1,4 @@
-"""The "?" of a tablet opens the manual within the sitting."""
+"""A tablet's menu opens the manual within the sitting."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ async def test_it_outlasts_a_failed_request_and_a_vote_comes_over_it(hall: Hall)
     await hall.open(*VOTING)
     tablet = await dressed(hall, "phone", "dark", "vi")
     await tablet.page.route("**/help/*", lambda route: route.abort(), times=1)
-    await tablet.key("Hướng dẫn").click()
+    await tablet.other("Hướng dẫn")
     await tablet.key("Thử lại").click()
     await reads(tablet.page, "delegate")
     await looked_over(tablet, "manual")

@@ -85,7 +85,7 @@ async def test_a_vote_keeps_its_version_on_every_screen(hall: Hall) -> None:
         await hall.ask(CloseVote(vote=vote))
         hall.wire.mend()
         await tablet.says("Đổi phiếu quá muộn. Phiếu được tính: Tán thành")
-        marks = tablet.page.locator(".top .who > span")
+        marks = tablet.page.locator(".top .marks-line")
         await marks.evaluate(RECORDING)
         await pictured(tablet.page, PICTURES / "late.png")
         assert await marks.evaluate("(it) => it.firstChild.offsetWidth <= it.clientWidth")

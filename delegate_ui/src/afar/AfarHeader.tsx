@@ -8,7 +8,6 @@ import { Menu } from "../../../hub/client/parts/Menu.tsx";
 import { linkShown } from "../../../hub/client/told.ts";
 import { calling } from "../acts.ts";
 import { CallSecretary, Marks, Time } from "../Header.tsx";
-import { HelpKey } from "../Help.tsx";
 import { belongsTo, ownName, siteOf } from "../people.ts";
 import { say } from "../words.ts";
 import { menuActs, viewActs } from "./acts.ts";
@@ -28,7 +27,6 @@ export function AfarHeader({ afar }: AfarProps): JSX.Element {
       <div class="who"><b class="serif">{site ? say("tablet.afar.room_name", { name: site }) : session.value?.name}</b><span><Marks tablet={tablet} /><span class="af-me">{who}</span></span></div>
       {site ? <Calls afar={afar} /> : <Views afar={afar} />}
       <div class="af-hour"><Time tablet={tablet} />{link.kind !== "lost" && <LinkState link={link} />}</div>
-      <HelpKey tablet={tablet} />
       <Menu acts={menuActs(afar)} label={say("tablet.other_acts")} look="bare" />
     </header>
   );

@@ -1,4 +1,4 @@
-/** The documents' places on the tablet: under an item, in the head, and as a page of their own. */
+/** The documents' places on the tablet: under an item, and as a page of their own. */
 
 import type { JSX } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
@@ -9,7 +9,7 @@ import { Panel } from "../Panel.tsx";
 import type { Tablet } from "../tablet.ts";
 import { SessionCount } from "./offline/Status.tsx";
 import { ShelfList } from "./ShelfList.tsx";
-import { hasDocuments, isReading, maySearch, toSearch, toShelf } from "./showing.ts";
+import { hasDocuments, isReading, toSearch, toShelf } from "./showing.ts";
 
 const count = ({ reader }: Tablet): number => reader.shelf.value?.documents.length ?? 0;
 
@@ -37,12 +37,6 @@ export function ItemDocuments({ tablet, item }: { tablet: Tablet; item?: string 
       )}
     </>
   );
-}
-
-export function DocumentKeys({ tablet }: { tablet: Tablet }): JSX.Element | null {
-  // A speaker's microphone needs the room.
-  if (!hasDocuments(tablet)) return maySearch(tablet) && !tablet.live.parts.own.value?.speaking ? <SearchKey tablet={tablet} /> : null;
-  return <><Key look="plain" icon="page" class="rd-shelf" onPress={() => toShelf(tablet)}>{say("reader.documents")}</Key><SearchKey tablet={tablet} /></>;
 }
 
 export function PageKept({ tablet }: { tablet: Tablet }): JSX.Element | null {

@@ -1,6 +1,6 @@
 /** "Việc khác": the acts that are not due, the dangerous ones last and apart. */
 
-import type { JSX } from "preact";
+import type { ComponentChildren, JSX } from "preact";
 import { useEffect, useId, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { step } from "./focus.ts";
 import { Icon } from "./Icon.tsx";
@@ -25,9 +25,11 @@ export interface MenuProps {
   label: string;
   look: NonNullable<KeyProps["look"]>;
   shortcut?: string;
+  /** Facts below the entries, such as the state of the connection. */
+  note?: ComponentChildren;
 }
 
-export function Menu({ acts, label, look, shortcut }: MenuProps): JSX.Element {
+export function Menu({ acts, label, look, shortcut, note }: MenuProps): JSX.Element {
   const [open, setOpen] = useState(false);
   const root = useRef<HTMLDivElement>(null);
   const id = useId();
@@ -49,7 +51,7 @@ export function Menu({ acts, label, look, shortcut }: MenuProps): JSX.Element {
       >
         {bare ? undefined : label}
       </Key>
-      {open && <Acts acts={acts} id={id} label={label} root={root} close={close} />}
+      {open && <Acts acts={acts} id={id} label={label} note={note} root={root} close={close} />}
     </div>
   );
 }
@@ -76,11 +78,12 @@ interface ActsProps {
   acts: readonly MenuAct[];
   id: string;
   label: string;
+  note: ComponentChildren;
   root: { current: HTMLElement | null };
   close: (back: boolean) => void;
 }
 
-function Acts({ acts, id, label, root, close }: ActsProps): JSX.Element {
+function Acts({ acts, id, label, note, root, close }: ActsProps): JSX.Element {
   const list = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     const key = root.current?.querySelector("button")?.getBoundingClientRect();
@@ -107,7 +110,7 @@ function Acts({ acts, id, label, root, close }: ActsProps): JSX.Element {
   };
   const ordered = [...acts.filter((act) => !act.danger), ...acts.filter((act) => act.danger)];
   return (
-    <div class="acts" id={id} role="menu" aria-label={label} ref={list} onKeyDown={onKeyDown}>
+    <div class="acts" id={id} role="menu" aria-label={label} aria-describedby={note ? `${id}-note` : undefined} ref={list} onKeyDown={onKeyDown}>
       {ordered.map((act) => (
         <button
           key={act.id}
@@ -127,6 +130,7 @@ function Acts({ acts, id, label, root, close }: ActsProps): JSX.Element {
           <span>{act.label}{act.off !== undefined && <small>{act.off}</small>}</span>
         </button>
       ))}
+      {note && <div class="menu-note" id={`${id}-note`}>{note}</div>}
     </div>
   );
 }
