@@ -219,14 +219,13 @@ class Story:
         return self._chance.choices(list(Choice), WEIGHTS)[0]
 
     def _leave_in_the_middle(self, item: Item) -> None:
-        """Leave a speaker at home on the floor, three waiting, and drafts to be voted on."""
+        """Leave a speaker in the hall on the floor, three waiting, and drafts to be voted on."""
         self._procedure.leave_to_visitors()
         self._at = max(self._at, self._now - 9 * MINUTE)
         self._do(self._chair, StartItem(item=item.id))
         self._do(self._chair, OpenRegistration(), 10)
         self._connect_those_afar()
-        first, *later = self._delegates()[6:40:14]
-        for person in (first, *cast.FIGURES, *later):
+        for person in (*self._delegates()[6:40:14], *cast.FIGURES):
             self._do(person, AskToSpeak(), 15)
         queue = self._meeting.rooms[HALL].queue
         self._do(self._chair, GiveFloor(request=queue[0]), 5)

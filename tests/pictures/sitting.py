@@ -9,12 +9,11 @@ from hub.auth.service import Door
 from hub.meeting.base import HALL, CommandContext
 from hub.meeting.kinds import AttendanceKind, SeriesKind
 from hub.meeting.sitting.sittings import ResumeSitting
-from hub.meeting.speaking.floor import EndSpeech, GiveFloor
+from hub.meeting.speaking.floor import EndSpeech
 from hub.meeting.speaking.speakers import AskToSpeak, WithdrawRequest
 from hub.meeting.votes.amendments import ProposeAmendment
 from hub.meeting.votes.series import PrepareSeries, TakeOut
 from hub.wire import Signal
-from nghitruong.demo import cast
 from nghitruong.demo.decisions import load_decisions as left
 from nghitruong.demo.story import MINUTE, Story
 from tests.pictures import voting
@@ -46,10 +45,8 @@ def tell(send: SubmitCommand, now: int) -> None:
         noting(CommandContext(who, now - MINUTE), command)
 
     Story(plan(), now - MINUTE).tell(noting)
-    hall = told[0].rooms[HALL]
-    do(CHAIR, EndSpeech(speech=hall.speech.id if hall.speech else ""))
-    do(cast.FIGURE_IN_ROOM, WithdrawRequest(request=hall.queue[0]))  # no camera plays here
-    do(CHAIR, GiveFloor(request=hall.queue[1]))
+    for request in told[0].rooms[HALL].queue[1:]:  # no camera plays here
+        do(told[0].requests[request].person, WithdrawRequest(request=request))
     for person in (*AT_TABLETS.values(), "HG028"):
         do(person, AskToSpeak())
 

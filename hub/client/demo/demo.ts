@@ -48,7 +48,7 @@ function guideVote(guide: HTMLElement, form: HTMLFormElement): void {
   const show = (step: string): void => {
     if (step === shown) return;
     shown = guide.dataset.step = step;
-    for (const line of guide.querySelectorAll("p")) line.hidden = line.dataset.line !== step;
+    for (const line of guide.querySelectorAll<HTMLElement>("[data-line]")) line.hidden = line.dataset.line !== step;
     form.hidden = !CAN_START_AGAIN.includes(step);
     for (const screen of document.querySelectorAll(".screen")) {
       const next = screen.classList.toggle("next", screen.id === SCREEN_AT_STEP[step]);

@@ -27,6 +27,7 @@ from nghitruong.demo.orders import GUIDED_SECONDS
 EXTEND_BELOW = 120 * SECOND  # a hidden tab polls only once a minute
 ENOUGH_BALLOTS = 0.75  # of those present; some never press
 WAIT_FOR_OTHERS = 20 * SECOND
+ROAD_ITEM = "i41"  # under way when the demonstration starts
 
 
 class Step(StrEnum):
@@ -54,14 +55,14 @@ class GuidedVote:
     """Keeps no state of its own: every decision is read from the sitting."""
 
     def __init__(self, site: Site, delegate: str) -> None:
-        self._site, self._delegate = site, delegate
+        self.site, self._delegate = site, delegate
 
     @property
-    def _meeting(self) -> Meeting:
-        return self._site.at_hand()
+    def meeting(self) -> Meeting:
+        return self.site.at_hand()
 
     def step(self) -> Step:
-        vote = current_vote(self._meeting)
+        vote = current_vote(self.meeting)
         if vote is None or vote.stage is VoteStage.ANNULLED:
             return Step.IDLE
         if not is_guided(vote) or vote.stage is VoteStage.PREPARED or vote.halt:
@@ -73,68 +74,78 @@ class GuidedVote:
             return Step.MISSED
         return Step.RESULT if vote.stage is VoteStage.DECLARED else Step.DECLARE
 
+    def subject(self) -> str:
+        """Return the catalogue key of a sentence that says what the current vote is about."""
+        vote = current_vote(self.meeting)
+        if vote is None or not is_guided(vote):
+            return ""
+        if vote.about:
+            return "demo.subject_procedure"
+        return "demo.subject_road" if vote.item == ROAD_ITEM else "demo.subject_draft"
+
     def start(self) -> None:
         """Have a vote open for the visitor, or raise UserError with what prevents it."""
-        refuse_closed_session(self._meeting)
-        if not self._meeting.simulation:
-            self._send(SwitchSimulation(on=True))
+        refuse_closed_session(self.meeting)
+        if not self.meeting.simulation:
+            self.send(SwitchSimulation(on=True))
         if self.step() is Step.VOTE:
             self.advance()
             return
         self.finish()
-        if (own := current_vote(self._meeting)) and own.stage in UNDECIDED:
+        if (own := current_vote(self.meeting)) and own.stage in UNDECIDED:
             raise UserError("another_vote_undecided")
-        self._make_hall_ready()
+        self.make_hall_ready()
         self._prepare()
-        vote = self._meeting.rooms[HALL].vote or ""
-        repeats = results_of(self._meeting).replaces(vote)
+        vote = self.meeting.rooms[HALL].vote or ""
+        repeats = results_of(self.meeting).replaces(vote)
         reason = text("vi", "demo.vote_repeated") if repeats else None
-        self._send(OpenVote(vote=vote, repeat_reason=reason))
+        self.send(OpenVote(vote=vote, repeat_reason=reason))
 
     def advance(self) -> None:
         """Keep the vote open until the visitor has voted; close it once most others have too."""
-        vote, now = current_vote(self._meeting), self._site.now()
+        vote, now = current_vote(self.meeting), self.site.now()
         if vote is None or self.step() not in (Step.VOTE, Step.WAIT):
             return
         with suppress(UserError):  # the desk or the clock was quicker
             if vote.closes_at is None:  # the hub was restarted
-                self._send(ContinueVote(vote=vote.id))
+                self.send(ContinueVote(vote=vote.id))
                 self.advance()  # it continues with only a few seconds
             elif press := vote.ballots.get(self._delegate):
                 enough = len(vote.ballots) >= ENOUGH_BALLOTS * len(frozen_of(vote).roll)
                 if enough or now - press.at > WAIT_FOR_OTHERS:
-                    self._send(CloseVote(vote=vote.id))
+                    self.send(CloseVote(vote=vote.id))
             elif vote.closes_at - now < EXTEND_BELOW:
-                self._send(ExtendVote(vote=vote.id, seconds=GUIDED_SECONDS // 2))
+                self.send(ExtendVote(vote=vote.id, seconds=GUIDED_SECONDS // 2))
 
     def finish(self) -> None:
         """End a guided vote that was left undecided. The visitor's own votes are left alone."""
-        vote = current_vote(self._meeting)
+        vote = current_vote(self.meeting)
         if vote is None or not is_guided(vote) or vote.stage not in UNDECIDED:
             return
         if self.step() is Step.DECLARE:
-            self._send(DeclareResult(vote=vote.id))
+            self.send(DeclareResult(vote=vote.id))
         else:
-            self._send(AnnulVote(vote=vote.id, reason=text("vi", "demo.vote_abandoned")))
+            self.send(AnnulVote(vote=vote.id, reason=text("vi", "demo.vote_abandoned")))
 
-    def _make_hall_ready(self) -> None:
-        sitting = self._meeting.sittings.get(self._meeting.sitting or "")
+    def make_hall_ready(self) -> None:
+        """End any break, speech or presentation, and check the visitor in."""
+        sitting = self.meeting.sittings.get(self.meeting.sitting or "")
         if sitting and sitting.stage is Stage.SUSPENDED:
-            self._send(ResumeSitting(sitting=sitting.id))
-        sitting = require_open_sitting(self._meeting)
-        if not is_entitled(self._meeting, self._delegate):
-            self._send(CheckIn(sitting=sitting.id), self._delegate)
+            self.send(ResumeSitting(sitting=sitting.id))
+        sitting = require_open_sitting(self.meeting)
+        if not is_entitled(self.meeting, self._delegate):
+            self.send(CheckIn(sitting=sitting.id), self._delegate)
         # Ending a point of order gives the floor back to the speaker it interrupted.
-        while speech := self._meeting.rooms[HALL].speech:
-            self._send(EndSpeech(speech=speech.id))
-        if presentation := self._meeting.presentations.get(HALL):
-            self._send(StopPresenting(presentation=presentation.id))
-        if not self._meeting.rooms[HALL].scene.follow:
-            self._send(FollowMeeting())
+        while speech := self.meeting.rooms[HALL].speech:
+            self.send(EndSpeech(speech=speech.id))
+        if presentation := self.meeting.presentations.get(HALL):
+            self.send(StopPresenting(presentation=presentation.id))
+        if not self.meeting.rooms[HALL].scene.follow:
+            self.send(FollowMeeting())
 
     def _prepare(self) -> None:
         """Put the draft under way to the vote, again if need be; else a question of procedure."""
-        meeting = self._meeting
+        meeting = self.meeting
         item = meeting.items.get(meeting.rooms[HALL].item or "")
         if item and item.kind is ItemKind.VOTE:
             on_draft = (
@@ -146,14 +157,15 @@ class GuidedVote:
                 title=item.title, item=item.id, seconds=GUIDED_SECONDS, repeats=last
             )
             with suppress(UserError):  # an amendment comes first, for instance
-                self._send(draft)
+                self.send(draft)
                 return
         title, about = text("vi", "demo.procedural_question"), Subject(kind=SubjectKind.PROCEDURE)
-        self._send(PrepareVote(title=title, about=about, seconds=GUIDED_SECONDS))
+        self.send(PrepareVote(title=title, about=about, seconds=GUIDED_SECONDS))
 
-    def _send(self, command: Command, person: str = "") -> None:
-        sessions = self._site.sessions
+    def send(self, command: Command, person: str = "") -> None:
+        """Send a command in the name of the chair, or of another person."""
+        sessions = self.site.sessions
         context = CommandContext(
-            person or self._meeting.rooms[HALL].presiding or "", self._site.now()
+            person or self.meeting.rooms[HALL].presiding or "", self.site.now()
         )
         sessions.ask(sessions.current() or 1, context, [(secrets.token_hex(12), command)])

@@ -1,5 +1,6 @@
 """The start page, the three screens side by side, and the ways into roles and tasks."""
 
+from contextlib import suppress
 from functools import cache, partial
 from threading import Lock
 from urllib.parse import urlencode, urlsplit
@@ -23,16 +24,19 @@ from hub.web.links import qr_data_uri
 from hub.web.rendering import create_environment, render_to_string, with_cookies
 from hub.web.requests import Endpoint, PageRequest, build_request, get_endpoint, post_endpoint
 from nghitruong.demo.links import DemoLinks, current_links
+from nghitruong.demo.web.debate import Debate
 from nghitruong.demo.web.guided_vote import GuidedVote, Step
 from nghitruong.demo.web.tasks import TASKS, preparation
 from office.kit.rendering import static_url
 
 START, VOTE = "/demo", "/demo/vote"
 COOKIE_SECONDS = 30 * 24 * 3600
-ROLE_GROUPS = {
-    "hall": ("chair", "delegate", "display", "secretary", "counter", "chair_tablet"),
-    "office": ("clerk", "committee", "official", "commune", "administrator"),
-    "remote": ("home", "remote", "operator", "observer", "technician"),
+MAIN_ROLES = ("chair", "delegate", "display", "secretary", "clerk", "home")
+OFFICE_ROLES = ("clerk", "committee", "official", "commune", "administrator")
+OTHER_ROLES = {
+    "hall": ("counter", "chair_tablet"),
+    "office": tuple(role for role in OFFICE_ROLES if role not in MAIN_ROLES),
+    "remote": ("remote", "operator", "observer", "technician"),
 }
 NEEDS_FRESH_START = ("session_closed", "no_sitting_open")
 
@@ -93,10 +97,11 @@ class DemoPages:
         return _show(
             request,
             "start",
-            tasks=[name for name, task in TASKS.items() if task.role in self._links],
+            tasks=[name for name in TASKS if self._offers(request, name)],
+            main_roles=[role for role in MAIN_ROLES if role in self._links],
             groups={
                 name: [role for role in roles if role in self._links]
-                for name, roles in ROLE_GROUPS.items()
+                for name, roles in OTHER_ROLES.items()
             },
             ways=ways,
             tablets=[] if is_local(settings) else tablets,
@@ -104,26 +109,34 @@ class DemoPages:
             on_portal=on_portal,
         )
 
+    def _offers(self, request: PageRequest, task: str) -> bool:
+        lacks_media = task == "video" and request.site.auth.settings.media == "off"
+        return task in TASKS and TASKS[task].role in self._links and not lacks_media
+
     def _enter_role(self, request: PageRequest) -> Response:
         role = request.path["role"]
         if role not in self._links:
             return _not_found(request)
+        if role not in OFFICE_ROLES:
+            with self._voting, suppress(UserError):  # a real session is left alone
+                Debate(self._vote(request)).resume(keep_remote_speaker=role == "display")
         self._sign_in(request, role)
         if rights.is_only_room_operator(
             request.user.roles
         ):  # or the tablet would stay the delegate's
             users.clear_session_cookie(request.site, request.user, Door.SEAT)
-        return request.redirect(
-            "/office" if role in ROLE_GROUPS["office"] else desks.home_path(request)
-        )
+        return request.redirect("/office" if role in OFFICE_ROLES else desks.home_path(request))
 
     def _enter_task(self, request: PageRequest) -> Response:
-        task = TASKS.get(request.path["task"])
-        if task is None or task.role not in self._links:
+        name = request.path["task"]
+        if not self._offers(request, name):
             return _not_found(request)
-        if task.role == "delegate":  # a vote would cover the document
-            with self._voting:
-                self._vote(request).finish()
+        task = TASKS[name]
+        with self._voting:
+            if name == "video":
+                Debate(self._vote(request)).call_remote_speaker()
+            elif task.role == "delegate":  # a vote would cover the document
+                Debate(self._vote(request)).resume()
         self._sign_in(request, task.role)
         return request.redirect(request.user.path)
 
@@ -148,9 +161,9 @@ class DemoPages:
         signed_in = {role: self._sign_in(request, role) for role in ("display", "delegate")}
         signed_in["chair"] = desk.session.id
         request.user.session = None  # the forms belong to the browser, and outlast these sign-ins
-        return _show(
-            request, "vote", signed_in=signed_in, steps=Step, step=self._vote(request).step()
-        )
+        vote = self._vote(request)
+        values = {"steps": Step, "step": vote.step(), "subject": vote.subject()}
+        return _show(request, "vote", signed_in=signed_in, **values)
 
     def _step(self, request: PageRequest) -> Response:
         living = sessions.active_sessions(request.site.auth, request.now)

@@ -55,6 +55,7 @@ TASKS = {
     "read": Task("delegate", _document, "/tablet", "intake.demo"),
     "answer": Task("official", _petition, ANSWERS),
     "sign": Task("chair", _resolution, SIGNING, "resolutions.demo"),
+    "video": Task("display", lambda _: "/display", "/display"),
 }
 
 

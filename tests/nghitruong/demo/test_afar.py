@@ -126,6 +126,7 @@ async def test_the_wall_shows_and_plays_them_at_once_after_a_break_and_in_the_ne
     links: Links,
 ) -> None:
     async with a_machine() as machine, desk_of(links["chair"]) as desk:
+        await desk.ask(GiveFloor(request=desk.parts["floor"]["order"][1]))
         wall = await visit(machine, links["wall"], (1920, 1080))
         await wall.wait_for_url("**/display*")
         await moves(wall)
@@ -135,7 +136,7 @@ async def test_the_wall_shows_and_plays_them_at_once_after_a_break_and_in_the_ne
         await picture(wall, "demo-wall")
         await desk.ask(SuspendSitting(sitting="B5"))
         await desk.ask(ResumeSitting(sitting="B5"))
-        await desk.ask(GiveFloor(request=desk.parts["floor"]["order"][0]))
+        await desk.ask(GiveFloor(request=desk.parts["floor"]["order"][1]))
         await hall_hears(desk, ROOM)
         await next_sitting(desk)
         await desk.ask(GiveFloorTo(person=cast.FIGURE_AT_HOME))
@@ -154,6 +155,7 @@ async def test_a_visitor_far_away_sees_and_hears_the_speaker_and_then_the_hall(
     links: Links, role: str
 ) -> None:
     async with a_machine(camera=True) as machine, desk_of(links["chair"]) as desk:
+        await desk.ask(GiveFloor(request=desk.parts["floor"]["order"][1]))
         page = await visit(machine, links[role])
         await page.click("form[action='/in'] button")
         if role == "observer":
@@ -163,8 +165,8 @@ async def test_a_visitor_far_away_sees_and_hears_the_speaker_and_then_the_hall(
         await moves(page)
         assert await machine.card.sounds()
         await picture(page, f"demo-{role}")
-        await desk.ask(GiveFloor(request=desk.parts["floor"]["order"][1]))
-        await page.get_by_text("Trịnh Công Hậu").first.wait_for()
+        await desk.ask(GiveFloor(request=desk.parts["floor"]["order"][0]))
+        await page.get_by_text("Hoàng Thị Lệ Hằng").first.wait_for()
         await moves(page)
         assert await machine.card.sounds()
         await picture(page, f"demo-{role}-hall")

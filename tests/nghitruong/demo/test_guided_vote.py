@@ -10,13 +10,17 @@ from hub.clock import localtime
 from hub.meeting.agenda.agenda import FinishItem, StartItem
 from hub.meeting.base import HALL, HUB_ACTOR, SECOND, CommandContext, UserError
 from hub.meeting.kinds import Choice
+from hub.meeting.media.remote_floor import AutoPauseClock
 from hub.meeting.sitting.demonstration import SwitchSimulation
 from hub.meeting.sitting.sittings import CloseSitting, SuspendSitting
+from hub.meeting.speaking.floor import EndSpeech
 from hub.meeting.votes.ballots import CastBallot
 from hub.meeting.votes.vote_end import CloseVote, MarkInterrupted
 from hub.meeting.votes.vote_results import DeclareResult
 from hub.meeting.votes.vote_start import OpenVote, PrepareVote
+from nghitruong.demo import cast
 from nghitruong.demo.story import Story, demonstration_plan, shift_dates
+from nghitruong.demo.web.debate import Debate
 from nghitruong.demo.web.guided_vote import GuidedVote, Step, current_vote
 
 NOW, VISITOR = 1_783_564_200 * SECOND, "HG010"
@@ -134,3 +138,56 @@ def test_a_closed_sitting_is_refused(hall):
     hall.do(CloseSitting(sitting=hall.at_hand().sitting))
     with pytest.raises(UserError, match="no_sitting_open"):
         hall.guide.start()
+
+
+def is_alive(hall):
+    """Whether somebody in the hall speaks with time to spare, and somebody in the hall is next."""
+    meeting = hall.at_hand()
+    room = meeting.rooms[HALL]
+    if room.speech is None or (room.speech.ends_at or 0) < hall.time + 60 * SECOND:
+        return False
+    people = (room.speech.person, meeting.requests[room.queue[0]].person)
+    return all(meeting.people[person].room == HALL for person in people)
+
+
+def test_the_demonstration_starts_alive_and_is_left_so(hall):
+    before = hall.at_hand()
+    Debate(hall.guide).resume()
+    assert is_alive(hall)
+    assert hall.at_hand() is before
+
+
+@pytest.mark.parametrize(
+    ("visit", "item"),
+    [
+        (Hall.hold_vote, "i42"),
+        (lambda hall: hall.guide.start(), "i41"),
+        (lambda hall: hall.step_after(3600), "i41"),
+    ],
+)
+def test_debate_resumes_after_a_trial_or_a_long_absence(hall, visit, item):
+    visit(hall)
+    assert not is_alive(hall)
+    Debate(hall.guide).resume()
+    assert is_alive(hall)
+    assert hall.at_hand().rooms[HALL].item == item
+
+
+def test_debate_does_not_resume_over_a_visitors_own_work(hall):
+    speech = hall.at_hand().rooms[HALL].speech
+    for command in (EndSpeech(speech=speech.id), PrepareVote(title="Another question")):
+        hall.do(command)
+        before = hall.at_hand()
+        Debate(hall.guide).resume()
+        assert hall.at_hand() is before
+
+
+def test_a_remote_speaker_is_called_only_on_request(hall):
+    Debate(hall.guide).call_remote_speaker()
+    speech = hall.at_hand().rooms[HALL].speech
+    assert speech.person == cast.FIGURE_AT_HOME
+    hall.do(AutoPauseClock(speech=speech.id, since=hall.time), HUB_ACTOR)
+    Debate(hall.guide).resume(keep_remote_speaker=True)
+    assert not is_alive(hall)
+    Debate(hall.guide).resume()
+    assert is_alive(hall)

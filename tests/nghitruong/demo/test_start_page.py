@@ -5,6 +5,7 @@ from types import SimpleNamespace
 
 import httpx
 import pytest
+from playwright.async_api import expect
 
 from hub.meeting.votes.vote_results import AnnulVote
 from hub.meeting.votes.vote_start import OpenVote, PrepareVote
@@ -15,6 +16,7 @@ from tests.browsing import faults_on
 from tests.chair_console.page import settled
 from tests.hub.served import PatientScreen
 from tests.nghitruong.cli.running import running
+from tests.pace import PATIENCE_MS
 from tests.ports import free_port
 
 pytestmark = [pytest.mark.no_cover, pytest.mark.timeout(120)]
@@ -79,8 +81,21 @@ async def test_a_vote_in_three_clicks(demo, browser):
 
     await button(page, "English").click()
     await button(page, "Vote again").wait_for()
+    await page.get_by_text("The council is deciding whether").wait_for()
     for screen in (tablet, desk, display):
         await screen.locator("html[lang=en] .vd").first.wait_for()
+
+
+@pytest.mark.slow
+async def test_after_a_trial_the_chair_meets_a_running_clock_and_no_warning(demo, browser):
+    page = await visitor(browser)
+    for card in ("Biểu quyết thử với ba lần bấm", "Chủ tọa"):
+        await page.goto(demo.address)
+        await page.get_by_text(card, exact=True).click()
+    await page.locator(".stage .drum").wait_for()
+    time = await page.locator(".stage .drum .dt b").inner_text()
+    await expect(page.locator(".stage .drum .dt b")).not_to_have_text(time, timeout=PATIENCE_MS)
+    assert await page.locator(".away, .wall-trouble, .audible").count() == 0
 
 
 @pytest.mark.slow
@@ -93,6 +108,7 @@ async def test_each_task_card_leads_to_a_task_that_can_be_finished(demo, browser
 
     await page.goto(demo.address)
     assert await faults_on(page) == []
+    assert await page.locator(".roles .card:visible").count() == 6
 
     await choose("Ký nghị quyết")  # first, since it may still be in the making
     await page.get_by_role("link", name="Ký văn bản").click()
@@ -174,9 +190,9 @@ def test_each_role_card_leads_to_its_screen(demo, client):
         "/desk": ["chair", "secretary"],
         "/tablet": [
             "delegate",
+            "home",
             "counter",
             "chair_tablet",
-            "home",
             "remote",
             "operator",
             "observer",
