@@ -6,12 +6,23 @@ import os
 import shutil
 import subprocess
 from pathlib import Path
+from typing import TYPE_CHECKING
 
 from tests.machine import require
+
+if TYPE_CHECKING:
+    import hub.clock
 
 LIBRARIES = sorted(Path("/usr/lib").glob("*/faketime/libfaketime.so.1"))
 # libfaketime takes the place of what scripts/on-day has loaded, so it is told of that day.
 ON_DAY = int(os.environ.get("ON_DAY_AHEAD") or 0)
+
+
+def stop_clock(clock: hub.clock.Clock, now: int) -> None:
+    """Hold a hub's clock in this process at `now`. Only `clock.set_to` moves it afterwards."""
+    steady = clock.steady()
+    clock.steady = lambda: steady
+    clock.set_to(now)
 
 
 class Clock:

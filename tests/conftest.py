@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING
 import pytest
 import pytest_asyncio
 from hypothesis import HealthCheck, settings
+from playwright import async_api, sync_api
 from playwright.sync_api import sync_playwright
 
 import hatch_build
@@ -23,7 +24,7 @@ from tests.hub.forked import ForkedFunctionChild, ForkedHub, start_server
 from tests.hub.served import Hub, a_hub
 from tests.machine import require
 from tests.migrated import lay_out, migrated_files, replay_migrations
-from tests.pace import Pace
+from tests.pace import PATIENCE_MS, Pace
 from tests.servers import REPEATED_ON_POSTGRES, Postgres, RedisServer, running
 
 if TYPE_CHECKING:
@@ -61,6 +62,10 @@ settings.register_profile(
     "repeatable", settings.get_profile("exploring"), derandomize=True, database=None
 )
 settings.load_profile("exploring" if "EXPLORE" in os.environ else "repeatable")
+
+# Playwright's assertions ignore a page's default timeout, and would give up after five seconds.
+async_api.expect.set_options(timeout=PATIENCE_MS)
+sync_api.expect.set_options(timeout=PATIENCE_MS)
 
 
 def pytest_sessionstart(session: pytest.Session) -> None:

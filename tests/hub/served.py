@@ -170,7 +170,7 @@ class Hub:
         """Ask the process to stop, and return its status."""
         assert self.process is not None
         self.process.terminate()
-        return self.process.wait(20)
+        return self.process.wait(PATIENCE)
 
     def cookies(self, person: str, door: Door = Door.SEAT, device: str = "") -> dict[str, str]:
         """Sign somebody in and return the browser's cookie."""

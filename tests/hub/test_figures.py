@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 import json
 import re
+import time
 from collections import Counter
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
@@ -31,7 +32,6 @@ if TYPE_CHECKING:
 
 TOKEN = "a-token-that-a-scraper-brings-with-it"
 GUIDE = Path(__file__).parents[2] / "docs/operate/watching.md"
-SECONDS = 20.0
 EVERY_SECONDS = 0.1
 
 Series = dict[tuple[str, frozenset[tuple[str, str]]], float]
@@ -76,7 +76,7 @@ async def until(hub: Hub, true: Callable[[Any], bool], person: str = TECHNICIAN)
     """Ask as the technician's page does until it shows what is wanted."""
     cookies = hub.cookies(person, Door.DESK)
     async with (
-        asyncio.timeout(SECONDS),
+        asyncio.timeout(PATIENCE),
         AsyncClient(base_url=hub.url, cookies=cookies, timeout=PATIENCE) as browser,
     ):
         while not true(now := (await browser.get("/watch/now")).json()):  # noqa: ASYNC110
@@ -89,6 +89,7 @@ def one(now: Any, person: str) -> Any:
 
 
 async def test_a_scraper_reads_what_the_hub_did(hub: Hub) -> None:
+    began = time.monotonic()
     async with hub.screen(CHAIR, "desk") as desk, hub.screen("W1", "hall"), hub.screen("A7") as a7:
         await desk.ask(OpenSitting(sitting="B1"))
         await desk.ask(ShowScene(kind=SceneKind.NOTICE, text="Thông báo"))
@@ -106,7 +107,7 @@ async def test_a_scraper_reads_what_the_hub_did(hub: Hub) -> None:
     assert of(found, "commands_total", command="OpenSitting", outcome="refused") == 1
     assert of(found, "commands_total", command="unreadable", outcome="refused") == 1
     assert of(found, "commit_seconds_count") == 3
-    assert 0 < of(found, "commit_seconds_sum") < SECONDS
+    assert 0 < of(found, "commit_seconds_sum") < time.monotonic() - began
     assert of(found, "batch_commands_sum") == 3
     assert of(found, "fanout_seconds_count", way="at_once") == 3
     assert of(found, "sessions") == 1
@@ -117,11 +118,12 @@ async def test_a_scraper_reads_what_the_hub_did(hub: Hub) -> None:
 
 @pytest.mark.slow
 async def test_fan_out_is_counted_after_the_commit_and_takes_no_time_backwards(hub: Hub) -> None:
+    began = time.monotonic()
     async with hub.screen(CHAIR, "desk") as desk, hub.screen("W1", "hall"):
         await desk.ask(OpenSitting(sitting="B1"))
         found = series(await scraped(hub))
     spent = of(found, "fanout_seconds_sum", way="at_once")
-    assert 0 < spent < SECONDS
+    assert 0 < spent < time.monotonic() - began
     assert of(found, "fanout_seconds_bucket", way="at_once", le="+Inf") == 1
 
 
@@ -132,9 +134,9 @@ async def test_screens_dropped_and_sockets_refused_are_counted_by_reason(hub: Hu
         assert (await rude.end()).reason == "bad_frame"
     for cookies in ({"nt-seat": "made up"}, {}):
         async with hub.screen_with(cookies, "tablet") as screen:
-            await asyncio.wait_for(screen.closed.wait(), SECONDS)
+            await asyncio.wait_for(screen.closed.wait(), PATIENCE)
     async with hub.screen("A7", "tablet", room="nowhere") as screen:
-        await asyncio.wait_for(screen.closed.wait(), SECONDS)
+        await asyncio.wait_for(screen.closed.wait(), PATIENCE)
     found = series(await scraped(hub))
     assert of(found, "screens_dropped_total", reason="bad_frame") == 1
     assert of(found, "sockets_refused_total", reason="not_signed_in") == 2
@@ -226,7 +228,7 @@ async def test_whoever_signed_out_is_not_lost(hub: Hub) -> None:
             form = {"token": token[1]}
             sent = await browser.post("/account/others", data=form, headers={"origin": hub.url})
             assert sent.status_code == 303
-        await asyncio.wait_for(a7.closed.wait(), SECONDS)
+        await asyncio.wait_for(a7.closed.wait(), PATIENCE)
         assert a7.gone == "revoked"
     now = await until(hub, lambda now: one(now, "A8").get("state") == "lost")
     assert one(now, "A7") == {}

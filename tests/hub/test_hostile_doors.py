@@ -41,7 +41,7 @@ async def answer_to(hub: Hub, request: bytes, source: str = "127.0.0.1") -> byte
     """Return the first line of what the hub answers."""
     reader, writer = await connected(hub, source)
     writer.write(request)
-    async with asyncio.timeout(10):
+    async with asyncio.timeout(PATIENCE):
         line = await reader.readline()
     writer.close()
     return line.strip()

@@ -7,6 +7,7 @@ import gc
 import threading
 import weakref
 from contextlib import asynccontextmanager
+from types import SimpleNamespace
 from typing import TYPE_CHECKING
 
 import pytest
@@ -144,13 +145,22 @@ async def test_a_session_that_another_process_brings_in_comes_first_if_it_does(h
 async def test_whoever_opens_a_long_session_is_told_how_far_it_is(
     hub: Hub, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(replay, "BATCH_SIZE", 1)
-    monkeypatch.setattr(replay, "PAUSE_SECONDS", 0.1)
+    paused, may_go_on = threading.Event(), threading.Event()
+
+    def pause(_seconds: float) -> None:
+        paused.set()
+        assert may_go_on.wait(PATIENCE)
+
     async with a_house(hub) as house:
+        monkeypatch.setattr(replay, "BATCH_SIZE", 1)
+        monkeypatch.setattr(replay, "time", SimpleNamespace(sleep=pause))
+        loading = asyncio.create_task(asyncio.to_thread(house.pages.meeting, 4, PATIENCE))
+        assert await asyncio.to_thread(paused.wait, PATIENCE)
         with pytest.raises(SessionLoading) as told:
-            await asyncio.to_thread(house.pages.meeting, 4, 0.25)
+            await asyncio.to_thread(house.pages.meeting, 4, 0.01)
+        may_go_on.set()
         assert 0 < told.value.percent < 100
-        whole = await asyncio.to_thread(house.pages.meeting, 4, 30.0)
+        whole = await loading
         with hub.engine.connect() as connection:
             assert whole.number == journal.head(connection, 4).number
 

@@ -9,6 +9,7 @@ import pytest
 
 from hub.vote_signal import FILE_NAME, MAX_WAIT_SECONDS, should_wait_for_vote
 from nghitruong.app.vote_priority import PAGES_AT_ONCE, VotePriority
+from tests.pace import PATIENCE
 
 
 def test_full_collections_wait_until_the_last_vote_is_over(tmp_path):
@@ -51,7 +52,7 @@ async def test_office_pages_are_made_in_turns_and_sent_together(voting, path, at
 
     scope = {"method": "GET", "path": path}
     priority.set_voting(1, voting)
-    async with asyncio.timeout(5):
+    async with asyncio.timeout(PATIENCE):
         await asyncio.gather(
             *(priority.serve(page, scope, None, lambda _: all_sending.wait()) for _ in range(9))
         )

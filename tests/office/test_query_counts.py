@@ -15,6 +15,7 @@ import pytest
 from sqlalchemy import event, select
 from starlette.testclient import TestClient
 
+import hub.clock
 from db.engine import OFFICE_FILE, write
 from db.tables import office
 from hub.auth import sessions
@@ -185,6 +186,16 @@ def test_no_list_runs_more_queries_for_more_rows(readers):
     few, many = readers
     assert {path: sql for path in LISTS if (sql := growing_queries(few, many, path))} == {}
     assert many.empty_tables() == set(UNTRIED.split())
+
+
+@pytest.mark.slow
+def test_the_time_that_this_machine_takes_adds_no_statement(readers, monkeypatch):
+    """Once a minute, a request also records that its sign-in is in use."""
+    uptime_ns = hub.clock._uptime_ns
+    monkeypatch.setattr(hub.clock, "_uptime_ns", lambda: uptime_ns() + 61 * 10**9)
+    few, many = readers
+    assert many.queries("/office/devices")["BEGIN IMMEDIATE"] == 1
+    assert growing_queries(few, many, "/office/devices") == []
 
 
 @pytest.mark.slow

@@ -24,6 +24,7 @@ from hub.settings import Settings
 from nghitruong.__main__ import main
 from nghitruong.app.application import Application
 from nghitruong.app.asgi import ASGIApplication
+from tests.clocks import stop_clock
 from tests.hub.forked import ForkedHub
 from tests.hub.meeting.sentences import CHAIR
 from tests.hub.served import a_hub, at
@@ -92,9 +93,12 @@ def unpack(release, folder, into):
 
 @contextmanager
 def opened(data, now=NOW):
-    """Open and migrate a folder as a hub does, but start no timer or job that would change it."""
+    """Open and migrate a folder as a hub does, but start no timer or job that would change it.
+
+    Its clock stands still, so no page depends on how long the test has taken.
+    """
     with closing(Application(Settings(data_dir=data, tls=False, media="off"))) as house:
-        house.clock.set_to(now)
+        stop_clock(house.clock, now)
         house.load()
         house.site.office.connect().close()
         yield house

@@ -80,7 +80,7 @@ def status_of(url: str) -> int:
     unproven.check_hostname = False
     unproven.verify_mode = ssl.CERT_NONE
     try:
-        with urllib.request.urlopen(url, timeout=20, context=unproven) as answer:
+        with urllib.request.urlopen(url, timeout=PATIENCE, context=unproven) as answer:
             status: int = answer.status
             return status
     except HTTPError as refused:

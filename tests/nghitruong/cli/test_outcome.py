@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING, Any
 import pytest
 
 from tests.nghitruong.cli.typed import ENVIRONMENT, asked, command, done, stopped
+from tests.pace import PATIENCE
 
 if TYPE_CHECKING:
     from pathlib import Path
@@ -208,6 +209,6 @@ def test_file_beyond_all_measure_is_not_read(file: Path) -> None:
 def test_figures_come_in_on_standard_input_too() -> None:
     answer = subprocess.run(
         command("outcome", "-"), input=json.dumps([VOTE]), env=ENVIRONMENT, capture_output=True,
-        text=True, check=True, timeout=20,
+        text=True, check=True, timeout=PATIENCE,
     )  # fmt: skip
     assert json.loads(answer.stdout)[0]["passed"] is True

@@ -34,6 +34,7 @@ from tests.office.exchange.edxml.samples import (
     refusal,
     varied,
 )
+from tests.pace import PATIENCE
 
 A, B = DOCUMENT.sender.id, DOCUMENT.to[0].id
 
@@ -218,7 +219,7 @@ def test_a_wrong_address_is_named_with_its_cause_and_without_secrets(axis):
         url = f"http://127.0.0.1:{closed.getsockname()[1] + 65536}"
         assert refusal(AxisEnd(url, A).probe, expect=Away) == ("bad_address", url)
     url = axis[0].url.replace("http:", "https:")
-    assert refusal(AxisEnd(url, A, timeout=5).probe, expect=Away) == ("no_tls", url)
+    assert refusal(AxisEnd(url, A, timeout=PATIENCE).probe, expect=Away) == ("no_tls", url)
 
 
 @pytest.mark.parametrize(

@@ -178,7 +178,9 @@ def test_what_deletes_by_age_waits_a_period_after_the_clock_has_leapt(q):
     assert [q.run(days * day) for days in (400, -400)] == [0, 1]  # the clock is put right
 
 
-def test_the_log_tells_of_a_job_that_is_given_up(q, caplog):
+def test_the_log_tells_of_a_job_that_is_given_up(q, caplog, monkeypatch):
+    monkeypatch.setattr("db.long_writes.monotonic", lambda: 0)  # a slow commit is logged too
+
     def refuse(_job):
         raise UserError("files.some_damaged", count=1, total=2)
 

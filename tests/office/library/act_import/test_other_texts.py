@@ -17,6 +17,7 @@ from tests.office.library.act_import.samples import REPEAL, choose, resolution
 from tests.office.library.act_import.test_views import count_stored, decide, imported, states
 from tests.office.supervision.life.test_library import Workshop, press
 from tests.office.supervision.life.test_views import TEXT, recorded
+from tests.pace import PATIENCE
 
 FIRST = resolution(12, "Hỗ trợ 500.000 đồng mỗi tháng.")
 CORRECTED = FIRST.replace("500.000", "800.000")
@@ -112,7 +113,7 @@ def test_others_may_write_while_the_texts_are_read(backoffice, monkeypatch, choi
             connection.execute(entered.update().values(checked=False))
 
     def save_and_read(*arguments):
-        another_clerk.submit(save).result(timeout=20)
+        another_clerk.submit(save).result(timeout=PATIENCE)
         return read_act(*arguments)
 
     monkeypatch.setattr(choices, "read_act", save_and_read)
