@@ -13,13 +13,12 @@ import time
 from typing import TYPE_CHECKING, Any
 
 import msgspec
-from redis import Redis
-from redis import asyncio as redis_asyncio
 from redis.backoff import NoBackoff
 from redis.exceptions import RedisError
 from redis.retry import Retry
 
 from hub.bus import Bus, Topic, encode_rows
+from hub.redis_client import async_redis_client, redis_client
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
@@ -50,13 +49,13 @@ class RedisBus(Bus):
     def __init__(self, hub: str, address: str, prefix: str) -> None:
         super().__init__(hub)
         self._prefix = prefix
-        self._publisher = Redis.from_url(
+        self._publisher = redis_client(
             address,
             socket_timeout=PUBLISH_SECONDS,
             socket_connect_timeout=PUBLISH_SECONDS,
             retry=Retry(NoBackoff(), 0),
         )
-        self._client = redis_asyncio.Redis.from_url(
+        self._client = async_redis_client(
             address, socket_timeout=SOCKET_SECONDS, socket_connect_timeout=SOCKET_SECONDS
         )
         self._listeners: dict[str, list[BusListener]] = {}

@@ -10,12 +10,12 @@ import logging
 import time
 from typing import TYPE_CHECKING
 
-from redis import Redis
 from redis.backoff import NoBackoff
 from redis.exceptions import RedisError
 from redis.retry import Retry
 
 from hub.auth.limits import RateLimit
+from hub.redis_client import redis_client
 
 if TYPE_CHECKING:
     from collections.abc import Callable
@@ -49,7 +49,7 @@ class RedisLimitStore:
 
     def __init__(self, address: str, prefix: str) -> None:
         self._prefix = prefix
-        self._client = Redis.from_url(
+        self._client = redis_client(
             address,
             socket_timeout=WAIT_SECONDS,
             socket_connect_timeout=WAIT_SECONDS,

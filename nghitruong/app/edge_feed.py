@@ -14,19 +14,20 @@ from collections import deque
 from contextlib import suppress
 from typing import TYPE_CHECKING
 
-from redis import asyncio as redis_asyncio
 from sqlalchemy.exc import SQLAlchemyError
 
 from hub.auth import sessions
 from hub.feed import BEAT_SECONDS, FeedBeat, FeedKeys, FeedMessage, encode, feed_streams
 from hub.meeting.views import as_json
 from hub.redis_bus import REDIS_ERRORS
+from hub.redis_client import async_redis_client
 from nghitruong.app.bulletins import build_bulletin
 
 if TYPE_CHECKING:
     from collections.abc import Awaitable
     from typing import Any
 
+    from redis import asyncio as redis_asyncio
     from redis.asyncio.client import Pipeline
 
     from hub.feed import FeedStream
@@ -114,7 +115,7 @@ class EdgePublisher:
 
     async def run(self) -> None:
         """Feed whenever no other hub does, until cancelled."""
-        client = redis_asyncio.Redis.from_url(
+        client = async_redis_client(
             self._address, socket_timeout=SOCKET_SECONDS, socket_connect_timeout=SOCKET_SECONDS
         )
         try:

@@ -8,10 +8,10 @@ import time
 from typing import TYPE_CHECKING, Any
 
 import msgspec
-from redis import asyncio as redis_asyncio
 from redis.exceptions import RedisError
 
 from hub.feed import BEAT_SECONDS, FeedKeys, decode_beat, decode_message, parse_stream
+from hub.redis_client import async_redis_client
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterable
@@ -42,7 +42,7 @@ class FeedSubscriber:
         behind: Callable[[], Iterable[FeedStream]],
     ) -> None:
         self._names = FeedKeys(prefix)
-        self._client = redis_asyncio.Redis.from_url(
+        self._client = async_redis_client(
             address, socket_timeout=SOCKET_SECONDS, socket_connect_timeout=SOCKET_SECONDS
         )
         self._beaten, self._told, self._behind = beaten, told, behind

@@ -10,6 +10,7 @@ from redis import Redis, RedisError
 
 from hub.bus import Topic
 from hub.redis_bus import RedisBus
+from hub.redis_client import async_redis_client, redis_client
 from tests.machine import needs
 from tests.pace import PATIENCE
 from tests.ports import free_port
@@ -66,6 +67,27 @@ def test_it_takes_only_tls_and_its_own_password(tmp_path, address, old_address):
     assert not answers(address.partition("?")[0])  # the certificate is checked
     assert (tmp_path / "nghitruong.key").stat().st_mode & 0o077 == 0
     assert share(tmp_path) == address  # so the other PC's copy stays right
+
+
+async def test_no_other_authority_of_the_machine_is_trusted(tmp_path, address, monkeypatch):
+    (other := tmp_path / "other").mkdir()
+    (other / "redis.conf").write_text("")
+    (other / "standby.env").write_text("")
+    (other / "cluster.env").write_text("")
+    expecting_another = f"{address.partition('?')[0]}?{share(other).partition('?')[2]}"
+    monkeypatch.setenv("SSL_CERT_FILE", str(tmp_path / "nghitruong.crt"))
+    assert answers(expecting_another)  # redis-py by itself
+    for trusting in (address, address.partition("?")[0]):
+        with redis_client(trusting) as client:
+            assert client.ping()
+    with (
+        redis_client(expecting_another, retry=None) as client,
+        pytest.raises(RedisError, match="CERT"),
+    ):
+        client.ping()
+    async with async_redis_client(expecting_another, retry=None) as client:
+        with pytest.raises(RedisError, match="CERT"):
+            await client.ping()
 
 
 async def test_hubs_hear_each_other(address):
