@@ -14,6 +14,7 @@ from db import (  # noqa: F401 - they declare their tables
     displays,
     journal,
     layouts,
+    recovery,
     sessions,
     uploads,
 )

@@ -14,6 +14,8 @@ from db.audit import audit
 from hub.auth.service import AuthService
 from hub.catalogue.errors import login_name
 
+SHEET_HOLDER = "sheet:"  # begins an actor, before the sheet's number
+
 
 class AuditAction(StrEnum):
     """The actions that the audit log records."""
@@ -72,6 +74,11 @@ class ActingUser(Struct, frozen=True):
 
     actor: str
     address: str
+
+
+def sheet_holder(number: str, address: str = "") -> ActingUser:
+    """Return the actor who has typed a recovery sheet's code, and is known by nothing else."""
+    return ActingUser(SHEET_HOLDER + number, address)
 
 
 class AuditEntry(Struct, frozen=True, kw_only=True):

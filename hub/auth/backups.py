@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
+from enum import StrEnum
 from typing import TYPE_CHECKING
 
-from msgspec import Struct
+from msgspec import Struct, structs
 from sqlalchemy import func, select
 
 from db.audit import audit
@@ -25,10 +26,30 @@ class Backups(Struct, frozen=True, kw_only=True, omit_defaults=True):
     failed: bool = False
 
 
-def record_backup(engine: Engine, folder: str, now: int, *, proven: bool) -> None:
+class Writer(StrEnum):
+    """What has made a backup."""
+
+    HUB = "hub"
+    TIMER = "timer"
+    COMMAND = "command"
+
+
+class BackupFacts(Struct, frozen=True, kw_only=True):
+    """What the log says of a backup. The defaults stand for an entry of an earlier version."""
+
+    writer: Writer | None = None
+    encrypted: bool = False
+    readable: int | None = None  # the unencrypted backups that its folder was left with
+
+
+def record_backup(
+    engine: Engine, folder: str, now: int, *, proven: bool, facts: BackupFacts | None = None
+) -> None:
     """Record a successful or failed backup."""
+    detail = structs.asdict(facts) if facts else {}
+    detail = {name: value for name, value in detail.items() if value is not None}
     with write(engine) as connection:
-        record_audit(connection, ACTIONS[proven], ActingUser(HUB_ACTOR, ""), folder, now)
+        record_audit(connection, ACTIONS[proven], ActingUser(HUB_ACTOR, ""), folder, now, **detail)
 
 
 def last_backup(engine: Engine, folder: str = "") -> Backups:

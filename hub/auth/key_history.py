@@ -2,13 +2,18 @@
 
 from contextlib import suppress
 
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 from sqlalchemy.exc import SQLAlchemyError
 
 from db.audit import audit
 from hub.auth.audit import ActingUser, AuditAction, record_audit, start_up_transaction
 from hub.auth.service import AuthService
 from hub.meeting.base import HUB_ACTOR
+
+
+def used_keys(connection: Connection) -> set[str]:
+    """Return the fingerprints of the keys that the record was served with."""
+    return set(connection.scalars(select(audit.c.subject).filter_by(act=AuditAction.KEY_ADDED)))
 
 
 def register_key(auth: AuthService, now: int) -> list[str]:
@@ -18,9 +23,7 @@ def register_key(auth: AuthService, now: int) -> list[str]:
         suppress(SQLAlchemyError),  # a hub must start on a full disk too; the next start records it
         start_up_transaction(auth) as connection,
     ):
-        used.update(
-            connection.scalars(select(audit.c.subject).filter_by(act=AuditAction.KEY_ADDED))
-        )
+        used = used_keys(connection)
         if auth.key.fingerprint not in used:
             record_audit(
                 connection,

@@ -58,6 +58,11 @@ class Key:
     def fingerprint(self) -> str:
         return self.digest("fingerprint", b"").hex()[:12]
 
+    def joined(self, other: Key) -> Key:
+        """Return this key with another's secrets as further fallbacks."""
+        known = (*self.with_fallbacks, *other.with_fallbacks)
+        return Key(*dict.fromkeys(key._secret for key in known))
+
     def derive(self, purpose: str, data: bytes = b"") -> Key:
         """Return a key for one purpose, with matching fallbacks."""
         return Key(*(key.digest(purpose, data) for key in self.with_fallbacks))

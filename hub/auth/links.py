@@ -17,7 +17,17 @@ from db.accounts import account, link
 from db.displays import display
 from db.engine import write
 from db.sessions import session
-from hub.auth import accounts, first_run, identities, networks, recovery, sessions, sign_in, totp
+from hub.auth import (
+    accounts,
+    first_run,
+    identities,
+    networks,
+    recovery,
+    sessions,
+    shared_recovery,
+    sign_in,
+    totp,
+)
 from hub.auth.audit import ActingUser, AuditAction, record_audit
 from hub.auth.keys import new_token, token_digest
 from hub.auth.service import DAY, HOUR, AuthService, ClientInfo, Door
@@ -118,6 +128,7 @@ def first_administrator(auth: AuthService, name: str, now: int) -> str | None:
     if existing_name is None and not totp_secrets:
         with suppress(OSError):  # Health offers it later
             recovery.encrypt_once_printed(auth.settings.keys_dir)
+        shared_recovery.share_at_start(auth, now)
     standing = (Role.ADMINISTRATOR,)
     first = accounts.NewAccount(
         person=FIRST_ADMINISTRATOR, name=existing_name or name, standing=standing

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from hub.auth import keys, recovery
 from hub.meeting.base import UserError
-from hub.record import backups
+from hub.record import backups, disks, encrypted_backups
 from hub.record.installations import Installation, backups_of, owners
 from hub.record.restore import find_backup, find_on_disk
 
@@ -42,8 +42,9 @@ def open_backup(path: Path, code: str = "") -> Choice:
     if not code:
         return Choice(path, Installation(), {})
     real = path.resolve()
-    found = (owner for backup, owner in owners(real.parent).items() if backup.path == real)
-    return _open(path, next(found, Installation()), code)
+    found = owners(real.parent)
+    owner = next((found[backup] for backup in found if backup.path == real), Installation())
+    return _open(path, owner, code, found.values())
 
 
 def choose_among(
@@ -78,6 +79,27 @@ def choose_among(
     return choices[0]
 
 
+def find_keys(source: Path, code: str, own: Installation) -> dict[str, bytes]:
+    """Return an installation's key files from all folders of a disk, or raise UserError."""
+    is_backup = backups.is_backup(source)
+    found: dict[str, bytes] = {}
+    refusal = UserError("cli.restore_no_keys", source=str(source))
+    for folder in [source.resolve().parent] if is_backup else disks.backup_folders(source):
+        try:
+            # The oldest releases logged no keys, but the folder's list has noted them.
+            noted = [owner for owner in owners(folder).values() if owner.is_same(own)]
+            history = _key_history(noted)
+            found = recovery.open_keys(folder, code, own.keys.union(history), history) | found
+        except UserError as error:
+            if error.reason == "doors.recovery_other_sheet":
+                refusal = error
+        except PermissionError:  # such as lost+found
+            continue
+    if not found:
+        raise refusal
+    return found
+
+
 def _open_newest(folder: Path, code: str, *, complete: bool) -> list[Choice]:
     """Return each installation's newest backup in a folder, if the code opens its keys."""
     if code:
@@ -95,15 +117,33 @@ def _open_newest(folder: Path, code: str, *, complete: bool) -> list[Choice]:
     choices = []
     for path, owner in newest.items():
         with suppress(UserError):
-            choices.append(_open(path, owner, code))
+            choices.append(_open(path, owner, code, found.values()))
     if newest and not choices:
         raise UserError("doors.recovery_other_sheet")
     return choices
 
 
-def _open(path: Path, owner: Installation, code: str) -> Choice:
-    key_files = recovery.open_keys(path.resolve().parent, code, owner.keys) if code else {}
+def _open(path: Path, owner: Installation, code: str, noted: Iterable[Installation]) -> Choice:
+    folder = path.resolve().parent
+    used = owner.keys or _keys_that_open(path, code)
+    key_files = recovery.open_keys(folder, code, used, _key_history(noted)) if code else {}
+    key = recovery.key_in(key_files)
+    if code and backups.is_encrypted(path) and not encrypted_backups.folder_of(path, key):
+        raise UserError("doors.recovery_other_sheet")
     return Choice(path, owner, key_files)
+
+
+def _key_history(noted: Iterable[Installation]) -> list[str]:
+    """Return the keys of a folder's backups in the order of their first use."""
+    return [*dict.fromkeys(key for owner in noted for key in sorted(owner.keys))]
+
+
+def _keys_that_open(path: Path, code: str) -> frozenset[str]:
+    """Return the key of an encrypted backup whose owner the folder's list does not name."""
+    if not (code and backups.is_encrypted(path)):
+        return frozenset()
+    held = recovery.keys_under(path.resolve().parent, code)
+    return frozenset(key.fingerprint for key in held if encrypted_backups.folder_of(path, key))
 
 
 def _has_current_key(choice: Choice) -> bool:

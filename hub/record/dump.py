@@ -54,6 +54,7 @@ def dump(address: str, file: Path) -> None:
     place, secret = _place(address)
     asked = ["pg_dump", "--format=custom", "--exclude-table-data=box_key", "--no-password"]
     asked += ["--exclude-table-data=file_chunk"]  # the office's files lie beside the dump
+    asked += ["--exclude-table-data=shared_recovery"]  # an old sheet must not reveal a new code
     asked += ["--compress=0"]  # compressed dumps would share no blocks
     asked += [f"--lock-wait-timeout={HANGS_SECONDS}s", f"--dbname={place}"]
     with file.open("xb") as written, _told_by(asked, peer_user(place), **secret) as told:

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import os
 from contextlib import contextmanager, suppress
+from enum import Enum, auto
 from functools import cached_property
 from typing import TYPE_CHECKING, NamedTuple
 
@@ -20,7 +21,7 @@ from hub.record import backups
 from hub.record.backup_writer import SETTINGS, BackupMismatch
 from hub.record.backups import DUMP, ENCRYPTED_FILES, ENCRYPTED_MANIFEST, sibling_path
 from hub.record.blocks import MissingBlock, Tree, split_lines, split_pages
-from hub.record.encryption import EncryptedBlocks, EncryptedFiles
+from hub.record.encryption import DamagedFile, EncryptedBlocks, EncryptedFiles
 from hub.record.replay import VerificationError
 
 if TYPE_CHECKING:
@@ -38,11 +39,20 @@ class Manifest(Struct, frozen=True):
     office_head: str = ""
 
 
+class Part(Enum):
+    """How a part of a backup was read."""
+
+    INTACT = auto()
+    REPAIRED = auto()  # from its blocks, because its whole copy is damaged
+    LOST = auto()
+
+
 class Opened(NamedTuple):
     """What a decrypted backup has beyond its folder."""
 
     files: EncryptedFiles
     lost_parts: list[str]
+    repaired_parts: list[str]  # one copy is damaged, so the other was read
 
 
 _opened: dict[Path, Opened] = {}  # in memory, so that no key is left in a temporary folder
@@ -112,32 +122,37 @@ class EncryptedFolder:
             copy.mkdir()
         files = _parts(copy)
         with progress.step("cli.backup_step_unpack"):
-            lost = [
-                name
-                for name in files
-                if name in parts and not self.extract(parts[name], files[name])
-            ]
+            found = {
+                name: self.extract(parts[name], files[name]) for name in files if name in parts
+            }
+        lost = [name for name in found if found[name] is Part.LOST]
+        repaired = [files[name].name for name in found if found[name] is Part.REPAIRED]
+        if len([*self._intact_manifests(backup)]) < len(COPIES):
+            repaired.append(f"{backup.name}/{COPIES[0]}")
         for name in lost:
             if name in DATABASES:
                 raise VerificationError(0, "encrypted_part", name=files[name].name)
         if manifest.office_head:
             sibling_path(copy, backups.OFFICE).write_text(manifest.office_head, "ascii")
-        _opened[copy] = Opened(self.files, [files[name].name for name in lost])
+        _opened[copy] = Opened(self.files, [files[name].name for name in lost], repaired)
         try:
             yield copy
         finally:
             del _opened[copy]
 
-    def extract(self, tree: Tree, file: Path) -> bool:
-        """Write a part, and return False if neither of its forms is intact."""
-        with suppress(FileNotFoundError), file.open("wb") as stream:
-            stream.writelines(self.files.read(tree.digest.hex()))
-            return True
+    def extract(self, tree: Tree, file: Path) -> Part:
+        """Write a part from whichever of its two forms is intact."""
+        try:
+            with file.open("wb") as stream:
+                stream.writelines(self.files.read(tree.digest.hex()))
+            return Part.INTACT
+        except FileNotFoundError as error:  # only the newest backup is stored whole
+            is_damaged = isinstance(error, DamagedFile)
         with suppress(MissingBlock), file.open("wb") as stream:
             stream.writelines(self._blocks.read(tree))
-            return True
+            return Part.REPAIRED if is_damaged else Part.INTACT
         file.unlink()
-        return False
+        return Part.LOST
 
     def drop_unused(self) -> list[Path]:
         """Delete what no backup needs. If any is damaged, return those and delete nothing."""

@@ -132,6 +132,13 @@ def unpacked(backup: Path, key: Key | None = None, *, repair: bool = False) -> I
         yield copy
 
 
+def repaired_parts(backup: Path, copy: Path) -> list[str]:
+    """Name what `unpacked` has read from a second copy, while it is yielding `copy`."""
+    if opened := encrypted_backups.opened(copy):
+        return opened.repaired_parts
+    return [backup.name] if copy != backup and not backups.is_packed(backup) else []
+
+
 def _can_repair(backup: Path) -> bool:
     """Return whether exactly one page differs. More may be work that was done in it."""
     manifest = _read_manifest(backup)

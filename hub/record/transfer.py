@@ -13,6 +13,7 @@ from db.box_lines import counted_line
 from db.engine import write
 from db.journal import event
 from db.postgres import disable_timeouts
+from db.recovery import shared_recovery
 from db.tables import live
 from db.verifiable_tables import encrypted_ballot, key_envelope, voter_credential
 from hub import progress
@@ -34,7 +35,8 @@ OF_A_SESSION = (
     key_envelope,
     voter_credential,
 )
-NEVER = (sealed_ballot, box_key)  # a vote that is open stays where its key is
+# A vote that is open stays where its key is, and a cluster's recovery codes stay in its database.
+NEVER = (sealed_ballot, box_key, shared_recovery)
 
 
 class TransferError(Exception):

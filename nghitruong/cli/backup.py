@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import os
 import sqlite3
 import sys
 from argparse import ArgumentTypeError
@@ -16,6 +17,7 @@ from db.engine import LIVE_FILE, live_engine
 from db.failover import PrimaryFinder
 from db.postgres import Connections, create_pooled_engine
 from hub.auth import keys, recovery
+from hub.auth.backups import BackupFacts, Writer
 from hub.auth.backups import record_backup as note_backup
 from hub.catalogue import text
 from hub.catalogue.errors import describe_os_error
@@ -39,7 +41,7 @@ from nghitruong.cli.verify import (
     print_results,
     report_mismatch,
 )
-from office.admin.backups.operations import Copy, Tidied
+from office.admin.backups.operations import CannotEncrypt, Copy, Tidied, recovery_state
 
 if TYPE_CHECKING:
     from argparse import Namespace
@@ -87,9 +89,7 @@ def run(arguments: Namespace) -> int:
         raise CommandError("cli.backup_no_folder", to=folder)
     if arguments.max_age is not None:
         return report_age(arguments.data, folder, arguments.max_age, as_json=arguments.json)
-    if arguments.remove_unencrypted and not recovery.encrypts_backups(
-        load_settings(arguments.data).keys_dir
-    ):
+    if arguments.remove_unencrypted and not read_recovery(arguments.data).encrypts:
         raise CommandError("cli.backup_not_encrypted")
     if arguments.move:
         check_move(arguments.data, folder)
@@ -108,16 +108,22 @@ def run(arguments: Namespace) -> int:
     return status
 
 
+def read_recovery(data: Path) -> recovery.RecoveryState:
+    """Return the installation's sheets and switch, or stop if its record can't be read."""
+    try:
+        return recovery_state(load_settings(data))
+    except (DBAPIError, psycopg.Error) as failure:
+        raise unreadable(data, failure) from failure
+
+
 def check_move(data: Path, folder: Path) -> None:
     """Stop unless the keys can go along, and the folder can be handed to this council."""
     place_of(data)  # stops if there is no record
-    keys_dir = load_settings(data).keys_dir
-    key = keys.read_key(keys_dir) if recovery.read_code(keys_dir) else None
+    state = read_recovery(data)
+    key = keys.read_key(load_settings(data).keys_dir) if state.code else None
     if key is None:
         raise CommandError("cli.backup_move_no_code")
-    own = tuple(recovery.SEALED_FILE.format(known.fingerprint) for known in key.with_fallbacks)
-    sealed = folder.glob(recovery.SEALED_FILE.format("*"))
-    if any(not file.name.startswith(own) for file in sealed):
+    if recovery.foreign_seals(folder, key, state):
         raise CommandError("cli.backup_move_foreign", to=folder)
 
 
@@ -142,6 +148,10 @@ def back_up(arguments: Namespace) -> int:
     folder: Path = arguments.to
     proven, copy = create_backup(arguments.data, folder, move=arguments.move)
     tidied = copy.tidy(arguments.keep, remove_unencrypted=arguments.remove_unencrypted)
+    is_complete = copy.office_misfit is None
+    is_timer = os.environ.get("TRIGGER_UNIT", "").endswith(".timer")  # systemd sets it
+    writer = Writer.TIMER if is_timer else Writer.COMMAND
+    record_backup(arguments.data, folder, proven=is_complete, facts=copy.facts(writer))
     if copy.office_misfit is not None:
         status = report_mismatch(0, copy.office_misfit, as_json=arguments.json)
         if not arguments.json:
@@ -158,6 +168,9 @@ def print_warnings(tidied: Tidied) -> None:
     if tidied.damaged:
         facts = {"count": len(tidied.damaged), "copy": tidied.damaged[-1]}
         print(text(language, "cli.backup_damaged", **facts), file=sys.stderr)
+    if tidied.locked:
+        facts = {"count": len(tidied.locked), "copy": tidied.locked[-1]}
+        print(text(language, "cli.backup_locked", **facts), file=sys.stderr)
     if tidied.error:
         reason = describe_os_error(language, tidied.error)
         print(text(language, "cli.backup_not_packed", reason=reason), file=sys.stderr)
@@ -190,12 +203,12 @@ def create_backup(
 ) -> tuple[dict[int, VerifiedSession], Copy]:
     """Take a copy of a record that can be read; Stopped when nothing came of it."""
     place_of(data)  # stops if there is no record
-    copy = Copy(load_settings(data), folder, move=move)
     try:
+        copy = Copy(load_settings(data), folder, move=move)
         proven = copy.take(lambda heads, office: format_results(heads) + office_line(office))
     except (DBAPIError, psycopg.Error, NotReadable) as failure:
         raise unreadable(data, failure) from failure
-    except ForeignFolder as failure:
+    except (ForeignFolder, CannotEncrypt) as failure:
         record_backup(data, folder, proven=False)
         raise CommandError(failure.reason, **failure.values) from failure
     except (VerificationError, BackupMismatch, BackupWriteError, NoTool, ToolFailed) as failure:
@@ -203,11 +216,12 @@ def create_backup(
         if isinstance(failure, VerificationError):
             raise
         raise not_done(failure) from failure
-    record_backup(data, folder, proven=copy.office_misfit is None)
     return proven, copy
 
 
-def record_backup(data: Path, folder: Path, *, proven: bool) -> None:
+def record_backup(
+    data: Path, folder: Path, *, proven: bool, facts: BackupFacts | None = None
+) -> None:
     """Let the technician's page know; a record that can't be written to just now is no worse."""
     database, lines = load_settings(data).database_url, Connections()
     patience = Timer(
@@ -220,6 +234,6 @@ def record_backup(data: Path, folder: Path, *, proven: bool) -> None:
             create_pooled_engine(PrimaryFinder(database, lines.open).connect) if database else None
         )
         engine = shared or live_engine(data)
-        note_backup(engine, str(folder.absolute()), Clock().now(), proven=proven)
+        note_backup(engine, str(folder.absolute()), Clock().now(), proven=proven, facts=facts)
         engine.dispose()
     patience.cancel()

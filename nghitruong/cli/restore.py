@@ -13,8 +13,9 @@ from typing import TYPE_CHECKING, NamedTuple
 from msgspec import structs
 from sqlalchemy.exc import DBAPIError
 
-from db.engine import OFFICE_FILE, read_only_engine
+from db.engine import OFFICE_FILE, live_engine, read_only_engine, write
 from hub.auth import keys, recovery
+from hub.auth.audit import sheet_holder
 from hub.catalogue import text
 from hub.meeting.base import UserError
 from hub.record import backups
@@ -24,14 +25,20 @@ from hub.record.dump import NoTool
 from hub.record.folder import RecordLocation
 from hub.record.installations import backups_of, installation_of, owners
 from hub.record.integrity import NotReadable
-from hub.record.packing import unpacked
+from hub.record.packing import repaired_parts, unpacked
 from hub.record.proof import check_witness
 from hub.record.replay import VerificationError
 from hub.record.restore import find_backup, find_on_disk, has_links, install_record, is_taken, stage
 from hub.record.transfer import TransferError, transfer_record
 from nghitruong.app import portal_lease
 from nghitruong.app.storage import AlreadyServed, lock
-from nghitruong.cli import CommandError, command_parser, load_settings, terminal_language
+from nghitruong.cli import (
+    CommandError,
+    command_parser,
+    load_settings,
+    restore_keys,
+    terminal_language,
+)
 from nghitruong.cli.archive import as_backup, is_archive
 from nghitruong.cli.copy import is_empty, open_location
 from nghitruong.cli.ownership import preserve_ownership
@@ -48,6 +55,7 @@ from office.admin.backups import extras
 from office.admin.backups.damage import verify_for_restore
 from office.admin.backups.erased import undone_erasures
 from office.admin.backups.portable import forget_old_place, stage_settings
+from office.admin.backups.restoring import log_restore
 from office.admin.backups.trusted import restore_trusted
 from office.kit.database import backup as office_backup
 from office.kit.database.verify import VerifiedOffice
@@ -87,13 +95,17 @@ def add_parser(subparsers: Subparsers) -> None:
     about = text(language, "cli.restore_damaged_office")
     parser.add_argument("--damaged-office", action="store_true", help=about)
     parser.add_argument("--keys", action="store_true", help=text(language, "cli.restore_keys"))
+    about = text(language, "cli.restore_keys_only")
+    parser.add_argument("--keys-only", action="store_true", help=about)
     add_witness(parser)
 
 
 def run(arguments: Namespace) -> int:
     """Prove the backup, then put it in place; what was there before is kept, or nothing changes."""
+    if arguments.keys_only:
+        return restore_keys.run(arguments)
     settings, witness = load_settings(arguments.data), witness_of(arguments)
-    copy, key_files = choose_source(arguments, settings)
+    copy, key_files, code = choose_source(arguments, settings)
     if settings.on_province_server and has_links(copy.parent.resolve() / copy.name):
         raise CommandError("cli.restore_links", source=copy)
     key = recovery.key_in(key_files) or own_key(settings)
@@ -101,6 +113,7 @@ def run(arguments: Namespace) -> int:
     opened = as_backup(copy, settings) if is_archive(copy) else unpacked(copy, key, repair=True)
     try:
         with opened as backup:
+            repaired = [] if is_archive(copy) else repaired_parts(copy, backup)
             source = backup if backups.is_encrypted(copy) else copy
             moved = settings.on_province_server or extras.latest_move(source) is not None
             bring = partial(
@@ -111,6 +124,8 @@ def run(arguments: Namespace) -> int:
                 found = stage_all(
                     backup, witness, staged, damaged_office=arguments.damaged_office, moved=moved
                 )
+                if code:
+                    log_sheet_holder(staged, code, copy)
                 replaced = [settings.data_dir] if arguments.replace else []
                 return found._replace(unerased=undone_erasures(copy, staged, key, replaced))
 
@@ -133,8 +148,14 @@ def run(arguments: Namespace) -> int:
         raise unreadable(arguments.data, failure) from failure
     if key_files:
         recovery.install_keys(settings.keys_dir, key_files)
+        repaired = [*repaired, *recovery.damaged_seals(copy.resolve().parent, code)]
     more: dict[str, object] = {"copy": str(copy), "aside": aside and str(aside)}
-    for name, found in (("damaged", [*proof.damaged, *lost_extras]), ("unerased", proof.unerased)):
+    losses = {
+        "damaged": [*proof.damaged, *lost_extras],
+        "repaired": repaired,
+        "unerased": proof.unerased,
+    }
+    for name, found in losses.items():
         if found:
             more[name] = found
             names = "; ".join(found)
@@ -147,8 +168,8 @@ def run(arguments: Namespace) -> int:
     return 0
 
 
-def choose_source(arguments: Namespace, settings: Settings) -> tuple[Path, dict[str, bytes]]:
-    """Return the backup or the archive that is meant and, with `--keys`, its keys."""
+def choose_source(arguments: Namespace, settings: Settings) -> tuple[Path, dict[str, bytes], str]:
+    """Return the backup or the archive that is meant and, with `--keys`, its keys and the code."""
     source: Path = arguments.source
     if source.suffix.lower() == ".zip" and source.is_file():
         raise CommandError("archive.cli_zipped", source=source)
@@ -166,7 +187,17 @@ def choose_source(arguments: Namespace, settings: Settings) -> tuple[Path, dict[
         raise CommandError(error.reason, **error.values) from error
     if choice.path.parent == source and not arguments.json:
         print_choice(choice)
-    return choice.path, choice.key_files
+    return choice.path, choice.key_files, code
+
+
+def log_sheet_holder(staged: Path, code: str, copy: Path) -> None:
+    """Note in the staged record that the holder of a recovery sheet has restored it."""
+    engine = live_engine(staged)
+    try:
+        with write(engine) as connection:
+            log_restore(connection, sheet_holder(recovery.sheet_number(code)), copy)
+    finally:
+        engine.dispose()
 
 
 def own_key(settings: Settings) -> keys.Key | None:
@@ -208,7 +239,7 @@ def stage_all(
     damaged: list[str] = []
     try:
         office_backup.extract(copy, folder)
-        office, damaged = verify_for_restore(copy, folder)
+        office, (damaged, _) = verify_for_restore(copy, folder)
     except VerificationError as misfit:
         what = text(terminal_language(), f"cli.misfit.{misfit.what}", **misfit.values)
         if not damaged_office:

@@ -20,6 +20,7 @@ from hub.addresses import is_missing_address
 from hub.auth import accounts, links, recovery
 from hub.auth.key_history import register_key
 from hub.auth.keys import FILE, is_lost, is_missing, read_spares, restrict_permissions
+from hub.auth.shared_recovery import share_at_start
 from hub.catalogue import text
 from hub.meeting.base import UserError
 from hub.systemd import runtime_directory
@@ -104,8 +105,9 @@ def open_application(settings: Settings) -> Application:
     if untold and accounts.list_accounts(app.doors):
         warn_key_lost(settings)
     for fingerprint in register_key(app.doors, app.clock.now()):
-        message = text(terminal_language(), "cli.key_absent", fingerprint=fingerprint, keys=keys)
-        print(message, file=sys.stderr)
+        facts = {"fingerprint": fingerprint, "keys": keys, "data": settings.data_dir}
+        print(text(terminal_language(), "cli.key_absent", **facts), file=sys.stderr)
+    share_at_start(app.doors, app.clock.now())
     log_hub_settings(app.doors, app.clock.now())
     app.load()
     gc.freeze()
@@ -133,9 +135,8 @@ def check_data_folder(settings: Settings) -> None:
 
 def warn_key_lost(settings: Settings) -> None:
     """Say that a new key takes the place of the installation's own."""
-    print(
-        text(terminal_language(), "cli.key_lost", place=settings.keys_dir / FILE), file=sys.stderr
-    )
+    facts = {"place": settings.keys_dir / FILE, "data": settings.data_dir}
+    print(text(terminal_language(), "cli.key_lost", **facts), file=sys.stderr)
 
 
 def serve(

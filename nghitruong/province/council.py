@@ -266,8 +266,11 @@ class Council:
             if not await asyncio.to_thread(self.settings.has_backup_disk):
                 raise CommandFailed(f"the backup disk is missing: {self.settings.backups_dir}")
             keep = self.settings.backups_kept
-            if self.settings.encrypt_backups and recovery.read_code(self.settings.keys_dir):
+            if self.settings.encrypt_backups:
                 recovery.start_encrypting(self.data / "keys")
+            is_encrypted = recovery.encrypts_backups(self.data / "keys")
+            if is_encrypted and not recovery.read_code(self.settings.keys_dir):
+                raise CommandFailed("the province's recovery code is missing, so none is encrypted")
             await self.run("backup", self.backups, "--make-folder", "--keep", keep)
             recovery.save_keys(self.data / "keys", self.backups, self.settings.keys_dir)
             in_use = in_use or self.hub.running or self.record.work_ended_at > began

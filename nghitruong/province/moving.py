@@ -36,14 +36,16 @@ STAGED = "data-incoming"
 
 
 class Losses(msgspec.Struct, frozen=True):
-    """What `restore --json` warns of. Earlier releases print neither field."""
+    """What `restore --json` warns of. Earlier releases print none of it."""
 
     damaged: list[str] = []
+    repaired: list[str] = []
     unerased: list[str] = []
 
     def notices(self, council: Council) -> list[Notice]:
         found = {
             "province.restore_damaged": self.damaged,
+            "province.restore_repaired": self.repaired,
             "province.restore_unerased": self.unerased,
         }
         return [
@@ -91,6 +93,8 @@ async def move_out(council: Council, target: Path) -> Notice:
         token = new_token()
         if council.settings.exchange:
             _connect_from_outside(council, token)
+        if council.settings.encrypt_backups:  # it may have been switched on since the last backup
+            recovery.start_encrypting(council.data / "keys")
         await council.run("backup", target, "--make-folder", "--move")
         council.update(state=State.MOVED, token_digest=token_digest(token).hex())
     return Notice("province.moved_out", council=council.record.territory, folder=target)

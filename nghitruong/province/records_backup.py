@@ -66,6 +66,13 @@ def is_damaged(backups_dir: Path, code: str) -> bool:
     return any((folder / name).exists() for name in FILES) and not read(backups_dir, code)
 
 
+def has_damaged_copy(backups_dir: Path, code: str) -> bool:
+    """Return whether any copy of the records is there but can't be read."""
+    folder = folder_for(backups_dir, code)
+    copies = zip(FILES, _read_copies(backups_dir, code), strict=True)
+    return any(copy is None and (folder / name).exists() for name, copy in copies)
+
+
 def _read_copies(backups_dir: Path, code: str) -> list[Saved | None]:
     copies: list[Saved | None] = []
     for name in FILES:

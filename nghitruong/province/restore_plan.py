@@ -76,6 +76,8 @@ def make_plan(folder: Path, disk: Path, code: str, *, confirmed: bool) -> Plan:
         raise UserError("province.restore_in_use", councils=", ".join(in_use))
     if saved := records_backup.read(backups_dir, code):
         notices = [Notice("province.restore_records", time=format_timestamp(saved.at))]
+        if records_backup.has_damaged_copy(backups_dir, code):
+            notices.append(Notice("province.restore_records_repaired"))
         values = values if is_continued else _merge_settings(saved, values, present, notices)
     elif present:
         saved = Saved(councils=old_disk.rebuild_records(present, backups_dir, code, added))

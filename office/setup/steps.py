@@ -2,7 +2,7 @@
 
 from msgspec import Struct
 
-from hub.auth import accounts, desks, recovery
+from hub.auth import accounts, desks, shared_recovery
 from hub.record import disks
 from hub.web.desks import is_desk
 from hub.web.requests import PageRequest
@@ -25,12 +25,13 @@ def load_steps(request: PageRequest) -> list[Step]:
     settings = request.site.auth.settings
     disk = disks.chosen_disk(settings)
     backup = Step("backup", disk is not None, BACKUPS_PATH, disk.name if disk else "")
+    sheet = shared_recovery.read_state(settings, request.site.auth.engine)
     *preparing, chair = _session_steps(request)
     return [
         *_council_steps(request),
         *preparing,
         *([] if settings.on_province_server else [backup]),
-        Step("recovery", recovery.is_printed(settings.keys_dir), RECOVERY_PATH),
+        Step("recovery", sheet.is_printed, RECOVERY_PATH),
         chair,
     ]
 

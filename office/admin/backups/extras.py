@@ -195,6 +195,22 @@ def stage(backup: Path, settings: Settings, folder: Path) -> Staged:
     return Staged(len(extras) - len(damaged), damaged, is_complete)
 
 
+def find_missing(backup: Path, original: Path) -> list[str]:
+    """Name the listed files that are gone or cut short, without reading any.
+
+    `backup` is what `unpacked` yields for `original`.
+    """
+    opened = encrypted_backups.opened(backup)
+    listing = find_list(backup if opened else original)
+    if listing is None:
+        return []
+    store = opened.files if opened else listing.parent / SHARED
+    try:
+        return [extra.name for extra in _decode_list(listing) if not _is_stored(extra, store)]
+    except (OSError, DecodeError):
+        return [listing.name]
+
+
 def find_list(backup: Path) -> Path | None:
     """Return the list of the files that `stage` would bring."""
     own = backups.sibling_path(backup.resolve(), backups.RECORDINGS)

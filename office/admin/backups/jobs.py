@@ -29,9 +29,9 @@ def remove_unencrypted(job: Job) -> Outcome:
 
 
 def try_restore(job: Job) -> Outcome:
-    from office.admin.backups import work
+    from office.admin.backups import trial
 
-    return work.try_restore(job)
+    return trial.try_restore(job)
 
 
 HOURLY = JobKind("backups.hourly", back_up, every=timedelta(hours=1), timeout=TIMEOUT)

@@ -5,15 +5,20 @@ from __future__ import annotations
 import errno
 import math
 import os
+from contextlib import suppress
 from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import TYPE_CHECKING, NamedTuple
 
 from msgspec import json
+from sqlalchemy.exc import DBAPIError
 
 from db.engine import read_only_engine
 from hub import progress
-from hub.auth import keys, recovery
+from hub.auth import keys, recovery, shared_recovery
+from hub.auth.backups import BackupFacts, Writer
+from hub.auth.key_history import used_keys
+from hub.meeting.base import UserError
 from hub.record import backups, disks, encrypted_backups, installations
 from hub.record.backup_writer import (
     BackupMismatch,
@@ -22,11 +27,13 @@ from hub.record.backup_writer import (
     take_backup,
 )
 from hub.record.blocks import MissingBlock
+from hub.record.failures import ReadFailure, classify_failure
 from hub.record.folder import RecordLocation
 from hub.record.integrity import NotReadable
 from hub.record.packing import lock_backups, pack_backups
 from hub.record.replay import VerificationError
 from office.admin.backups import extras
+from office.admin.backups.readable import readable_backups
 from office.admin.backups.trusted import back_up_trusted
 from office.kit.database.backup import (
     RECHECK_SECONDS,
@@ -39,7 +46,7 @@ from office.kit.database.backup_files import FileCopier, TablesOutdated, write_e
 from office.kit.database.verify import VerifiedOffice
 
 if TYPE_CHECKING:
-    from collections.abc import Callable
+    from collections.abc import Callable, Sequence
 
     from hub.record.backup_writer import Heads
     from hub.settings import Settings
@@ -51,6 +58,46 @@ class Tidied(NamedTuple):
     spared: list[Path]  # they hold office work that the record lacks
     damaged: list[Path]
     error: OSError | None = None  # why they were not packed
+    locked: Sequence[Path] = ()  # they are encrypted with a key that no known sheet opens
+
+
+class CannotEncrypt(UserError):
+    """The installation encrypts its backups, and this writer lacks what that takes."""
+
+
+def recovery_state(settings: Settings) -> recovery.RecoveryState:
+    """Return the installation's sheets and switch; the keys folder's if the record is damaged."""
+    engine = read_only_engine(settings.data_dir, settings.database_url)
+    try:
+        return shared_recovery.read_state(settings, engine)
+    except DBAPIError as error:
+        damage = (ReadFailure.DAMAGED, ReadFailure.FOREIGN)
+        if classify_failure(error, settings.data_dir) not in damage:
+            raise
+        return recovery.read_state(settings.keys_dir)
+    finally:
+        engine.dispose()
+
+
+def _encryption_key(settings: Settings) -> keys.Key:
+    """Return the installation's key, or raise CannotEncrypt. Never make a new one."""
+    key = None
+    with suppress(keys.BadKey):
+        key = keys.read_key(settings.keys_dir)
+    if key is None or (settings.database_url and not _is_clusters_key(settings, key)):
+        raise CannotEncrypt("backups.cannot_encrypt_key", keys=str(settings.keys_dir))
+    return keys.load_key(settings.keys_dir)  # it brings a deleted file back from its spare
+
+
+def _is_clusters_key(settings: Settings, key: keys.Key) -> bool:
+    """Return False for a key that no hub has, as when a script lacks the hubs' variable."""
+    engine = read_only_engine(settings.data_dir, settings.database_url)
+    try:
+        with engine.connect() as connection:
+            used = used_keys(connection)
+    finally:
+        engine.dispose()
+    return not used or any(known.fingerprint in used for known in key.with_fallbacks)
 
 
 class Copy:
@@ -58,6 +105,7 @@ class Copy:
 
     One for a `move` gets its name only when the keys and the extras are beside it. An encrypted one
     is written and verified in `TMPDIR`, so that nothing readable ever reaches the backup disk.
+    Where it must be encrypted and can't be, CannotEncrypt is raised.
     """
 
     def __init__(
@@ -72,8 +120,9 @@ class Copy:
         self._settings = settings
         self._key = None
         self._encrypted = None
-        if recovery.encrypts_backups(settings.keys_dir):
-            self._key = keys.load_key(settings.keys_dir)
+        self._recovery = recovery_state(settings)
+        if self._recovery.encrypts:
+            self._key = _encryption_key(settings)
             self._encrypted = encrypted_backups.EncryptedFolder(folder, self._key)
         seconds = math.inf if move else recheck_seconds
         self._files = FileCopier(
@@ -116,35 +165,50 @@ class Copy:
         own = installations.backups_of(self._installation, found)
         return [backup for backup in found if backup in own or backup.path == self.path]
 
+    def facts(self, writer: Writer) -> BackupFacts:
+        """Return what the audit log is to say of this backup and its folder."""
+        readable = None
+        with suppress(OSError):
+            readable = len(readable_backups(self._installation, self.path.parent))
+        return BackupFacts(writer=writer, encrypted=bool(self._encrypted), readable=readable)
+
     def tidy(self, keep: int | None, *, remove_unencrypted: bool = False) -> Tidied:
         """Pack the earlier backups and, if this one is complete, keep only the newest.
 
         Unencrypted ones are removed only once this one is encrypted and complete.
         """
         folder = self.path.parent
-        paths = (backup.path for backup in self.own_backups())
-        spared = [path for path in paths if self._has_more_changes(path)]
+        key = self._folder_key()
+        paths = [backup.path for backup in self.own_backups()]
+        encrypted = filter(backups.is_encrypted, paths)
+        locked = [path for path in encrypted if not encrypted_backups.folder_of(path, key)]
+        spared = [path for path in paths if self._has_more_changes(path, key)]
         try:
             (folder / backups.SHARED_FILES).mkdir(mode=0o700, exist_ok=True)
             with lock_backups(folder):
                 if remove_unencrypted and self._encrypted and not self.office_misfit:
                     self._remove_unencrypted(spared)
                     keep = keep or len(self.own_backups())
-                return Tidied(
-                    spared, self._prune_and_pack(None if self.office_misfit else keep, spared)
-                )
+                keep = None if self.office_misfit else keep
+                damaged = self._prune_and_pack(keep, [*spared, *locked], key)
+                return Tidied(spared, damaged, locked=locked)
         except MissingBlock:
             return Tidied(spared, [], OSError(errno.EIO, os.strerror(errno.EIO)))
         except OSError as error:
             return Tidied(spared, [], error)
 
-    def _has_more_changes(self, backup: Path) -> bool:
+    def _folder_key(self) -> keys.Key | None:
+        """Return a key that also has the spares which this PC has lost and the folder still has."""
+        if self._key is None:
+            return None
+        in_folder = recovery.key_in(recovery.own_keys_in(self.path.parent, self._recovery))
+        return self._key.joined(in_folder) if in_folder else self._key
+
+    def _has_more_changes(self, backup: Path, key: keys.Key | None) -> bool:
         if not backups.is_encrypted(backup):
             return backup_has_more_changes(backup, self.office)
-        source = encrypted_backups.folder_of(backup, self._key)
-        if source is None:  # nobody here can tell what it holds
-            return True
-        manifest = source.manifest(backup)
+        source = encrypted_backups.folder_of(backup, key)
+        manifest = source.manifest(backup) if source else None
         return manifest is not None and manifest.office_head not in ("", *self.office.digests)
 
     def _remove_unencrypted(self, spared: list[Path]) -> None:
@@ -188,7 +252,9 @@ class Copy:
             part.rename(target)
             backups.sync_to_disk([folder])
 
-    def _prune_and_pack(self, keep: int | None, spared: list[Path]) -> list[Path]:
+    def _prune_and_pack(
+        self, keep: int | None, spared: list[Path], key: keys.Key | None
+    ) -> list[Path]:
         if not self.path.exists():  # pruned by a simultaneous run, whose backup must stay
             return []
         foreign = {other.path for other in backups.list_backups(self.path.parent)}
@@ -199,8 +265,8 @@ class Copy:
         packed = pack_backups(self.path, foreign)
         if keep and not packed.damaged:
             prune_files(self.path.parent, packed.files)
-        known = self._key.with_fallbacks if self._key else ()
-        stores = [encrypted_backups.EncryptedFolder(self.path.parent, key) for key in known]
+        known = key.with_fallbacks if key else ()
+        stores = [encrypted_backups.EncryptedFolder(self.path.parent, each) for each in known]
         return [*packed.damaged, *(path for store in stores for path in store.drop_unused())]
 
     def _write(self, part: Path) -> None:
@@ -211,25 +277,32 @@ class Copy:
                 backups.remove(part)
 
     def _attempt(self, part: Path) -> None:
-        settings, folder = self._settings, self.path.parent
+        settings = self._settings
         with progress.step("cli.backup_step_tables"):
             if settings.database_url:
                 copy_database(settings.database_url, part)
             else:
                 copy_file(settings.data_dir, part)
         back_up_trusted(settings, self._plain)
-        with write_errors(folder):
-            recovery.save_keys(settings.keys_dir, folder)
+        self._add_keys()
         self._add_office(part)
-        # A province's server adds the keys itself, sealed with its own code.
-        needs_keys = self._move or (self._encrypted and not settings.on_province_server)
-        if needs_keys and not recovery.are_saved(settings.keys_dir, folder):
-            raise BackupMismatch(folder)
         if self.office_misfit is None:  # a first attempt may have left the mark
             backups.remove(backups.sibling_path(self._plain, backups.INCOMPLETE))
             self._add_extras()
         else:
             write_sidecar(self._plain, backups.INCOMPLETE, self.office_misfit.what)
+
+    def _add_keys(self) -> None:
+        """Seal the keys beside the backup, and stop if it needs them and no sheet opens them."""
+        settings, folder, state = self._settings, self.path.parent, self._recovery
+        with write_errors(folder):
+            recovery.save_keys(settings.keys_dir, folder, state=state)
+        # A province's server adds the keys itself, sealed with its own code.
+        needs_keys = self._move or (self._encrypted and not settings.on_province_server)
+        if needs_keys and not recovery.are_saved(settings.keys_dir, folder, state):
+            if self._encrypted and not state.paper_code:
+                raise CannotEncrypt("backups.cannot_encrypt_sheet")
+            raise BackupMismatch(folder)
 
     def _add_extras(self) -> None:
         settings, folder = self._settings, self.path.parent

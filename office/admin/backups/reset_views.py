@@ -5,8 +5,8 @@ from hmac import compare_digest
 from starlette.responses import Response
 
 from hub.addresses import LOOPBACK, lan_addresses
-from hub.auth import links, recovery
-from hub.auth.audit import ActingUser
+from hub.auth import links, recovery, shared_recovery
+from hub.auth.audit import sheet_holder
 from hub.meeting.base import UserError
 from hub.web.requests import PageRequest
 from office.kit.rendering import render
@@ -24,27 +24,27 @@ def show(request: PageRequest, error: UserError | None = None) -> Response:
 
 def submit(request: PageRequest) -> Response:
     try:
-        person = _authenticate(request)
+        person, code = _authenticate(request)
     except UserError as error:
         return show(request, error)
-    acting_user = ActingUser(person, request.user.address)
+    acting_user = sheet_holder(recovery.sheet_number(code), request.user.address)
     token = links.issue(request.site.auth, person, links.Purpose.SET_UP, acting_user, request.now)
     return request.redirect(f"/set-up/{token}")
 
 
-def _authenticate(request: PageRequest) -> str:
-    """The code has 120 random bits, so attempts need no limit."""
+def _authenticate(request: PageRequest) -> tuple[str, str]:
+    """Return the administrator and the code. With 120 random bits, attempts need no limit."""
     auth = request.site.auth
     if not _is_at_server(request):
         raise UserError("backups.reset_elsewhere")
     code = recovery.parse_code(request.form.get("code", ""))
-    if not compare_digest(code, recovery.read_code(auth.settings.keys_dir)):
+    if not compare_digest(code, shared_recovery.read_state(auth.settings, auth.engine).code):
         raise UserError("backups.reset_other_sheet")
     administrators = links.administrators(auth)
     login = request.form.get("login", "").strip().casefold()
     if login not in administrators:
         raise UserError("backups.reset_whom", logins=", ".join(administrators))
-    return administrators[login]
+    return administrators[login], code
 
 
 def _is_at_server(request: PageRequest) -> bool:

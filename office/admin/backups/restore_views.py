@@ -7,7 +7,7 @@ from threading import Lock, Timer
 from starlette.responses import Response
 
 from hub.auth import links, recovery
-from hub.auth.audit import ActingUser
+from hub.auth.audit import sheet_holder
 from hub.meeting.base import UserError
 from hub.web.requests import PageRequest
 from office.admin.backups import restoring
@@ -32,7 +32,7 @@ def show(request: PageRequest) -> Response:
 
 
 def submit(request: PageRequest) -> Response:
-    acting_user = _authorize(request)
+    _authorize(request)
     if "confirm" in request.form:
         return _finish(request)
     settings = request.site.auth.settings
@@ -43,7 +43,10 @@ def submit(request: PageRequest) -> Response:
         source, key_files = restoring.unlock(sources, code)
     except UserError as error:
         return _render_form(request, error)
-    restoring.start(settings, restoring.Preparation(settings, source, key_files, acting_user))
+    # Whoever is signed in has an account of this PC, whose id is somebody else's in the backup.
+    holder = sheet_holder(recovery.sheet_number(code), request.user.address)
+    seals = recovery.damaged_seals(source.path.parent, code)
+    restoring.start(settings, restoring.Preparation(settings, source, key_files, holder, seals))
     return request.redirect(request.user.path)
 
 
@@ -61,7 +64,7 @@ def _finish(request: PageRequest) -> Response:
     return render(request, "backups/restored.html", link=preparation.set_up_token)
 
 
-def _authorize(request: PageRequest) -> ActingUser:
+def _authorize(request: PageRequest) -> None:
     refuse_on_province_server(request, "backups.province_no_restore")
     auth = request.site.auth
     if "token" not in request.path:  # this route admits administrators only
@@ -69,13 +72,12 @@ def _authorize(request: PageRequest) -> ActingUser:
             raise UserError("backups.demonstration")
         if not restoring.is_empty(auth.settings, ignore_accounts=True):
             raise UserError("backups.in_use")
-        return request.acting_user
+        return
     link = links.look_up(auth, request.path["token"], request.now)
     if link.purpose is not links.Purpose.SET_UP or link.person != links.FIRST_ADMINISTRATOR:
         raise UserError("doors.link_ended")
     if not restoring.is_empty(auth.settings):
         raise UserError("backups.not_empty")
-    return ActingUser(link.person, request.user.address)
 
 
 def _render_form(request: PageRequest, error: UserError | None = None) -> Response:

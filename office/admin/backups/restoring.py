@@ -6,7 +6,8 @@ This runs in a thread, because a job would store the keys in the database that i
 
 import logging
 import os
-from contextlib import suppress
+from collections.abc import Sequence
+from contextlib import AbstractContextManager, suppress
 from dataclasses import replace
 from datetime import datetime
 from pathlib import Path
@@ -16,11 +17,11 @@ from typing import NamedTuple
 from sqlalchemy import Connection, select
 
 from db.accounts import account
-from db.audit import audit
 from db.engine import live_engine, read_only_engine, write
 from hub import progress
 from hub.auth import keys, links, recovery
 from hub.auth.audit import ActingUser, AuditAction, record_audit
+from hub.auth.key_history import used_keys
 from hub.auth.service import AuthService
 from hub.clock import Clock
 from hub.meeting.base import UserError
@@ -28,7 +29,7 @@ from hub.meeting.people import Role
 from hub.record import backups, disks
 from hub.record.choosing import choose_among, open_backup
 from hub.record.folder import RecordLocation, sessions
-from hub.record.packing import unpacked
+from hub.record.packing import repaired_parts, unpacked
 from hub.record.restore import has_links
 from hub.settings import Settings
 from office.admin.backups import extras, meter
@@ -131,6 +132,12 @@ def _administrators(connection: Connection) -> dict[str, str]:
     return {row.person: f"{row.name} ({row.login})" for row in rows}
 
 
+def log_restore(connection: Connection, holder: ActingUser, backup: Path) -> None:
+    """Note a restore in the staged record's audit log."""
+    action = AuditAction.ADMINISTERED
+    record_audit(connection, action, holder, backup.name, Clock().now(), what="backups.restore")
+
+
 class Preparation(Thread):
     """Verifies a backup, copies its files into the store, and stages the rest."""
 
@@ -140,6 +147,7 @@ class Preparation(Thread):
         source: Source,
         key_files: dict[str, bytes],
         acting_user: ActingUser,
+        damaged_seals: Sequence[str] = (),
     ) -> None:
         super().__init__(name="restore", daemon=True)
         self._settings = settings
@@ -152,6 +160,8 @@ class Preparation(Thread):
         self.skipped_settings: list[str] = []
         self.extras = extras.Staged()
         self.damaged: list[str] = []
+        self.newly_damaged: list[str] = []
+        self.repaired = [*damaged_seals]  # what was read from a second copy
         self.unerased: list[str] = []
         self.administrators: dict[str, str] = {}  # names by person
         self.set_up_token = ""
@@ -163,9 +173,11 @@ class Preparation(Thread):
             with (
                 explain_errors(self._settings, "backups.restore_damaged"),
                 progress.listen(self.meter.follow),
-                unpacked(self.source.path, recovery.key_in(self._key_files), repair=True) as backup,
+                self.unpacked() as backup,
             ):
-                self.counts = self._prepare(backup)
+                counts = self.verify(backup)
+                self._bring_files(backup)
+                self.counts = counts
             return
         except UserError as error:
             self.error = error
@@ -196,26 +208,35 @@ class Preparation(Thread):
             self._folder.rename(self._settings.data_dir / recovery.CONFIRMED)
         backups.sync_to_disk([self._settings.data_dir])
 
-    def _prepare(self, backup: Path) -> dict[str, int]:
+    def unpacked(self) -> AbstractContextManager[Path]:
+        """Open the backup with the keys that the sheet has given, and with no others."""
+        return unpacked(self.source.path, recovery.key_in(self._key_files), repair=True)
+
+    def verify(self, backup: Path) -> dict[str, int]:
+        """Stage the tables, keys and settings, and read every file. Return the backup's counts."""
         staged = Settings(data_dir=self._folder)
         session_count = stage_tables(self._settings, backup, self._folder)
-        office, self.damaged = verify_for_restore(backup, self._folder)
+        office, (self.damaged, self.newly_damaged) = verify_for_restore(backup, self._folder)
+        self.repaired += repaired_parts(self.source.path, backup)
+        if self._key_files:  # only a trial goes on without them
+            recovery.install_keys(staged.keys_dir, self._key_files)
+            self._check_and_log(keys.load_key(staged.keys_dir, {}))
+        restore_trusted(staged, backup)
+        self.skipped_settings = stage_settings(self._settings, backup, self._folder)
+        return {"sessions": session_count, "files": len(office.needed)}
+
+    def _bring_files(self, backup: Path) -> None:
         key = recovery.key_in(self._key_files)
         self.unerased = undone_erasures(self.source.path, self._folder, key)
-        recovery.install_keys(staged.keys_dir, self._key_files)
-        self._check_and_log(keys.load_key(staged.keys_dir, {}))
         copy_files(backup_store(backup), self._settings, self._folder)
         # The disk may have been pulled out while its files were copied.
         verify_office(open_store(self._settings), self._folder, skip_marked=True)
-        restore_trusted(staged, backup)
-        self.skipped_settings = stage_settings(self._settings, backup, self._folder)
         source = backup if backups.is_encrypted(self.source.path) else self.source.path
         if extras.latest_move(source):
             self.skipped_settings += forget_old_place(self._folder)
         self.extras = extras.stage(source, self._settings, self._folder)
         (self._folder / MOUNT_FILE).write_bytes(bytes(self.source.mount))
         backups.sync_to_disk([*self._folder.rglob("*"), self._folder])
-        return {"sessions": session_count, "files": len(office.needed)}
 
     def _check_and_log(self, key: keys.Key) -> None:
         """Refuse keys that do not belong to the record, and note the restore in its audit log."""
@@ -227,17 +248,8 @@ class Preparation(Thread):
         try:
             with write(engine) as connection:
                 self.administrators = _administrators(connection)
-                used = set(
-                    connection.scalars(select(audit.c.subject).filter_by(act=AuditAction.KEY_ADDED))
-                )
-                record_audit(
-                    connection,
-                    AuditAction.ADMINISTERED,
-                    self._acting_user,
-                    self.source.path.name,
-                    Clock().now(),
-                    what="backups.restore",
-                )
+                used = used_keys(connection)
+                log_restore(connection, self._acting_user, self.source.path)
         finally:
             engine.dispose()
         if used and used.isdisjoint(known.fingerprint for known in key.with_fallbacks):

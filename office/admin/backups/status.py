@@ -5,7 +5,7 @@ from contextlib import suppress
 from msgspec import Struct
 from sqlalchemy import Engine
 
-from hub.auth import recovery
+from hub.auth import recovery, shared_recovery
 from hub.auth.backups import Backups, last_backup
 from hub.record import backups, disks
 from hub.settings import Settings
@@ -28,8 +28,8 @@ class BackupStatus(Struct, frozen=True, kw_only=True):
 def backup_status(settings: Settings, live: Engine) -> BackupStatus:
     chosen = disks.chosen_disk(settings)
     plugged = disks.find_plugged(settings, chosen) if chosen else None
-    printed = recovery.is_printed(settings.keys_dir)
-    saved = bool(chosen and plugged and recovery.are_saved(settings.keys_dir, chosen.folder))
+    state = shared_recovery.read_state(settings, live)
+    saved = bool(chosen and plugged and recovery.are_saved(settings.keys_dir, chosen.folder, state))
     on_disk = []
     with suppress(OSError):
         on_disk = backups.list_backups(chosen.folder) if chosen and plugged else []
@@ -38,8 +38,8 @@ def backup_status(settings: Settings, live: Engine) -> BackupStatus:
         plugged=plugged is not None,
         free=plugged.free if plugged else 0,
         last=last_backup(live, str(chosen.folder) if chosen else ""),
-        printed=printed,
-        keys_saved=printed and saved,
-        encrypted=recovery.encrypts_backups(settings.keys_dir),
+        printed=state.is_printed,
+        keys_saved=state.is_printed and saved,
+        encrypted=state.encrypts,
         unencrypted=sum(not backups.is_encrypted(backup.path) for backup in on_disk),
     )

@@ -6,7 +6,7 @@ from sqlalchemy import func, select
 from starlette.responses import Response
 
 from db.engine import write
-from hub.auth import first_run, keys, recovery
+from hub.auth import first_run, keys, recovery, shared_recovery
 from hub.meeting.base import UserError
 from hub.record import disks, installations
 from hub.web.requests import PageRequest
@@ -25,7 +25,7 @@ SHEET_PATH = f"{RECOVERY_PATH}/sheet"
 def show_backups(request: PageRequest, error: UserError | None = None) -> Response:
     auth = request.site.auth
     status = backup_status(auth.settings, auth.engine)
-    code = recovery.read_code(auth.settings.keys_dir)
+    code = _recovery_state(request).code
     number = recovery.sheet_number(code) if code else ""
     if auth.settings.on_province_server:
         return render(request, "backups/province.html", backup=status, number=number)
@@ -93,18 +93,23 @@ def _choose_disk(request: PageRequest) -> Response:
 
 def _start_encrypting(request: PageRequest) -> Response:
     settings = request.site.auth.settings
-    if not recovery.is_printed(settings.keys_dir):
+    if not _recovery_state(request).is_printed:
         return show_backups(request, UserError("backups.encrypt_no_sheet"))
-    recovery.start_encrypting(settings.keys_dir)
-    log_action(request, "backups.encrypt")
+    with shared_recovery.changing(request.site.auth) as keys_dir:
+        recovery.start_encrypting(keys_dir)
+    log_action(request, shared_recovery.ENCRYPT_ACTION)
     if disks.chosen_disk(settings):
         _start(request, BACK_UP)
     return request.redirect(BACKUPS_PATH)
 
 
+def _recovery_state(request: PageRequest) -> recovery.RecoveryState:
+    return shared_recovery.read_state(request.site.auth.settings, request.site.auth.engine)
+
+
 def _require_encryption(request: PageRequest) -> None:
-    keys_dir = request.site.auth.settings.keys_dir
-    if not (recovery.encrypts_backups(keys_dir) and recovery.is_printed(keys_dir)):
+    state = _recovery_state(request)
+    if not (state.encrypts and state.is_printed):
         raise UserError("backups.encrypt_no_sheet")
 
 
@@ -127,7 +132,7 @@ def _choose_recordings(request: PageRequest, *, include: bool) -> None:
 
 
 def _start_move(request: PageRequest) -> Response:
-    if not recovery.is_printed(request.site.auth.settings.keys_dir):
+    if not _recovery_state(request).is_printed:
         return show_backups(request, UserError("backups.move_no_sheet"))
     if is_sitting(request):  # its recordings are growing, and a secret vote would be lost
         return show_backups(request, UserError("backups.move_in_sitting"))
@@ -162,10 +167,10 @@ def _latest_jobs(request: PageRequest) -> list[JobSummary]:
 def make_sheet(request: PageRequest) -> Response:
     """Create the first code, or replace the named one. A form sent twice replaces it once."""
     _refuse_in_open_demonstration(request)
-    settings = request.site.auth.settings
-    code = recovery.read_code(settings.keys_dir)
+    code = _recovery_state(request).code
     if not code or request.form.get("replace") == recovery.sheet_number(code):
-        code = recovery.create_code(settings.keys_dir)
+        with shared_recovery.changing(request.site.auth) as keys_dir:
+            code = recovery.create_code(keys_dir)
         log_action(request, "backups.make_sheet", recovery.sheet_number(code))
     _save_keys(request)
     return request.redirect(SHEET_PATH)
@@ -176,12 +181,12 @@ def _save_keys(request: PageRequest) -> None:
     chosen = disks.chosen_disk(settings)
     if chosen and disks.find_plugged(settings, chosen):
         with suppress(OSError):  # the pages say so, and the next backup tries again
-            recovery.save_keys(settings.keys_dir, chosen.folder)
+            recovery.save_keys(settings.keys_dir, chosen.folder, state=_recovery_state(request))
 
 
 def show_sheet(request: PageRequest) -> Response:
     auth = request.site.auth
-    code = recovery.read_code(auth.settings.keys_dir)
+    code = _recovery_state(request).code
     if not code or is_open_demonstration(request):
         return request.redirect(BACKUPS_PATH)
     number = recovery.sheet_number(code)
@@ -192,10 +197,13 @@ def show_sheet(request: PageRequest) -> Response:
 
 def confirm_sheet(request: PageRequest) -> Response:
     auth = request.site.auth
-    code = recovery.read_code(auth.settings.keys_dir)
-    if not code or request.form.get("number") != recovery.sheet_number(code):
-        raise UserError("backups.sheet_replaced")
-    recovery.mark_printed(auth.settings.keys_dir)
+    with shared_recovery.changing(auth) as keys_dir:
+        code = recovery.read_code(keys_dir)
+        if not code or request.form.get("number") != recovery.sheet_number(code):
+            raise UserError("backups.sheet_replaced")
+        recovery.mark_printed(keys_dir)
+    with write(auth.engine) as connection:  # a new installation encrypts from now on
+        shared_recovery.log_encryption(auth.settings, connection, request.acting_user, request.now)
     _save_keys(request)
     log_action(request, "backups.confirm_sheet", recovery.sheet_number(code))
     return request.redirect(first_run.guide_or(auth, request.user.roles, BACKUPS_PATH))

@@ -4,15 +4,12 @@ from __future__ import annotations
 
 import math
 from contextlib import contextmanager
-from pathlib import Path
-from tempfile import TemporaryDirectory
 from threading import Lock
 from typing import TYPE_CHECKING
 
 from db.engine import live_engine
 from hub import progress
-from hub.auth import keys, recovery
-from hub.auth.backups import record_backup
+from hub.auth.backups import BackupFacts, Writer, record_backup
 from hub.catalogue import LANGUAGES, text
 from hub.clock import Clock
 from hub.meeting.base import UserError
@@ -21,18 +18,18 @@ from hub.record.backup_writer import BackupMismatch, BackupWriteError
 from hub.record.dump import NoTool, ToolFailed
 from hub.record.failures import ReadFailure, classify_failure
 from hub.record.integrity import NotReadable
-from hub.record.packing import unpacked
 from hub.record.replay import VerificationError
 from hub.record.restore import stage
 from office.admin.backups import meter
 from office.admin.backups.operations import Copy
-from office.kit.database.backup import RECHECK_SECONDS, extract, verify_extracted
+from office.kit.database.backup import RECHECK_SECONDS, extract
 from office.kit.files.store import require_disk_space
 from office.kit.jobs import Job, Outcome, Retry
 from office.kit.jobs.display import in_language
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
+    from pathlib import Path
 
     from hub.record.backup_writer import Heads
     from hub.settings import Settings
@@ -50,7 +47,7 @@ _backing_up = Lock()  # the worker's two threads would choose the same name
 
 
 def back_up(job: Job, *, move: bool = False, remove_unencrypted: bool = False) -> Outcome:
-    folder = _plugged_folder(job.settings)
+    folder = plugged_folder(job.settings)
     if not _backing_up.acquire(timeout=WAIT_SECONDS):
         raise Retry("backups.disk_failed")
     try:
@@ -72,34 +69,12 @@ def _back_up(job: Job, folder: Path, *, move: bool, remove_unencrypted: bool) ->
     tidied = copy.tidy(KEEP, remove_unencrypted=remove_unencrypted)
     if failure := copy.office_misfit or tidied.error:
         raise failure
-    _record(job.settings, folder, proven=True)
+    _record(job.settings, folder, proven=True, facts=copy.facts(Writer.HUB))
     if move:
         return Outcome("backups.moved")
     if tidied.damaged:
         return Outcome("backups.done_damaged", {"count": len(tidied.damaged)})
     return Outcome("backups.done")
-
-
-def try_restore(job: Job) -> Outcome:
-    """Restore the newest backup into a temporary folder, read every file and open the keys."""
-    settings = job.settings
-    folder = _plugged_folder(settings)
-    known = installations.own_backups(settings, folder)
-    if not known:
-        raise UserError("backups.none_yet")
-    with (
-        explain_errors(settings, "backups.trial_damaged"),
-        meter.report_progress(job, meter.RESTORE),
-        TemporaryDirectory(prefix="nghitruong-") as scratch,
-        unpacked(known[-1].path, keys.read_key(settings.keys_dir)) as backup,
-    ):
-        sessions = stage_tables(settings, backup, Path(scratch))
-        counts = {
-            "sessions": sessions,
-            "files": len(verify_extracted(backup, Path(scratch)).needed),
-        }
-    has_keys = recovery.are_saved(settings.keys_dir, folder)
-    return Outcome("backups.tried" if has_keys else "backups.tried_without_keys", {**counts})
 
 
 def stage_tables(settings: Settings, backup: Path, folder: Path) -> int:
@@ -137,7 +112,8 @@ def explain_errors(settings: Settings, damaged: str) -> Iterator[None]:
         raise UserError("backups.disk_full" if full else "backups.disk_failed") from error
 
 
-def _plugged_folder(settings: Settings) -> Path:
+def plugged_folder(settings: Settings) -> Path:
+    """Return this installation's folder on the chosen disk, or raise UserError."""
     chosen = disks.chosen_disk(settings)
     if chosen is None or disks.find_plugged(settings, chosen) is None:
         raise UserError("backups.unplugged")
@@ -149,9 +125,11 @@ def _format_heads(sessions: Heads, office: VerifiedOffice) -> str:
     return "".join(lines + [f"office {digest}\n" for digest in office.digests[-1:]])
 
 
-def _record(settings: Settings, folder: Path, *, proven: bool) -> None:
+def _record(
+    settings: Settings, folder: Path, *, proven: bool, facts: BackupFacts | None = None
+) -> None:
     engine = live_engine(settings.data_dir, settings.database_url)
     try:
-        record_backup(engine, str(folder), Clock().now(), proven=proven)
+        record_backup(engine, str(folder), Clock().now(), proven=proven, facts=facts)
     finally:
         engine.dispose()

@@ -6,7 +6,7 @@ import shlex
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from hub.auth import recovery
+from hub.auth import shared_recovery
 from hub.meeting.media.clips import MADE
 from hub.record import disks
 from office.admin.backups import extras
@@ -31,7 +31,7 @@ def check_recordings(installation: Installation) -> Iterator[Finding]:
         yield Finding(Status.UNUSED, "trial")
     elif settings.on_province_server:  # the council has no disk to copy them to
         yield Finding(Status.UNUSED, "recordings_province")
-    elif recovery.encrypts_backups(settings.keys_dir):  # a plain copy would undo the encryption
+    elif shared_recovery.read_state(settings, installation.live).encrypts:  # so no plain copy
         waiting = set(extras.finished_recordings(settings))
         waiting -= {extra.name for extra in extras.last_included(settings)}
         is_saved = chosen and extras.are_included(settings) and not waiting

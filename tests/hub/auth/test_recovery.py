@@ -58,6 +58,7 @@ def test_only_the_current_code_opens_the_keys_and_never_a_box(tmp_path):
         "authority.key",
         "installed.key",
         "recovery.key",
+        "recovery.former",
     }
 
 

@@ -11,11 +11,12 @@ from random import Random
 
 import pytest
 
-from db.engine import LIVE_FILE, OFFICE_FILE
+from db.engine import LIVE_FILE, OFFICE_FILE, write
 from hub import settings
 from hub.auth import keys, recovery
 from hub.record import backups, encrypted_backups
 from hub.record.encryption import CHUNK_BYTES, EncryptedFiles
+from office.documents.tables import documents, pages, renditions, versions
 from office.kit.changes import change
 from office.kit.files.content import save_file, storage_key
 from office.kit.files.tables import attachments
@@ -161,7 +162,7 @@ def test_one_damaged_byte_costs_one_file_at_most(
         recovery.start_encrypting(data / "keys")
     newest, new = back_up(data, stick), tmp_path / "new"
     random, originals = Random(os.environ.get("DAMAGE_SEED", "81")), stored(data)
-    losses = []
+    losses, repaired = [], []
     for file in files_in(stick):
         with damaged(file, random):
             answer = restore(stick, code, "--json")
@@ -173,8 +174,35 @@ def test_one_damaged_byte_costs_one_file_at_most(
         assert len(lost) <= 1
         assert {name.split()[0] for name in told.get("damaged", [])} == lost
         losses += told.get("damaged", [])
+        repaired += told.get("repaired", [])
+        assert ("disk is damaged" in answer.stderr) == ("repaired" in told)
+    assert sum(name.startswith("nghitruong.keys-") for name in repaired) == 2
+    if is_encrypted:
+        assert repaired.count(f"{newest.name}/manifest") == 2
+        assert {LIVE_FILE, OFFICE_FILE} <= set(repaired)
+    else:
+        assert repaired.count(newest.name) == 3  # both databases and the list of files
     assert len(losses) == 2
     assert any("don-to-cao.txt" in name for name in losses)
+
+
+def test_a_restore_names_a_damaged_page_by_its_document(data, stick, code, restore):
+    with opened(data) as office:
+        picture = save_file(office, settings.load(data), io.BytesIO(b"a page"), 1)
+        with write(office) as connection:
+            page = {"number": 1, "width": 1, "height": 1, "scanned": False, "paragraphs": []}
+            document = {"session": 1, "item": "", "kind": "report", "number": "", "body": ""}
+            version = {"number": 1, "state": "draft", "author": "", "added_at": 1, "reason": ""}
+            for table, values in (
+                (renditions, {"name": "bc.docx"}),
+                (pages, page | {"rendition": 1, "picture": picture, "thumbnail": picture}),
+                (documents, document | {"title": "Báo cáo ngân sách"}),
+                (versions, version | {"document": 1, "rendition": 1}),
+            ):
+                connection.execute(table.insert().values(values))
+    back_up(data, stick)
+    with damaged(stick / backups.SHARED_FILES / storage_key(picture), Random(1)):
+        assert f"{picture} (Báo cáo ngân sách, bc.docx)" in restore(stick, code).stderr
 
 
 def test_a_council_that_lost_a_file_goes_on_backing_up(data, stick, code, restore, tmp_path):

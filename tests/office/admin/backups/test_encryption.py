@@ -1,20 +1,26 @@
 """An administrator turns encryption on, removes what is readable, and includes the recordings."""
 
 import os
+from hashlib import sha256
+from random import Random
 
 import pytest
 
-from hub.auth import links, recovery
+from db.engine import write
+from hub.auth import keys, links, recovery
 from hub.auth.audit import ActingUser
+from hub.auth.key_history import register_key
 from hub.auth.service import Door
-from hub.record import backups, disks
+from hub.record import backups, disks, encrypted_backups
 from hub.settings import Settings
 from office.admin.backups import extras, restoring
 from office.admin.backups.jobs import BACK_UP, REMOVE_UNENCRYPTED, TRY_RESTORE
 from office.admin.backups.status import BACKUPS_PATH
+from office.kit.jobs import enqueue
 from office.kit.jobs.tables import jobs
 from office.kit.jobs.worker import Worker
 from tests.hub.auth.hall import ADMIN
+from tests.nghitruong.cli.test_encrypted_backup import attach, damaged
 from tests.office.admin.backups.test_move import house as house
 
 pytestmark = pytest.mark.slow
@@ -27,6 +33,54 @@ def test_a_new_installation_encrypts_once_its_sheet_is_confirmed(hub):
     assert not recovery.encrypts_backups(keys_dir)
     recovery.mark_printed(keys_dir)
     assert recovery.encrypts_backups(keys_dir)
+
+
+@pytest.fixture
+def encrypted(house, tmp_path, monkeypatch):
+    """Return the folder of an encrypted backup, on a disk that the administrator has chosen."""
+    settings = house.doors.settings
+    monkeypatch.setattr(disks, "detect_disks", lambda _: [disks.Disk(tmp_path / "usb", 1, 1)])
+    disks.choose_disk(settings, tmp_path / "usb", "council")
+    register_key(house.doors, house.now)
+    attach(settings.data_dir, "don.txt", b"a letter")
+    recovery.create_code(settings.keys_dir)
+    recovery.mark_printed(settings.keys_dir)
+    recovery.start_encrypting(settings.keys_dir)
+    assert outcome(house, BACK_UP)["key"] == "backups.done"
+    return disks.chosen_disk(settings).folder
+
+
+def outcome(house, kind):
+    with write(house.office) as connection:
+        enqueue(connection, kind, owner=ADMIN)
+    Worker(house.office, house.doors.settings, [kind]).run_due()
+    return house.rows(jobs, "outcome")[-1][0]
+
+
+def test_a_trial_uses_the_sheet_on_paper_and_not_the_keys_of_this_pc(house, encrypted):
+    keys_dir = house.doors.settings.keys_dir
+    on_paper = recovery.sheet_number(recovery.read_code(keys_dir))
+    recovery.create_code(keys_dir)
+    outcome(house, BACK_UP)
+    tried = outcome(house, TRY_RESTORE)
+    assert (tried["key"], tried["values"]["number"]) == ("backups.tried_with_sheet", on_paper)
+    for file in encrypted.glob("nghitruong.keys-*"):
+        if ".new" not in file.name:
+            file.unlink()
+    assert outcome(house, TRY_RESTORE)["key"] == "backups.trial_locked"
+
+
+@pytest.mark.parametrize("part", ["nghitruong.keys-*.copy", "*/*.manifest", "file"])
+def test_a_trial_reports_damage_that_a_restore_would_get_over(house, encrypted, part):
+    if part == "file":
+        key = keys.read_key(house.doors.settings.keys_dir)
+        store = encrypted_backups.EncryptedFolder(encrypted, key).files
+        file = store.path(sha256(b"a letter").hexdigest())
+    else:
+        (file,) = encrypted.glob(part)
+    with damaged(file, Random(1)):
+        assert outcome(house, TRY_RESTORE)["key"] == "backups.trial_damaged"
+    assert outcome(house, TRY_RESTORE)["key"] == "backups.tried_with_sheet"
 
 
 def test_an_upgraded_installation_is_offered_it(house, tmp_path, monkeypatch):

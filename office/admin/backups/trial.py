@@ -1,0 +1,63 @@
+"""Try a restore as a new PC would make it, with nothing but the disk and the recovery sheet."""
+
+from pathlib import Path
+from tempfile import TemporaryDirectory
+
+from msgspec import structs
+
+from hub.auth import recovery
+from hub.auth.audit import ActingUser
+from hub.meeting.base import HUB_ACTOR, UserError
+from hub.record import backups, installations
+from office.admin.backups import extras, meter, restoring
+from office.admin.backups.operations import recovery_state
+from office.admin.backups.work import explain_errors, plugged_folder
+from office.kit.jobs import Job, Outcome
+
+
+def try_restore(job: Job) -> Outcome:
+    """Run the restore page's own steps in a temporary folder, up to the copying of files."""
+    settings = job.settings
+    folder = plugged_folder(settings)
+    own = [backup.path for backup in installations.own_backups(settings, folder)]
+    sources = [source for source in restoring.find_sources(settings) if source.path in own]
+    if not sources:
+        raise UserError("backups.none_yet")
+    state = recovery_state(settings)
+    code = state.paper_code or state.code
+    source, key_files = _unlock(sources, code)
+    with (
+        explain_errors(settings, "backups.trial_damaged"),
+        meter.report_progress(job, meter.RESTORE),
+        TemporaryDirectory(prefix="nghitruong-") as scratch,
+    ):
+        new_pc = structs.replace(settings, data_dir=Path(scratch))
+        seals = recovery.damaged_seals(folder, code)
+        hub = ActingUser(HUB_ACTOR, "")
+        counts = _verify(restoring.Preparation(new_pc, source, key_files, hub, seals))
+    if not key_files:
+        return Outcome("backups.tried_without_keys", {**counts})
+    key = "backups.tried_with_sheet" if state.paper_code else "backups.tried_unconfirmed"
+    return Outcome(key, {**counts, "number": recovery.sheet_number(code)})
+
+
+def _unlock(
+    sources: list[restoring.Source], code: str
+) -> tuple[restoring.Source, dict[str, bytes]]:
+    """Return the newest backup with the keys that the sheet opens. A plain one may have none."""
+    try:
+        return restoring.unlock(sources[:1], code)
+    except UserError as error:
+        if backups.is_encrypted(sources[0].path):
+            raise UserError("backups.trial_locked") from error
+        return sources[0], {}
+
+
+def _verify(preparation: restoring.Preparation) -> dict[str, int]:
+    """Return the backup's counts. Damage is an error here, even where a restore could go on."""
+    with preparation.unpacked() as backup:
+        counts = preparation.verify(backup)
+        missing = extras.find_missing(backup, preparation.source.path)
+    if damaged := [*preparation.newly_damaged, *missing, *preparation.repaired]:
+        raise UserError("backups.trial_damaged", detail="; ".join(damaged[:3]))
+    return counts
