@@ -180,7 +180,8 @@ async def _read_entries(province: Province, action: Action) -> list[commune_list
     entries = commune_list.read_lines(action.lines)
     if action.file_name:
         uploads = [Upload(action.file_name, action.file)]
-        scanning = Settings(clamd_socket=os.environ.get("NGHITRUONG_CLAMD_SOCKET", ""))
+        socket = os.environ.get("NGHITRUONG_CLAMD_SOCKET", "")
+        scanning = Settings(data_dir=province.settings.folder, clamd_socket=socket)
         await asyncio.to_thread(viruses.scan_uploads, scanning, uploads)
         read = partial(read_in_child, commune_list.read_file, action.file, action.file_name)
         try:

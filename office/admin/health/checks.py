@@ -32,7 +32,14 @@ from hub.settings import BadSettings, load
 from office.admin.backups.status import BACKUPS_PATH, RECOVERY_PATH, backup_status
 from office.admin.connections import declared_connections, last_error
 from office.admin.health.autoplay import check_autoplay
-from office.admin.health.findings import SKIPPED, Finding, Status, ok, problem, warning
+from office.admin.health.backup_evidence import (
+    HOUR,
+    MAX_BACKUP_AGE,
+    MAX_PROVINCE_BACKUP_AGE,
+    check_encryption,
+    check_schedule,
+)
+from office.admin.health.findings import SKIPPED, TRIAL, Finding, Status, ok, problem, warning
 from office.admin.health.journal import check_journal
 from office.admin.health.recordings import check_recordings
 from office.admin.pages import CONNECTIONS_PATH, MODELS_PATH, SERVER_JOBS_PATH
@@ -67,13 +74,9 @@ if TYPE_CHECKING:
     from office.admin.health.installation import Installation
 
 JOB_FAULTS = ("jobs.fault", "jobs.too_slow")
-HOUR = 60 * MINUTE
-MAX_BACKUP_AGE = 26 * HOUR  # a daily backup passes too
-MAX_PROVINCE_BACKUP_AGE = 50 * HOUR  # an idle council is backed up only about daily
 MARGIN_MB = 256  # so that the alert comes before uploads and recordings stop
 QUOTA_WARNING_PERCENT = 90
 MAX_OUTAGE = 15 * MINUTE  # of a connection; a shorter one is only a warning
-TRIAL = Finding(Status.UNUSED, "trial")
 PROVINCE = Finding(Status.UNUSED, "province")
 
 
@@ -226,8 +229,6 @@ def check_backup(installation: Installation) -> Iterator[Finding]:
         yield warning("backup_same_disk", BACKUPS_PATH, time=format_timestamp(last.at))
     elif status.printed and not status.encrypted:
         yield warning("backup_readable", BACKUPS_PATH)
-    elif status.encrypted and status.unencrypted:
-        yield warning("backup_some_readable", BACKUPS_PATH, count=status.unencrypted)
     else:
         yield ok("backup_ok", time=format_timestamp(last.at))
 
@@ -256,16 +257,20 @@ def _backs_up_to_own_disk(installation: Installation) -> bool:
 
 def check_keys(installation: Installation) -> Iterator[Finding]:
     settings = installation.settings
+    data = shlex.quote(str(settings.data_dir))
+    command = f"nghitruong restore --data {data} --keys-only BACKUP_DISK"
     try:
         key = keys.read_key(settings.keys_dir)
     except keys.BadKey as error:
-        yield problem("keys_bad", place=str(error.place))
+        yield Finding(Status.PROBLEM, "keys_bad", {"place": str(error.place)}, command=command)
         return
     used = installation.audit_rows(select(audit.c.subject).filter_by(act=AuditAction.KEY_ADDED))
     present = {known.fingerprint for known in key.with_fallbacks} if key else set()
     if lost := {row.subject for row in used} - present:
         # A hub that has gone on with a new key may never get the old one back.
-        yield (warning if key else problem)("keys_lost", fingerprints=", ".join(sorted(lost)))
+        status = Status.WARNING if key else Status.PROBLEM
+        values: dict[str, str | int] = {"fingerprints": ", ".join(sorted(lost))}
+        yield Finding(status, "keys_lost", values, command=command)
     if installation.is_trial():
         yield TRIAL
     elif keys.VARIABLE in os.environ:
@@ -433,14 +438,16 @@ def check_files(installation: Installation) -> Iterator[Finding]:
 
 
 def check_scanner(installation: Installation) -> Iterator[Finding]:
-    if not viruses.scanner_socket(installation.settings):
+    settings = installation.settings
+    if installation.running:  # `doctor` writes nothing
+        viruses.remember_scanner(settings)
+    if not viruses.scanner_socket(settings):
         yield Finding(Status.UNUSED, "scanner_unused")
-    elif viruses.scanner_works(installation.settings):
+    elif viruses.scanner_works(settings):
         yield ok("scanner_ok")
     else:
-        yield Finding(
-            Status.PROBLEM, "scanner_away", command="sudo systemctl restart clamav-daemon"
-        )
+        code = "scanner_gone" if viruses.is_scanner_gone(settings) else "scanner_away"
+        yield Finding(Status.PROBLEM, code, command="sudo systemctl restart clamav-daemon")
 
 
 def check_certificate(installation: Installation) -> Iterator[Finding]:
@@ -484,6 +491,8 @@ CHECKS: dict[str, Callable[[Installation], Iterator[Finding]]] = {
     "disk": check_disk,
     "clock": check_clock,
     "backup": check_backup,
+    "backup_schedule": check_schedule,
+    "backup_encryption": check_encryption,
     "recordings": check_recordings,
     "keys": check_keys,
     "converters": check_converters,

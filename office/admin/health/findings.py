@@ -48,6 +48,7 @@ class Finding(Struct, frozen=True):
 
 Report = dict[str, list[Finding]]  # by the name of the check
 SKIPPED = Finding(Status.SKIPPED, "skipped")
+TRIAL = Finding(Status.UNUSED, "trial")
 
 
 def ok(code: str, **values: str | int) -> Finding:

@@ -16,7 +16,7 @@ from sqlalchemy.exc import SQLAlchemyError
 
 from db.audit import audit
 from hub.addresses import LOOPBACK, covers_internet
-from hub.auth import exemptions, recovery
+from hub.auth import exemptions
 from hub.auth.backups import last_backup
 from hub.auth.networks import PRIVATE_NETWORKS
 from hub.auth.policy import password_length, policy_of, weaker_than_level
@@ -45,7 +45,8 @@ if TYPE_CHECKING:
     from office.admin.health.findings import Report
     from office.admin.health.installation import Installation
 
-CHECKS_USED = ("database", "files", "backup", "certificate", "scanner", "disk", "journal")
+BACKUP_CHECKS = ("backup", "backup_schedule", "backup_encryption")
+CHECKS_USED = ("database", "files", *BACKUP_CHECKS, "certificate", "scanner", "disk", "journal")
 NO_KNOWN_LOSS = (
     "journal_no_tails",
     "journal_unchecked",
@@ -55,7 +56,7 @@ NO_KNOWN_LOSS = (
 VERIFIED_WITHIN = 31 * DAY
 RECORDINGS_PATH = "/office/recordings"
 REQUESTS_PATH = "/office/erasure"
-SAVED_BACKUPS = ("backup_ok", "backup_readable", "backup_some_readable")
+SAVED_BACKUPS = ("backup_ok", "backup_readable")
 
 
 class Verdict(StrEnum):
@@ -272,16 +273,26 @@ def _transport(facts: Facts) -> Assessment:
 
 
 def _backups(facts: Facts) -> Assessment:
-    return facts.failed_check("backup", *SAVED_BACKUPS) or facts.met("backups_on")
+    return facts.failed_check("backup", *SAVED_BACKUPS) or _backup_evidence(
+        facts, "backup_schedule"
+    )
 
 
 def _encrypted_backups(facts: Facts) -> Assessment:
-    settings = facts.settings
-    if not recovery.encrypts_backups(settings.keys_dir):
-        if settings.on_province_server:
+    if facts.report["backup_encryption"][0].code == "backup_encryption_off":
+        if facts.settings.on_province_server:
             return facts.not_met("encrypted_backups_province")
         return facts.not_met("encrypted_backups_off", BACKUPS_PATH)
-    return facts.failed_check("backup") or facts.met("encrypted_backups_on")
+    return facts.failed_check("backup") or _backup_evidence(facts, "backup_encryption")
+
+
+def _backup_evidence(facts: Facts, check: str) -> Assessment:
+    """Report a finding of `backup_evidence`. The council must check a folder that is away."""
+    finding = facts.report[check][0]
+    description = finding.message(facts.installation.language)
+    if finding.status is Status.SKIPPED and "folders" in finding.values:
+        return Assessment(Verdict.COUNCIL, description)
+    return facts.failed_check(check) or Assessment(Verdict.MET, description)
 
 
 def _integrity(facts: Facts) -> Assessment:

@@ -14,6 +14,7 @@ from office.admin.health.tables import health_problem
 
 # In polls, which are a minute apart. Frequent wrong sign-ins could lock the mail account.
 PERIODS = {"mail": 60, "database": 60, "converters": 10, "backup": 5, "keys": 5, "recordings": 5}
+ON_REQUEST = {"backup_schedule", "backup_encryption"}  # they read whole folders, and only warn
 BACKUP_GRACE = 90  # a PC that was switched off has had no chance to back up
 log = logging.getLogger(__name__)
 
@@ -33,7 +34,7 @@ class HealthMonitor:
             if installation.is_trial():
                 return
             due = {name for name in CHECKS if self._polls % PERIODS.get(name, 1) == 0}
-            due |= self._unconfirmed
+            due = (due - ON_REQUEST) | self._unconfirmed
             self._polls += 1
             report = check_site(site, language, due)
             if confirmed := self._confirm(report, due):

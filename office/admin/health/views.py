@@ -8,9 +8,10 @@ from starlette.responses import Response
 from hub.meeting.base import UserError
 from hub.web.requests import PageRequest
 from office.admin.health.alerts import clear_alerts, on_other_hubs
-from office.admin.health.findings import Status, with_status
+from office.admin.health.findings import PATH, Status, with_status
 from office.admin.log import log_action
 from office.kit.download import download, make_file
+from office.kit.files import scanner_memory, viruses
 from office.kit.rendering import render
 from office.official.files import official_docx
 
@@ -37,6 +38,24 @@ def show(request: PageRequest) -> Response:
         measures=sorted(level.measures, key=lambda measure: list(Verdict).index(measure.verdict)),
         measures_summary=level.summary(language),
     )
+
+
+def record_scanner_removed(request: PageRequest) -> Response:
+    """Take files unscanned from now on, because the scanner was removed on purpose."""
+    settings = request.site.auth.settings
+    if viruses.is_scanner_gone(settings):
+        log_action(
+            request, "health.scanner_removed", settings.hub
+        )  # first: it must not go unlogged
+        scanner_memory.note_removed(settings)
+    return request.redirect(PATH)
+
+
+def show_scanner(request: PageRequest) -> Response:
+    """Ask whether the scanner was removed, or return to Health if it is not missing."""
+    if not viruses.is_scanner_gone(request.site.auth.settings):
+        return request.redirect(PATH)
+    return render(request, "health/scanner.html")
 
 
 def download_dossier(request: PageRequest) -> Response:

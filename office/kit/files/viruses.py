@@ -14,6 +14,7 @@ from typing import IO, TYPE_CHECKING
 
 from hub.meeting.base import UserError
 from hub.web.download import safe_name
+from office.kit.files import scanner_memory
 from office.kit.files.store import CHUNK_SIZE
 from office.kit.jobs import Retry
 
@@ -29,6 +30,7 @@ DEBIAN_SOCKET = Path("/run/clamav/clamd.ctl")
 # Jobs and documents store these reasons, so they keep their first names.
 INFECTED = "pipeline.virus"
 SCANNER_AWAY = "pipeline.scanner_away"
+CLEAN = "stream: OK"
 JOB_SECONDS = 180.0
 PAGE_SECONDS = 30.0
 CITIZEN_SECONDS = 5.0
@@ -40,16 +42,33 @@ _paused_until: dict[str, float] = {}
 
 
 def scanner_socket(settings: Settings) -> str:
-    """Return the path of the scanner's socket, or an empty string if files are not scanned."""
-    return settings.clamd_socket or (str(DEBIAN_SOCKET) if DEBIAN_SOCKET.exists() else "")
+    """Return the path of the scanner's socket, or an empty string if files are not scanned.
+
+    A scanner that this machine has had counts, also while its socket is gone.
+    """
+    if settings.clamd_socket:
+        return settings.clamd_socket
+    is_installed = DEBIAN_SOCKET.exists() or scanner_memory.is_expected(settings)
+    return str(DEBIAN_SOCKET) if is_installed else ""
+
+
+def remember_scanner(settings: Settings) -> None:
+    """Note Debian's scanner if it is there, so that its absence will count as an outage."""
+    if not settings.clamd_socket and DEBIAN_SOCKET.exists():
+        scanner_memory.note_seen(settings)
+
+
+def is_scanner_gone(settings: Settings) -> bool:
+    """Return whether only the memory of a scanner holds files up."""
+    if settings.clamd_socket or DEBIAN_SOCKET.exists():
+        return False
+    return scanner_memory.is_expected(settings)
 
 
 def scanner_works(settings: Settings) -> bool:
     """Return whether there is a scanner, and it passes a harmless file just now."""
-    try:
-        return bool(scanner_socket(settings)) and scan(settings, BytesIO(b"ok"), CITIZEN_SECONDS)
-    except Retry:
-        return False
+    address = scanner_socket(settings)
+    return bool(address) and _verdict(address, BytesIO(b"ok"), CITIZEN_SECONDS) == CLEAN
 
 
 def scan(settings: Settings, file: IO[bytes], seconds: float = JOB_SECONDS) -> bool:
@@ -57,6 +76,7 @@ def scan(settings: Settings, file: IO[bytes], seconds: float = JOB_SECONDS) -> b
 
     Return False if the file is too large for the scanner. The file's position is kept.
     """
+    remember_scanner(settings)
     if not (address := scanner_socket(settings)):
         return True
     position = file.tell()
@@ -68,7 +88,7 @@ def scan(settings: Settings, file: IO[bytes], seconds: float = JOB_SECONDS) -> b
     if "size limit exceeded" in verdict:
         log.warning("a file was not scanned: it exceeds StreamMaxLength in clamd.conf")
         return False
-    if verdict != "stream: OK":
+    if verdict != CLEAN:
         log.warning("the virus scanner does not answer")
         raise Retry(SCANNER_AWAY)
     return True

@@ -311,8 +311,6 @@ def test_all_is_well_until_the_backup_disk_fills_or_leaves(house, monkeypatch):
     )
     monkeypatch.setattr(checks, "backup_status", lambda *_: status)
     assert "Mọi thứ đều ổn" in house.signed_in(ADMIN, Door.DESK).open(PATH).text
-    status = structs.replace(status, unencrypted=3)
-    assert result(house, "backup") == "warning backup_some_readable"
     status = structs.replace(status, encrypted=False)
     assert result(house, "backup") == "warning backup_readable"
     status = structs.replace(status, free=1 << 20)

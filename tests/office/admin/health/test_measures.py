@@ -9,7 +9,6 @@ import pytest
 from msgspec import structs
 
 from db.engine import write
-from hub.auth import recovery
 from hub.auth.audit import ActingUser
 from hub.auth.backups import record_backup
 from hub.auth.service import Door
@@ -99,10 +98,8 @@ def test_measures_follow_the_health_checks(backoffice):
         return not_met(backoffice, report, security_level="3") - {"collector"}
 
     record_backup(backoffice.doors.engine, "disk", backoffice.now, proven=True)
-    assert failing() == {"encrypted_backups"}
-    recovery.start_encrypting(backoffice.doors.settings.keys_dir)
     assert failing() == set()
-    assert failing(backup=[warning("backup_some_readable", count=2)]) == {"encrypted_backups"}
+    assert failing(backup_encryption=[warning("backup_some_readable")]) == {"encrypted_backups"}
     assert failing(backup=[problem("backup_failed")]) == {"backups", "encrypted_backups"}
     assert failing(certificate=[problem("certificate_invalid")]) == {"transport"}
     assert failing(backup=[checks.TRIAL]) == {"backups", "encrypted_backups"}

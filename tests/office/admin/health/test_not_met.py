@@ -29,6 +29,7 @@ from tests.office.admin.health.stored_sessions import (
     measures,
     serve_journals,
 )
+from tests.office.admin.health.test_backup_evidence import command
 from tests.office.admin.health.test_measures import backoffice
 from tests.office.record.recordings.test_retention import record
 from tests.scanner import imitation
@@ -121,9 +122,14 @@ def a_backup_fails(house, _monkeypatch):
 
 
 @case("integrity", "backups", "encrypted_backups")
-def backups_stop(house, _monkeypatch):
-    recovery.start_encrypting(house.doors.settings.keys_dir)
-    record_backup(house.doors.engine, "/absent", house.now, proven=True)
+def backups_stop(house, monkeypatch):
+    """`test_backup_evidence.py` has the other ways."""
+    settings = house.doors.settings
+    monkeypatch.setattr(checks, "_backs_up_to_own_disk", lambda _: False)
+    recovery.create_code(settings.keys_dir)
+    recovery.mark_printed(settings.keys_dir)
+    recovery.start_encrypting(settings.keys_dir)
+    command(house, settings.data_dir / "nas", TRIGGER_UNIT="nghitruong-backup.timer")
     yield
     house.later(32 * DAY)
 

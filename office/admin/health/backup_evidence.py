@@ -1,0 +1,174 @@
+"""Check the backups that really exist: whether they keep coming, and whether any is readable.
+
+The audit log names every folder that was backed up to, by whichever hub, timer or command.
+"""
+
+from __future__ import annotations
+
+import os
+from itertools import combinations
+from pathlib import Path
+from typing import TYPE_CHECKING, NamedTuple
+
+from msgspec import json
+from sqlalchemy import func, select
+
+from db.audit import audit
+from hub.auth import shared_recovery
+from hub.auth.audit import AuditAction
+from hub.auth.backups import BackupFacts, Writer
+from hub.auth.service import MINUTE
+from hub.clock import localtime
+from hub.record import backups, disks, installations
+from office.admin.backups.readable import readable_backups
+from office.admin.backups.status import BACKUPS_PATH
+from office.admin.health.findings import TRIAL, Finding, Status, ok, warning
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator
+
+    from sqlalchemy import ColumnElement
+
+    from office.admin.health.installation import Installation
+
+HOUR = 60 * MINUTE
+MAX_BACKUP_AGE = 26 * HOUR  # a daily backup passes too
+MAX_PROVINCE_BACKUP_AGE = 50 * HOUR  # an idle council is backed up only about daily
+MIN_INTERVAL = 20 * MINUTE  # somebody who tries the command a few times is no timer
+JITTER = 5 * MINUTE  # between a timer's runs, which are logged when they end
+RUNS_COMPARED = 12
+_BACKED_UP = audit.c.act == AuditAction.BACKED_UP
+
+
+class Run(NamedTuple):
+    """A backup in the audit log."""
+
+    number: int
+    at: int
+    folder: Path
+    facts: BackupFacts
+
+
+def check_schedule(installation: Installation) -> Iterator[Finding]:
+    """Find a folder that something still backs up to by itself, and a recent backup in it."""
+    if installation.is_trial():
+        yield TRIAL
+        return
+    last_runs = _last_runs(installation)
+    folders = [run.folder for run in last_runs if _is_scheduled(installation, run)]
+    if not last_runs:
+        yield Finding(Status.UNUSED, "backup_nothing_yet", link=BACKUPS_PATH)
+    elif not folders:
+        yield warning("backup_not_automatic", BACKUPS_PATH)
+    elif filled := [folder for folder in folders if _has_recent_backup(installation, folder)]:
+        yield ok("backup_automatic", folders=_names(filled))
+    elif installation.settings.database_url and not any(map(_is_present, folders)):
+        yield Finding(Status.SKIPPED, "backup_elsewhere", {"folders": _names(folders)})
+    else:
+        yield warning("backup_gone", BACKUPS_PATH, folders=_names(folders))
+
+
+def check_encryption(installation: Installation) -> Iterator[Finding]:
+    """Look into every folder that was backed up to. One that is away may leave a question."""
+    if installation.is_trial():
+        yield TRIAL
+        return
+    settings = installation.settings
+    if not shared_recovery.read_state(settings, installation.live).encrypts:
+        yield Finding(Status.UNUSED, "backup_encryption_off", link=BACKUPS_PATH)
+        return
+    runs = {run.folder: run for run in _last_runs(installation)}
+    chosen = disks.chosen_disk(settings)
+    folders = {*runs, *_failed_folders(installation), *([chosen.folder] if chosen else [])}
+    present = sorted(filter(_is_present, folders))
+    own = installations.installation_of(settings)
+    readable = {folder: found for folder in present if (found := readable_backups(own, folder))}
+    away = [folder for folder in runs if folder not in present]
+    count = sum(len(installations.own_backups(settings, folder)) for folder in present)
+    if readable:
+        count = sum(map(len, readable.values()))
+        yield warning(
+            "backup_some_readable", BACKUPS_PATH, count=count, folders=_names([*readable])
+        )
+    elif unsure := [folder for folder in away if runs[folder].facts.readable != 0]:
+        yield Finding(Status.SKIPPED, "backup_readable_away", {"folders": _names(unsure)})
+    elif count:
+        yield ok("backup_encrypted", count=count, folders=_names(present))
+    elif away:
+        yield Finding(Status.SKIPPED, "backup_elsewhere", {"folders": _names(away)})
+    else:
+        yield Finding(Status.UNUSED, "backup_nothing_yet", link=BACKUPS_PATH)
+
+
+def _is_scheduled(installation: Installation, last: Run) -> bool:
+    """Return whether another backup to a folder is due without anybody's doing."""
+    settings = installation.settings
+    chosen = disks.chosen_disk(settings)
+    if settings.on_province_server or (chosen and chosen.folder == last.folder):
+        return True
+    if last.facts.writer is Writer.HUB:  # in a cluster, another hub may have chosen the disk
+        is_recent = _is_on_time(installation.now - last.at, HOUR)
+        return bool(settings.database_url) and is_recent and not _was_stopped(installation, last)
+    runs = _runs(installation, audit.c.subject == str(last.folder), RUNS_COMPARED)
+    by_timer = (run.at for run in runs if run.facts.writer is Writer.TIMER)
+    if any(_is_on_time(installation.now - at, HOUR) for at in by_timer):
+        return True
+    # Nothing marks cron's runs, except that they come at even intervals.
+    times = [run.at for run in runs if run.facts.writer in (Writer.COMMAND, Writer.TIMER)]
+    return any(
+        MIN_INTERVAL <= third - second <= MAX_BACKUP_AGE
+        and abs((third - second) - (second - first)) <= JITTER
+        and _is_on_time(installation.now - third, third - second)
+        for first, second, third in combinations(sorted(times), 3)
+    )
+
+
+def _is_on_time(waited: int, interval: int) -> bool:
+    return -JITTER <= waited <= interval + HOUR // 2
+
+
+def _was_stopped(installation: Installation, last: Run) -> bool:
+    stopped = audit.c.detail.contains('"what":"backups.forget"')
+    query = select(audit.c.number).where(audit.c.number > last.number, stopped)
+    return bool(installation.audit_rows(query.limit(1)))
+
+
+def _has_recent_backup(installation: Installation, folder: Path) -> bool:
+    settings = installation.settings
+    own = installations.own_backups(settings, folder) if _is_present(folder) else []
+    if not own:
+        return False
+    store = backups.ENCRYPTED_FILES if backups.is_encrypted(own[-1].path) else backups.SHARED_FILES
+    age = own[-1].age(localtime(installation.now).replace(tzinfo=None))
+    limit = MAX_PROVINCE_BACKUP_AGE if settings.on_province_server else MAX_BACKUP_AGE
+    return (folder / store).is_dir() and age is not None and age.total_seconds() <= limit / 1e6
+
+
+def _is_present(folder: Path) -> bool:
+    """Return whether a folder can be read and is not just the empty place of an unmounted disk."""
+    return os.access(folder, os.R_OK | os.X_OK) and any(folder.glob("nghitruong[.-]*"))
+
+
+def _last_runs(installation: Installation) -> list[Run]:
+    newest = select(func.max(audit.c.number)).where(_BACKED_UP).group_by(audit.c.subject)
+    return _runs(installation, audit.c.number.in_(newest))
+
+
+def _runs(
+    installation: Installation, wanted: ColumnElement[bool], limit: int | None = None
+) -> list[Run]:
+    query = select(audit).where(_BACKED_UP, wanted).order_by(audit.c.number.desc()).limit(limit)
+    return [
+        Run(row.number, row.at, Path(row.subject), json.decode(row.detail, type=BackupFacts))
+        for row in installation.audit_rows(query)
+    ]
+
+
+def _failed_folders(installation: Installation) -> list[Path]:
+    """Return the folders of failed backups, which may have saved the sessions all the same."""
+    query = select(audit.c.subject).filter_by(act=AuditAction.BACKUP_FAILED).distinct()
+    return [Path(folder) for (folder,) in installation.audit_rows(query)]
+
+
+def _names(folders: list[Path]) -> str:
+    return ", ".join(map(str, folders))

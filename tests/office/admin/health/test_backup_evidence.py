@@ -1,0 +1,126 @@
+"""The dossier's two rows on backups follow the backups that exist, and what still makes them."""
+
+import shutil
+
+import pytest
+from msgspec import structs
+
+from hub.auth import recovery
+from hub.auth.key_history import register_key
+from hub.auth.service import Door
+from hub.record import backups, disks
+from office.admin.backups.status import BACKUPS_PATH
+from office.admin.health import checks
+from office.admin.health.measures import CHECKS_USED, assess_level
+from office.admin.health.runner import check_site, installation_of
+from tests.hub.auth.hall import ADMIN
+from tests.nghitruong.cli.typed import asked, done
+from tests.office.admin.backups.test_move import house as house
+
+pytestmark = pytest.mark.slow
+HOUR = 3600
+
+
+@pytest.fixture(autouse=True)
+def usb(house, tmp_path, monkeypatch):
+    """Plug a disk in. The test's folders stand for other disks than the data's own."""
+    disk = disks.Disk(tmp_path / "usb", 1 << 40, 1 << 40)
+    monkeypatch.setattr(disks, "detect_disks", lambda _: [disk])
+    monkeypatch.setattr(checks, "_backs_up_to_own_disk", lambda _: False)
+    register_key(house.doors, house.now)
+    recovery.create_code(house.doors.settings.keys_dir)
+    recovery.mark_printed(house.doors.settings.keys_dir)
+    return disk
+
+
+def row(house, name):
+    installation = installation_of(house.site, "en")
+    installation.settings = structs.replace(installation.settings, security_level="3")
+    measures = assess_level(installation, check_site(house.site, "en", CHECKS_USED)).measures
+    installation.close()
+    return next(measure for measure in measures if measure.name == name)
+
+
+def press(house, **form):
+    admin = house.signed_in(ADMIN, Door.DESK)
+    admin.open(BACKUPS_PATH)
+    admin.send(BACKUPS_PATH, **form)
+    house.work()
+
+
+def command(house, folder, *options, **environment):
+    folder.mkdir(exist_ok=True)
+    done(asked("backup", "--data", house.doors.settings.data_dir, folder, *options, **environment))
+
+
+def test_stopping_the_disk_ends_automatic_backups_at_once(house, usb):
+    assert row(house, "backups").verdict == "not_met"
+    press(house, disk=usb.id)
+    for _ in range(3):
+        house.later(HOUR)
+        house.work()
+    assert row(house, "backups").verdict == "met"
+    press(house, act="forget")
+    assert row(house, "backups").verdict == "not_met"
+    assert "Nothing backs up automatically" in row(house, "backups").description
+
+
+def test_backups_that_were_deleted_do_not_count(house, usb):
+    press(house, act="encrypt")
+    press(house, disk=usb.id)
+    assert [row(house, name).verdict for name in ("backups", "encrypted_backups")] == ["met"] * 2
+    for backup in backups.list_backups(disks.chosen_disk(house.doors.settings).folder):
+        shutil.rmtree(backup.path)
+    assert row(house, "backups").verdict == row(house, "encrypted_backups").verdict == "not_met"
+
+
+def test_a_command_counts_only_while_it_runs_at_even_intervals(house, tmp_path):
+    verdicts = []
+    for minutes in (1, 1, 1, 100, 60, 60):
+        house.later(minutes * 60)
+        command(house, tmp_path / "nas")
+        verdicts.append(row(house, "backups").verdict)
+    assert verdicts == ["not_met"] * 5 + ["met"]
+    house.later(2 * HOUR)
+    assert row(house, "backups").verdict == "not_met"
+
+
+def test_a_timer_counts_from_its_first_run_until_it_misses_one(house, tmp_path):
+    command(house, tmp_path / "nas", TRIGGER_UNIT="nghitruong-backup.timer")
+    assert row(house, "backups").verdict == "met"
+    house.later(2 * HOUR)
+    command(house, tmp_path / "nas")
+    assert row(house, "backups").verdict == "not_met"
+
+
+def test_plain_backups_on_the_chosen_disk_count_until_they_are_removed(house, usb):
+    press(house, disk=usb.id)
+    press(house, act="encrypt")
+    (finding,) = check_site(house.site, "en", ["backup_encryption"])["backup_encryption"]
+    assert (finding.status, finding.code) == ("warning", "backup_some_readable")
+    assert row(house, "encrypted_backups").verdict == "not_met"
+    press(house, act="remove_unencrypted")
+    assert row(house, "encrypted_backups").verdict == "met"
+
+
+def test_a_plain_backup_in_a_second_folder_is_found(house, usb, tmp_path):
+    second = tmp_path / "second"
+    command(house, second)
+    assert row(house, "encrypted_backups").verdict == "not_met"
+    press(house, act="encrypt")
+    press(house, disk=usb.id)
+    found = row(house, "encrypted_backups")
+    assert (found.verdict, str(second) in found.description) == ("not_met", True)
+
+    away = second.rename(tmp_path / "in a drawer")
+    second.mkdir()  # as a disk leaves its place when it is unmounted
+    found = row(house, "encrypted_backups")
+    assert (found.verdict, str(second) in found.description) == ("council", True)
+
+    away.rename(second)
+    shutil.rmtree(backups.list_backups(second)[0].path)  # its blocks stay readable
+    assert row(house, "encrypted_backups").verdict == "not_met"
+    command(house, second, "--remove-unencrypted")
+    assert row(house, "encrypted_backups").verdict == "met"
+    second.rename(away)
+    assert row(house, "encrypted_backups").verdict == "met"
