@@ -10,7 +10,8 @@ from sqlalchemy import Engine, Table, select
 from db.accounts import account
 from db.audit import audit
 from db.displays import display
-from hub.auth.audit import AuditAction
+from hub.auth.audit import SHEET_HOLDER, AuditAction
+from hub.catalogue import text
 from office.admin.audit.entries import AUDIT_ROW, Position
 from office.kit.database.tables import changed_rows
 
@@ -50,6 +51,13 @@ class AccountNames:
 
     def _label(self, person: str, name: str) -> str:
         return f"{name} ({self._logins.get(person, person)})"
+
+
+def sheet_holder_name(actor: str, language: str) -> str | None:
+    """Return the name of an actor who is known only by a recovery sheet, or else None."""
+    if not actor.startswith(SHEET_HOLDER):
+        return None
+    return text(language, "audit.sheet_holder", number=actor.removeprefix(SHEET_HOLDER))
 
 
 class ColumnHistory:

@@ -15,6 +15,7 @@ from hub.clock import localtime
 from hub.meeting.base import SECOND
 from hub.settings import Settings
 from office.admin.audit.entries import FieldChange, LogEntry, Value
+from office.admin.audit.names import sheet_holder_name
 from office.kit.connections import ServiceError
 from office.kit.connections.tls import certificate_fault, tls_context
 
@@ -124,7 +125,7 @@ def _message(
         "category": entry.category,
         "action": action,
         "actor": entry.actor,
-        "actor_name": _shorten(names.get(entry.actor)),
+        "actor_name": _shorten(names.get(entry.actor) or sheet_holder_name(entry.actor, "en")),
         "address": entry.address,
         "subject": _shorten(entry.subject),
         "subject_name": _shorten(names.get(entry.subject)),

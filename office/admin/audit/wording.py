@@ -10,7 +10,7 @@ from hub.catalogue import catalogue, text
 from hub.meeting.base import HUB_ACTOR
 from hub.web.rendering import format_audit_detail, format_timestamp
 from office.admin.audit.entries import FieldChange, LogEntry, Position, Value
-from office.admin.audit.names import AccountNames, ColumnHistory
+from office.admin.audit.names import AccountNames, ColumnHistory, sheet_holder_name
 from office.admin.audit.tracked import TRACKED
 from office.kit.rights.tables import post, unit
 
@@ -75,7 +75,9 @@ class Wording:
     def _name(self, place: Position, person: str) -> str:
         if person == HUB_ACTOR:
             return self._texts["audit.hub"]
-        return self._names.at(place).get(person, person)
+        return sheet_holder_name(person, self._language) or self._names.at(place).get(
+            person, person
+        )
 
     def _setting(self, name: str) -> str:
         """Return a setting's label, and for one of the server's also its name in the file."""

@@ -6,7 +6,7 @@ import pytest
 from msgspec.structs import replace
 
 from hub.auth import accounts
-from hub.auth.audit import ActingUser, entries
+from hub.auth.audit import ActingUser, entries, sheet_holder
 from hub.auth.service import Door
 from hub.meeting.people import Person, Role
 from hub.meeting.sitting.membership import AddPerson, ChangePerson
@@ -61,6 +61,21 @@ def test_the_page_the_export_and_the_collector_keep_the_names(backoffice, admin,
     forwarding.send_entries(backoffice.doors.settings, live, logged)
     bodies = (json.loads(message[message.index(b"{") :]) for message in sent)
     assert [[it["actor_name"], it["subject_name"]] for it in bodies] == [second, first, first]
+
+
+def test_the_holder_of_a_recovery_sheet_is_no_account(backoffice, admin, monkeypatch):
+    accounts.new_pin(backoffice.doors, CLERK, sheet_holder("F7B0BE"), backoffice.now)
+    assert exported(admin, action="pin_issued")[0][2] == "Người giữ phiếu khôi phục F7B0BE"
+    sent = []
+    monkeypatch.setattr(syslog, "deliver", lambda _, messages: sent.extend(messages))
+    live = backoffice.doors.engine
+    logged = list(read_log(live, backoffice.office, LogFilter(actions=["pin_issued"])))
+    forwarding.send_entries(backoffice.doors.settings, live, logged)
+    body = json.loads(sent[0][sent[0].index(b"{") :])
+    assert (body["actor"], body["actor_name"]) == (
+        "sheet:F7B0BE",
+        "Holder of recovery sheet F7B0BE",
+    )
 
 
 def test_a_clock_that_was_set_back_does_not_give_an_entry_a_later_name(backoffice, admin):
