@@ -8,6 +8,7 @@ from functools import partial
 from typing import TYPE_CHECKING
 
 from hub.auth import accounts, rights, sessions
+from hub.auth.service import HOUR
 from hub.auth.sessions import ActiveSessions
 from hub.bus import Topic
 from hub.meeting.base import CommandContext
@@ -24,6 +25,7 @@ if TYPE_CHECKING:
     _Waiting = tuple[str, asyncio.Future["SocketUser | None"]]
 
 CHECK_SECONDS = 0.5
+LONGEST_OVERTIME = HOUR  # of a sign-in that runs out during a vote
 
 
 class SocketUser:
@@ -65,9 +67,13 @@ class GuestUser:
 class SocketUsers:
     """The users of all open sockets. An ended sign-in closes its sockets within a second."""
 
-    def __init__(self, auth: AuthService, clock: Clock) -> None:
+    def __init__(
+        self, auth: AuthService, clock: Clock, is_voting: Callable[[], bool] = bool
+    ) -> None:
         self._auth = auth
         self._clock = clock
+        self._is_voting = is_voting
+        self._judged_at = clock.now()
         self._present: dict[SocketUser, Callable[[str], None]] = {}
         self._version: tuple[int, ...] = ()
         self._active = ActiveSessions(set(), set())
@@ -161,6 +167,7 @@ class SocketUsers:
 
     async def check(self) -> None:
         """Revalidate all sign-ins once, unless nothing has changed."""
+        self._judged_at = self._expiry_time()
         ids = {visitor.session for visitor in self._present}
         if not ids:
             return
@@ -170,8 +177,16 @@ class SocketUsers:
             self._update(ids, self._active)
             self._checked = ids
 
-    def _read_active(self) -> ActiveSessions:
+    def _expiry_time(self) -> int:
+        """Return the time by which sign-ins run out. It stands still during a vote.
+
+        A hall signs in within minutes, so a long day would end all its sign-ins in one vote.
+        """
         now = self._clock.now()
+        return min(max(self._judged_at, now - LONGEST_OVERTIME), now) if self._is_voting() else now
+
+    def _read_active(self) -> ActiveSessions:
+        now = self._judged_at
         mark = sessions.fingerprint(self._auth, now)
         if mark == self._version:
             return self._active

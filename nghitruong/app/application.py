@@ -104,7 +104,8 @@ class Application:
         self.enrolling = AccountEnroller(self.doors, self.clock)
         self.site = self._site()
         self.demo_routes: Sequence[Route] = ()  # set by `nghitruong demo` alone
-        self.visitors = SocketUsers(self.doors, self.clock)
+        self.vote_priority = VotePriority(settings.data_dir)
+        self.visitors = SocketUsers(self.doors, self.clock, self.vote_priority.is_voting)
         self.listing = SessionIndex(self.engine)
         self.opened = SessionCache(self)
         self.meetings = self.opened.meetings  # the loaded sessions
@@ -121,7 +122,6 @@ class Application:
         # Clear until a server has imported the office: two threads that import can deadlock.
         self.office_importable = asyncio.Event()
         self.office_importable.set()
-        self.vote_priority = VotePriority(settings.data_dir)
         self.snapshots: SnapshotSaver | None = None
         if not self.record.shared:
             store = SnapshotStore(settings.data_dir, self.engine, self.doors.key)

@@ -34,6 +34,9 @@ class VotePriority:
         self._usual_settings = ExitStack()
         self._turns = asyncio.Semaphore(PAGES_AT_ONCE)
 
+    def is_voting(self) -> bool:
+        return bool(self._voting)
+
     def set_voting(self, session: int, is_open: bool) -> None:
         if is_open and not self._voting:
             self._usual_settings.callback(gc.set_threshold, *gc.get_threshold())
