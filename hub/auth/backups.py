@@ -43,13 +43,19 @@ class BackupFacts(Struct, frozen=True, kw_only=True):
 
 
 def record_backup(
-    engine: Engine, folder: str, now: int, *, proven: bool, facts: BackupFacts | None = None
+    engine: Engine,
+    folder: str,
+    now: int,
+    *,
+    proven: bool,
+    facts: BackupFacts | None = None,
+    actor: str = HUB_ACTOR,
 ) -> None:
     """Record a successful or failed backup."""
     detail = structs.asdict(facts) if facts else {}
     detail = {name: value for name, value in detail.items() if value is not None}
     with write(engine) as connection:
-        record_audit(connection, ACTIONS[proven], ActingUser(HUB_ACTOR, ""), folder, now, **detail)
+        record_audit(connection, ACTIONS[proven], ActingUser(actor, ""), folder, now, **detail)
 
 
 def last_backup(engine: Engine, folder: str = "") -> Backups:

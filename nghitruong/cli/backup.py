@@ -17,11 +17,13 @@ from db.engine import LIVE_FILE, live_engine
 from db.failover import PrimaryFinder
 from db.postgres import Connections, create_pooled_engine
 from hub.auth import keys, recovery
+from hub.auth.audit import shell_user
 from hub.auth.backups import BackupFacts, Writer
 from hub.auth.backups import record_backup as note_backup
 from hub.catalogue import text
 from hub.catalogue.errors import describe_os_error
 from hub.clock import Clock
+from hub.meeting.base import HUB_ACTOR
 from hub.record.backup_writer import (
     BackupMismatch,
     BackupWriteError,
@@ -149,8 +151,7 @@ def back_up(arguments: Namespace) -> int:
     proven, copy = create_backup(arguments.data, folder, move=arguments.move)
     tidied = copy.tidy(arguments.keep, remove_unencrypted=arguments.remove_unencrypted)
     is_complete = copy.office_misfit is None
-    is_timer = os.environ.get("TRIGGER_UNIT", "").endswith(".timer")  # systemd sets it
-    writer = Writer.TIMER if is_timer else Writer.COMMAND
+    writer = Writer.TIMER if _is_run_by_timer() else Writer.COMMAND
     record_backup(arguments.data, folder, proven=is_complete, facts=copy.facts(writer))
     if copy.office_misfit is not None:
         status = report_mismatch(0, copy.office_misfit, as_json=arguments.json)
@@ -219,6 +220,10 @@ def create_backup(
     return proven, copy
 
 
+def _is_run_by_timer() -> bool:
+    return os.environ.get("TRIGGER_UNIT", "").endswith(".timer")  # systemd sets it
+
+
 def record_backup(
     data: Path, folder: Path, *, proven: bool, facts: BackupFacts | None = None
 ) -> None:
@@ -228,12 +233,15 @@ def record_backup(
         NOTED_SECONDS, lines.abort
     )  # a record that waits for its standby may not answer
     patience.start()
+    actor = HUB_ACTOR if _is_run_by_timer() else shell_user().actor
     with suppress(SQLAlchemyError, psycopg.Error, sqlite3.Error, OSError):
         # What a hub remembers of its servers is not ours to keep.
         shared = (
             create_pooled_engine(PrimaryFinder(database, lines.open).connect) if database else None
         )
         engine = shared or live_engine(data)
-        note_backup(engine, str(folder.absolute()), Clock().now(), proven=proven, facts=facts)
+        note_backup(
+            engine, str(folder.absolute()), Clock().now(), proven=proven, facts=facts, actor=actor
+        )
         engine.dispose()
     patience.cancel()

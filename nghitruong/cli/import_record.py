@@ -120,7 +120,12 @@ class ImportRecord:
         if target:
             # Whoever can write to the record from a shell is its administrator.
             seen, rights = self._seen[target], frozenset({Role.ADMINISTRATOR})
-            context = CommandContext(HUB_ACTOR, resumed(seen.meeting, now), standing=rights)
+            context = CommandContext(
+                HUB_ACTOR,
+                resumed(seen.meeting, now),
+                standing=rights,
+                requested_by=shell_user().actor,
+            )
             stored_session = change_session(engine, target, seen, context, PlanSession(plan=plan))
         else:
             stored_session = create_session(
@@ -163,7 +168,9 @@ class ImportRecord:
 
 def _plan_new(plan: Plan, rules: RuleSet | None, now: int, submit: SubmitCommand) -> None:
     rules = rules or RuleSet(plan.settings, plan.rules)
-    context = CommandContext(HUB_ACTOR, now, standing=frozenset({Role.ADMINISTRATOR}))
+    context = CommandContext(
+        HUB_ACTOR, now, standing=frozenset({Role.ADMINISTRATOR}), requested_by=shell_user().actor
+    )
     submit(context, PlanSession(plan=replace(plan, settings=rules.settings, rules=rules.rules)))
     for command in replace(rules, citations={}).commands_to(rules):
         submit(context, command)

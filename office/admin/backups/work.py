@@ -12,7 +12,7 @@ from hub import progress
 from hub.auth.backups import BackupFacts, Writer, record_backup
 from hub.catalogue import LANGUAGES, text
 from hub.clock import Clock
-from hub.meeting.base import UserError
+from hub.meeting.base import HUB_ACTOR, UserError
 from hub.record import disks, installations
 from hub.record.backup_writer import BackupMismatch, BackupWriteError
 from hub.record.dump import NoTool, ToolFailed
@@ -57,7 +57,7 @@ def back_up(job: Job, *, move: bool = False, remove_unencrypted: bool = False) -
         ):
             return _back_up(job, folder, move=move, remove_unencrypted=remove_unencrypted)
     except Exception:
-        _record(job.settings, folder, proven=False)
+        _record(job, folder, proven=False)
         raise
     finally:
         _backing_up.release()
@@ -69,7 +69,7 @@ def _back_up(job: Job, folder: Path, *, move: bool, remove_unencrypted: bool) ->
     tidied = copy.tidy(KEEP, remove_unencrypted=remove_unencrypted)
     if failure := copy.office_misfit or tidied.error:
         raise failure
-    _record(job.settings, folder, proven=True, facts=copy.facts(Writer.HUB))
+    _record(job, folder, proven=True, facts=copy.facts(Writer.HUB))
     if move:
         return Outcome("backups.moved")
     if tidied.damaged:
@@ -125,11 +125,10 @@ def _format_heads(sessions: Heads, office: VerifiedOffice) -> str:
     return "".join(lines + [f"office {digest}\n" for digest in office.digests[-1:]])
 
 
-def _record(
-    settings: Settings, folder: Path, *, proven: bool, facts: BackupFacts | None = None
-) -> None:
+def _record(job: Job, folder: Path, *, proven: bool, facts: BackupFacts | None = None) -> None:
+    settings, actor = job.settings, job.owner or HUB_ACTOR
     engine = live_engine(settings.data_dir, settings.database_url)
     try:
-        record_backup(engine, str(folder), Clock().now(), proven=proven, facts=facts)
+        record_backup(engine, str(folder), Clock().now(), proven=proven, facts=facts, actor=actor)
     finally:
         engine.dispose()

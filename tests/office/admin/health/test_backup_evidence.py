@@ -6,6 +6,7 @@ import pytest
 from msgspec import structs
 
 from hub.auth import recovery
+from hub.auth.audit import AuditAction
 from hub.auth.key_history import register_key
 from hub.auth.service import Door
 from hub.record import backups, disks
@@ -124,3 +125,15 @@ def test_a_plain_backup_in_a_second_folder_is_found(house, usb, tmp_path):
     assert row(house, "encrypted_backups").verdict == "met"
     second.rename(away)
     assert row(house, "encrypted_backups").verdict == "met"
+
+
+def test_the_log_names_who_asked_for_each_backup(house, usb, tmp_path):
+    def last_actor():
+        return house.audited(AuditAction.BACKED_UP)[0].actor
+
+    press(house, disk=usb.id)
+    assert last_actor() == ADMIN
+    command(house, tmp_path / "nas", SUDO_USER="nam")
+    assert last_actor() == "shell:nam"
+    command(house, tmp_path / "nas", TRIGGER_UNIT="nghitruong-backup.timer")
+    assert last_actor() == "hub"
