@@ -135,14 +135,15 @@ def test_the_log_names_who_did_what_and_can_be_filtered_and_exported(serve):
         server.browser.post(
             "/act", data={"token": token, "council": own, **fields}, headers=headers
         )
-    server.shell.post("/", json={"action": "quota", "council": own, "quota_mb": 800})
+    quota = {"action": "quota", "council": own, "quota_mb": 800}
+    server.shell.post("/?actor=shell:nam", json=quota)
     server.browser.get("/links.csv")
 
     def rows(query: str) -> list[list[str]]:
         return csv_rows(server.browser.get(f"/log/export?language=en&{query}"))
 
     assert [[*row[2:6], row[7]] for row in rows("action=administered")] == [
-        ["shell", "Save the quota", own, "value: 900 → 800", ""],
+        ["shell:nam", "Save the quota", own, "value: 900 → 800", ""],
         ["nam (nam)", "Save the quota", own, "value: 5120 → 900", "198.51.100.4"],
     ]
     [refused] = rows("action=refused&person=nam")
