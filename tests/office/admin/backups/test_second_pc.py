@@ -11,7 +11,7 @@ import pytest
 
 from hub import settings
 from hub.auth import accounts, links, recovery, totp
-from hub.auth.audit import ActingUser
+from hub.auth.audit import ActingUser, entries
 from hub.auth.keys import load_key
 from hub.auth.service import Door
 from hub.record import disks
@@ -191,6 +191,7 @@ def test_restore_after_setting_a_password_and_without_the_phone(tab, mount, tmp_
         tab.get_by_text("Đã sao lưu và kiểm tra lại").wait_for()
         trust = old.trust()
     tab.context.clear_cookies()
+    next(mount.rglob("nghitruong.keys-*.copy")).write_bytes(b"damaged")
 
     with a_hub(tmp_path / "new", **given) as new:
         open_backups(new)
@@ -198,6 +199,7 @@ def test_restore_after_setting_a_password_and_without_the_phone(tab, mount, tmp_
         tab.get_by_text("Không có phiếu khôi phục").wait_for()
         tab.fill("#code", code)
         press(tab, "Đọc bản sao lưu")
+        tab.get_by_text("Ổ sao lưu bị hỏng").wait_for()
         tab.select_option("#reset", label="Đặt lại cho Lê Thị Hoa (admin)")
         press(tab, "Hoàn tất khôi phục")
         wait_until(lambda: is_trusted(new, trust), PATIENCE)
@@ -208,6 +210,11 @@ def test_restore_after_setting_a_password_and_without_the_phone(tab, mount, tmp_
         tab.get_by_text("khóa đã có trên ổ sao lưu").wait_for()
         assert "Đường dẫn này đã được dùng" in tab.goto(link).text()
         assert len(list(new.data.glob("before-*/live.sqlite3"))) == 1
+        holder = f"sheet:{recovery.sheet_number(code)}"
+        logged = [
+            (it.act, it.detail.get("what")) for it in entries(new.doors) if it.actor == holder
+        ]
+        assert logged == [("link_issued", None), ("administered", "backups.restore")]
 
 
 def test_no_typed_path_no_unplugged_disk_and_no_restore_over_data(mount, disk, tmp_path):
