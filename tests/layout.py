@@ -14,13 +14,11 @@ if TYPE_CHECKING:
 
 # These may end in an ellipsis, because their whole text is one press away or was just shown.
 SHORTENED = (
-    ".ag .tx, .agenda .of, .seats-of, .am .folded, .rd-what > span, .rd-item > span, .rd-bar .who,"
+    ".ag .tx, .seats-of, .am .folded, .rd-what > span, .rd-item > span, .rd-bar .who,"
     " .c2, .stage.vote:not(.prepared) .long, .undo small, .gl .long, .desk .ps .mt, .mt.group,"
     " .af-tile figcaption, .af.unheard .af-frame, q, .rd-subject, .w-short-line,"
     " .top .who"
 )
-# At ordinary sizes a tablet's header keeps one line for the group, and one for the session's name.
-HEADER_NOTES = ".af-top .who"
 # A document's pages and the desk's preview of the wall are pictures.
 SKIPPED = ".vh, .leaf, .w-preview, .idle, svg, select, textarea"
 # A vote's choices and the fields of a plain paper count are all in sight at once.

@@ -3,37 +3,33 @@
 import type { JSX } from "preact";
 import { useRef } from "preact/hooks";
 import { currentIndex } from "../../hub/client/item-state.ts";
+import { itemSubject } from "../../hub/client/item-subject.ts";
 import { useFollowing } from "../../hub/client/parts/following.ts";
 import { useOneTabStop } from "../../hub/client/parts/one-tab-stop.ts";
 import { AgendaRow } from "../../hub/client/parts/Rows.tsx";
 import { entries } from "./agenda.ts";
-import { sittingAtHand } from "./page.ts";
 import type { Tablet } from "./tablet.ts";
-import { HomeLink } from "./Waiting.tsx";
 import { say } from "./words.ts";
 
 export function AgendaPanel({ tablet }: { tablet: Tablet }): JSX.Element {
-  const { agenda, session, attendance } = tablet.live.parts;
+  const { agenda } = tablet.live.parts;
   const list = agenda.value ? entries(agenda.value) : [];
   const rows = useRef<HTMLOListElement>(null);
   const underWay = agenda.value?.under_way;
   const current = currentIndex(list);
   useFollowing(rows, current, underWay);
   const { stop, listeners } = useOneTabStop(current);
-  const sitting = session.value && sittingAtHand(session.value, attendance.value?.sitting);
   return (
     <section class="pn agenda" aria-labelledby="agenda">
       <div class="ph">
         <h2 id="agenda">{say("tablet.agenda")}</h2>
         <small>{say("tablet.items", { count: list.length })}</small>
-        {sitting && <small class="of" title={sitting.title}>{sitting.title}</small>}
       </div>
       <ol class="rows" ref={rows} aria-labelledby="agenda" {...listeners}>
         {list.map(({ id, number, title, state }, index) => (
-          <AgendaRow key={id} number={number} title={title} state={state} tabStop={index === stop} onPress={() => look(tablet, id, underWay)} />
+          <AgendaRow key={id} number={number} title={itemSubject(title)} state={state} tabStop={index === stop} onPress={() => look(tablet, id, underWay)} />
         ))}
       </ol>
-      <HomeLink tablet={tablet} />
     </section>
   );
 }

@@ -23,10 +23,17 @@ export function Listed({ tablet, vote }: { tablet: Tablet; vote: AnyVote }): JSX
   return <MatterLines class="listed" lines={persons ?? matterOn(tablet, vote).lines} />;
 }
 
+/** In letters. A longer title is set smaller, so that it stays whole. */
+const LONG_TITLE = 160;
+
+export function titleClass(title: string): string {
+  return title.length > LONG_TITLE ? "serif long" : "serif";
+}
+
 export function Asked({ tablet, vote, id }: { tablet: Tablet; vote: AnyVote; id: string }): JSX.Element {
   return (
     <div class="asked" tabIndex={0}>
-      <h1 class="serif" id={id} tabIndex={-1}>{vote.title}</h1>
+      <h1 class={titleClass(vote.title)} id={id} tabIndex={-1}>{vote.title}</h1>
       <Listed tablet={tablet} vote={vote} />
     </div>
   );

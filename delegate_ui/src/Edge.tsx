@@ -7,7 +7,7 @@ import { DeskEdge } from "../../hub/client/parts/DeskEdge.tsx";
 import { GoldKey } from "../../hub/client/parts/GoldKey.tsx";
 import type { IconName } from "../../hub/client/parts/Icon.tsx";
 import { Key } from "../../hub/client/parts/Key.tsx";
-import type { MenuAct } from "../../hub/client/parts/Menu.tsx";
+import { Menu, type MenuAct } from "../../hub/client/parts/Menu.tsx";
 import { ballotAlarm, MyBallotLine } from "../../hub/client/parts/MyBallotLine.tsx";
 import { restsFor } from "../../hub/client/link.ts";
 import type { Command, VotePart } from "../../hub/client/protocol.ts";
@@ -23,7 +23,7 @@ import { back } from "./Panel.tsx";
 import { registerQuestion } from "./registering.ts";
 import { type KeyName, type Seen, type Standing, standing } from "./standing.ts";
 import type { Tablet } from "./tablet.ts";
-import { ballotFace, concernsMe, showsResult } from "./voting-face.ts";
+import { ballotFace, concernsMe, isSettled, showsResult } from "./voting-face.ts";
 import { type TabletKey, joined, said, say } from "./words.ts";
 
 const WORDS: Readonly<Record<KeyName, TabletKey>> = {
@@ -116,58 +116,76 @@ export function Edge({ tablet, instead }: { tablet: Tablet; instead?: Instead })
   return <StandingEdge tablet={tablet} seen={seen} told={instead?.told ?? standing(seen)} result={result} instead={instead} />;
 }
 
-const SETTLED: ReadonlySet<VotePart["stage"]> = new Set(["declared", "annulled"]);
-
-/** A result that is read gives the page back. */
-function PutAway({ tablet, vote }: { tablet: Tablet; vote: VotePart | undefined }): JSX.Element | null {
-  if (vote === undefined || !SETTLED.has(vote.stage)) return null;
-  return <Key look="tall" onPress={() => { tablet.putAway.value = vote.id; }}>{say(isReading(tablet) ? "tablet.notice_mark" : tablet.joining.inside.value ? "tablet.afar.put_away" : "tablet.put_away")}</Key>;
+/** A result that is read gives the page back. That is due unless something else is. */
+function PutAway({ tablet, vote, due }: { tablet: Tablet; vote: VotePart; due: boolean }): JSX.Element {
+  const label = isReading(tablet) ? "tablet.notice_mark" : tablet.joining.inside.value ? "tablet.afar.put_away" : "tablet.put_away";
+  return <Key look="tall" class={due ? "gold" : ""} onPress={() => { tablet.putAway.value = vote.id; }}>{say(label)}</Key>;
 }
 
 /** After the close: what became of my ballot, until the meeting goes on. */
 function BallotEdge({ tablet, vote }: { tablet: Tablet; vote: VotePart }): JSX.Element {
   const ballot = ballotFace(tablet.live.ballot.value, vote);
   const state = boxLine(tablet) ?? <MyBallotLine ballot={ballot} />;
-  return <DeskEdge stateFirst state={state} alarm={ballotAlarm(ballot)} acts={<><Outcome tablet={tablet} vote={vote} /><PutAway tablet={tablet} vote={vote} /></>} />;
+  return <DeskEdge stateFirst state={state} alarm={ballotAlarm(ballot)} acts={<><Outcome tablet={tablet} vote={vote} />{isSettled(vote) && <PutAway tablet={tablet} vote={vote} due={!isReading(tablet)} />}</>} />;
 }
 
 interface StandingProps { tablet: Tablet; seen: Seen; told: Standing; result: VotePart | undefined; instead: Instead | undefined }
 
+/** The row has room for so many keys, the gold one included. */
+const MOST_KEYS = 3;
+
 function StandingEdge({ tablet, seen, told: mine, result, instead }: StandingProps): JSX.Element {
   const { told, ...documents } = withDocuments(tablet, mine, instead?.pressing === true || instead?.gold !== undefined, result);
   const off = tablet.fresh.value ? undefined : say("tablet.needs_link_short");
-  const answer = tablet.answer.value;
   const why = tablet.answerWhy.value;
-  const stale = (): void => tablet.tellWhy(explain({ reason: restsFor(tablet.live.link.value) }, undefined));
-  const keys = told.keys.map((name) => (
-    <Key key={name} class="half" look="tall" {...(ICONS[name] ? { icon: ICONS[name] } : {})} off={name.startsWith("write") || name === "questions" ? undefined : off} onWhy={stale} onPress={() => press(tablet, name, seen)}>
-      {say(WORDS[name])}
-    </Key>
-  ));
-  const lead = told.place !== undefined && <b class="disc big" aria-hidden="true">{told.place}</b>;
+  const gold = documents.gold ?? (told.gold ? <Gold tablet={tablet} name={told.gold} seen={seen} off={off} /> : instead?.gold);
+  const read = result !== undefined && isSettled(result) && !isReading(tablet) && <PutAway tablet={tablet} vote={result} due={!gold} />;
+  const elsewhere = !instead && seen.own.speaking && tablet.view.value.is !== "now" && !hidesSitting(tablet);
+  const room = MOST_KEYS - [gold, read, elsewhere, why].filter(Boolean).length;
+  const shown = told.keys.length > room ? Math.max(0, room - 1) : room;
+  const rest = standingActs(tablet, told.keys.slice(shown));
   return (
     <DeskEdge
       stateFirst
-      lead={lead || <MyTime tablet={tablet} />}
-      small={answer ?? documents.small ?? joined(told.small)}
+      lead={told.place === undefined ? <MyTime tablet={tablet} /> : <b class="disc big" aria-hidden="true">{told.place}</b>}
+      small={tablet.answer.value ?? documents.small ?? joined(told.small)}
       bold={documents.bold ?? said(told.bold)}
       acts={
         <>
-          {!isReading(tablet) && <PutAway tablet={tablet} vote={result} />}
+          {rest.length > 0 && <Menu acts={rest} label={say("tablet.more_keys")} look="bare" />}
           {documents.keys}
-          {keys}
-          {instead ? instead.key : seen.own.speaking && tablet.view.value.is !== "now" && !hidesSitting(tablet) && <Key look="tall" class="half" onPress={() => back(tablet)}>{say("tablet.to_floor")}</Key>}
+          {told.keys.slice(0, shown).map((name) => <StandingKey key={name} tablet={tablet} name={name} seen={seen} off={off} />)}
+          {instead?.key}
+          {elsewhere && <Key look="tall" onPress={() => back(tablet)}>{say("tablet.to_floor")}</Key>}
           {why && <Key look="tall" onPress={() => tablet.tellWhy(why)}>{text("words.why")}</Key>}
+          {read}
         </>
       }
-      gold={documents.gold ?? (told.gold ? <Gold tablet={tablet} name={told.gold} seen={seen} off={off} /> : instead?.gold)}
+      gold={gold}
     />
   );
 }
 
-interface GoldProps { tablet: Tablet; name: KeyName; seen: Seen; off: string | undefined }
+interface KeyProps { tablet: Tablet; name: KeyName; seen: Seen; off: string | undefined }
 
-function Gold({ tablet, name, seen, off }: GoldProps): JSX.Element {
+function StandingKey({ tablet, name, seen, off }: KeyProps): JSX.Element {
+  const icon = ICONS[name];
+  const needsLink = !name.startsWith("write") && name !== "questions";
+  const why = (): void => tablet.tellWhy(explain({ reason: restsFor(tablet.live.link.value) }, undefined));
+  return (
+    <Key class="half" look="tall" {...(icon && { icon })} off={needsLink ? off : undefined} onWhy={why} onPress={() => press(tablet, name, seen)}>
+      {name === "write" ? <WriteLabel /> : say(WORDS[name])}
+    </Key>
+  );
+}
+
+/** Where room is short, the eye gets the label's first words. */
+function WriteLabel(): JSX.Element {
+  const short = say("tablet.write_short");
+  return <span>{short}<span class="if-wide">{say("tablet.write").slice(short.length)}</span></span>;
+}
+
+function Gold({ tablet, name, seen, off }: KeyProps): JSX.Element {
   const act = commandOf(name, seen)?.act ?? name;
   return (
     <GoldKey

@@ -18,7 +18,7 @@ import { hasDocuments, maySearch, toSearch, toShelf } from "./documents/showing.
 import { MicrophoneTab } from "./Microphone.tsx";
 import { narrow } from "./narrow.ts";
 import { callOf } from "./notices.ts";
-import { inPrivate } from "./page.ts";
+import { inPrivate, sittingAtHand } from "./page.ts";
 import { belongsTo, ownName, siteOf } from "./people.ts";
 import { attendanceLine } from "./standing.ts";
 import type { Tablet } from "./tablet.ts";
@@ -36,7 +36,7 @@ export interface HeaderProps {
 }
 
 export function Header({ tablet, lead, keys, acts = [], class: more = "" }: HeaderProps): JSX.Element {
-  const { people, own } = tablet.live.parts;
+  const { session, people, own } = tablet.live.parts;
   const link = linkShown(tablet.live.link.value, tablet.quarter.value);
   const roomy = !narrow.value;
   const calls = tablet.live.allowed("CallSecretary");
@@ -44,7 +44,7 @@ export function Header({ tablet, lead, keys, acts = [], class: more = "" }: Head
   const entries = [...acts, ...(calls ? [secretaryAct(tablet)] : []), ...otherActs(tablet)].filter(({ id }) => !inLine.includes(id));
   return (
     <header class={`top ${more}`}>
-      {lead ?? <><Logo /><div class="who"><b>{ownName(people.value, own.value)}</b></div></>}
+      {lead ?? <><Logo /><div class="who"><b>{ownName(people.value, own.value)}{session.value?.host && <span> · {session.value.name}</span>}</b></div></>}
       <div class="marks-line"><Marks tablet={tablet} /></div>
       <MicrophoneTab tablet={tablet} />
       {/* Anything worse has a banner under this line. */}
@@ -60,8 +60,9 @@ export function Header({ tablet, lead, keys, acts = [], class: more = "" }: Head
 
 /** Who and where I am, since when, and how the connection stands. */
 function Facts({ tablet }: { tablet: Tablet }): JSX.Element {
-  const { session, people, own } = tablet.live.parts;
+  const { session, people, own, attendance } = tablet.live.parts;
   const me = own.value;
+  const sitting = session.value && sittingAtHand(session.value, attendance.value?.sitting);
   const site = me && siteOf(session.value, me.room);
   const attends = me && attendanceLine(me);
   const facts = [
@@ -73,7 +74,7 @@ function Facts({ tablet }: { tablet: Tablet }): JSX.Element {
     <>
       <p><b>{ownName(people.value, me)}</b></p>
       <p>{facts.filter(Boolean).join(" · ")}</p>
-      {(session.value?.host || site) && <p>{session.value?.name}</p>}
+      <p>{[(session.value?.host || site) && session.value?.name, !session.value?.host && sitting?.title].filter(Boolean).join(" · ")}</p>
       <LinkState link={linkShown(tablet.live.link.value, tablet.quarter.value)} />
     </>
   );

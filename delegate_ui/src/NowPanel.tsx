@@ -7,7 +7,7 @@ import { hour, moment } from "../../hub/client/format.ts";
 import { HalfDrum } from "../../hub/client/parts/HalfDrum.tsx";
 import { Icon } from "../../hub/client/parts/Icon.tsx";
 import type { GroupRoomShape, SessionPart, SittingShape } from "../../hub/client/protocol.ts";
-import { Listed, Private, matterOn } from "./Asked.tsx";
+import { Listed, Private, matterOn, titleClass } from "./Asked.tsx";
 import { Unreviewed } from "./box/Parts.tsx";
 import { ReadTextKey } from "./documents/BallotText.tsx";
 import { ItemDocuments } from "./documents/InSitting.tsx";
@@ -49,6 +49,7 @@ function UnderWay({ tablet, id }: { tablet: Tablet; id: string | undefined }): J
   const number = numberOf(agenda, id);
   const group = groupAhead(tablet);
   const next = group ? undefined : agenda?.items[agenda.next ?? ""];
+  const title = item?.title ?? next?.title ?? say(group ? "tablet.in_groups" : "tablet.no_item_yet");
   const room = tablet.live.parts.session.value?.rooms[tablet.live.welcome.value?.room ?? "hall"];
   return (
     <section class="pn now going" aria-labelledby="title" tabIndex={0}>
@@ -58,7 +59,7 @@ function UnderWay({ tablet, id }: { tablet: Tablet; id: string | undefined }): J
           {item && number !== undefined && <><b>{text("words.item", { number })}</b> · </>}
           {item ? text("words.item_now") : say(group ? "tablet.by_programme" : "tablet.no_item")}
         </div>
-        <h1 class="serif" id="title">{item?.title ?? next?.title ?? say(group ? "tablet.in_groups" : "tablet.no_item_yet")}</h1>
+        <h1 class={titleClass(title)} id="title">{title}</h1>
         {group && <MyGroup tablet={tablet} group={group} />}
         {!item && next && <div class="k">{text("words.next")}</div>}
         {item?.presenter && <div class="k">{say("tablet.presents", { name: item.presenter })}</div>}

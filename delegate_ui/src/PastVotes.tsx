@@ -2,6 +2,7 @@
 
 import type { JSX } from "preact";
 import { text } from "../../hub/client/catalogue.ts";
+import { itemSubject } from "../../hub/client/item-subject.ts";
 import { countsOf, numberOf } from "../../hub/client/figures.ts";
 import { dated, digest } from "../../hub/client/format.ts";
 import { ChoiceMark, Icon } from "../../hub/client/parts/Icon.tsx";
@@ -46,7 +47,7 @@ function Row({ tablet, past }: { tablet: Tablet; past: PastVoteShape }): JSX.Ele
   return (
     <li>
       <div>
-        <button type="button" class="go serif" onClick={() => { tablet.view.value = { is: "vote", id: past.id }; }}>{past.title}</button>
+        <button type="button" class="go serif" onClick={() => { tablet.view.value = { is: "vote", id: past.id }; }}>{itemSubject(past.title)}</button>
         <Listed tablet={tablet} vote={past} />
         <Facts tablet={tablet} past={past} />
       </div>

@@ -46,7 +46,7 @@ import { TakingBack, TakingBackEdge } from "./TakingBack.tsx";
 import { ItemView, NoticesView, SeatsView, SettingsView, WhyView } from "./Views.tsx";
 import { VersionsView } from "./Versions.tsx";
 import { VoteCover } from "./VoteCover.tsx";
-import { HomeLink } from "./Waiting.tsx";
+import { isSettled, showsResult } from "./voting-face.ts";
 import { Writing, WritingEdge } from "./Writing.tsx";
 import { type TabletKey, reasonText, say } from "./words.ts";
 
@@ -133,9 +133,15 @@ function Strips({ afar }: AfarProps): JSX.Element {
   );
 }
 
+function fillsWithResult({ live, view, tab, putAway }: Tablet): boolean {
+  const vote = live.parts.vote.value;
+  return view.value.is === "now" && tab.value === "now" && vote !== undefined && isSettled(vote) && showsResult(vote, live.parts.agenda.value, putAway.value);
+}
+
 function Panels({ tablet }: { tablet: Tablet }): JSX.Element {
   const { is } = tablet.view.value;
   const whole = is !== "now" && is !== "item";
+  if (fillsWithResult(tablet)) return <main class={tablet.fresh.value ? "sitting result" : "sitting result stale"}><NowPanel tablet={tablet} /></main>;
   return (
     <main class={`sitting${whole ? " whole" : ""}${tablet.fresh.value ? "" : " stale"}`} data-tab={tablet.tab.value} data-view={is}>
       <Tabs tablet={tablet} />
@@ -201,7 +207,6 @@ function Tabs({ tablet }: { tablet: Tablet }): JSX.Element {
       {(["now", "agenda"] as const).map((name) => (
         <Key key={name} pressed={tab.value === name} onPress={() => { tab.value = name; }}>{say(`tablet.tab_${name}`)}</Key>
       ))}
-      <HomeLink tablet={tablet} />
     </div>
   );
 }

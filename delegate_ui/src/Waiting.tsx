@@ -1,14 +1,10 @@
 /** The links from the tablet to a delegate's home page. */
 
 import type { JSX } from "preact";
-import { MEETINGS, OWN_PAGES, homeLabel } from "./own-pages.ts";
+import { MEETINGS } from "./own-pages.ts";
 import type { Tablet } from "./tablet.ts";
 import { isDelegate, todos } from "./todos.ts";
 import { say } from "./words.ts";
-
-export function HomeLink({ tablet }: { tablet: Tablet }): JSX.Element | null {
-  return isDelegate(tablet) ? <a class="key to-home" href={OWN_PAGES}>{homeLabel()}</a> : null;
-}
 
 /** Between sittings there is room for the first to-dos themselves. */
 export function Waiting({ tablet }: { tablet: Tablet }): JSX.Element | null {

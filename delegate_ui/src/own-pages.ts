@@ -5,10 +5,10 @@ import type { Tablet } from "./tablet.ts";
 import { isDelegate, todos } from "./todos.ts";
 import { say } from "./words.ts";
 
-export const OWN_PAGES = "/my";
+const OWN_PAGES = "/my";
 export const MEETINGS = "/meetings?door=seat";
 
-export function homeLabel(): string {
+function homeLabel(): string {
   const count = todos.value.length;
   return count === 0 ? say("tablet.own_pages") : `${say("tablet.own_pages")} (${count})`;
 }

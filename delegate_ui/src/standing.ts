@@ -73,15 +73,20 @@ export function attendanceLine(own: OwnPart): Phrase | undefined {
 
 export function standing(seen: Seen): Standing {
   const told = matter(seen);
-  const line = attendanceLine(seen.own);
-  const coming = seen.own.roles.some((role) => COMING.has(role));
-  const first: readonly Phrase[] = line ? [line] : coming ? [["tablet.attends_not"]] : [];
   const microphone = microphoneKey(seen);
   return {
     ...told,
-    small: [...first, ...told.small, ...microphoneLine(seen)],
+    small: [...attendanceNews(seen, told), ...told.small, ...microphoneLine(seen)],
     keys: microphone ? [microphone, ...told.keys] : told.keys,
   };
+}
+
+/** That I am present is said for a minute, and while there is nothing else to say. The menu always has it. */
+function attendanceNews({ own, now }: Seen, told: Standing): readonly Phrase[] {
+  const line = attendanceLine(own);
+  if (line === undefined) return own.roles.some((role) => COMING.has(role)) ? [["tablet.attends_not"]] : [];
+  const known = attends(own) && now - (own.attendance?.at ?? now) >= MINUTE_US;
+  return known && told.small.length > 0 ? [] : [line];
 }
 
 /** What concerns me most: my turn, what is due, my request, or nothing. */

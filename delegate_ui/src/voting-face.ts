@@ -73,6 +73,10 @@ export function showsResult(vote: VotePart | undefined, agenda: AgendaPart | und
   return settled === undefined || (underWay.started_at ?? Infinity) <= settled;
 }
 
+export function isSettled(vote: VotePart): boolean {
+  return vote.stage === "declared" || vote.stage === "annulled";
+}
+
 /** Somebody has begun to speak since the vote was declared or annulled. */
 export function isOvertaken(vote: VotePart, speech: SpeechShape | undefined): boolean {
   const settled = vote.annulled_at ?? vote.declared_at;

@@ -12,7 +12,7 @@ pytestmark = [pytest.mark.slow, pytest.mark.timeout(60)]
 async def test_the_agenda_is_one_tab_stop_that_enters_at_the_current_item(hall: Hall) -> None:
     await hall.open(OPENED, present(*OTHERS), DISCUSSED)
     page = (await hall.tablet()).page
-    rows, after = page.locator(".agenda .go"), page.locator(".agenda .to-home")
+    rows, after = page.locator(".agenda .go"), page.locator(".going")
     await page.locator(".top .menu > button").focus()
     for stroke, focused in (
         ("Tab", rows.nth(27)),

@@ -114,7 +114,7 @@ async def test_what_became_of_an_amendment_is_told_with_its_rule(hall: Hall) -> 
     tablet = await hall.tablet()
     amendment = str((await hall.desk()).parts["proceedings"]["amendments_order"][0])
     await voted_on(hall, amendment, in_favour=30)
-    await tablet.key("Xem chương trình").click()
+    await tablet.key("Về chương trình").click()
     line = tablet.page.locator(".am")
     await line.get_by_text("Không thông qua").wait_for()
     await line.get_by_role("button", name="Kết quả").click()

@@ -1,4 +1,4 @@
-"""The tablet's first screen leads to the delegate's home page, also during a sitting."""
+"""The tablet's menu leads to the delegate's home page, also during a sitting."""
 
 import pytest
 
@@ -14,7 +14,7 @@ async def test_the_link_counts_what_waits(hall) -> None:
     todos = [{"title": title, "path": "/my/messages"} for title in ("Một", "Hai")]
     await tablet.page.route("**/shelf/waiting*", lambda route: route.fulfill(json=todos))
     await tablet.page.reload()
-    await tablet.page.get_by_role("link", name="Việc của tôi (2)").click()
+    await tablet.other("Việc của tôi (2)")
     await tablet.page.get_by_role("heading", name="Đang chờ tôi").wait_for()
 
 
@@ -26,7 +26,8 @@ async def test_the_count_is_fetched_again_after_an_outage_but_not_during_a_vote(
     hall.wire.cut()
     await page.locator(".away").wait_for()
     hall.wire.mend()
-    await page.get_by_role("link", name="Việc của tôi (1)").wait_for()
+    await page.locator(".top .menu > button").click()
+    await page.get_by_role("menuitem", name="Việc của tôi (1)").wait_for()
     todos.append({"title": "Hai", "path": "/my/messages"})
     hall.wire.cut()
     vote = await hall.vote()
@@ -34,4 +35,4 @@ async def test_the_count_is_fetched_again_after_an_outage_but_not_during_a_vote(
     await page.locator(".cover").wait_for()
     assert await page.get_by_text("Việc của tôi (2)").count() == 0
     await hall.ask(CloseVote(vote=vote))
-    await page.get_by_role("link", name="Việc của tôi (2)").wait_for()
+    await page.get_by_role("menuitem", name="Việc của tôi (2)").wait_for()

@@ -27,7 +27,7 @@ from tests.delegate_ui.conftest import (
     present,
 )
 from tests.delegate_ui.sitting import CHAIR, HA, RESOLUTION, SECRETARY, SITTING, SON, YEN, council
-from tests.layout import HEADER_NOTES, layout_faults
+from tests.layout import layout_faults
 from tests.machine import needs
 
 if TYPE_CHECKING:
@@ -50,7 +50,7 @@ async def looked_over(tablet: Tablet, name: str) -> None:
     page = tablet.page
     await page.evaluate("document.fonts.ready")
     await pictured(page, ARTEFACTS / f"{name}.png")
-    assert await layout_faults(page, HEADER_NOTES) == []
+    assert await layout_faults(page) == []
     assert await page.evaluate(SMALL) == []
     assert await grave(page) == []
 
@@ -177,18 +177,20 @@ async def test_a_vote_needs_no_secure_context(hall: Hall) -> None:
     await tablet.mine("Đã ghi nhận lúc")
 
 
-@pytest.mark.long
-async def test_a_long_title_of_the_sitting_stands_below_the_agendas_heading(hall: Hall) -> None:
+async def test_the_menu_says_what_the_header_has_no_room_for(hall: Hall) -> None:
     plan, title = council(), "Nhân sự, biểu quyết thông qua nghị quyết và bế mạc"
     sittings = tuple(replace(one, title=title) for one in plan.sittings)
     await hall.open(*TALKING, plan=replace(plan, sittings=sittings))
     page = (await hall.tablet()).page
-    parts = page.locator("#agenda"), page.locator(".agenda .ph").get_by_text(title)
-    heading, below = [await one.bounding_box() for one in parts]
-    assert heading
-    assert below
-    assert below["y"] >= heading["y"] + heading["height"] - 1
-    await pictured(page, ARTEFACTS / "agenda-long-sitting.png")
+    facts = ("Tổ đại biểu số 7", "Có mặt từ", title, "Đã kết nối")
+    await page.locator(".top", has_text="Nguyễn Minh Kim Hà").wait_for()
+    header = await page.locator(".top").inner_text()
+    assert not [fact for fact in facts if fact in header]
+    assert await page.locator(".top a").count() == 0  # this hub has no start page of a demo
+    await page.locator(".top .menu > button").click()
+    note = await page.locator(".menu-note").inner_text()
+    assert all(fact in note for fact in facts), note
+    assert await grave(page) == []
 
 
 @pytest.mark.long

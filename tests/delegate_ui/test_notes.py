@@ -92,7 +92,7 @@ async def test_a_vote_in_the_middle_of_a_stroke_and_of_a_sentence_loses_neither(
         await page.get_by_role("button", name=f"Ghi chú: {QUESTION}").click()
         assert "Trang 2, khoản 1 Điều 2" in await listed(tablet, QUESTION).inner_text()
         await page.locator(".rd-back").click()
-        await tablet.key("Xem chương trình").click()  # the vote's result stands there first
+        await tablet.key("Về chương trình").click()  # the vote's result stands there first
         await row(tablet, TITLE).get_by_text("Đang đọc dở trang 2 · 2 ghi chú của tôi").wait_for()
 
 

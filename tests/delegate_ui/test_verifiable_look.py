@@ -4,7 +4,9 @@ import pytest
 
 from hub.meeting.votes.vote_results import DeclareResult
 from tests.browsing import looks
+from tests.budgets import over_budget
 from tests.delegate_ui import boxing
+from tests.delegate_ui.budget import ON_PHONE, ON_TABLET
 from tests.delegate_ui.test_look import SIZES, looked_over
 from tests.delegate_ui.test_sheet import gold
 from tests.delegate_ui.test_verifiable import MEMBER, reads
@@ -70,3 +72,6 @@ async def test_every_step_fits_and_says_that_it_is_unreviewed(hall, size, theme)
             async for step in steps(room, tablet):
                 await reads(tablet, "chưa được chuyên gia độc lập thẩm định")
                 await looked_over(tablet, f"box-{size}-{step}")
+                assert (
+                    await over_budget(tablet.page, ON_PHONE if size == "phone" else ON_TABLET) == []
+                )

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 
 from tests.browsing import grave, pictured
 from tests.delegate_ui.conftest import RESTED
-from tests.layout import HEADER_NOTES, layout_faults
+from tests.layout import layout_faults
 
 if TYPE_CHECKING:
     from playwright.async_api import Locator, Page
@@ -59,7 +59,7 @@ async def fits(page: Page, name: str) -> None:
     for width, height in SIZES:
         await page.set_viewport_size({"width": width, "height": height})
         await pictured(page, ARTEFACTS / f"{name}-{width}.png")
-        found = [*await layout_faults(page, HEADER_NOTES), *await page.evaluate(OUT_OF_SIGHT)]
+        found = [*await layout_faults(page), *await page.evaluate(OUT_OF_SIGHT)]
         faults += [f"{name} at {width}: {fault}" for fault in found]
     faults += await grave(page)
     assert not faults, "\n".join(faults)

@@ -9,7 +9,6 @@ import { Key } from "../../../hub/client/parts/Key.tsx";
 import { secretaryAct } from "../acts.ts";
 import { Edge } from "../Edge.tsx";
 import { covers } from "../page.ts";
-import { back } from "../Panel.tsx";
 import { nameOf } from "../people.ts";
 import type { Standing } from "../standing.ts";
 import { say } from "../words.ts";
@@ -81,22 +80,18 @@ export function MicrophoneKey({ afar, look }: AfarProps & { look?: "square" }): 
   );
 }
 
-function Tools({ afar }: AfarProps): JSX.Element {
+function Tools({ afar }: AfarProps): JSX.Element | null {
   const { tablet } = afar;
-  const { joining, view, tab } = tablet;
-  const sends = afar.facts.value.inside && afar.facts.value.role !== "watcher";
+  const { joining, view } = tablet;
+  if (!afar.facts.value.inside || afar.facts.value.role === "watcher") return null;
   const films = joining.picture.value && joining.devices.camera.trouble.value === undefined;
   // A camera that is wanted and fails is explained, and tried again, among the devices.
   const fails = joining.picture.value && !films;
   const camera = (): void => { if (fails) view.value = { is: "devices" }; else joining.show(!films); };
-  const agenda = tab.value === "agenda" && view.value.is === "now";
-  const devices = view.value.is === "devices";
   return (
     <div class="af-tools" role="group" aria-label={say("tablet.afar.tools")}>
-      {sends && <MicrophoneKey afar={afar} look="square" />}
-      {sends && <Key look="square" icon={films ? "camera" : "camera_off"} onPress={camera}>{fails ? say("tablet.afar.tool_no_picture") : hybrid(films ? "hybrid.camera_off" : "hybrid.camera_on")}</Key>}
-      <Key look="square" icon="agenda" pressed={agenda} onPress={() => { back(tablet); tab.value = agenda ? "now" : "agenda"; }}>{say("tablet.tab_agenda")}</Key>
-      {sends && <Key look="square" icon="sliders" pressed={devices} onPress={() => { tab.value = "now"; view.value = { is: devices ? "now" : "devices" }; }}>{say("tablet.afar.devices")}</Key>}
+      <MicrophoneKey afar={afar} look="square" />
+      <Key look="square" icon={films ? "camera" : "camera_off"} onPress={camera}>{fails ? say("tablet.afar.tool_no_picture") : hybrid(films ? "hybrid.camera_off" : "hybrid.camera_on")}</Key>
     </div>
   );
 }

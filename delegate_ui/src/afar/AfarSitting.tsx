@@ -9,7 +9,6 @@ import { Proceeding } from "../NowPanel.tsx";
 import { Panel } from "../Panel.tsx";
 import type { Tablet } from "../tablet.ts";
 import { showsResult } from "../voting-face.ts";
-import { HomeLink } from "../Waiting.tsx";
 import { say } from "../words.ts";
 import { shareAct } from "./acts.ts";
 import type { Afar, AfarProps } from "./afar.ts";
@@ -59,7 +58,6 @@ function Column({ afar, paged }: AfarProps & { paged: boolean }): JSX.Element {
     <>
       {role !== "watcher" && inside && !isUnheard(state) && <Myself afar={afar} />}
       {!paged && speaks && !isUnheard(state) && <div class="pn af-card af-clock" aria-hidden="true"><Clock afar={afar} speech={speech} /></div>}
-      {!paged && !speaks && <HomeLink tablet={afar.tablet} />}
       {!paged && !speaks && moment === "open" && <Proceeding tablet={afar.tablet} />}
     </>
   );

@@ -2,10 +2,11 @@
 
 import { askForScreen, canShare } from "../../../hub/client/media/sharing.ts";
 import { say as hybrid } from "../../../hub/client/media/words.ts";
+import type { IconName } from "../../../hub/client/parts/Icon.tsx";
 import type { MenuAct } from "../../../hub/client/parts/Menu.tsx";
-import { otherActs, secretaryAct } from "../acts.ts";
 import { standingActs } from "../Edge.tsx";
 import { back } from "../Panel.tsx";
+import type { Tablet } from "../tablet.ts";
 import { type TabletKey, say } from "../words.ts";
 import type { Afar } from "./afar.ts";
 import { canFill, canFloat, floating, fullScreen, toggleFloating, toggleFullScreen } from "./display.ts";
@@ -33,23 +34,32 @@ export function pressGold(afar: Afar, gold: AfarGold): void {
   }
 }
 
-export interface ViewAct extends MenuAct { readonly icon: NonNullable<MenuAct["icon"]>; readonly on: boolean }
+/** Shows the agenda in the picture's place, or puts it away again. */
+export function agendaAct(tablet: Tablet): MenuAct & { readonly on: boolean } {
+  const on = tablet.tab.value === "agenda" && tablet.view.value.is === "now";
+  const onAct = (): void => {
+    back(tablet);
+    tablet.tab.value = on ? "now" : "agenda";
+  };
+  return { id: "agenda", icon: on ? "done" : "agenda", label: say("tablet.tab_agenda"), on, onAct };
+}
 
-export function viewActs({ tablet, layout, note, facts, state }: Afar): readonly ViewAct[] {
+/** The other way to lay out the pictures, the full screen and the floating window. What is on has a tick. */
+function viewActs({ tablet, layout, note, facts, state }: Afar): readonly MenuAct[] {
   const pictured = facts.value.moment === "open" && state.value.is !== "waiting" && state.value.is !== "outside";
-  const view = (id: "speaker" | "gallery" | "full" | "floating", icon: ViewAct["icon"], on: boolean, onAct: () => void): ViewAct =>
-    ({ id, icon, on, onAct, label: say(`tablet.afar.view_${id}`) });
-  const lay = (wanted: "speaker" | "gallery") => (): void => {
-    layout.value = wanted;
+  const view = (id: "speaker" | "gallery" | "full" | "floating", icon: IconName, onAct: () => void): MenuAct =>
+    ({ id, icon, onAct, label: say(`tablet.afar.view_${id}`) });
+  const other = layout.value === "speaker" ? "gallery" : "speaker";
+  const lay = (): void => {
+    layout.value = other;
     tablet.tab.value = "now";
     back(tablet);
   };
   const ask = (toggle: () => Promise<void>, failed: TabletKey) => (): void => void toggle().catch(() => { note.value = failed; });
   return [
-    pictured && view("speaker", "screen", layout.value === "speaker", lay("speaker")),
-    pictured && view("gallery", "grid", layout.value === "gallery", lay("gallery")),
-    (pictured || fullScreen.value) && canFill() && view("full", "expand", fullScreen.value, ask(toggleFullScreen, "tablet.afar.full_failed")),
-    pictured && canFloat() && view("floating", "floating", floating.value, ask(toggleFloating, "tablet.afar.floating_failed")),
+    pictured && view(other, other === "gallery" ? "grid" : "screen", lay),
+    (pictured || fullScreen.value) && canFill() && view("full", fullScreen.value ? "done" : "expand", ask(toggleFullScreen, "tablet.afar.full_failed")),
+    pictured && canFloat() && view("floating", floating.value ? "done" : "floating", ask(toggleFloating, "tablet.afar.floating_failed")),
   ].filter((one) => one !== false);
 }
 
@@ -70,7 +80,6 @@ export function menuActs(afar: Afar): readonly MenuAct[] {
     { id: "sound", icon: "link", label: hybrid(byHand.value ? "hybrid.sound_only_end" : "hybrid.sound_only"), onAct: () => { byHand.value = !byHand.value; } },
     { id: "hang_up", danger: true, label: role === "watcher" ? say("tablet.afar.watch_end") : hybrid("hybrid.leave"), onAct: () => { back(tablet); tablet.joining.leave(); } },
   ];
-  const calls = tablet.live.allowed("CallSecretary") ? [secretaryAct(tablet)] : [];
-  // The way out stands above the tablet's pages, which a low screen scrolls away.
-  return [...viewActs(afar), ...standingActs(tablet, rest), ...calls, ...(inside ? within : []), ...otherActs(tablet)];
+  const devices: MenuAct = { id: "devices", icon: "sliders", label: say("tablet.afar.devices"), onAct: () => { tablet.tab.value = "now"; tablet.view.value = { is: "devices" }; } };
+  return [...viewActs(afar), ...(inside && role !== "watcher" ? [devices] : []), ...standingActs(tablet, rest), ...(inside ? within : [])];
 }

@@ -104,8 +104,8 @@ export function AgendaRow(props: AgendaRowProps): JSX.Element {
     <li class={`ag ${state}`} aria-current={state === "now" ? "step" : undefined}>
       <i>{state === "done" ? <Icon name="done" /> : number}</i>
       {props.onPress
-        ? <button type="button" class="go" tabIndex={props.tabStop === false ? -1 : 0} onClick={props.onPress}><span class="tx">{title}</span></button>
-        : <span class="tx">{title}</span>}
+        ? <button type="button" class="go" tabIndex={props.tabStop === false ? -1 : 0} onClick={props.onPress}><Title title={title} /></button>
+        : <Title title={title} />}
       {words && <span class="vh">({words})</span>}
       {props.minutes !== undefined && <em>{planned(props.minutes)}</em>}
       {state === "unvoted" && <b class="used">{text("words.item_unvoted")}</b>}
@@ -113,6 +113,11 @@ export function AgendaRow(props: AgendaRowProps): JSX.Element {
       {budget && <BudgetBar budget={budget} />}
     </li>
   );
+}
+
+/** Each word is a box, so that a shortened title ends between words: half a syllable reads as another word. */
+function Title({ title }: { title: string }): JSX.Element {
+  return <span class="tx">{title.split(" ").map((word, index) => <>{index > 0 && " "}<span>{word}</span></>)}</span>;
 }
 
 /** Time used against planned; past the plan the bar is full and the words say so. */

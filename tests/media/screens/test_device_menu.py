@@ -13,6 +13,7 @@ from hub.meeting.votes.vote_start import OpenVote, PrepareVote
 from tests.browsing import grave
 from tests.delegate_ui.sitting import CHAIR, SITTING, TECHNICIAN
 from tests.faults.play import until
+from tests.media.at_home import from_menu
 from tests.media.machines import a_machine, allow_devices
 from tests.media.own_devices import EARPHONES, HEADSET, choose, in_the_lobby, row
 from tests.media.screens.test_afar import SIZES, picture
@@ -74,7 +75,7 @@ async def test_whoever_has_no_device_listens_on_the_loudspeaker_they_choose(hall
         machine.card.plug_microphone(HEADSET)
         machine.card.plug_loudspeaker(EARPHONES)
         await home.says("closed")
-        await home.page.get_by_role("button", name="Thiết bị", exact=True).click()
+        await from_menu(home.page, "Thiết bị")
         await choose(home.page, "loa", EARPHONES)
         assert await machine.card.sounds(EARPHONES)
         machine.card.unplug(EARPHONES)

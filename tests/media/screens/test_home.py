@@ -101,11 +101,11 @@ async def mutes_on_other_pages(page: Page, chair: HybridScreen) -> None:
     await chair.until(lambda parts: parts["audibility"]["voices"][voice]["state"] == "muted")
     assert await page.get_by_text(CLEARLY).count() == 0
     await fits(page, "muted-programme")
-    await key(page, "Thiết bị").click()
+    await from_menu(page, "Thiết bị")
     await press_due(page, "Mở lại micro")
     await reaches(page, "heard")
     await fits(page, "devices")
-    await key(page, "Thiết bị").click()
+    await key(page, "Trở lại").click()
 
 
 async def takes_the_spare(page: Page, home: Machine, chair: HybridScreen) -> None:

@@ -85,7 +85,7 @@ async def is_seen_at_the_door(page: Page, hall: Hall) -> None:
 async def turns_the_gallery(page: Page, hall: Hall) -> None:
     for who, grey in GREYS.items():
         await (await hall.screen(who)).publish(Party(person=who), {Track.THUMBNAIL: Grey(grey, 3)})
-    await key(page, "Lưới").click()
+    await from_menu(page, "Lưới")
     await page.wait_for_function(OWN_FACES, arg=[GREYS, 4], polling=200)
     await fits(page, "gallery")
     names = await page.locator(".face b").all_inner_texts()
@@ -98,18 +98,18 @@ async def turns_the_gallery(page: Page, hall: Hall) -> None:
     await key(page, "Trước").click()
     await page.get_by_text("Trang 1/2").wait_for()
     assert await page.locator(".face b").all_inner_texts() == names
-    await key(page, "Người phát biểu").click()
+    await from_menu(page, "Người phát biểu")
 
 
 async def fills_and_floats(page: Page) -> None:
-    await key(page, "Toàn màn hình").click()
+    await from_menu(page, "Toàn màn hình")
     await page.locator(":root:fullscreen .af.filled .af-band").wait_for()
-    await key(page, "Toàn màn hình").click()
+    await from_menu(page, "Toàn màn hình")
     await page.locator(".af-side").wait_for()
-    await key(page, "Cửa sổ nổi").click()
+    await from_menu(page, "Cửa sổ nổi")
     await key(page, "Chương trình").click()
     await page.locator(".af.paged video:picture-in-picture").wait_for()
-    await key(page, "Cửa sổ nổi").click()
+    await from_menu(page, "Cửa sổ nổi")
     await page.wait_for_function("() => !document.pictureInPictureElement")
     await key(page, "Chương trình").click()
 

@@ -79,7 +79,7 @@ def test_a_suspension_reaches_the_open_console_and_tablet(chromium, office):
         tablet = at_seat.new_page()
         tablet.goto("/tablet")
         console.goto("/desk")
-        expect(tablet.get_by_text("Đã kết nối")).to_be_visible(**wait)
+        expect(tablet.locator(".sitting:not(.stale)")).to_be_visible(**wait)
         clerk.goto(f"{ROSTER}/5/suspensions/new")
         clerk.fill("[name=day]", f"{date.fromisoformat(day_ahead(0)):%d/%m/%Y}")
         clerk.fill("[name=paper]", "12/NQ-TTHĐND")
