@@ -39,6 +39,14 @@ test("who is not recorded is asked to check in, before anything else", () => {
   assert.equal(first(standing(stranger)), "tablet.not_recorded");
 });
 
+test("that I am present is told for a minute, and that I am not for as long as it holds", () => {
+  const lines = (now: number, own: Partial<OwnPart> = {}) => standing(seen({ now }, own, { registration: true })).small.map(([key]) => key);
+  assert.deepEqual(lines(NOON + MINUTE - 1), ["tablet.attends_present", "tablet.nobody_waits"]);
+  assert.deepEqual(lines(NOON + MINUTE), ["tablet.nobody_waits"]);
+  const left = { kind: "left_early", at: NOON, room: "hall", how: "tablet" } as const;
+  assert.equal(lines(NOON + 60 * MINUTE, { attendance: left })[0], "tablet.attends_left_early");
+});
+
 test("nobody checks in at a sitting that is closed, or that is not at hand", () => {
   const absent = { ...seen(), own: without(OWN, "attendance") };
   assert.ok(mayCheckIn(absent));

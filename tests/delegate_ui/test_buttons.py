@@ -5,9 +5,11 @@ import pytest
 from hub.meeting.kinds import MicrophoneMode
 from hub.meeting.speaking.floor import GiveFloorTo
 from hub.meeting.speaking.microphones import SetMicrophoneMode
-from hub.meeting.speaking.registration import OpenDebate
+from hub.meeting.speaking.registration import OpenDebate, OpenRegistration
+from tests.budgets import over_budget
+from tests.delegate_ui.budget import ON_TABLET
 from tests.delegate_ui.conftest import DISCUSSED, OPENED, OTHERS, present
-from tests.delegate_ui.sitting import SON
+from tests.delegate_ui.sitting import CHAIR, HA, SON
 from tests.delegate_ui.test_elections import HEAD, chosen, closed_list, naming, opened, to_list
 
 pytestmark = pytest.mark.timeout(60)
@@ -60,3 +62,21 @@ async def test_a_delegate_is_nominated_and_the_vote_on_the_list_is_looked_up(hal
     await tablet.other("Kết quả các lần biểu quyết")
     await tablet.page.locator(".past li button").click()
     await tablet.page.locator(".view .choice-counts", has_text="Tán thành82").wait_for()
+
+
+@pytest.mark.slow
+async def test_keys_that_do_not_fit_the_row_are_behind_its_menu(hall):
+    await hall.open(OPENED, present(*OTHERS, HA), DISCUSSED, (CHAIR, OpenRegistration()))
+    await hall.ask(SetMicrophoneMode(mode=MicrophoneMode.OPEN, limit=2))
+    await hall.ask(GiveFloorTo(person=SON))
+    await hall.ask(OpenDebate())
+    tablet = await hall.tablet(size=(1024, 768))
+    await tablet.key("Thêm").wait_for()
+    assert await over_budget(tablet.page, ON_TABLET) == []
+    assert await tablet.page.locator(".edge > .key").all_inner_texts() == [
+        "Mở micro",
+        "Đăng ký phát biểu",
+    ]
+    await tablet.key("Thêm").click()
+    await tablet.page.get_by_role("menuitem", name="Đăng ký tranh luận").click()
+    await tablet.page.locator(".ps.me", has_text="Tranh luận").wait_for()

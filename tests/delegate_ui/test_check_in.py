@@ -58,7 +58,9 @@ async def test_the_keyboard_checks_in_too(hall: Hall) -> None:
 async def test_a_remote_delegate_is_present_online(hall: Hall) -> None:
     await hall.open(OPENED, present(*OTHERS))
     tablet = await hall.tablet(REMOTE)
+    await tablet.page.locator(".top .menu > button").click()
     await tablet.page.get_by_text("Điểm cầu Kỳ Sơn").wait_for()
+    await tablet.page.keyboard.press("Escape")
     await tablet.due("Điểm danh")
     await tablet.says("Có mặt tại điểm cầu")
     await attendance(hall, REMOTE, "online")

@@ -254,7 +254,7 @@ async def test_a_list_that_is_closed_meanwhile_takes_nobody_and_is_only_read(hal
     assert await page.get_by_role("button", name="Rút tên").count() == 0
     await looked_over(tablet, "elections-closed")
     await tablet.key("Xem biểu quyết").click()
-    await page.locator(".vd", has_text="THÔNG QUA DANH SÁCH").wait_for()
+    await page.locator(".vd.adopted", has_text="THÔNG QUA").wait_for()
     await to_list(guest)
     await guest.page.locator(".closing", has_text="Danh sách ứng cử đã chốt").wait_for()
 

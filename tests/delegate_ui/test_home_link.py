@@ -29,10 +29,13 @@ async def test_the_count_is_fetched_again_after_an_outage_but_not_during_a_vote(
     await page.locator(".top .menu > button").click()
     await page.get_by_role("menuitem", name="Việc của tôi (1)").wait_for()
     todos.append({"title": "Hai", "path": "/my/messages"})
+    asked: list[str] = []
+    page.on("request", lambda request: asked.append(request.url))
     hall.wire.cut()
     vote = await hall.vote()
     hall.wire.mend()
     await page.locator(".cover").wait_for()
-    assert await page.get_by_text("Việc của tôi (2)").count() == 0
+    assert not [url for url in asked if "/shelf/waiting" in url]
     await hall.ask(CloseVote(vote=vote))
+    await page.locator(".top .menu > button").click()
     await page.get_by_role("menuitem", name="Việc của tôi (2)").wait_for()

@@ -60,7 +60,7 @@ async def test_others_see_who_has_taken_it_out_and_can_not_put_it_back(hall: Hal
     tablet, other = await hall.tablet(), await hall.tablet(YEN)
     draft = "Nghị quyết về nội dung thứ 48"
     await tablet.page.get_by_role("button", name=f"biểu quyết riêng: {draft}").click()
-    line = other.page.locator(".list .oc", has_text=draft)
+    line = other.page.locator(".list .oc", has_text="Nội dung thứ 48")
     await line.get_by_text("Nguyễn Minh Kim Hà đề nghị tách").wait_for()
     assert await line.get_by_role("button").count() == 0
 

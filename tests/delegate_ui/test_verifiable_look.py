@@ -65,6 +65,7 @@ async def counting(room, tablet):
 
 @pytest.mark.parametrize(("size", "theme"), LOOKS)
 async def test_every_step_fits_and_says_that_it_is_unreviewed(hall, size, theme):
+    budget = ON_PHONE if size == "phone" else ON_TABLET
     council = boxing.a_council(hall.hub).prepared().begun()
     async with boxing.seated(hall, council, [MEMBER]) as room:
         tablet = await hall.tablet(MEMBER, SIZES[size], color_scheme=theme)
@@ -72,6 +73,4 @@ async def test_every_step_fits_and_says_that_it_is_unreviewed(hall, size, theme)
             async for step in steps(room, tablet):
                 await reads(tablet, "chưa được chuyên gia độc lập thẩm định")
                 await looked_over(tablet, f"box-{size}-{step}")
-                assert (
-                    await over_budget(tablet.page, ON_PHONE if size == "phone" else ON_TABLET) == []
-                )
+                assert await over_budget(tablet.page, budget) == []

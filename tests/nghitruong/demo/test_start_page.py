@@ -85,6 +85,9 @@ async def test_a_vote_in_three_clicks(demo, browser):
     for screen in (tablet, desk, display):
         await screen.locator("html[lang=en] .vd").first.wait_for()
 
+    await tablet.get_by_role("link", name="Demo", exact=True).click()
+    await page.wait_for_url("**/demo")
+
 
 @pytest.mark.slow
 async def test_after_a_trial_the_chair_meets_a_running_clock_and_no_warning(demo, browser):
