@@ -27,7 +27,7 @@ from hub.meeting.votes.vote_results import DeclareResult
 from hub.meeting.votes.vote_start import OpenVote, PrepareVote
 from office.documents.rules import Kind
 from tests.browsing import ROOT, pictured
-from tests.budgets import PHONE, TABLETS, measure, over_budget
+from tests.budgets import PHONE, TABLETS, over_budget
 from tests.delegate_ui.budget import ON_PHONE, ON_TABLET
 from tests.delegate_ui.conftest import OTHERS, RESTED, present
 from tests.delegate_ui.sitting import (
@@ -100,11 +100,8 @@ class Walk:
             await page.set_viewport_size({"width": size.width, "height": size.height})
             found = [*await over_budget(page, budget), *await layout_faults(page)]
             found += await hidden_essentials(page, f"{name}-{phase}")
-            if size == PHONE and name != "hall":  # microphone and camera stand beside the sentence
-                found = [fault for fault in found if fault != "the bar .af-edge lacq wraps"]
             self.faults += [f"{label}: {fault}" for fault in found]
             await pictured(page, ARTEFACTS / f"{label}.png")
-            print("SPENT", label, await measure(page, budget))  # TEMP
 
     async def end_speech(self) -> None:
         await self.chair.until(lambda parts: "speech" in parts["floor"])

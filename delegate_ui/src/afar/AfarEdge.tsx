@@ -75,7 +75,7 @@ export function MicrophoneKey({ afar, look }: AfarProps & { look?: "square" }): 
       {...(look && { look })} icon={tool === "mute" ? "microphone" : "mute"} class={tool === "mute" ? "af-microphone on" : "af-microphone"}
       shortcut="Control+D Meta+D" off={tool === "closed" || tool === "missing" ? "" : undefined} onPress={press} onWhy={press}
     >
-      {say(`tablet.afar.tool_${tool}`)}
+      <span>{say(`tablet.afar.tool_${tool}`)}</span>
     </Key>
   );
 }
@@ -91,7 +91,7 @@ function Tools({ afar }: AfarProps): JSX.Element | null {
   return (
     <div class="af-tools" role="group" aria-label={say("tablet.afar.tools")}>
       <MicrophoneKey afar={afar} look="square" />
-      <Key look="square" icon={films ? "camera" : "camera_off"} onPress={camera}>{fails ? say("tablet.afar.tool_no_picture") : hybrid(films ? "hybrid.camera_off" : "hybrid.camera_on")}</Key>
+      <Key look="square" icon={films ? "camera" : "camera_off"} onPress={camera}><span>{fails ? say("tablet.afar.tool_no_picture") : hybrid(films ? "hybrid.camera_off" : "hybrid.camera_on")}</span></Key>
     </div>
   );
 }
