@@ -29,6 +29,7 @@ SINGLE_SOURCES = (
     "portal/kit/static/pow.js",
     "scripts/bundle.ts",
     "scripts/browsers/older-styles.ts",
+    "scripts/browsers/shared-keys.ts",
 )
 
 

@@ -35,7 +35,7 @@ def offline(request: Request) -> Response:
 
 def worker(_: Request) -> Response:
     """The service worker. It names the build, so browsers replace it after an upgrade."""
-    files = _built("offline-*.js", "offline-*.css", "*.woff2")
+    files = _built("offline-*.js", "offline-*.css", "reflow-*.js", "*.woff2")
     payload = {
         "build": load_bundle(SCREEN).build,
         "page": OFFLINE,

@@ -6,6 +6,7 @@ import { basename, dirname, join, relative, sep } from "node:path";
 import { build, type BuildOptions, type Metafile } from "esbuild";
 import project from "../package.json" with { type: "json" };
 import { olderStyles } from "./browsers/older-styles.ts";
+import { sharedKeys } from "./browsers/shared-keys.ts";
 
 const SCREENS = ["chair_console", "delegate_ui", "room_display", "portal"];
 const FURTHER_PAGES: Record<string, Record<string, string>> = {
@@ -66,6 +67,14 @@ async function bundle(name: string, options: BuildOptions = {}): Promise<Screen>
     write: false,
   });
   return { folder, meta: metafile, files: outputFiles };
+}
+
+/** The tablet's pages, and the script that they load only with a document. */
+async function tablet(): Promise<Screen> {
+  const reflow = await bundle("delegate_ui", { entryPoints: { reflow: "delegate_ui/src/documents/reflow/main.ts" }, inject: [] });
+  const REFLOW_SCRIPT = JSON.stringify(`/static/delegate_ui/${named(reflow, ".js", "reflow")}`);
+  const pages = await bundle("delegate_ui", { define: { REFLOW_SCRIPT }, charset: "utf8", plugins: [olderStyles, sharedKeys] });
+  return { ...pages, files: [...pages.files, ...reflow.files] };
 }
 
 /** The pages /verify and /check, and their worker. Both hold verify.mjs without its command line. The demonstration's script shares their folder. */
@@ -173,7 +182,7 @@ copyBundled(PLAYER, join(ROOT, "portal", "broadcast", "static", "bundle"));
 map(join(ROOT, "portal", "mapping", "static", "bundle"));
 await forms(join(ROOT, "portal", "kit", "static", "bundle"));
 await build({ absWorkingDir: ROOT, entryPoints: ["hub/client/owner/page-owner.ts"], outdir: "hub/web/static/bundle", bundle: true, minify: true, charset: "utf8", target: BROWSERS, logLevel: "warning" });
-const screens = await Promise.all([...SCREENS.map((name) => bundle(name)), verifier()]);
+const screens = await Promise.all([...SCREENS.map((name) => (name === "delegate_ui" ? tablet() : bundle(name))), verifier()]);
 const built = digest(screens);
 for (const screen of screens) {
   mkdirSync(screen.folder, { recursive: true });

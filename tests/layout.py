@@ -14,7 +14,7 @@ if TYPE_CHECKING:
 
 # These may end in an ellipsis, because their whole text is one press away or was just shown.
 SHORTENED = (
-    ".ag .tx, .seats-of, .am .folded, .rd-what > span, .rd-item > span, .rd-bar .who,"
+    ".ag .tx, .seats-of, .am .folded, .rd-what > span, .rd-item > span, .rd-source > span,"
     " .c2, .stage.vote:not(.prepared) .long, .undo small, .gl .long, .desk .ps .mt, .mt.group,"
     " .af-tile figcaption, .af.unheard .af-frame, q, .rd-subject, .w-short-line,"
     " .top .who"

@@ -197,7 +197,7 @@ async def browsing(walk: Walk) -> None:
     await key(walk.home, "Chương trình").click()
     for page in (walk.hall, walk.home):
         await page.locator(".rd-rows button").first.click()
-    await walk.look("reading", hall=".leaf img", home=".leaf img")
+    await walk.look("reading", hall=".rd-pages [data-word]", home=".rd-pages [data-word]")
     for page in (walk.hall, walk.home):
         await page.locator(".rd-back").click()
 

@@ -193,7 +193,7 @@ class Tablet:
     async def other(self, words: str) -> None:
         """Take something from the list behind ⋯."""
         await self.page.locator(".top .menu > button").click()
-        await self.page.get_by_role("menuitem", name=words).click()
+        await self.page.get_by_role("menuitem", name=words).first.click()
 
 
 @pytest_asyncio.fixture(loop_scope="session")

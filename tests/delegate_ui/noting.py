@@ -38,7 +38,7 @@ async def takes(tablet: Tablet, tool: str) -> None:
 async def noting(hall: Hall, page: int = 2, **more: Any) -> Tablet:
     tablet = await hall.tablet(has_touch=True, **more)
     await reads(tablet, page)
-    await tablet.key("Ghi chú").click()
+    await tablet.other("Ghi chú")
     return tablet
 
 

@@ -7,7 +7,9 @@ from contextlib import asynccontextmanager
 from typing import TYPE_CHECKING, Any
 
 from hub.meeting.speaking.registration import OpenRegistration
+from office.documents.compare.summary import COUNT_CHANGES
 from office.documents.rules import Kind
+from office.kit.jobs.worker import Worker
 from tests.delegate_ui.conftest import DISCUSSED, OPENED, OTHERS, present
 from tests.delegate_ui.sitting import CHAIR, DISCUSSION, HA, RESOLUTION
 from tests.office.documents.papers import TEXT, papers_in
@@ -28,6 +30,11 @@ DRAFT = (
 )
 SUBMISSION = ("Tờ trình\nKính gửi Hội đồng nhân dân tỉnh.", "Sự cần thiết\nCó 1.126 hộ thuê đất.")
 FEES = ("Điều 1. Học phí\nHọc sinh của hộ thuê đất được miễn học phí.",)
+_CLAUSE = "Tổng mức đầu tư dự kiến là 1.120 tỷ đồng, trong đó có chi phí bồi thường, tái định cư."
+LONG_PAGES = tuple(
+    "\n".join([f"Điều {article}. Nguồn vốn", *(f"{number}. {_CLAUSE}" for number in range(1, 15))])
+    for article in (1, 2)
+)
 SCROLLED = "document.querySelector('.rd-pages').scrollTop"
 Point = tuple[float, float]
 
@@ -37,6 +44,13 @@ def _file(papers: Papers) -> None:
     papers.add(DRAFT, item=DISCUSSION, kind=Kind.DRAFT_RESOLUTION, body="UBND tỉnh")
     papers.add(SUBMISSION, item=DISCUSSION, kind=Kind.SUBMISSION, number="412/TTr-UBND")
     papers.add(FEES, item=RESOLUTION, kind=Kind.REPORT, title="Mức thu học phí")
+
+
+def revise_and_compare(papers: Papers, earlier: int, texts: Sequence[str]) -> int:
+    """Issue a new version, count its changes, and return it."""
+    version = papers.revise(earlier, texts)
+    Worker(papers.office, papers.settings, [COUNT_CHANGES]).run_due()
+    return version
 
 
 @asynccontextmanager
@@ -63,10 +77,31 @@ async def at_page(tablet: Tablet, number: int) -> Locator:
 async def reads(tablet: Tablet, page: int = 1) -> None:
     """Open the draft and turn to a page."""
     await row(tablet, "Dự thảo nghị quyết").click()
-    await at_page(tablet, 1)
+    await tablet.page.locator(".rd-flow [data-word], .leaf:has(img) .leaf-text").first.wait_for()
     for number in range(2, page + 1):
-        await tablet.key("Trang sau").click()
-        await at_page(tablet, number)
+        await turn(tablet, number)
+
+
+async def turn(tablet: Tablet, number: int) -> Locator:
+    """Press "Sau", a screenful at a time, until the next page is there."""
+    label = tablet.page.locator(".rd-tools [aria-live], .rd-source [aria-live]")
+    before = await label.inner_text()
+    while await label.inner_text() == before:
+        await tablet.key("Sau").click()
+    return await at_page(tablet, number)
+
+
+async def from_contents(tablet: Tablet, *keys: str) -> None:
+    """Open the contents and press these keys in them."""
+    await tablet.key("Mục lục").click()
+    for key in keys:
+        await tablet.page.locator(".rd-side").get_by_role("button", name=key).click()
+
+
+async def searches(tablet: Tablet) -> None:
+    """Open the search of the whole session."""
+    await tablet.key("Tài liệu").click()
+    await tablet.key("Tìm tài liệu").click()
 
 
 async def box_of(part: Locator) -> FloatRect:

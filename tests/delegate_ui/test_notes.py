@@ -31,7 +31,7 @@ from tests.delegate_ui.noting import (
     types,
     word,
 )
-from tests.delegate_ui.reading import DRAFT, at_page, paperless, row, touch
+from tests.delegate_ui.reading import DRAFT, at_page, from_contents, paperless, row, searches, touch
 from tests.delegate_ui.sitting import CHAIR, HA, SITTING, SON
 from tests.delegate_ui.test_look import looked_over
 from tests.pace import PATIENCE_MS
@@ -121,7 +121,8 @@ async def test_fingers_draw_rub_out_and_zoom_and_a_palm_does_nothing(hall: Hall)
         await counts(tablet, ".nt-ink path", 2)
         await takes(tablet, "Viết tay")
         await touch(tablet, [(300, 600), (400, 600)], [(250, 600), (450, 600)])
-        await tablet.page.get_by_role("button", name="200 %").click()
+        await expect(tablet.page.locator(".rd-sheets")).to_have_css("--zoom", "2")
+        await tablet.other("Vừa màn hình")
         await pen_with_palm(tablet)
         await counts(tablet, ".nt-ink path", 3)
         await types(tablet, QUESTION)
@@ -138,7 +139,7 @@ async def signs_in(hall: Hall, tablet: Tablet, person: str) -> None:
     given = [{"name": name, "value": one, "url": hall.wire.url} for name, one in cookies.items()]
     await tablet.page.context.add_cookies(given)
     await loads(hall, tablet, "?version=1")
-    await tablet.key("Ghi chú").click()
+    await tablet.other("Ghi chú")
 
 
 @pytest.mark.long
@@ -176,14 +177,15 @@ async def test_my_place_and_my_speech_follow_me_to_the_phone(hall: Hall) -> None
         await sent(tablet)
         phone = await hall.tablet(size=PHONE, device="phone")
         await loads(hall, phone, "?version=1")
-        await at_page(phone, 4)
+        await phone.page.locator(".rd-flow[data-page='4']").wait_for()
         await phone.other("Bài phát biểu của tôi")
         assert await phone.page.locator(".rd-speech p").text_content() == SPEECH
 
 
 async def asks_again(tablet: Tablet) -> None:
     """Close and open the panel, which spares the wait for the next round."""
-    await tablet.key("Ghi chú").dblclick()
+    await tablet.page.locator(".rd-close").click()
+    await tablet.other("Ghi chú")
 
 
 @pytest.mark.long
@@ -217,7 +219,8 @@ async def two_notes(hall: Hall) -> Tablet:
     tablet = await noting(hall)
     await marks(tablet, "Diện", "đồng/ha")
     await types(tablet, QUESTION, "Viết thêm")
-    await tablet.key("Trang 4").click()
+    await from_contents(tablet, "Điều 4")
+    await tablet.other("Ghi chú")
     await (await at_page(tablet, 4)).locator(".leaf-text p").last.evaluate(SELECT)
     await types(tablet, "Bỏ điều này")
     await sent(tablet)
@@ -232,14 +235,14 @@ async def test_notes_move_along_to_a_new_version_or_are_listed(hall: Hall) -> No
         second = await asyncio.to_thread(papers.revise, 1, [DRAFT[0], DRAFT[2], rates, DRAFT[4]])
         await asyncio.to_thread(papers.withdraw, 1)
         await loads(hall, tablet, f"?version={second}")
-        await tablet.key("Ghi chú").click()
+        await tablet.other("Ghi chú")
         await listed(tablet, "Trang 3, khoản 2 Điều 2 · chữ đã sửa").click()
         await at_page(tablet, 3)
         _, y = await middle(tablet.page.locator(".nt-mark").first)
         assert abs(y - (await word(tablet, "Diện"))[1]) < 8
         await tablet.page.get_by_text("Không tìm thấy chữ trong lần 2").wait_for()
         assert "Hộ thuê đất để sản xuất" in await listed(tablet, "Bỏ điều này").inner_text()
-        await tablet.key("Nền đêm").click()
+        await tablet.other("Nền đêm")
         await looked_over(tablet, "notes-moved")
 
 
@@ -267,7 +270,7 @@ async def test_a_closed_sitting_takes_the_items_notes_from_the_search_and_gives_
         await page.locator("#note").fill("Kè sông Trầm")
         await hall.ask(DecidePrivacy(sitting=SITTING, closed=True, reason="Nhân sự"))
         await counts(tablet, "#note, .leaf", 0)
-        await tablet.key("Tìm tài liệu").click()
+        await searches(tablet)
         await page.get_by_role("searchbox").fill("ke song tram")
         await page.get_by_text("Không tìm thấy").wait_for()
         await hall.ask(DecidePrivacy(sitting=SITTING, closed=False, reason="Đã xong"))

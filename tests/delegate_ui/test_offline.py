@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 import json
 import os
+import re
 import shutil
 import subprocess
 from typing import TYPE_CHECKING
@@ -25,7 +26,7 @@ from tests.delegate_ui.keeping import (
     switched_on,
     until,
 )
-from tests.delegate_ui.reading import DRAFT, TALKING, at_page, paperless, reads, row
+from tests.delegate_ui.reading import DRAFT, TALKING, at_page, from_contents, paperless, reads, row
 from tests.delegate_ui.sitting import DISCUSSION, HA, SON
 from tests.delegate_ui.test_look import dressed, looked_over
 from tests.delegate_ui.test_notes import OUTBOX, types
@@ -54,13 +55,16 @@ async def reads_and_searches(tablet: Tablet) -> None:
     """Go by the draft's contents, then find a page of another document."""
     page = tablet.page
     await reads(tablet)
-    await page.get_by_role("button", name="Điều 5. Hiệu lực").click()
+    await from_contents(tablet, "Điều 5. Hiệu lực")
     assert (
         await (await at_page(tablet, 5))
         .locator("img")
         .evaluate("(picture) => picture.decode().then(() => picture.naturalWidth)")
     )
-    await tablet.key("Tìm").click()
+    await tablet.other("Chữ lớn")
+    await page.locator(".rd-flow").get_by_role("heading", name="Điều 5. Hiệu lực").wait_for()
+    await tablet.key("Xem bản gốc").click()
+    await from_contents(tablet, "Tìm trong tài liệu này")
     await tablet.key("Kỳ họp và thư viện").click()
     await page.get_by_role("searchbox").fill("mien hoc phi")
     await page.get_by_text("Kết quả 1 trong 1").wait_for()
@@ -82,7 +86,7 @@ async def test_after_a_restart_with_the_hub_off_one_reads_and_searches_until_it_
             await looked_over(tablet, "offline-list")
             await reads_and_searches(tablet)
             (cached,) = (await page.evaluate(CACHED)).values()
-            assert all("offline" in url or url.endswith(".woff2") for url in cached)
+            assert all(re.search(r"offline|/reflow-\w+\.js$|\.woff2$", url) for url in cached)
             async with page.expect_response("**/versions/1/opened*"):
                 await asyncio.to_thread(hall.hub.start)
             await page.locator(".top .tm").wait_for()
@@ -100,7 +104,7 @@ async def test_notes_are_read_and_written_with_the_hub_off_and_reach_it_later(
     async with paperless(hall):
         async with switched_on(hall, profile, HA) as tablet:
             await reads(tablet)
-            await tablet.key("Ghi chú").click()
+            await tablet.other("Ghi chú")
             await types(tablet, sent)
             await until(tablet, f"async () => (await ({RECORDS})()).includes('notes/1')")
             await until(tablet, f"{OUTBOX} === 0")
@@ -109,7 +113,7 @@ async def test_notes_are_read_and_written_with_the_hub_off_and_reach_it_later(
             await asyncio.to_thread(hall.hub.kill)
         async with switched_on(hall, profile) as tablet:
             await row(tablet, "1 ghi chú của tôi").click()
-            await tablet.key("Ghi chú").click()
+            await tablet.other("Ghi chú")
             await types(tablet, unsent)
             await tablet.page.get_by_text("sẽ gửi khi có mạng").wait_for()
             await looked_over(tablet, "offline-notes")
@@ -194,7 +198,7 @@ async def test_a_session_without_documents_costs_nothing(hall: Hall) -> None:
 async def invitee(hall: Hall) -> tuple[Tablet, list[str]]:
     """Return a filled tablet that no vote covers, and what it asks for from now on."""
     tablet = await hall.tablet("M01")
-    await tablet.other("Tài liệu")
+    await tablet.key("Tài liệu").click()
     await keeps_all(tablet)
     asked: list[str] = []
     tablet.page.on("request", lambda request: asked.append(request.url))
@@ -307,5 +311,5 @@ async def test_the_offline_page_fits(hall: Hall, size: str, theme: str, language
         await tablet.page.locator(f"[data-item='{DISCUSSION}'] button").wait_for()
         await looked_over(tablet, f"offline-list-{size}")
         await tablet.page.locator(".rd-rows button").first.click()
-        await at_page(tablet, 1)
+        await tablet.page.locator("[data-page='1'] [data-word]").first.wait_for()
         await looked_over(tablet, f"offline-reader-{size}")

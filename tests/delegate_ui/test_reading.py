@@ -3,9 +3,11 @@
 from __future__ import annotations
 
 import asyncio
+import re
 from typing import TYPE_CHECKING
 
 import pytest
+from playwright.async_api import expect
 
 from db.engine import write
 from hub.meeting.votes.vote_end import CloseVote
@@ -19,10 +21,12 @@ from tests.delegate_ui.reading import (
     TALKING,
     at_page,
     box_of,
+    from_contents,
     paperless,
     reads,
     row,
     touch,
+    turn,
 )
 from tests.delegate_ui.sitting import DISCUSSION, HA
 from tests.delegate_ui.test_look import dressed, looked_over
@@ -56,7 +60,7 @@ async def test_the_item_brings_its_documents_and_a_vote_leaves_the_page_as_it_wa
         assert await page.locator(".rd-rows button").count() == 2
         async with page.expect_response("**/opened*"):
             await reads(tablet)
-        await page.get_by_role("button", name="Điều 2. Mức hỗ trợ").click()
+        await from_contents(tablet, "Điều 2. Mức hỗ trợ")
         leaf = await at_page(tablet, 2)
         assert (await leaf.locator(".leaf-text").evaluate(SELECTED)).split() == DRAFT[1].split()
         await looked_over(tablet, "reader")
@@ -77,7 +81,7 @@ async def _votes_over_the_page(hall: Hall, tablet: Tablet, leaf: Locator) -> Non
     await hall.ask(CloseVote(vote=vote))
     await leaf.wait_for()
     assert await page.evaluate(SCROLLED) == 300
-    assert "125 %" in await page.locator(".rd-keys").inner_text()
+    await expect(page.locator(".rd-sheets")).to_have_css("--zoom", "1.25")
 
 
 @pytest.mark.long
@@ -88,9 +92,9 @@ async def test_a_session_without_documents_offers_only_the_search(hall: Hall) ->
         await tablet.page.reload()
     await tablet.page.locator(".top .menu > button").click()
     await tablet.page.get_by_role("menuitem", name="Cài đặt").wait_for()
-    assert await tablet.page.locator("[class*='rd-']:not(.rd-of-item:empty, .rd-seek)").count() == 0
+    assert await tablet.page.locator("[class*='rd-']:not(.rd-of-item:empty)").count() == 0
     assert await tablet.page.get_by_role("menuitem", name="Tài liệu", exact=True).count() == 0
-    assert await tablet.page.get_by_role("menuitem", name="Tìm tài liệu").count() == 1
+    assert await tablet.page.locator(".top").get_by_text("Tìm tài liệu").count() == 1
 
 
 @pytest.mark.long
@@ -136,7 +140,9 @@ async def test_fingers_turn_and_zoom_and_the_words_stay_on_their_picture(hall: H
         assert before["y"] - sheet["y"] == pytest.approx(written.y * down, abs=4)
         x, y = before["x"], before["y"]
         await touch(tablet, *([(x - far, y), (x + far, y)] for far in (50, 70, 90, 100)))
-        await tablet.page.get_by_role("button", name="200 %").wait_for()
+        await expect(tablet.page.locator(".rd-sheets")).to_have_css(
+            "--zoom", re.compile(r"^(2|1\.999)")
+        )
         await tablet.page.evaluate("new Promise(requestAnimationFrame)")
         after = await box_of(word)
         assert (after["x"], after["y"]) == pytest.approx((x, y), abs=4)
@@ -148,15 +154,15 @@ async def test_two_pages_stand_side_by_side_until_the_tablet_is_turned(hall: Hal
     async with paperless(hall):
         tablet = await hall.tablet()
         await reads(tablet, 2)
-        await tablet.key("Hai trang").click()
-        await tablet.key("Trang sau").click()
+        await tablet.other("Hai trang")
+        await turn(tablet, 3)
         left, right = [await box_of(await at_page(tablet, number)) for number in (3, 4)]
         assert left["y"] == right["y"]
         assert left["x"] + left["width"] < right["x"]
         await looked_over(tablet, "reader-two-pages")
         await tablet.page.set_viewport_size({"width": 800, "height": 1280})
-        await tablet.page.get_by_role("button", name="trang 3 trong 5").click()
-        await tablet.key("Trang 5").click()
+        await tablet.page.get_by_text("Trang 3/5").wait_for()
+        await from_contents(tablet, "Ảnh các trang", "Trang 5")
         await at_page(tablet, 5)
 
 
@@ -166,7 +172,7 @@ async def test_search_in_the_document_the_item_and_the_session(hall: Hall) -> No
         tablet = await hall.tablet()
         page = tablet.page
         await reads(tablet, 2)
-        await tablet.key("Tìm").click()
+        await from_contents(tablet, "Tìm trong tài liệu này")
         await page.get_by_role("searchbox").fill("ho thue dat")
         await page.get_by_text("Kết quả 1 trong 2").wait_for()
         await page.locator("[data-page='4'] .rd-hit.current").wait_for()
@@ -177,7 +183,7 @@ async def test_search_in_the_document_the_item_and_the_session(hall: Hall) -> No
         await page.get_by_text("Kết quả 1 trong 2").wait_for()
         await tablet.key("Trang 2").click()
         await at_page(tablet, 2)
-        await tablet.key("Tìm").click()
+        await from_contents(tablet, "Tìm trong tài liệu này")
         await tablet.key("Kỳ họp và thư viện").click()
         await page.get_by_role("searchbox").fill("miễn học phí")
         await tablet.key("Đọc trang này").click()
@@ -195,10 +201,10 @@ async def test_only_a_vietnamese_voice_on_the_device_reads_and_only_into_earphon
         tablet = await hall.page(context)
         page = tablet.page
         await reads(tablet)
-        await tablet.key("Đọc to").click()
+        await tablet.other("Đọc to")
         await page.get_by_text("Máy này chưa có giọng đọc tiếng Việt").wait_for()
         await page.evaluate("voices.push({ lang: 'vi_VN', localService: true })")
-        await tablet.key("Đọc to").click()
+        await tablet.other("Đọc to")
         await page.get_by_text("Đã đeo tai nghe chưa?").wait_for()
         assert await page.evaluate("spoken") == []
         await tablet.key("Đã đeo, đọc to").click()
@@ -219,6 +225,7 @@ async def test_of_a_long_document_only_what_is_in_view_is_drawn(hall: Hall) -> N
         tablet = await hall.tablet()
         await tablet.page.goto(f"{hall.wire.url}/tablet?version={long}&page=250")
         await at_page(tablet, 250)
+        await from_contents(tablet, "Ảnh các trang")
         await tablet.page.locator(".rd-thumbs [aria-current=true] img").wait_for()
         assert await tablet.page.locator("img").count() < 16
 
@@ -242,10 +249,12 @@ async def test_every_page_of_the_reader_fits(
         await page.locator(".rd-all .key").click()
         await looked_over(tablet, f"shelf-{name}")
         await page.goto(f"{hall.wire.url}/tablet?version=1&page=4")
-        await at_page(tablet, 4)
+        await page.locator("[data-page='4'] [data-word]").first.wait_for(state="attached")
         await page.locator(".rd-strip").first.wait_for()
         await looked_over(tablet, f"reader-{name}")
-        await page.locator(".rd-kit .key").nth(1).click()
+        await (tablet.other("Contents") if size == "phone" else tablet.key("Mục lục").click())
+        await looked_over(tablet, f"contents-{name}")
+        await page.locator(".rd-ways .key").first.click()
         await page.get_by_role("searchbox").fill("ho thue dat")
         await page.locator(".rd-hits mark").nth(1).wait_for()
         if page.viewport_size != {"width": PHONE[0], "height": PHONE[1]}:

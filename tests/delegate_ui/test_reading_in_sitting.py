@@ -13,10 +13,18 @@ from hub.meeting.sitting.closed import DecidePrivacy
 from hub.meeting.speaking.floor import GiveFloorTo
 from hub.meeting.votes.vote_end import CloseVote
 from hub.meeting.votes.vote_results import DeclareResult
-from office.documents.compare.summary import COUNT_CHANGES
-from office.kit.jobs.worker import Worker
 from tests.delegate_ui.conftest import RESTED
-from tests.delegate_ui.reading import DRAFT, at_page, box_of, paperless, reads, row
+from tests.delegate_ui.reading import (
+    DRAFT,
+    at_page,
+    box_of,
+    from_contents,
+    paperless,
+    reads,
+    revise_and_compare,
+    row,
+    searches,
+)
 from tests.delegate_ui.sitting import HA, INVITEE, RESOLUTION, SITTING
 from tests.delegate_ui.test_look import looked_over
 
@@ -112,7 +120,7 @@ async def test_a_declared_result_reaches_me_while_i_read_and_takes_no_key(hall: 
         await tablet.mine("Đã ghi nhận")
         await hall.ask(CloseVote(vote=vote))
         await tablet.closed()
-        await tablet.key("Đọc to").wait_for()
+        await tablet.key("Tài liệu mục 46").wait_for()
         await hall.ask(DeclareResult(vote=vote))
         await tablet.says("Kết quả KHÔNG THÔNG QUA")
         await tablet.says("Tán thành")
@@ -142,7 +150,7 @@ async def test_called_i_keep_my_page_then_read_my_speech_and_end_it_by_a_hold(ha
         assert await line.evaluate("(one) => getComputedStyle(one).fontSize") == "28px"
         await page.locator(".edge .drum", has_text="06:").wait_for()
         await looked_over(tablet, "reader-floor")
-        await tablet.key("Tài liệu").click()
+        await tablet.key("Trang 2").click()
         await at_page(tablet, 2)
         await _ends_by_a_hold(tablet)
 
@@ -165,9 +173,8 @@ async def test_a_new_version_opens_at_its_first_change_and_a_withdrawn_one_says_
         page = tablet.page
         await reads(tablet)
         changed = [text.replace("ngày ký", "ngày 01/01/2027") for text in DRAFT]
-        second = await asyncio.to_thread(papers.revise, 1, changed)
-        await asyncio.to_thread(Worker(papers.office, papers.settings, [COUNT_CHANGES]).run_due)
-        await page.get_by_text("Có lần 2, 1 chỗ mới").wait_for()
+        second = await asyncio.to_thread(revise_and_compare, papers, 1, changed)
+        await page.get_by_text("Có lần 2, 1 chỗ đã sửa").wait_for()
         await at_page(tablet, 1)
         await tablet.key("Mở lần 2").click()
         await (await at_page(tablet, 5)).get_by_text("01/01/2027").wait_for()
@@ -197,7 +204,7 @@ async def test_a_search_that_finds_nothing_here_offers_the_whole_session(hall: H
     async with paperless(hall):
         tablet = await hall.tablet()
         await reads(tablet)
-        await tablet.key("Tìm").click()
+        await from_contents(tablet, "Tìm trong tài liệu này")
         await tablet.page.get_by_role("searchbox").fill("hoc sinh")
         await tablet.key("Tìm trong cả kỳ họp và thư viện").click()
         await tablet.page.get_by_text("Kết quả 1 trong 1").wait_for()
@@ -213,9 +220,9 @@ async def test_without_the_network_reading_and_search_go_on(hall: Hall) -> None:
             await reads(tablet)
         hall.wire.cut()
         await tablet.says("Mất kết nối từ")
-        await tablet.key("Trang 4").click()
+        await from_contents(tablet, "Ảnh các trang", "Trang 4")
         await at_page(tablet, 4)
-        await tablet.key("Tìm").click()
+        await from_contents(tablet, "Tìm trong tài liệu này")
         await page.get_by_role("searchbox").fill("ho thue dat")
         await page.get_by_text("Kết quả 1 trong 2").wait_for()
         await tablet.key("Kỳ họp và thư viện").click()
@@ -235,7 +242,7 @@ async def test_a_closed_sitting_takes_pages_and_hits_away_without_waiting_for_th
         guest = await hall.tablet(INVITEE)
         await reads(reader)
         await reads(guest)
-        await seeker.key("Tìm tài liệu").click()
+        await searches(seeker)
         await seeker.page.get_by_role("searchbox").fill("ho thue dat")
         await seeker.page.get_by_text("Kết quả 1 trong 3").wait_for()
         for tablet in (reader, seeker, guest):

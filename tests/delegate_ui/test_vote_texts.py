@@ -20,7 +20,12 @@ from office.documents.compare.summary import COUNT_CHANGES
 from office.documents.rules import Kind
 from tests.browsing import ROOT, grave, pictured
 from tests.delegate_ui.conftest import RESTED
-from tests.delegate_ui.reading import DRAFT, at_page, paperless
+from tests.delegate_ui.reading import (
+    DRAFT,
+    at_page,
+    from_contents,
+    paperless,
+)
 from tests.delegate_ui.sitting import CHAIR, RESOLUTION, SECRETARY, TECHNICIAN
 from tests.office.documents.dossiers.sittings import work_off
 from tests.pace import PATIENCE_MS
@@ -139,14 +144,14 @@ async def test_the_ballot_returns_for_the_last_seconds_from_any_of_its_texts(hal
 async def step_through_changes(tablet: Tablet) -> None:
     page = tablet.page
     strip = page.locator(".rd-changes")
-    await strip.get_by_text("2 chỗ mới so với lần 1").wait_for()
+    await from_contents(tablet, "2 chỗ đã sửa so với lần 1")
     await tablet.key("Chỗ trước").click()
     await strip.get_by_text("2/2 · Sửa: từ ngày ký").wait_for()
     await expect((await at_page(tablet, 5)).locator(".rd-change.removal")).to_have_count(1)
     await tablet.key("Chỗ sau").click()
     await strip.get_by_text("1/2 · Sửa: 10.000.000").wait_for()
     await expect((await at_page(tablet, 2)).locator(".rd-change.current")).to_have_count(1)
-    await page.locator(".rd-marks").evaluate(RECORDING)
+    await page.locator(".marks-line").evaluate(RECORDING)
     await pictured(page, PICTURES / "reader.png")
     name = page.locator(".rd-bar .who > b", has_text="Dự thảo nghị quyết, lần 2")
     assert await name.evaluate(IS_WHOLE)

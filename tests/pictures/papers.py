@@ -69,7 +69,6 @@ async def _reading(studio: Studio) -> None:
     await tablets.say("offline.all")
     await tablets.click(".rd-rows button")
     await tablets.show(".leaf img")
-    await tablets.show(".rd-thumbs button:last-child img")
     await studio.take("tablet-reader", tablets)
     await tablets.each(_take_notes)
     await studio.take("tablet-notes", tablets)
@@ -82,7 +81,8 @@ async def _reading(studio: Studio) -> None:
 
 async def _take_notes(tablet: Screen) -> None:
     page = tablet.page
-    await tablet.button("notebook.tool").click()
+    await page.locator(".top .menu > button").click()
+    await page.get_by_role("menuitem").first.click()
     await page.locator(".rd-side").wait_for()
     first, last = (page.locator("[data-word]", has_text=one).first for one in ("1.145", "190"))
     await first.evaluate("(word) => word.scrollIntoView({ block: 'center' })")

@@ -11,6 +11,8 @@ tell = sitting.tell
 async def play(studio):
     await wait_for_demo_data(studio.council.data)
     tablets = await studio.screens(sitting.AT_TABLETS, Door.SEAT, "/tablet")
+    await tablets.show(".rd-rows")
+    await tablets.click(".to-documents")
     await tablets.click(".rd-seek")
     await tablets.each(lambda tablet: tablet.page.get_by_role("searchbox").fill(QUESTION))
     await tablets.show(".rd-act mark")

@@ -7,6 +7,7 @@ import { fetched } from "../../../hub/client/documents/shelf.ts";
 import { say } from "../../../hub/client/documents/words.ts";
 import { Key } from "../../../hub/client/parts/Key.tsx";
 import type { ActPlace, Reader } from "./reader.ts";
+import { Lead } from "./heading.tsx";
 import type { ReaderViewProps } from "./ReaderView.tsx";
 import { leave } from "./tools.ts";
 
@@ -28,18 +29,10 @@ interface Act {
   readonly sections: readonly Section[];
 }
 
-export function ActView({ reader, place, corner, children }: ReaderViewProps & { place: ActPlace }): JSX.Element {
+export function ActView({ reader, place, header, children }: ReaderViewProps & { place: ActPlace }): JSX.Element {
   return (
     <>
-      <header class="top rd-bar">
-        <Key look="plain" icon="back" class="rd-back" onPress={() => leave(reader)}>
-          {say("reader.back")}
-        </Key>
-        <div class="who">
-          <b>{say("reader.library")}</b>
-        </div>
-        {corner}
-      </header>
+      {header(<Lead back={say("reader.back")} onBack={() => leave(reader)} title={say("reader.library")} />)}
       {children}
       <main class="rd">
         <h1 class="vh">{say("reader.library")}</h1>

@@ -1,12 +1,12 @@
-/** What a version changed: marks on its pages, and a line above them with next and previous. */
+/** What a version changed: marks on its pages, and a line with next and previous while the person goes through them. */
 
 import type { JSX } from "preact";
 import { useEffect, useState } from "preact/hooks";
-import { placed } from "../../../hub/client/documents/lines.ts";
 import { useLoaded } from "../../../hub/client/documents/loading.ts";
 import type { Change, Version } from "../../../hub/client/documents/shelf.ts";
 import { say } from "../../../hub/client/documents/words.ts";
 import { Key } from "../../../hub/client/parts/Key.tsx";
+import type { Mark } from "./plugin.ts";
 import type { Reader } from "./reader.ts";
 
 /** What stays in sight above a change, in `GRID` parts. */
@@ -19,6 +19,7 @@ export interface Changes {
   /** -1 until the person goes to one. */
   readonly at: number;
   step(way: 1 | -1): void;
+  leave(): void;
 }
 
 export function useChanges(reader: Reader, version: Version): Changes {
@@ -36,7 +37,8 @@ export function useChanges(reader: Reader, version: Version): Changes {
   useEffect(() => {
     if (all.length > 0 && reader.seeksChanges.peek() === version.id) go(0);
   }, [all.length]);
-  return { all, against, at, step: (way) => go(way > 0 ? (at + 1) % all.length : (at > 0 ? at : all.length) - 1) };
+  const step = (way: 1 | -1): void => go(way > 0 ? (at + 1) % all.length : (at > 0 ? at : all.length) - 1);
+  return { all, against, at, step, leave: () => setAt(-1) };
 }
 
 /** The words come from the old version itself, so nothing shows of one that was withdrawn. */
@@ -51,43 +53,38 @@ async function wordsGone(reader: Reader, version: number | undefined, change: Ch
 }
 
 export function ChangeStrip({ reader, changes }: { reader: Reader; changes: Changes }): JSX.Element | null {
-  const { all, against, at, step } = changes;
+  const { all, against, at, step, leave } = changes;
   const change = all[at];
   const old = reader.document.value?.versions.find(({ number }) => number === against)?.id;
   const gone = useLoaded(`${old}/${at}`, () => wordsGone(reader, old, change)).value;
-  if (all.length === 0) return null;
+  if (change === undefined) return null;
   return (
     <div class="rd-strip rd-changes">
       <span aria-live="polite">
         <b>{say("reader.changes", { count: all.length, number: against })}</b>
-        {change && (
-          <span>
-            {at + 1}/{all.length} · {say(`reader.change_${change.fate}`)}
-            {gone && (
-              <>
-                : <del>{gone}</del>
-              </>
-            )}
-          </span>
-        )}
+        <span>
+          {at + 1}/{all.length} · {say(`reader.change_${change.fate}`)}
+          {gone && (
+            <>
+              : <del>{gone}</del>
+            </>
+          )}
+        </span>
       </span>
       <Key onPress={() => step(-1)}>{say("reader.previous_change")}</Key>
       <Key onPress={() => step(1)}>{say("reader.next_change")}</Key>
+      <Key look="bare" icon="close" label={say("reader.dismiss")} onPress={leave} />
     </div>
   );
 }
 
-export function ChangeMarks({ changes, page }: { changes: Changes; page: number }): JSX.Element {
-  const marks = changes.all.flatMap(({ boxes }, at) =>
+export function changeMarks(changes: Changes, page: number): Mark[] {
+  return changes.all.flatMap(({ boxes }, at) =>
     boxes
       .filter(([on]) => on === page)
-      .map(([, ...box]) => (
-        <i
-          key={`${at}/${box}`}
-          class={`rd-change${box[2] === 0 ? " removal" : ""}${at === changes.at ? " current" : ""}`}
-          style={placed(box)}
-        />
-      )),
+      .map(([, ...box]) => ({
+        box,
+        class: `rd-change${box[2] === 0 ? " removal" : ""}${at === changes.at ? " current" : ""}`,
+      })),
   );
-  return <>{marks}</>;
 }

@@ -6,7 +6,6 @@ import { useLayoutEffect, useRef } from "preact/hooks";
 import { useLoaded } from "../../../hub/client/documents/loading.ts";
 import { fetched } from "../../../hub/client/documents/shelf.ts";
 import { say } from "../../../hub/client/documents/words.ts";
-import { Key } from "../../../hub/client/parts/Key.tsx";
 import type { Reader } from "./reader.ts";
 
 const PANEL = "check";
@@ -35,6 +34,9 @@ let scrollTop = 0;
 export function plugDraftCheck(reader: Reader): void {
   const { panel, version } = reader;
   const draft = computed(() => (version.value?.document.kind === "draft_resolution" ? version.value.id : undefined));
+  const open = (): void => {
+    panel.value = PANEL;
+  };
   const close = (): void => {
     if (panel.peek() === PANEL) panel.value = undefined;
   };
@@ -47,19 +49,8 @@ export function plugDraftCheck(reader: Reader): void {
     if (did === "open" || did === "turn") close();
   });
   reader.plug({
-    tool: () =>
-      draft.value && (
-        <Key
-          look="plain"
-          icon="page"
-          pressed={panel.value === PANEL}
-          onPress={() => {
-            panel.value = panel.value === PANEL ? undefined : PANEL;
-          }}
-        >
-          {say("reader.check")}
-        </Key>
-      ),
+    act: () =>
+      draft.value === undefined ? undefined : { id: PANEL, icon: "page", label: say("reader.check"), onAct: open },
     view: () => panel.value === PANEL && draft.value && <DraftCheck reader={reader} version={draft.value} />,
     putAway: close,
   });

@@ -25,20 +25,15 @@ export function NewerVersion({ reader }: { reader: Reader }): JSX.Element | null
 /** A line and no dialog: nothing may lie over a vote. */
 export function AloudNotice({ aloud }: { aloud: Aloud }): JSX.Element | null {
   const state = aloud.state.value;
-  if (state === "off" || state === "speaking") return null;
+  if (state === "off") return null;
   return (
     <div class="rd-strip">
       <Icon name="loudspeaker" />
       <span>{say(`reader.aloud_${state}`)}</span>
       {state === "asking" && <Key onPress={aloud.confirm}>{say("reader.aloud_confirm")}</Key>}
-      <Key onPress={aloud.stop}>{say(state === "asking" ? "reader.aloud_not" : "reader.dismiss")}</Key>
+      <Key onPress={aloud.stop}>{say(state === "asking" ? "reader.aloud_not" : state === "speaking" ? "reader.aloud_stop" : "reader.dismiss")}</Key>
     </div>
   );
-}
-
-export function AloudKey({ aloud }: { aloud: Aloud }): JSX.Element {
-  const speaking = aloud.state.value === "speaking";
-  return <Key look="tall" class="half" icon={speaking ? "pause" : "loudspeaker"} onPress={speaking ? aloud.stop : aloud.begin}>{say(speaking ? "reader.aloud_stop" : "reader.aloud")}</Key>;
 }
 
 export function GoneNotice({ reader }: { reader: Reader }): JSX.Element | null {

@@ -1,17 +1,25 @@
-/** The page or the two pages being read, and the keys that do what fingers do. */
+/** The page or the two pages being read, as pictures or reflowed, with their marks. */
 
-import type { ComponentChildren, JSX } from "preact";
+import type { JSX } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
+import { boxOf, linesOf } from "../../../hub/client/documents/lines.ts";
+import { useLoaded } from "../../../hub/client/documents/loading.ts";
 import { PageView } from "../../../hub/client/documents/PageView.tsx";
 import type { Version } from "../../../hub/client/documents/shelf.ts";
-import { say } from "../../../hub/client/documents/words.ts";
-import { Key } from "../../../hub/client/parts/Key.tsx";
 import { theme } from "../../../hub/client/theme.ts";
-import { abreast, pageBeside, pagesShown, sideBySide, step, wide } from "./layout.ts";
-import { type Reader, ZOOM } from "./reader.ts";
-import { keepInStep, zoomStep } from "./scrolling.ts";
+import { type Changes, changeMarks } from "./Changes.tsx";
+import { abreast, isReflowed, pagesShown, textSize } from "./layout.ts";
+import { soughtOn } from "./matching.ts";
+import type { Mark } from "./plugin.ts";
+import type { Reader } from "./reader.ts";
+import { MarkBoxes, Reflowed } from "./reflow/Reflowed.tsx";
+import { keepInStep } from "./scrolling.ts";
+import { toolsOf } from "./tools.ts";
 
-interface PagesProps { reader: Reader; version: Version; over: (page: number) => ComponentChildren }
+interface PagesProps { reader: Reader; version: Version; changes: Changes }
+
+/** A tablet's rem, in pixels at the browser's ordinary size of text. */
+const REM = 18;
 
 /** A browser frames what takes the focus before the first touch. The frame waits here until the keyboard is used. */
 function focusQuietly(frame: HTMLElement): void {
@@ -20,46 +28,42 @@ function focusQuietly(frame: HTMLElement): void {
   frame.focus();
 }
 
-export function Pages({ reader, version, over }: PagesProps): JSX.Element {
+export function Pages(props: PagesProps): JSX.Element {
+  const { reader, version } = props;
   const frame = useRef<HTMLDivElement>(null);
   const sheets = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     if (frame.current && !reader.covered.peek()) focusQuietly(frame.current);
     return frame.current && sheets.current ? keepInStep(reader, frame.current, sheets.current) : undefined;
   }, []);
-  const plugins = reader.plugins.value;
-  const draws = plugins.some((plugin) => plugin.takesTouch?.());
+  const draws = reader.plugins.value.some((plugin) => plugin.takesTouch?.());
+  const laid = isReflowed(reader) ? " reflowed" : abreast.value === 2 ? " two" : "";
   return (
     <div ref={frame} class={draws ? "rd-pages drawing" : "rd-pages"} tabIndex={0} role="region" aria-label={version.document.title}>
-      <div ref={sheets} class={abreast.value === 2 ? "rd-sheets two" : "rd-sheets"}>
-        {pagesShown(reader).flatMap((number) => version.pages[number - 1] ?? []).map((page) => (
-          <PageView key={page.number} source={reader.source} version={version.id} page={page} night={theme.value === "dark"}>
-            {over(page.number)}
-            {plugins.map((plugin) => plugin.overlay?.(version, page.number))}
-          </PageView>
-        ))}
+      <div ref={sheets} class={`rd-sheets${laid}`} style={{ "--text": `${Number(textSize.value) / REM}rem` }}>
+        {pagesShown(reader).flatMap((number) => version.pages[number - 1] ?? []).map((page) => <Page key={page.number} {...props} page={page} />)}
       </div>
     </div>
   );
 }
 
-export function PageKeys({ reader }: { reader: Reader }): JSX.Element {
-  const zoom = reader.zoom.value;
-  const off = (can: boolean): string | undefined => (can ? undefined : "");
-  const both = (): void => {
-    sideBySide.value = abreast.value === 2 ? "off" : "on";
-    if (abreast.value === 2 && reader.panel.value === "contents") reader.panel.value = undefined;
-  };
+function Page({ reader, version, changes, page }: PagesProps & { page: Version["pages"][number] }): JSX.Element {
+  const plugins = reader.plugins.value;
+  const marks = [...changeMarks(changes, page.number), ...useToolMarks(reader, version.id, page.number), ...plugins.flatMap((plugin) => plugin.marks?.(page.number) ?? [])];
+  if (isReflowed(reader)) return <Reflowed reader={reader} version={version} page={page} marks={marks} />;
   return (
-    <div class="rd-keys">
-      <Key look="plain" icon="back" off={off(pageBeside(reader, -1) !== undefined)} onPress={() => step(reader, -1)}><span class="rd-word">{say("reader.previous_page")}</span></Key>
-      <div>
-        <Key look="bare" icon="minus" label={say("reader.smaller")} off={off(zoom > ZOOM.least)} onPress={() => zoomStep(reader, -1)} />
-        <Key look="plain" onPress={() => reader.zoomTo(1)}>{Math.round(zoom * 100)} %<span class="vh">{say("reader.fit")}</span></Key>
-        <Key look="bare" icon="plus" label={say("reader.larger")} off={off(zoom < reader.mostZoom.value)} onPress={() => zoomStep(reader, 1)} />
-        {wide.value && <Key look="plain" pressed={abreast.value === 2} onPress={both}>{say("reader.two_pages")}</Key>}
-      </div>
-      <Key look="plain" icon="next" iconLast off={off(pageBeside(reader, 1) !== undefined)} onPress={() => step(reader, 1)}><span class="rd-word">{say("reader.next_page")}</span></Key>
-    </div>
+    <PageView source={reader.source} version={version.id} page={page} night={theme.value === "dark"}>
+      <MarkBoxes marks={marks} />
+      {plugins.map((plugin) => plugin.overlay?.(version, page.number))}
+    </PageView>
   );
+}
+
+/** Marks what was searched for, and the paragraph being read aloud. */
+function useToolMarks(reader: Reader, version: number, page: number): Mark[] {
+  const { search, aloud } = toolsOf(reader);
+  const [query, heard] = [search.query.value, aloud.heard.value];
+  const words = useLoaded(`${version}/${page}/${query !== ""}`, async () => (query === "" ? [] : reader.source.words(version, page))).value?.flat() ?? [];
+  const hits = soughtOn(words, query).flatMap((run) => linesOf(words.slice(...run))).map((line) => ({ box: boxOf(line), class: "rd-hit" }));
+  return heard?.page === page ? [...hits, { box: boxOf(heard.words), class: "rd-heard" }] : hits;
 }

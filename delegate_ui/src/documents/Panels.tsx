@@ -1,4 +1,4 @@
-/** Ways through a document: its pages as small pictures, and its contents. */
+/** Ways through a document: its pages as small pictures, and its contents with the search and the changes. */
 
 import { useComputed } from "@preact/signals";
 import type { JSX } from "preact";
@@ -6,17 +6,21 @@ import { useEffect, useRef, useState } from "preact/hooks";
 import { useAddress, useLoaded } from "../../../hub/client/documents/loading.ts";
 import type { Version } from "../../../hub/client/documents/shelf.ts";
 import { say } from "../../../hub/client/documents/words.ts";
-import { pagesShown, wide } from "./layout.ts";
+import { Key } from "../../../hub/client/parts/Key.tsx";
+import type { Changes } from "./Changes.tsx";
+import { pagesShown } from "./layout.ts";
 import type { Reader } from "./reader.ts";
+import { beginSearch } from "./tools.ts";
 
 export interface VersionProps { reader: Reader; version: Version }
 
 /** Of the page's height, kept above a heading. */
 const MARGIN = 60;
 
+/** The panel closes, and the page has the screen again. */
 function go(reader: Reader, page: number, y = 0): void {
   reader.turn(page, y);
-  if (!wide.value) reader.panel.value = undefined;
+  reader.panel.value = undefined;
 }
 
 function useCurrentInView<E extends HTMLElement>(current: unknown) {
@@ -30,9 +34,12 @@ export function Thumbnails({ reader, version }: VersionProps): JSX.Element {
   const led = reader.plugins.value.map((plugin) => plugin.led?.(version.id)).find(Boolean);
   const list = useCurrentInView<HTMLElement>(shown[0]);
   return (
-    <nav ref={list} class="rd-thumbs" aria-label={say("reader.all_pages")}>
-      {version.pages.map((page) => <Thumbnail key={page.number} reader={reader} version={version} page={page} current={shown.includes(page.number)} led={led === page.number} />)}
-    </nav>
+    <>
+      <div class="ph"><h2>{say("reader.all_pages")}</h2></div>
+      <nav ref={list} class="rd-thumbs" aria-label={say("reader.all_pages")}>
+        {version.pages.map((page) => <Thumbnail key={page.number} reader={reader} version={version} page={page} current={shown.includes(page.number)} led={led === page.number} />)}
+      </nav>
+    </>
   );
 }
 
@@ -69,12 +76,18 @@ function headingAt({ outline }: Version, page: number, y: number): number {
   return outline[passed]?.page !== page && outline[passed + 1]?.page === page ? passed + 1 : passed;
 }
 
-export function Contents({ reader, version }: VersionProps): JSX.Element {
+export function Contents({ reader, version, changes }: VersionProps & { changes: Changes }): JSX.Element {
   const current = useComputed(() => headingAt(version, reader.page.value, reader.place.value?.y ?? 0)).value;
   const list = useCurrentInView<HTMLOListElement>(current);
+  const closing = (act: () => void) => (): void => { reader.panel.value = undefined; act(); };
   return (
     <>
       <div class="ph"><h2>{say("reader.contents")}</h2><small>{say("reader.pages", { count: version.pages.length })}</small></div>
+      <div class="rd-ways">
+        <Key look="plain" icon="search" onPress={closing(() => beginSearch(reader))}>{say("reader.search_here")}</Key>
+        {changes.all.length > 0 && <Key look="plain" icon="marker" onPress={closing(() => changes.step(1))}>{say("reader.changes", { count: changes.all.length, number: changes.against })}</Key>}
+        <Key look="plain" icon="grid" onPress={() => { reader.panel.value = "pages"; }}>{say("reader.all_pages")}</Key>
+      </div>
       <ol ref={list} class="rd-list">
         {version.outline.map(({ title, page, y, level }, index) => (
           <li key={index}>

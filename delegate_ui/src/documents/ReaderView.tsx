@@ -1,84 +1,49 @@
-/** The reader: its bar, the page, and a side panel. Needs no live socket; the desk edge is its parent's. */
+/** The reader: its header, the page, a side panel and the toolbar. Needs no live socket; the desk edge is its parent's. */
 
 import type { ComponentChildren, JSX } from "preact";
-import { boxOf, placed } from "../../../hub/client/documents/lines.ts";
 import { nameOf } from "../../../hub/client/documents/names.ts";
 import { say } from "../../../hub/client/documents/words.ts";
 import { Key } from "../../../hub/client/parts/Key.tsx";
-import { Menu, type MenuAct } from "../../../hub/client/parts/Menu.tsx";
-import { chooseTheme, theme } from "../../../hub/client/theme.ts";
 import { ActView } from "./ActView.tsx";
-import { ChangeMarks, ChangeStrip, useChanges } from "./Changes.tsx";
-import { abreast, pagesShown, wide } from "./layout.ts";
+import { type Changes, ChangeStrip, useChanges } from "./Changes.tsx";
+import { type DrawHeader, Lead } from "./heading.tsx";
+import { isReflowed, mayReflow, phone, showLargeText, showOriginal } from "./layout.ts";
+import { readerActs } from "./menu.ts";
 import { dotted, itemName } from "./naming.ts";
 import { AloudNotice, NewerVersion } from "./Notices.tsx";
-import { PageKeys, Pages } from "./Pages.tsx";
+import { Pages } from "./Pages.tsx";
 import { Contents, Thumbnails, type VersionProps } from "./Panels.tsx";
 import type { Reader } from "./reader.ts";
-import { Boxes, SearchView } from "./SearchView.tsx";
-import { beginSearch, leave, toolsOf } from "./tools.ts";
+import { SearchView } from "./SearchView.tsx";
+import { Toolbar, pageLabel } from "./Toolbar.tsx";
+import { leave, toolsOf } from "./tools.ts";
 
 export interface ReaderViewProps {
   reader: Reader;
-  /** At the end of the bar: the clock. */
-  corner?: ComponentChildren;
-  /** For the list behind ⋯, after the versions. */
-  acts?: readonly MenuAct[];
-  /** Lines under the bar that speak of the sitting or of the link. */
+  header: DrawHeader;
+  /** Lines under the header that speak of the sitting or of the link. */
   children?: ComponentChildren;
 }
 
 export function ReaderView(props: ReaderViewProps): JSX.Element {
-  const { reader, children } = props;
+  const { reader, header, children } = props;
   const version = reader.version.value;
-  if (reader.act.value) return <ActView {...props} place={reader.act.value} />;
-  if (reader.searching.value) return <SearchView {...props} />;
+  if (reader.act.value) return <div class="rd-upper"><ActView {...props} place={reader.act.value} /></div>;
+  if (reader.searching.value) return <div class="rd-upper"><SearchView {...props} /></div>;
+  const view = reader.plugins.value.map((plugin) => plugin.view?.()).find(Boolean);
+  const back = view ? say("reader.page", { page: reader.page.value }) : itemName(reader, version?.document.item);
+  const title = version && !phone.value ? nameOf(version.document, version.number) : "";
+  const lead = <Lead back={back ? <><span class="vh">{say("reader.back")} </span>{back}</> : say("reader.back")} onBack={() => leave(reader)} title={title} />;
   return (
     <>
-      <Bar {...props} />
-      {children}
-      {reader.plugins.value.map((plugin) => plugin.view?.()).find(Boolean) ?? (version ? <Reading key={version.id} reader={reader} version={version} /> : <main class="rd rd-empty"><p role="status">{say(reader.failed.value ? "reader.failed" : "reader.loading")}</p></main>)}
+      <div class="rd-upper">
+        {header(lead, view ? [] : readerActs(reader))}
+        {children}
+        {view ?? (version ? <Reading key={version.id} reader={reader} version={version} /> : <main class="rd rd-empty"><p role="status">{say(reader.failed.value ? "reader.failed" : "reader.loading")}</p></main>)}
+      </div>
+      {version && !view && <Toolbar reader={reader} />}
     </>
   );
-}
-
-function Bar({ reader, corner, acts = [] }: ReaderViewProps): JSX.Element {
-  const version = reader.version.value;
-  const night = theme.value === "dark";
-  const all = [...versionActs(reader), ...acts];
-  return (
-    <header class="top rd-bar">
-      <Key look="plain" icon="back" class="rd-back" onPress={() => leave(reader)}><span class="vh">{say("reader.back")} </span>{itemName(reader, version?.document.item) ?? say("reader.documents")}</Key>
-      {version ? <Title reader={reader} version={version} /> : <div class="who" />}
-      <div class="rd-kit">
-        {version && version.outline.length > 0 && <Key look="plain" icon="agenda" pressed={reader.panel.value === "contents"} onPress={() => toggle(reader, "contents")}>{say("reader.contents")}</Key>}
-        <Key look="plain" icon="search" onPress={() => beginSearch(reader)}>{say("reader.search")}</Key>
-        {reader.plugins.value.map((plugin) => plugin.tool?.())}
-        <Key look="plain" icon="night" onPress={() => chooseTheme(night ? "light" : "dark")}>{say(night ? "reader.day" : "reader.night")}</Key>
-      </div>
-      {corner}
-      {all.length > 0 && <Menu acts={all} label={say("reader.other_acts")} look="bare" />}
-    </header>
-  );
-}
-
-function toggle({ panel }: Reader, name: string): void {
-  panel.value = panel.value === name ? undefined : name;
-}
-
-/** Where the small pictures have no column, they open from here. */
-function Title({ reader, version }: VersionProps): JSX.Element {
-  const where = say("reader.page_of", { page: pagesShown(reader).join("–"), count: version.pages.length });
-  const lines = <><b>{nameOf(version.document, version.number)}</b><span aria-live="polite">{dotted(where, ...reader.plugins.value.map((plugin) => plugin.subtitle?.()))}</span></>;
-  if (hasColumn()) return <div class="who">{lines}</div>;
-  return <button type="button" class="who" aria-expanded={reader.panel.value === "pages"} onClick={() => toggle(reader, "pages")}>{lines}</button>;
-}
-
-const hasColumn = (): boolean => wide.value && abreast.value === 1;
-
-function versionActs(reader: Reader): MenuAct[] {
-  const others = reader.document.value?.versions.filter(({ id }) => id !== reader.version.value?.id) ?? [];
-  return others.reverse().map(({ id, number }) => ({ id: `version_${id}`, icon: "page", label: say("reader.open_version", { number }), onAct: () => reader.open(id) }));
 }
 
 function Reading({ reader, version }: VersionProps): JSX.Element {
@@ -87,35 +52,41 @@ function Reading({ reader, version }: VersionProps): JSX.Element {
   return (
     <main class="rd">
       <h1 class="vh">{version.document.title}</h1>
-      {hasColumn() && <Thumbnails reader={reader} version={version} />}
       <div class="rd-middle">
+        {(phone.value || isReflowed(reader)) && <SourceLine reader={reader} version={version} />}
         <div role="status"><NewerVersion reader={reader} /><AloudNotice aloud={aloud} /></div>
         {reader.plugins.value.map((plugin) => plugin.strip?.())}
         <ChangeStrip reader={reader} changes={changes} />
-        <Pages reader={reader} version={version} over={(page) => <><ChangeMarks changes={changes} page={page} /><Marks reader={reader} version={version} page={page} /></>} />
-        <PageKeys reader={reader} />
+        <Pages reader={reader} version={version} changes={changes} />
       </div>
-      <Side reader={reader} version={version} />
+      <Side reader={reader} version={version} changes={changes} />
     </main>
   );
 }
 
-/** What was searched for, and the paragraph being read aloud. */
-function Marks({ reader, version, page }: VersionProps & { page: number }): JSX.Element {
-  const { search, aloud } = toolsOf(reader);
-  const heard = aloud.heard.value;
+/** Switches between reflowed text and the original. On a phone it also has what header and toolbar have no room for. */
+function SourceLine({ reader, version }: VersionProps): JSX.Element {
+  const reflowed = isReflowed(reader);
   return (
-    <>
-      {search.query.value !== "" && <Boxes reader={reader} version={version.id} page={page} />}
-      {heard?.page === page && <i class="rd-heard" style={placed(boxOf(heard.words))} />}
-    </>
+    <div class="rd-source">
+      {phone.value ? <span aria-live="polite">{dotted(pageLabel(reader), nameOf(version.document, version.number))}</span> : <span>{say("reader.large_text")}</span>}
+      {mayReflow(reader) && <Key look="plain" onPress={reflowed ? showOriginal : showLargeText}>{say(reflowed ? "reader.original" : "reader.large_text")}</Key>}
+    </div>
   );
 }
 
-function Side({ reader, version }: VersionProps): JSX.Element | null {
-  const name = reader.panel.value;
-  if (name === "pages") return hasColumn() ? null : <div class="rd-side"><Thumbnails reader={reader} version={version} /></div>;
-  if (name === "contents" && version.outline.length > 0) return <aside class="rd-side" aria-label={say("reader.contents")}><Contents reader={reader} version={version} /></aside>;
-  const panel = reader.plugins.value.find((plugin) => plugin.panel && plugin.panel.name === name)?.panel;
-  return panel ? <aside class="rd-side" aria-label={panel.label()}>{panel.draw()}</aside> : null;
+function Side({ reader, version, changes }: VersionProps & { changes: Changes }): JSX.Element | null {
+  const panels = [
+    { name: "contents", label: () => say("reader.contents"), draw: () => <Contents reader={reader} version={version} changes={changes} /> },
+    { name: "pages", label: () => say("reader.contents"), draw: () => <Thumbnails reader={reader} version={version} /> },
+    ...reader.plugins.value.flatMap((plugin) => plugin.panel ?? []),
+  ];
+  const panel = panels.find(({ name }) => name === reader.panel.value);
+  if (panel === undefined) return null;
+  return (
+    <aside key={panel.name} class="rd-side" data-panel={panel.name} aria-label={panel.label()}>
+      <Key look="bare" icon="close" class="rd-close" label={say("reader.dismiss")} onPress={() => { reader.panel.value = undefined; }} />
+      {panel.draw()}
+    </aside>
+  );
 }

@@ -11,6 +11,7 @@ import { Icon } from "../../../hub/client/parts/Icon.tsx";
 import { Key } from "../../../hub/client/parts/Key.tsx";
 import { theme } from "../../../hub/client/theme.ts";
 import { ActText } from "./ActView.tsx";
+import { Lead } from "./heading.tsx";
 import { phone } from "./layout.ts";
 import { soughtOn } from "./matching.ts";
 import { dotted, itemName } from "./naming.ts";
@@ -24,16 +25,18 @@ const LONGEST = 600;
 /** Of the page's height, kept above a hit. */
 const MARGIN = 400;
 
-export function SearchView({ reader, corner, children }: ReaderViewProps): JSX.Element {
+export function SearchView({ reader, header, children }: ReaderViewProps): JSX.Element {
   const { found, chosen } = toolsOf(reader).search;
   const choose = (index: number): void => { chosen.value = index; };
   const hits = found.value?.hits ?? [];
   const at = Math.min(chosen.value, hits.length - 1);
   const hit = hits[at];
+  const back = reader.version.value ? say("reader.page", { page: reader.page.value }) : say("reader.back");
   return (
     <>
-      <SearchBar reader={reader} corner={corner} />
+      {header(<Lead back={back} onBack={() => leave(reader)} title={say("reader.search_documents")} />)}
       {children}
+      <SearchBar reader={reader} />
       <main class="rd rd-search">
         <section class="rd-hits">
           <h1 class="vh">{say("reader.search_documents")}</h1>
@@ -47,7 +50,7 @@ export function SearchView({ reader, corner, children }: ReaderViewProps): JSX.E
   );
 }
 
-function SearchBar({ reader, corner }: ReaderViewProps): JSX.Element {
+function SearchBar({ reader }: { reader: Reader }): JSX.Element {
   const { query, scope, item, found, again } = toolsOf(reader).search;
   const field = useRef<HTMLInputElement>(null);
   useLayoutEffect(() => {
@@ -58,17 +61,15 @@ function SearchBar({ reader, corner }: ReaderViewProps): JSX.Element {
   const open = reader.version.value !== undefined;
   const scopes: [Scope, string | false | undefined][] = [["document", open && say("reader.this_document")], ["item", itemName(reader, item.value)], ["session", say("reader.session")]];
   return (
-    <header class="top rd-bar">
-      <Key look="plain" icon="back" class="rd-back" onPress={() => leave(reader)}>{open ? say("reader.page", { page: reader.page.value }) : say("reader.back")}</Key>
+    <div class="rd-strip rd-query">
       <form class="rd-field" role="search" onSubmit={(event) => { event.preventDefault(); field.current?.blur(); again(); }}>
         <Icon name="search" />
         <input ref={field} type="search" autocomplete="off" maxLength={LONGEST} aria-label={say("reader.search_documents")} value={query.value} onInput={(event) => { query.value = event.currentTarget.value; }} />
       </form>
-      <div class="rd-kit" role="group" aria-label={say("reader.scope")}>
+      <div class="rd-scopes" role="group" aria-label={say("reader.scope")}>
         {scopes.map(([name, label]) => label && <Key key={name} pressed={scope.value === name} onPress={() => { scope.value = name; }}>{label}</Key>)}
       </div>
-      {corner}
-    </header>
+    </div>
   );
 }
 
@@ -160,7 +161,7 @@ function Preview({ reader, hit }: { reader: Reader; hit: PageHit }): JSX.Element
 }
 
 /** The words searched for on a page: boxed, and the current one inverted. */
-export function Boxes({ reader, version, page, current }: { reader: Reader; version: number; page: number; current?: number }): JSX.Element {
+function Boxes({ reader, version, page, current }: { reader: Reader; version: number; page: number; current: number }): JSX.Element {
   const paragraphs = useWords(reader.source, version, page);
   const words = paragraphs?.flat() ?? [];
   const box = useRef<HTMLElement>(null);

@@ -8,9 +8,10 @@ import { Key } from "../../../hub/client/parts/Key.tsx";
 import { setting } from "../../../hub/client/storage.ts";
 import { back } from "../Panel.tsx";
 import type { Tablet } from "../tablet.ts";
+import { type DrawHeader, Lead } from "./heading.tsx";
 import { MOST } from "./notes/note.ts";
 import { SavingNotice } from "./notes/ToolStrip.tsx";
-import { toReader, toShelf } from "./showing.ts";
+import { toReader } from "./showing.ts";
 
 const SIZES = ["22", "28", "36", "44"] as const;
 const size = setting("nghitruong.speech_size", ["28", ...SIZES]);
@@ -20,28 +21,25 @@ function SizeKey({ way, children }: { way: 1 | -1; children: ComponentChildren }
   return <Key look="plain" off={next ? undefined : ""} onPress={() => { size.value = next ?? size.value; }}>{children}</Key>;
 }
 
-export function SpeechView({ tablet, corner, children }: { tablet: Tablet; corner: ComponentChildren; children: ComponentChildren }): JSX.Element {
+export function SpeechView({ tablet, header, children }: { tablet: Tablet; header: DrawHeader; children: ComponentChildren }): JSX.Element {
   const text = tablet.notes.speech.text.value;
   const [editing, edit] = useState(text.trim() === "");
   const speaking = tablet.live.parts.own.value?.speaking === true;
   useLayoutEffect(() => { if (speaking && text.trim() !== "") edit(false); }, [speaking]);
   return (
-    <>
-      <header class="top rd-bar">
-        <Key look="plain" icon="back" class="rd-back" onPress={() => back(tablet)}>{say("reader.back")}</Key>
-        <div class="who"><b>{say("reader.speech")}</b><span>{say("reader.speech_private")}</span></div>
-        <div class="rd-kit">
-          <Key look="plain" icon="page" onPress={() => (tablet.reader.busy.value ? toReader : toShelf)(tablet)}>{say("reader.documents")}</Key>
-          <SizeKey way={-1}>{say("reader.text_smaller")}</SizeKey>
-          <SizeKey way={1}>{say("reader.text_larger")}</SizeKey>
-          <Key look="plain" onPress={() => edit(!editing)}>{say(editing ? "reader.speech_done" : "reader.speech_edit")}</Key>
-        </div>
-        {corner}
-      </header>
+    <div class="rd-upper">
+      {header(<Lead back={say("reader.back")} onBack={() => back(tablet)} title={say("reader.speech")} />)}
       {children}
+      <div class="rd-strip rd-speech-keys">
+        <span>{say("reader.speech_private")}</span>
+        {tablet.reader.busy.value && <Key look="plain" icon="page" onPress={() => toReader(tablet)}>{say("reader.page", { page: tablet.reader.page.value })}</Key>}
+        <SizeKey way={-1}>{say("reader.text_smaller")}</SizeKey>
+        <SizeKey way={1}>{say("reader.text_larger")}</SizeKey>
+        <Key look="plain" onPress={() => edit(!editing)}>{say(editing ? "reader.speech_done" : "reader.speech_edit")}</Key>
+      </div>
       {editing && <SavingNotice notes={tablet.notes} />}
       {editing ? <Editor tablet={tablet} /> : <Script text={text} />}
-    </>
+    </div>
   );
 }
 

@@ -16,22 +16,23 @@ import { back } from "../Panel.tsx";
 import type { KeyName, Standing } from "../standing.ts";
 import type { Tablet } from "../tablet.ts";
 import { ballotFace, concernsMe, isOvertaken } from "../voting-face.ts";
-import { joined, say as tabletSay } from "../words.ts";
+import { type TabletKey, joined, say as tabletSay } from "../words.ts";
 import { dotted, itemName } from "./naming.ts";
-import { AloudKey } from "./Notices.tsx";
-import { hidesSitting, isReading } from "./showing.ts";
-import { toolsOf } from "./tools.ts";
+import { hidesSitting, isReading, openedUnder } from "./showing.ts";
 
 /** My standing, and what stands in place of its words and its gold key, or beside its keys. */
 export interface WithDocuments {
   readonly told: Standing;
-  readonly small?: string | undefined;
+  readonly small?: ComponentChildren;
   readonly bold?: string | undefined;
   readonly keys?: ComponentChildren;
   readonly gold?: ComponentChildren;
 }
 
 const DUE: ReadonlySet<KeyName | undefined> = new Set(["check_in", "ready"]);
+/** Under a document these keys leave the edge to the toolbar, and stand behind ⋯. */
+export const IN_MENU: ReadonlySet<KeyName> = new Set(["write", "write_on", "questions", "debate"]);
+const IDLE: ReadonlySet<TabletKey> = new Set(["tablet.not_asked", "tablet.not_asked_invitee", "tablet.not_registered", "tablet.onlooker", "tablet.recorded", "tablet.no_sitting", "tablet.sitting_closed", "tablet.check_in_on"]);
 /** In letters: a question takes no more of the edge than two lines on a phone. */
 const LONGEST_QUESTION = 70;
 /** The speech for which "Bắt đầu phát biểu" was pressed. */
@@ -46,9 +47,19 @@ export function withDocuments(tablet: Tablet, told: Standing, taken: boolean, en
   const offered = free ? tablet.reader.plugins.value.map((plugin) => plugin.edge?.()).find(Boolean) : undefined;
   if (!hidden) return { ...offered, told: offered?.gold ? calm(told) : told };
   const after = free && ended ? afterVote(tablet, ended) : undefined;
-  const small = lostLine(tablet) ?? after?.small ?? offered?.small ?? dotted(itemName(tablet.reader, tablet.live.parts.agenda.value?.under_way), joined(told.small));
-  const calmed = DUE.has(told.gold) ? told : calm(told);
-  return { ...offered, small, bold: after?.bold, told: { ...calmed, keys: calmed.keys.filter((key) => key !== "write") }, keys: <ReadingKeys tablet={tablet} /> };
+  const kept = { ...told, keys: told.keys.filter((key) => !IN_MENU.has(key)) };
+  const next = nextItem(tablet);
+  const news = lostLine(tablet) ?? after?.small ?? offered?.small;
+  const quiet = free && news === undefined && !after?.bold && next === undefined && isIdle(kept);
+  const small = quiet ? <span class="rd-quiet" /> : news ?? (told.place === undefined && next === undefined ? joined(told.small) : itemName(tablet.reader, tablet.live.parts.agenda.value?.under_way) ?? "");
+  const follow = (): void => { tablet.reader.close(); back(tablet); };
+  const keys = next !== undefined && <Key look="tall" class="half" icon="page" onPress={follow}>{say("reader.item_documents", { number: next })}</Key>;
+  return { ...offered, small, bold: after?.bold, told: offered?.gold ? calm(kept) : kept, keys };
+}
+
+/** Whether my standing says no more than its one key does. */
+function isIdle({ bold: [phrase], gold, keys }: Standing): boolean {
+  return IDLE.has(phrase) && keys.length + (gold ? 1 : 0) <= 1;
 }
 
 /** The gold key becomes an ordinary one. */
@@ -89,20 +100,14 @@ export function Outcome({ tablet, vote }: { tablet: Tablet; vote: VotePart }): J
   return isReading(tablet) && outcome ? <p class="rd-outcome" role="status">{say("reader.outcome")} <b>{outcome}</b></p> : null;
 }
 
-function ReadingKeys({ tablet }: { tablet: Tablet }): JSX.Element | null {
+/** Returns the number of an item with documents that has begun while another item's document was open. */
+function nextItem(tablet: Tablet): number | undefined {
   const { reader } = tablet;
   const open = reader.version.value;
-  if (!isReading(tablet) || open === undefined || reader.searching.value || reader.act.value) return null;
   const underWay = tablet.live.parts.agenda.value?.under_way;
-  const number = reader.items.value.find(({ id }) => id === underWay)?.number;
-  const moved = number !== undefined && open.document.item !== underWay && reader.shelf.value?.documents.some(({ item }) => item === underWay);
-  const follow = (): void => { reader.close(); back(tablet); };
-  return (
-    <>
-      {moved && <Key look="tall" class="half" icon="page" onPress={follow}>{say("reader.item_documents", { number })}</Key>}
-      <AloudKey aloud={toolsOf(reader).aloud} />
-    </>
-  );
+  if (!isReading(tablet) || open === undefined || reader.searching.value || reader.act.value) return undefined;
+  const moved = underWay !== open.document.item && underWay !== openedUnder.value && reader.shelf.value?.documents.some(({ item }) => item === underWay);
+  return moved ? reader.items.value.find(({ id }) => id === underWay)?.number : undefined;
 }
 
 /** The clock runs from the chair's call; beginning only brings my speech up, if I have one. */
@@ -110,7 +115,7 @@ function myTurn(tablet: Tablet, told: Standing): WithDocuments {
   const speech = tablet.live.parts.floor.value?.speech?.id ?? "";
   const written = tablet.notes.speech.text.value.trim() !== "";
   const toSpeech = (): void => { if (written) tablet.view.value = { is: "speech" }; };
-  const small = lostLine(tablet);
+  const small = lostLine(tablet) ?? "";
   if (begun.value !== speech) {
     const begin = (): void => { begun.value = speech; toSpeech(); };
     return { told, small, gold: <GoldKey mode="now" act={`begin:${speech}`} icon="microphone" label={say("reader.begin")} onAct={begin} /> };

@@ -1,4 +1,4 @@
-/** How pages are laid on this screen: alone or side by side. */
+/** How pages are laid on this screen: alone, side by side, or reflowed in large type. */
 
 import { type ReadonlySignal, computed, signal } from "@preact/signals";
 import { setting } from "../../../hub/client/storage.ts";
@@ -16,7 +16,33 @@ export const wide = matching("(orientation: landscape) and (min-width: 56.01em)"
 export const phone = matching("(max-width: 34rem), (max-height: 30rem)");
 
 export const sideBySide = setting("nghitruong.side_by_side", ["off", "on"]);
-export const abreast = computed(() => (wide.value && sideBySide.value === "on" ? 2 : 1));
+/** What the person chose; until then a phone reflows and a tablet does not. */
+const largeText = signal<boolean | undefined>(undefined);
+const keptLarge = setting("nghitruong.large_text", ["off", "on"]);
+const wantsLargeText = computed(() => largeText.value ?? (phone.value || keptLarge.value === "on"));
+export const abreast = computed(() => (wide.value && sideBySide.value === "on" && !wantsLargeText.value ? 2 : 1));
+
+/** In pixels at the browser's ordinary size of text. */
+export const TEXT_SIZES = ["18", "21", "24", "28", "33", "40"] as const;
+export const textSize = setting("nghitruong.text_size", [phone.peek() ? "24" : "28", ...TEXT_SIZES]);
+
+export function showLargeText(): void {
+  largeText.value = true;
+  keptLarge.value = "on";
+}
+
+export function showOriginal(): void {
+  largeText.value = false;
+  keptLarge.value = "off";
+}
+
+/** A scan's words were guessed by OCR, a map's are labels, and a pen needs the page. */
+export function mayReflow(reader: Reader): boolean {
+  const page = reader.version.value?.pages[reader.page.value - 1];
+  return page !== undefined && !page.scanned && !page.tiles && !reader.plugins.value.some((plugin) => plugin.takesTouch?.());
+}
+
+export const isReflowed = (reader: Reader): boolean => wantsLargeText.value && mayReflow(reader);
 
 /** The numbers of the pages on the screen. */
 export function pagesShown(reader: Reader): number[] {

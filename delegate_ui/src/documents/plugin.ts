@@ -1,7 +1,9 @@
 /** What can be added to the reader from outside: `tablet.reader.plug({…})` in main.tsx. Each function may read signals. */
 
 import type { ComponentChildren } from "preact";
+import type { Box } from "../../../hub/client/documents/lines.ts";
 import type { ShelvedDocument, Version } from "../../../hub/client/documents/shelf.ts";
+import type { MenuAct } from "../../../hub/client/parts/Menu.tsx";
 
 /** A page, and how far down on it the top of the screen stands (in `GRID` parts). */
 export interface Spot {
@@ -9,19 +11,27 @@ export interface Spot {
   readonly y: number;
 }
 
+/** A box on a page. Its class goes to the box on a picture, and to the words in it in reflowed text. */
+export interface Mark {
+  readonly box: Box;
+  readonly class: string;
+}
+
 export interface Plugin {
-  /** A key in the bar, after "Tìm". Its panel's name goes into the reader's `panel`. */
-  tool?(): ComponentChildren;
+  /** An entry of the list behind ⋯. Its panel's name goes into the reader's `panel`. */
+  act?(): MenuAct | undefined;
   /** A line between the bar and the page. */
   strip?(): ComponentChildren;
   /** Lies on each page shown; see `PageView` for its coordinates. */
   overlay?(version: Version, page: number): ComponentChildren;
+  /** What is marked on a page, in the original and in reflowed text. */
+  marks?(page: number): readonly Mark[];
+  /** What `overlay` has in a page's margin. In reflowed text each follows the paragraph at its height. */
+  margin?(page: number): readonly { readonly y: number; readonly content: ComponentChildren }[];
   /** Stands beside or below the page while the reader's `panel` has its name. */
   readonly panel?: { readonly name: string; label(): string; draw(): ComponentChildren };
   /** Replaces the pages for as long as it returns something. */
   view?(): ComponentChildren;
-  /** Follows "trang 2 trong 5" under the title. */
-  subtitle?(): string | undefined;
   /** Said of a document in the lists. */
   remark?(document: ShelvedDocument): string | undefined;
   /** The person's own texts, which the search looks through too; `label` is as "Ghi chú của tôi". */

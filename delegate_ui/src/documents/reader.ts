@@ -174,6 +174,8 @@ function load(reader: Reader, id: number | undefined, loaded: Signal<Version | u
   if (id === undefined) return undefined;
   reader.loss.value = undefined;
   let wanted = true;
+  // The page is asked for at once, which saves a round trip. Whoever draws it tells of a failure.
+  if (loaded.peek()?.id !== id) reader.source.picture(id, reader.page.peek()).catch(() => undefined);
   reader.source.version(id).then(
     (version) => { if (wanted) loaded.value = version; },
     (error) => {

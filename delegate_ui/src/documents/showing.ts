@@ -1,10 +1,14 @@
 /** Whether the reader has the tablet's screen. */
 
+import { signal } from "@preact/signals";
 import type { Tablet } from "../tablet.ts";
 import { isDelegate } from "../todos.ts";
 import { beginSearch } from "./tools.ts";
 
 const UNDER_READER: ReadonlySet<string> = new Set(["now", "item", "documents"]);
+
+/** The item that was under way when the open document came. */
+export const openedUnder = signal<string | undefined>(undefined);
 
 /** Any other page takes the screen for a while; afterwards the reader is back where it was. */
 export function isReading({ reader, view, tab }: Tablet): boolean {

@@ -5,9 +5,9 @@ import { inPrivate, sittingAtHand } from "../page.ts";
 import type { Tablet } from "../tablet.ts";
 import { readAhead } from "./ahead.ts";
 import { showsBallot, watchBallotReading } from "./ballot-reading.ts";
-import { abreast, wide } from "./layout.ts";
 import type { Reader } from "./reader.ts";
-import { hidesSitting, isReading, toReader } from "./showing.ts";
+import { loadScript } from "./reflow/loading.ts";
+import { hasDocuments, hidesSitting, isReading, openedUnder, toReader } from "./showing.ts";
 import { toolsOf } from "./tools.ts";
 import { guardVotes } from "./vote-guard.ts";
 
@@ -25,13 +25,15 @@ export function readInSitting(tablet: Tablet): void {
     const { order = [], items = {} } = agenda.value ?? {};
     reader.items.value = order.map((id, index) => ({ id, number: index + 1, title: items[id]?.title ?? "" }));
   });
-  wide.subscribe((is) => { if ([undefined, "contents"].includes(reader.panel.peek())) reader.panel.value = is && abreast.peek() === 1 ? "contents" : undefined; });
   reader.busy.subscribe((busy) => busy && toReader(tablet));
+  computed(() => agenda.value && reader.version.value?.id).subscribe(() => { openedUnder.value = agenda.peek()?.under_way; });
   watchBallotReading(tablet);
   withhold(tablet);
   poll(tablet);
   hush(tablet);
   readAhead(reader, computed(() => agenda.value?.under_way));
+  // Before it is needed, since the network may be gone by then. A failure is tried again with the first page.
+  effect(() => { if (hasDocuments(tablet) && !reader.covered.value) loadScript().catch(() => undefined); });
   guardVotes(reader.covered, () => hidesSitting(tablet));
   keepInAddress(reader);
 }

@@ -23,13 +23,15 @@ export function beginSearch(reader: Reader, item?: string): void {
   reader.act.value = undefined;
 }
 
-/** One step back: out of an act, else out of the search, else out of the document. */
+/** One step back: out of an act, else out of the search, else out of a plugin's view, else out of the document. */
 export function leave(reader: Reader): void {
   if (reader.act.value) {
     reader.act.value = undefined;
     return;
   }
   toolsOf(reader).search.query.value = "";
+  const viewing = reader.plugins.value.find((plugin) => plugin.view?.());
   if (reader.searching.value) reader.searching.value = false;
+  else if (viewing) viewing.putAway?.();
   else reader.close();
 }

@@ -35,14 +35,17 @@ export function useWords(source: Source, version: number, page: number): readonl
 export function PageView({ source, version, page, pictureOnly, night, children }: PageViewProps): JSX.Element {
   const picture = useLoaded(`${version}/${page.number}`, () => source.picture(version, page.number));
   const address = useAddress(picture.value);
+  // Setting the words takes longer than drawing the picture, so it waits for that.
+  const [drawn, setDrawn] = useState(false);
+  const afterPaint = (): void => void requestAnimationFrame(() => setTimeout(() => setDrawn(true)));
   return (
     <div
       class="leaf" role="group" aria-label={say("reader.page", { page: page.number })} aria-busy={address === undefined && !picture.failed}
-      data-page={page.number} style={{ aspectRatio: `${page.width} / ${page.height}` }}
+      onLoadCapture={afterPaint} onErrorCapture={afterPaint} data-page={page.number} style={{ aspectRatio: `${page.width} / ${page.height}` }}
     >
       {address ? <Picture key={address} address={address} night={night === true && !page.tiles} /> : <p class="leaf-wait">{say(picture.failed ? "reader.page_failed" : "reader.loading")}</p>}
       {page.tiles && <Tiles source={source} version={version} page={page.number} grid={page.tiles} />}
-      {!pictureOnly && <Words source={source} version={version} page={page} />}
+      {!pictureOnly && (drawn || picture.failed) && <Words source={source} version={version} page={page} />}
       <div class="leaf-over">{children}</div>
     </div>
   );

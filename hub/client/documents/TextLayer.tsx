@@ -45,9 +45,9 @@ export function TextLayer({ paragraphs, aspect }: { paragraphs: readonly Paragra
   useLayoutEffect(() => {
     const element = layer.current;
     if (!element?.parentElement) return undefined;
-    const watcher = new ResizeObserver(([page]) => {
-      element.style.transform = `scale(${(page?.contentRect.width ?? 0) / WIDTH})`;
-    });
+    const fit = (width: number): void => { element.style.transform = `scale(${width / WIDTH})`; };
+    fit(element.parentElement.clientWidth);
+    const watcher = new ResizeObserver(([page]) => fit(page?.contentRect.width ?? 0));
     watcher.observe(element.parentElement);
     return () => watcher.disconnect();
   }, []);

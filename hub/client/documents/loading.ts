@@ -1,6 +1,6 @@
 /** Loads something for as long as it is drawn, and tries again after a failure that may pass. */
 
-import { useEffect, useState } from "preact/hooks";
+import { useLayoutEffect, useState } from "preact/hooks";
 import { Gone } from "./shelf.ts";
 
 const AGAIN_MS = 3000;
@@ -10,10 +10,10 @@ export interface Loading<T> {
   readonly failed?: boolean;
 }
 
-/** `key` names what `load` brings; what came for another key is never returned. */
+/** `key` names what `load` brings; what came for another key is never returned. What is at hand is drawn in the same frame. */
 export function useLoaded<T>(key: string, load: () => Promise<T>): Loading<T> {
   const [state, setState] = useState<Loading<T> & { key?: string }>({});
-  useEffect(() => {
+  useLayoutEffect(() => {
     let wanted = true;
     let timer: ReturnType<typeof setTimeout> | undefined;
     const fail = (error: unknown): void => {
@@ -34,7 +34,7 @@ export function useLoaded<T>(key: string, load: () => Promise<T>): Loading<T> {
 /** An address for a picture, given back when it is no longer drawn. */
 export function useAddress(blob: Blob | undefined): string | undefined {
   const [made, setMade] = useState<{ blob: Blob; address: string }>();
-  useEffect(() => {
+  useLayoutEffect(() => {
     if (blob === undefined) return undefined;
     const address = URL.createObjectURL(blob);
     setMade({ blob, address });

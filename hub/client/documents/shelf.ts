@@ -59,7 +59,7 @@ export interface Version {
   readonly id: number;
   readonly number: number;
   readonly document: DocumentFacts;
-  readonly pages: readonly { number: number; width: number; height: number; tiles?: TileGrid }[];
+  readonly pages: readonly { number: number; width: number; height: number; tiles?: TileGrid; scanned?: boolean }[];
   readonly outline: readonly { title: string; page: number; y: number; level: number }[];
 }
 

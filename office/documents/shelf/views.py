@@ -56,7 +56,11 @@ def version(request: PageRequest) -> Response:
         sizes = select(*pages.c["number", "width", "height"]).filter_by(rendition=row.rendition)
         result = [dict(row) for row in connection.execute(sizes.order_by("number")).mappings()]
         grids = tile_grids(connection, row.rendition)
+        scans = select(pages.c.number).filter_by(rendition=row.rendition, scanned=True)
+        scanned = set(connection.scalars(scans))
     for page in result:
+        if page["number"] in scanned:
+            page["scanned"] = True
         if grid := grids.get(page["number"]):
             page["tiles"] = grid
     facts = {"id": row.id, "number": row.number, "document": describe_document(row)}

@@ -9,9 +9,11 @@ import pytest
 from hub.auth.service import Door
 from hub.meeting.speaking.floor import GiveFloorTo
 from tests.browsing import grave
+from tests.budgets import TABLETS
 from tests.delegate_ui.conftest import Tablet
 from tests.delegate_ui.reading import DRAFT, at_page, reads
 from tests.delegate_ui.sitting import CHAIR, DISCUSSION, REMOTE, SECRETARY
+from tests.delegate_ui.test_reader_budgets import faults_of
 from tests.media.at_home import reaches
 from tests.media.screens.test_afar import (
     SIZES,
@@ -54,8 +56,12 @@ async def test_the_reader_keeps_the_sound_and_the_turn(screens: Screens) -> None
         await picture(page, f"reader-{name}")
         assert await grave(page) == []
         assert await page.evaluate("document.documentElement.scrollWidth <= innerWidth")
+    faults = await faults_of(page, "home")
+    await page.set_viewport_size({"width": 1180, "height": 820})
     await chair.ask(GiveFloorTo(person=REMOTE))
     await tablet.due("Mở micro, phát biểu")
     await tablet.gold.get_by_text("Kết thúc phát biểu").wait_for()
     await at_page(tablet, 2)
     await picture(page, "reader-speaking")
+    faults += await faults_of(page, "home-speaking", TABLETS)
+    assert not faults, "\n".join(faults)

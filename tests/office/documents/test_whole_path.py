@@ -17,7 +17,7 @@ from nghitruong.__main__ import main
 from office.documents.tables import renditions, versions
 from tests.delegate_ui.conftest import hall
 from tests.delegate_ui.keeping import keeps_all, switched_on
-from tests.delegate_ui.reading import at_page
+from tests.delegate_ui.reading import at_page, turn
 from tests.machine import needs
 from tests.office.documents.intake.files import INTAKE
 from tests.office.documents.papers import papers_in
@@ -146,7 +146,7 @@ async def text_on(tablet: Tablet, number: int) -> str:
 async def reads_through(tablet: Tablet, file: Path, count: int) -> None:
     texts = [await text_on(tablet, 1)]
     for number in range(2, count + 1):
-        await tablet.key("Trang sau").click()
+        await turn(tablet, number)
         texts.append(await text_on(tablet, number))
     truth, due = truth_of(file)
     assert share_found(comparable(truth), comparable(" ".join(texts))) >= due, file.name

@@ -176,9 +176,8 @@ async def test_a_month_of_meetings_leads_to_the_session(office, browser, tmp_pat
 
         # The chair is no member of the committee.
         await user.page.goto(f"{hub.url}/tablet?session=1")
-        await user.page.locator(".top .menu > button").click()
-        # Until the documents have loaded, the menu offers only "Tìm tài liệu".
-        await user.page.get_by_role("menuitem", name="Tài liệu", exact=True).click()
+        # Until the documents have loaded, the header offers only "Tìm tài liệu".
+        await user.page.get_by_role("button", name="Tài liệu", exact=True).click()
         await user.sees(DRAFT, "01/BC-BKTNS")
         await pictured(user.page, ARTEFACTS / "tablet.png")
         shelf = await (await user.page.request.get(f"{hub.url}/shelf?session=1")).json()

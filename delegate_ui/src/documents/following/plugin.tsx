@@ -2,8 +2,6 @@
 
 import { computed } from "@preact/signals";
 import type { JSX } from "preact";
-import { placed } from "../../../../hub/client/documents/lines.ts";
-import { useWords } from "../../../../hub/client/documents/PageView.tsx";
 import { GoldKey } from "../../../../hub/client/parts/GoldKey.tsx";
 import { Icon } from "../../../../hub/client/parts/Icon.tsx";
 import { Key } from "../../../../hub/client/parts/Key.tsx";
@@ -24,6 +22,7 @@ export function followPresenters(tablet: Tablet): void {
   const offered = computed(() => (tablet.fresh.value && reads.value && !fromFloor.mine.value ? live.parts.presentation.value : undefined));
   const following = createFollowing(reader, live.following, offered);
   const followed = (): PresentationPart | undefined => (following.on.value ? offered.value : undefined);
+  const { clause } = following;
   reader.plug({
     led: (version) => (offered.value?.version === version ? offered.value.page : undefined),
     strip() {
@@ -32,7 +31,12 @@ export function followPresenters(tablet: Tablet): void {
     },
     overlay(version, page) {
       const now = followed();
-      return now?.version === version.id && now.page === page && <Marks tablet={tablet} now={now} />;
+      return now?.version === version.id && now.page === page && <Ring spot={spotOf(live.following.pointer.value, now)} inSight />;
+    },
+    marks(page) {
+      const now = followed();
+      const words = now?.version === reader.version.value?.id && now?.page === page ? clause.value : undefined;
+      return words?.length ? [{ box: frameOf(words), class: "pr-marked" }] : [];
     },
     remark({ versions }) {
       const now = offered.value;
@@ -69,15 +73,5 @@ function Along({ end, ...led }: Led & { end: () => void }): JSX.Element {
       <span><b>{say("present.following", { who: who(led) })}</b> {say("present.following_hint")}</span>
       <Key onPress={end}>{say("present.read_alone")}</Key>
     </div>
-  );
-}
-
-function Marks({ tablet, now }: Led): JSX.Element {
-  const clause = useWords(tablet.reader.source, now.version, now.page)?.[now.clause ?? -1];
-  return (
-    <>
-      {clause?.length ? <i class="pr-marked" style={placed(frameOf(clause))} /> : null}
-      <Ring spot={spotOf(tablet.live.following.pointer.value, now)} inSight />
-    </>
   );
 }

@@ -25,6 +25,7 @@ export function NotesPanel(props: PadProps): JSX.Element {
   return (
     <>
       <div class="ph"><h2>{say("notebook.title")}</h2><small>{shown.length}</small></div>
+      <p class="nt-private">{say("notebook.private")}</p>
       <SavingNotice notes={notes} />
       {shown.length === 0 && <p class="nt-empty">{say("notebook.empty")}</p>}
       {shown.length > 0 && (

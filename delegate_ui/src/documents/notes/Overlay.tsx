@@ -7,8 +7,11 @@ import { type Box, placed } from "../../../../hub/client/documents/lines.ts";
 import { useWords } from "../../../../hub/client/documents/PageView.tsx";
 import { GRID, type Version } from "../../../../hub/client/documents/shelf.ts";
 import { Icon } from "../../../../hub/client/parts/Icon.tsx";
+import { showOriginal } from "../layout.ts";
+import type { Mark } from "../plugin.ts";
 import { Contacts } from "./contact.ts";
 import { movedTo, pathOf } from "./ink.ts";
+import type { Standing } from "./moving.ts";
 import { type Own, type Stroke, keyOf } from "./note.ts";
 import { type Notes, PANEL } from "./notes.ts";
 import type { Pad, Tool } from "./pad.ts";
@@ -19,6 +22,8 @@ interface OverlayProps { notes: Notes; pad: Pad; version: Version; page: number 
 
 /** The height of a flag in the margin, with its gap. */
 const FLAG = 200;
+/** A note's height is that of its line's top, which its paragraph may share. */
+const HALF_LINE = 30;
 
 function Drawn({ strokes, boxes }: { strokes: readonly Stroke[]; boxes: readonly Box[] }): JSX.Element {
   return (
@@ -29,10 +34,37 @@ function Drawn({ strokes, boxes }: { strokes: readonly Stroke[]; boxes: readonly
   );
 }
 
+function standingOf(notes: Notes): { own: Own; at: Standing }[] {
+  return notes.shown.value.flatMap(({ own, at }) => (typeof at === "string" ? [] : [{ own, at }]));
+}
+
+export function highlightsOn(notes: Notes, page: number): Mark[] {
+  return standingOf(notes).flatMap(({ at }) => at.boxes[page - at.page] ?? []).map((box) => ({ box, class: "nt-mark" }));
+}
+
+/** Reflowed text has no margin, so typed notes are written out. A drawing fits only the original, and leads there. */
+export function marginOf(notes: Notes, page: number): { y: number; content: JSX.Element }[] {
+  const here = standingOf(notes).filter(({ own, at }) => at.page === page && (own.note.text || own.note.kind === "ink"));
+  return here.map(({ own, at }) => {
+    const drawn = own.note.kind === "ink";
+    const open = (): void => {
+      if (!drawn) return openNote(notes, own);
+      showOriginal();
+      notes.reader.turn(page, Math.max(0, at.y - FLAG));
+    };
+    const content = <button key={keyOf(own)} type="button" class="nt-aside" onClick={open}><Icon name={drawn ? "pen" : "note"} /><span>{own.note.text || say("notebook.stroke")}</span></button>;
+    return { y: at.y + HALF_LINE, content };
+  });
+}
+
+function openNote({ reader, pad }: Notes, own: Own): void {
+  reader.panel.value = PANEL;
+  if (pad.value) pad.value.current.value = keyOf(own);
+}
+
 export function Overlay(props: OverlayProps): JSX.Element {
   const { notes, pad, page } = props;
-  const standing = notes.shown.value.flatMap(({ own, at }) => (typeof at === "string" ? [] : [{ own, at }]));
-  const here = standing.filter(({ at }) => at.page === page);
+  const here = standingOf(notes).filter(({ at }) => at.page === page);
   const tool = pad.tool.value;
   let free = 0;
   const flag = ({ own, at }: (typeof here)[number]): JSX.Element => {
@@ -42,20 +74,16 @@ export function Overlay(props: OverlayProps): JSX.Element {
   };
   return (
     <>
-      <Drawn strokes={here.flatMap(({ own, at }) => movedTo(own.note, at.y))} boxes={standing.flatMap(({ at }) => at.boxes[page - at.page] ?? [])} />
+      <Drawn strokes={here.flatMap(({ own, at }) => movedTo(own.note, at.y))} boxes={[]} />
       {here.filter(({ own }) => own.note.text).map(flag)}
       {tool && <Surface {...props} tool={tool} />}
     </>
   );
 }
 
-function Flag({ notes, pad, own, y }: OverlayProps & { own: Own; y: number }): JSX.Element {
-  const open = (): void => {
-    notes.reader.panel.value = PANEL;
-    pad.current.value = keyOf(own);
-  };
+function Flag({ notes, own, y }: OverlayProps & { own: Own; y: number }): JSX.Element {
   const label = `${say("notebook.tool")}: ${own.note.text?.slice(0, 80)}`;
-  return <button type="button" class="nt-flag" style={{ top: `${(y / GRID) * 100}%` }} aria-label={label} onClick={open}><Icon name="note" /></button>;
+  return <button type="button" class="nt-flag" style={{ top: `${(y / GRID) * 100}%` }} aria-label={label} onClick={() => openNote(notes, own)}><Icon name="note" /></button>;
 }
 
 function Surface({ notes, pad, version, page, tool }: OverlayProps & { tool: Tool }): JSX.Element {

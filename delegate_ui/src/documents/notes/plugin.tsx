@@ -3,13 +3,12 @@
 import { computed, effect } from "@preact/signals";
 import type { ComponentChildren, JSX } from "preact";
 import type { ShelvedDocument } from "../../../../hub/client/documents/shelf.ts";
-import { Key } from "../../../../hub/client/parts/Key.tsx";
 import type { Plugin } from "../plugin.ts";
 import type { Reader } from "../reader.ts";
 import { ExportNotice } from "./Export.tsx";
 import { type Notes, PANEL, createNotes } from "./notes.ts";
 import { NotesPanel } from "./NotesPanel.tsx";
-import { Overlay } from "./Overlay.tsx";
+import { Overlay, highlightsOn, marginOf } from "./Overlay.tsx";
 import { keepPlace, placeIn, resuming } from "./place.ts";
 import { createStorage } from "./storage.ts";
 import { type PadProps, ToolStrip } from "./ToolStrip.tsx";
@@ -25,11 +24,12 @@ export function plugNotes(reader: Reader): Notes {
   keepPlace(reader, notes.book);
   putToolsAway(notes);
   reader.plug({
-    tool: () => <Key look="plain" icon="pen" pressed={open.value} onPress={() => { reader.panel.value = open.value ? undefined : PANEL; }}>{say("notebook.tool")}</Key>,
+    act: () => ({ id: PANEL, icon: "pen", label: say("notebook.tool"), onAct: () => { reader.panel.value = PANEL; } }),
     strip: () => <><ExportNotice notes={notes} />{open.value && withPad((props) => <ToolStrip {...props} />)}</>,
     overlay: (_, page) => withPad((props) => <Overlay {...props} page={page} />),
+    marks: (page) => highlightsOn(notes, page),
+    margin: (page) => marginOf(notes, page),
     panel: { name: PANEL, label: () => say("notebook.title"), draw: () => withPad((props) => <NotesPanel {...props} />) },
-    subtitle: () => (open.value ? say("notebook.private") : undefined),
     remark: (document) => remarkOn(notes, document),
     searchable: () => searchable(notes),
     resume: resuming(reader, notes.book),

@@ -9,12 +9,14 @@ import { DeskEdge } from "../../../../hub/client/parts/DeskEdge.tsx";
 import { GoldKey } from "../../../../hub/client/parts/GoldKey.tsx";
 import { Icon, Logo } from "../../../../hub/client/parts/Icon.tsx";
 import { Key } from "../../../../hub/client/parts/Key.tsx";
+import { Menu } from "../../../../hub/client/parts/Menu.tsx";
+import type { DrawHeader } from "../heading.tsx";
 import { dotted } from "../naming.ts";
-import { AloudKey, GoneNotice } from "../Notices.tsx";
+import { GoneNotice } from "../Notices.tsx";
 import type { Reader } from "../reader.ts";
 import { ReaderView } from "../ReaderView.tsx";
 import { ShelfList } from "../ShelfList.tsx";
-import { beginSearch, toolsOf } from "../tools.ts";
+import { beginSearch } from "../tools.ts";
 import type { Ledger } from "./plan.ts";
 import { toLiveScreen } from "./returning.ts";
 import { ledger } from "./sources.ts";
@@ -23,16 +25,19 @@ import { say } from "./words.ts";
 
 const when = (ms: number): string => `${dial(ms).time} ${dial(ms).day}`;
 
+const header: DrawHeader = (lead, acts = []) => (
+  <header class="top rd-bar">{lead}{acts.length > 0 && <Menu acts={acts} label={readerSay("reader.other_acts")} look="bare" />}</header>
+);
+
 export function OfflinePage({ reader, back }: { reader: Reader; back: ReadonlySignal<boolean> }): JSX.Element {
   const known = ledger.value;
   if (known === undefined || !reader.shelf.value?.documents.length) return <Nothing />;
   const lost = text("words.lost_since", { time: when(known.heardAt) });
   return (
     <div class="page of-page">
-      {reader.busy.value ? <ReaderView reader={reader}><Gap reader={reader} /></ReaderView> : <Kept reader={reader} known={known} />}
+      {reader.busy.value ? <ReaderView reader={reader} header={header}><Gap reader={reader} /></ReaderView> : <Kept reader={reader} known={known} />}
       <DeskEdge
         stateFirst small={back.value ? lost : say("offline.may_have_changed")} bold={back.value ? say("offline.back") : lost}
-        acts={reader.version.value && !reader.searching.value && <AloudKey aloud={toolsOf(reader).aloud} />}
         gold={back.value && <GoldKey mode="now" act="return" label={say("offline.return")} onAct={toLiveScreen} />}
       />
     </div>

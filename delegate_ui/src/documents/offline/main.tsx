@@ -11,7 +11,6 @@ import "../reader.css";
 import "../notes/notes.css";
 import "./offline.css";
 import "../../compact.css";
-import { wide } from "../layout.ts";
 import { plugNotes } from "../notes/plugin.tsx";
 import { createReader } from "../reader.ts";
 import { keepInAddress } from "../sitting.ts";
@@ -31,7 +30,6 @@ const back = returnWithHub();
 effect(() => { reader.items.value = ledger.value?.items ?? []; });
 plugNotes(reader);
 reader.plug({ remark: ({ id }) => missingOf(id) });
-if (wide.peek()) reader.panel.value = "contents";
 setInterval(reader.refresh, LOOK_MS);
 
 void reader.refresh().then(() => {

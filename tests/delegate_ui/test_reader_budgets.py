@@ -1,0 +1,90 @@
+"""The page gets three quarters of every tablet's screen, under one header line and one toolbar."""
+
+from __future__ import annotations
+
+import asyncio
+import re
+from typing import TYPE_CHECKING
+
+import pytest
+
+from hub.meeting.speaking.floor import GiveFloorTo
+from hub.meeting.speaking.speakers import AskFor
+from tests.browsing import ROOT, pictured
+from tests.budgets import PHONE, TABLETS, Budget, over_budget
+from tests.delegate_ui.conftest import RESTED
+from tests.delegate_ui.reading import LONG_PAGES, paperless, revise_and_compare
+from tests.delegate_ui.sitting import HA, SECRETARY
+from tests.layout import Size, faults_at, layout_faults
+
+if TYPE_CHECKING:
+    from playwright.async_api import Page
+
+    from tests.delegate_ui.conftest import Hall
+
+pytestmark = [pytest.mark.slow, pytest.mark.no_cover, pytest.mark.timeout(280)]
+
+ARTEFACTS = ROOT / "artefacts/reader"
+BARS = ".top, .rd-tools, .af-edge, .edge:not(.af-edge *)"
+# Toolbar and edge stand side by side, but the bars' share counts both.
+ON_TABLET = Budget(BARS, most_bars=0.3, most_controls=14, content=".rd-pages", least_content=0.75)
+# On a phone they have a row each, and a speaker is also offered to present.
+ON_PHONE = Budget(BARS, most_bars=0.3, most_controls=10, content=".rd-pages", least_content=0.6)
+DOUBLED_TEXT = (Size(1180, 820, 32), Size(820, 1180, 32), Size(844, 390), Size(390, 844, 32))
+ROWS = "(bars) => new Set(bars.map((bar) => Math.round(bar.getBoundingClientRect().top))).size"
+
+
+async def faults_of(
+    page: Page, phase: str, sizes: tuple[Size, ...] = (*TABLETS, PHONE), *, one_row: bool = False
+) -> list[str]:
+    """Return how the reader exceeds its budget at each ordinary size."""
+    faults = []
+    for size in sizes:
+        label = f"{phase}-{size.width}x{size.height}"
+        await page.set_viewport_size({"width": size.width, "height": size.height})
+        budget = ON_PHONE if size == PHONE else ON_TABLET
+        found = [*await over_budget(page, budget), *await layout_faults(page)]
+        rows = await page.locator(".rd-tools, .page > .edge").evaluate_all(ROWS)
+        if one_row and size != PHONE and rows > 1:
+            found.append("the toolbar and the edge take two rows")
+        faults += [f"{label}: {fault}" for fault in found]
+        await pictured(page, ARTEFACTS / f"{label}.png")
+    return faults
+
+
+async def faults_with_doubled_text(page: Page, phase: str) -> list[str]:
+    faults = await faults_at(page, DOUBLED_TEXT, ARTEFACTS / phase)
+    return faults + await faults_at(page, TABLETS[:1], ARTEFACTS / phase)
+
+
+@pytest.mark.parametrize(("language", "theme"), [("vi", "light"), ("en", "dark")])
+async def test_the_page_keeps_its_share_while_the_sitting_goes_on(
+    hall: Hall, language: str, theme: str
+) -> None:
+    async with paperless(hall, demonstration=True) as papers:
+        first = await asyncio.to_thread(papers.add, LONG_PAGES, title="Đường ven biển " * 12)
+        changed = [text.replace("1.120", "1.145") for text in LONG_PAGES]
+        second = await asyncio.to_thread(revise_and_compare, papers, first, changed)
+        context = await hall.context(HA)
+        chosen = {"nghitruong.language": language, "nghitruong.theme": theme}
+        await context.add_init_script(f"Object.assign(localStorage, {chosen})")
+        page = (await hall.page(context)).page
+        await page.goto(f"{hall.wire.url}/tablet?version={second}")
+        await page.locator(".rd-change").first.wait_for()
+        faults = await faults_of(page, f"reading-{language}", one_row=True)
+        faults += await faults_with_doubled_text(page, f"reading-{language}")
+        await hall.ask(AskFor(person=HA), SECRETARY)
+        await page.locator(".edge .big").wait_for(state="attached")
+        faults += await faults_of(page, f"queued-{language}")
+        faults += await faults_with_doubled_text(page, f"queued-{language}")
+        await hall.ask(GiveFloorTo(person=HA))
+        await page.locator(".edge .drum").wait_for()
+        faults += await faults_of(page, f"called-{language}")
+        await page.evaluate(RESTED)
+        await page.locator(".edge .gold").click()
+        await page.locator(".edge .gold[data-act^=finish]").wait_for()
+        faults += await faults_of(page, f"speaking-{language}")
+        hall.wire.cut()
+        await page.get_by_text(re.compile("vẫn đọc tiếp được|keep reading")).wait_for()
+        faults += await faults_of(page, f"away-{language}")
+    assert not faults, "\n".join(faults)
