@@ -1,26 +1,31 @@
 """What a delegate feels, on a tablet slowed six times and a line of 1.6 Mbit/s and 150 ms.
 
 A vote is open. The page itself times how long it takes to draw the choices, at a first visit and at
-a later one, and from a touch to the hub's confirmation on the screen.
+a later one, and from a touch to the hub's confirmation on the screen. Then, without a vote,
+it times the reading of a long paper.
 """
 
 from __future__ import annotations
 
 import asyncio
+from contextlib import asynccontextmanager
+from itertools import product
 from statistics import median
 from typing import TYPE_CHECKING
 
 from bench.ballots import council, delegates, opened, opening
 from bench.slow_line import SlowLine
+from bench.tablet_reading import PHONE, TABLET, file_paper, read
 from tests.browsing import WHOLE, started
 from tests.delegate_ui.conftest import RESTED
 from tests.hub.served import a_hub
 from tests.ports import free_port
 
 if TYPE_CHECKING:
+    from collections.abc import AsyncIterator
     from pathlib import Path
 
-    from playwright.async_api import Page
+    from playwright.async_api import Browser, Page
 
     from tests.hub.served import Hub
 
@@ -40,29 +45,55 @@ addEventListener("pointerdown", (event) => (window.touched = event.timeStamp), t
 
 
 def measure(folder: Path, *, quick: bool) -> dict[str, object]:
-    port = free_port()
-    with a_hub(folder / "data", NGHITRUONG_LANGUAGE="vi") as hub:
-        hub.environment["NGHITRUONG_ORIGINS"] = f"{hub.url},http://127.0.0.1:{port}"
-        hub.prepare(council(VOTERS), *opening(VOTERS))
-        rounds = asyncio.run(_rounds(hub.start(), port, QUICK_ROUNDS if quick else ROUNDS))
-    return {name: round(median(one[name] for one in rounds)) for name in rounds[0]}
+    count = QUICK_ROUNDS if quick else ROUNDS
+    figures: dict[str, object] = {}
+    for name, timing in (("voting", _voting), ("reading", _reading)):
+        port = free_port()
+        with a_hub(folder / name, NGHITRUONG_LANGUAGE="vi") as hub:
+            hub.environment["NGHITRUONG_ORIGINS"] = f"{hub.url},http://127.0.0.1:{port}"
+            rounds = asyncio.run(timing(hub, port, count))
+        figures |= {key: round(median(one[key] for one in rounds)) for key in rounds[0]}
+    return figures
 
 
-async def _rounds(hub: Hub, port: int, count: int) -> list[dict[str, float]]:
-    await opened(hub)
+async def _voting(hub: Hub, port: int, count: int) -> list[dict[str, float]]:
+    await asyncio.to_thread(hub.prepare, council(VOTERS), *opening(VOTERS))
+    await opened(await asyncio.to_thread(hub.start))
     line, url = SlowLine(hub.port, BITS_A_SECOND, ROUND_TRIP), f"http://127.0.0.1:{port}"
     rounds = []
     async with await asyncio.start_server(line.relay, "127.0.0.1", port), started(WHOLE) as browser:
         for person in delegates(VOTERS)[-count:]:
-            async with await browser.new_context(has_touch=True) as device:
-                name, value = hub.cookies(person).popitem()
-                await device.add_cookies([{"name": name, "value": value, "url": url}])
-                await device.add_init_script(STOPWATCH)
-                page = await device.new_page()
-                tools = await device.new_cdp_session(page)
-                await tools.send("Emulation.setCPUThrottlingRate", {"rate": SLOWER})
+            async with _slowed(browser, hub.cookies(person), url) as page:
+                await page.add_init_script(STOPWATCH)
                 rounds.append(await _visit(page, f"{url}/tablet", line))
     return rounds
+
+
+async def _reading(hub: Hub, port: int, count: int) -> list[dict[str, float]]:
+    await asyncio.to_thread(hub.prepare, council(VOTERS), *opening(VOTERS)[:-1])
+    await asyncio.to_thread(hub.start)
+    await asyncio.to_thread(file_paper, hub.data)
+    line, url = SlowLine(hub.port, BITS_A_SECOND, ROUND_TRIP), f"http://127.0.0.1:{port}"
+    people = iter(reversed(delegates(VOTERS)))  # a paper reopens where its reader left it
+    rounds: list[dict[str, float]] = [{} for _ in range(count)]
+    async with await asyncio.start_server(line.relay, "127.0.0.1", port), started(WHOLE) as browser:
+        for figures, (name, size) in product(rounds, (("page", TABLET), ("reflowed", PHONE))):
+            async with _slowed(browser, hub.cookies(next(people)), url) as page:
+                first, turn = await read(page, f"{url}/tablet", size)
+                figures |= {f"first_{name}_ms": first, f"turn_{name}_ms": turn}
+    return rounds
+
+
+@asynccontextmanager
+async def _slowed(browser: Browser, cookies: dict[str, str], url: str) -> AsyncIterator[Page]:
+    """Open a page on a new, slowed device that is signed in."""
+    async with await browser.new_context(has_touch=True) as device:
+        name, value = cookies.popitem()
+        await device.add_cookies([{"name": name, "value": value, "url": url}])
+        page = await device.new_page()
+        tools = await device.new_cdp_session(page)
+        await tools.send("Emulation.setCPUThrottlingRate", {"rate": SLOWER})
+        yield page
 
 
 async def _visit(page: Page, address: str, line: SlowLine) -> dict[str, float]:
