@@ -222,7 +222,7 @@ async def speaking(walk: Walk) -> None:
     await opens_microphone(walk.home)
     await walk.look("speaking", home=".af-microphone.on", wall=".layer:only-child .w-name")
     await walk.wall.goto("about:blank")  # the desk raises an alarm when the wall cannot sound
-    await walk.look("alarm", desk=".wall-trouble")
+    await walk.look("alarm", desk=".chain .broken")
     current = walk.desk.locator(".agenda .now")
     await expect(current).to_be_in_viewport(ratio=0.98, timeout=PATIENCE_MS)
     await walk.wall.go_back()

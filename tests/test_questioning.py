@@ -29,7 +29,7 @@ from hub.meeting.votes.vote_results import DeclareResult
 from hub.meeting.votes.vote_start import OpenVote
 from tests.browsing import ROOT, grave, looks, pictured
 from tests.chair_console.chamber import OPENED, Chamber, present
-from tests.chair_console.page import other, press_gold, sound
+from tests.chair_console.page import find_other, other, press_gold, sound
 from tests.days import day_ahead
 from tests.delegate_ui.conftest import LANDSCAPE, PHONE, PORTRAIT, Tablet
 from tests.delegate_ui.sitting import (
@@ -270,7 +270,7 @@ async def promised(hall: Round) -> None:
     assert await grave(secretary) == []
     await form.get_by_role("button", name="Ghi", exact=False).last.click()
     await form.wait_for(state="detached")
-    await secretary.locator(".edge .menu > button").click()
+    await find_other(secretary, "Lời hứa")
     await secretary.get_by_role("menuitem", name="Lời hứa").click()
     await secretary.get_by_text("Giải ngân hết vốn hỗ trợ trong quý I").wait_for()
     await sound_at(secretary, "desk-promises")

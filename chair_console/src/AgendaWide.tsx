@@ -2,17 +2,19 @@
 
 import type { JSX, TargetedPointerEvent } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
-import { planned } from "../../hub/client/format.ts";
+import { hour, planned } from "../../hub/client/format.ts";
+import { itemSubject } from "../../hub/client/item-subject.ts";
 import { Icon } from "../../hub/client/parts/Icon.tsx";
 import { Key } from "../../hub/client/parts/Key.tsx";
 import { Menu } from "../../hub/client/parts/Menu.tsx";
 import type { ItemShape, SittingShape } from "../../hub/client/protocol.ts";
-import { budget } from "./delay.ts";
+import { budget, forecast } from "./delay.ts";
 import { pressedItem } from "./AgendaPanel.tsx";
 import type { Desk } from "./desk.ts";
-import { type Facts, plannedHour } from "./facts.ts";
+import { type Facts, plannedHour, sittingOf } from "./facts.ts";
 import { itemActs } from "./item-acts.ts";
 import { type Entry, type Place, bySitting, onto, step } from "./programme.ts";
+import { hasTimetable } from "./room.ts";
 import { say, told } from "./words.ts";
 
 export function AgendaWide({ desk }: { desk: Desk }): JSX.Element {
@@ -31,7 +33,22 @@ export function AgendaWide({ desk }: { desk: Desk }): JSX.Element {
         </span>
       </div>
       <Lines desk={desk} f={f} />
+      <Ends f={f} />
     </section>
+  );
+}
+
+function Ends({ f }: { f: Facts }): JSX.Element | null {
+  const sitting = sittingOf(f);
+  if (sitting === undefined || f.agenda === undefined) return null;
+  const byPlan = plannedHour(sitting.ends);
+  const expected = hasTimetable(f) ? forecast(f.agenda, sitting, f.now) : undefined;
+  if (byPlan === undefined && expected === undefined) return null;
+  return (
+    <div class="pf">
+      {byPlan !== undefined && <span>{say("desk.by_plan")} <b>{byPlan}</b></span>}
+      {expected !== undefined && <span>{say("desk.expected")} <b>{hour(expected / 1000)}</b></span>}
+    </div>
   );
 }
 
@@ -60,6 +77,7 @@ function useOpening(panel: { readonly current: HTMLElement | null }): void {
 
 function Lines({ desk, f }: { desk: Desk; f: Facts }): JSX.Element {
   const [over, hover] = useState<string | undefined>(undefined);
+  const [pressed] = useState(pressedItem.peek());
   const may = f.fresh && f.may("MoveItem");
   return (
     <div class="rows">
@@ -68,7 +86,7 @@ function Lines({ desk, f }: { desk: Desk; f: Facts }): JSX.Element {
           <h3>{sitting ? <Sitting sitting={sitting} /> : say("desk.without_sitting")}</h3>
           <ol>
             {lines.map((entry) => (
-              <ItemRow key={entry.item.id} desk={desk} f={f} entry={entry} may={may} over={over === entry.item.id} hover={hover} />
+              <ItemRow key={entry.item.id} desk={desk} f={f} entry={entry} may={may} whole={entry.state === "now" || entry.item.id === pressed} over={over === entry.item.id} hover={hover} />
             ))}
           </ol>
         </section>
@@ -90,18 +108,20 @@ interface LineProps {
   f: Facts;
   entry: Entry;
   may: boolean;
+  /** With its whole title, and not only its subject. */
+  whole: boolean;
   over: boolean;
   hover: (item: string | undefined) => void;
 }
 
-function ItemRow({ desk, f, entry, may, over, hover }: LineProps): JSX.Element {
+function ItemRow({ desk, f, entry, may, whole, over, hover }: LineProps): JSX.Element {
   const { item, number, state } = entry;
   const acts = itemActs(f, item).map(({ id, label, icon, danger, does }) => ({ id, label: told(label), icon, ...(danger ? { danger } : {}), onAct: () => desk.run(does) }));
   return (
     <li class={`ln ${state}${over ? " over" : ""}`} data-item={item.id} data-depth={Math.min(item.depth, 3)}>
       {may && item.stage === "planned" ? <Grip desk={desk} f={f} item={item} number={number} hover={hover} /> : <span class="grip" />}
       <i>{state === "done" ? <Icon name="done" /> : number}</i>
-      <div class="tx"><b>{item.title}</b><small>{facts(entry)}</small></div>
+      <div class="tx"><b title={item.title}>{whole ? item.title : itemSubject(item.title)}</b><small>{facts(entry)}</small></div>
       <Time f={f} entry={entry} />
       {acts.length > 0 && f.fresh ? <Menu look="bare" acts={acts} label={say("desk.acts_with_item", { number })} /> : <span class="key bare plain" aria-hidden="true" />}
     </li>

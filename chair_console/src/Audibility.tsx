@@ -7,7 +7,7 @@ import { mayDo } from "./asking.ts";
 import type { Desk } from "./desk.ts";
 import { type Facts, nameOf } from "./facts.ts";
 import { type Cure, cures } from "./hearing-acts.ts";
-import { type Speaker, chain, isFault, speakerAfar, verdictWords, wallTrouble } from "./hearing.ts";
+import { type Speaker, chain, isFault, speakerAfar, verdictWords } from "./hearing.ts";
 import { nextAct, thanking } from "./next-act.ts";
 import { say, told } from "./words.ts";
 
@@ -73,9 +73,4 @@ function CureRow({ desk, cure: { what, how, key } }: { desk: Desk; cure: Cure })
         : <Key icon={key.icon ?? "call"} onPress={() => desk.run(does)}>{told(key.label)}</Key>)}
     </li>
   );
-}
-
-export function WallTrouble({ f }: { f: Facts }): JSX.Element | null {
-  const trouble = wallTrouble(f);
-  return trouble ? <p class="wall-trouble" role="status"><b>{told(trouble[0])}</b>{told(trouble[1])}</p> : null;
 }

@@ -1,6 +1,7 @@
 /** Asks before a sitting ends: which one, what it leaves open, and the way to each. */
 
 import type { JSX } from "preact";
+import { itemSubject } from "../../hub/client/item-subject.ts";
 import { useModal } from "../../hub/client/parts/Dialog.tsx";
 import { Key } from "../../hub/client/parts/Key.tsx";
 import type { SittingShape } from "../../hub/client/protocol.ts";
@@ -42,7 +43,7 @@ function Row({ desk, matter }: { desk: Desk; matter: Matter }): JSX.Element {
   return (
     <li>
       <b>{matter.number}</b>
-      <span>{matter.title}<small>{told(matter.state)}</small></span>
+      <span>{itemSubject(matter.title)}<small>{told(matter.state)}</small></span>
       <Key label={`${told(matter.key)}: ${matter.title}`} onPress={go}>{told(matter.key)}</Key>
     </li>
   );

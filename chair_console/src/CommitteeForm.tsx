@@ -2,6 +2,7 @@
 
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
+import { itemSubject } from "../../hub/client/item-subject.ts";
 import type { PersonShape } from "../../hub/client/protocol.ts";
 import { sayBallot } from "../../hub/client/sheet-words.ts";
 import { SIZE, boardVote, mayCount, namedIn, openVotes, proposedMembers, unrecorded } from "./committee.ts";
@@ -41,7 +42,7 @@ export function CommitteeForm({ desk, proposing }: { desk: Desk; proposing?: { i
     >
       <div class="side-by-side">
         {!proposing && <label class="inp"><span>{sayBallot("ballots.committee_vote")}</span>
-          <select required value={at.vote} onChange={(event) => write({ ...at, vote: event.currentTarget.value })}>{votes.map((one) => <option key={one.id} value={one.id}>{one.title}</option>)}</select>
+          <select required value={at.vote} onChange={(event) => write({ ...at, vote: event.currentTarget.value })}>{votes.map((one) => <option key={one.id} value={one.id}>{itemSubject(one.title)}</option>)}</select>
           {votes.length === 0 && <small class="bad">{say("desk.board_no_vote")}</small>}
         </label>}
         <Head people={may.filter(({ id }) => at.members.includes(id))} head={at.members[0]} onHead={(id) => write({ ...at, members: [id, ...at.members.filter((one) => one !== id)] })} />

@@ -1,10 +1,9 @@
-/** The desk edge: other acts, end, break and undo on the left, the reason and the gold key on the right. No key ever moves. */
+/** The desk edge: other acts, break and undo on the left, the reason and the gold key on the right. No key ever moves. */
 
 import type { JSX } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { DeskEdge } from "../../hub/client/parts/DeskEdge.tsx";
 import { GoldKey } from "../../hub/client/parts/GoldKey.tsx";
-import type { IconName } from "../../hub/client/parts/Icon.tsx";
 import { Key, UndoKey } from "../../hub/client/parts/Key.tsx";
 import { explain } from "../../hub/client/why.ts";
 import { type NextAct, DUE, NOT_DUE } from "./act.ts";
@@ -13,7 +12,7 @@ import { isStep } from "./guidance.ts";
 import { nextAct } from "./next-act.ts";
 import { OtherActs } from "./OtherActs.tsx";
 import { forChair } from "./room.ts";
-import { type Slot, breakSlot, endSlot, undoOffer } from "./slots.ts";
+import { type Slot, breakSlot, undoable } from "./slots.ts";
 import { undoWords } from "./undoing.ts";
 import { type Phrase, say, told } from "./words.ts";
 
@@ -43,7 +42,7 @@ function reasonOf(desk: Desk, next: NextAct | undefined, resting: Resting | unde
   if (resting) return { small: told(resting.label), bold: told(resting.off) };
   if (answer !== undefined) return { small: <span class="refused">{say("desk.not_done")}</span>, bold: answer };
   return {
-    small: told(next?.small ?? (asked ? DUE : NOT_DUE)),
+    small: told(desk.undone.value ? ["desk.undone"] : next?.small ?? (asked ? DUE : NOT_DUE)),
     bold: told(next?.bold ?? [asked ? "desk.interrupted_choose" : "desk.nothing_needed"]),
   };
 }
@@ -56,13 +55,12 @@ export function Edge({ desk }: { desk: Desk }): JSX.Element {
   const acts = (
     <>
       <OtherActs desk={desk} />
-      <Fixed slot={endSlot(f)} icon="leave" press={press} />
-      <Fixed slot={breakSlot(f)} icon="cup" press={press} />
-      <Undo desk={desk} press={press} />
-      <Aside desk={desk} next={next} />
+      <Break slot={breakSlot(f)} press={press} />
+      <Undo desk={desk} />
     </>
   );
-  return <DeskEdge acts={acts} small={small} bold={bold.length > SHORT.reason ? <span class="wordy">{bold}</span> : bold} gold={next && <Gold desk={desk} next={next} />} />;
+  const gold = <><Aside desk={desk} next={next} />{next && <Gold desk={desk} next={next} />}</>;
+  return <DeskEdge acts={acts} small={small} bold={bold.length > SHORT.reason ? <span class="wordy">{bold}</span> : bold} gold={gold} />;
 }
 
 function Gold({ desk, next }: { desk: Desk; next: NextAct }): JSX.Element {
@@ -83,25 +81,20 @@ function Gold({ desk, next }: { desk: Desk; next: NextAct }): JSX.Element {
   );
 }
 
-function Fixed({ slot, icon, press }: { slot: Slot; icon: IconName; press: Press }): JSX.Element {
-  return <Key icon={icon} off={"off" in slot ? "" : undefined} onPress={() => press(slot)} onWhy={() => press(slot)}>{told(slot.label)}</Key>;
+function Break({ slot, press }: { slot: Slot; press: Press }): JSX.Element {
+  return <Key icon="cup" class="rest" off={"off" in slot ? "" : undefined} onPress={() => press(slot)} onWhy={() => press(slot)}>{told(slot.label)}</Key>;
 }
 
-function Undo({ desk, press }: { desk: Desk; press: Press }): JSX.Element {
+function Undo({ desk }: { desk: Desk }): JSX.Element | null {
   const f = desk.facts.value;
+  if (f.desk?.undo === undefined) return null;
   const now = desk.live.now.value;
-  const offer = undoOffer({ ...f, now });
-  const undo = "does" in offer ? f.desk?.undo : undefined;
-  return (
-    <UndoKey
-      what={told(undo ? undoWords(f, undo) : [desk.undone.value ? "desk.undone" : "desk.undo_empty"])}
-      remaining={() => (undo ? (undo.until - now) / 1000 : 0)}
-      onUndo={() => press({ ...offer, label: ["words.undo"] })}
-    />
-  );
+  const undo = undoable({ ...f, now });
+  if (undo === undefined) return null;
+  return <UndoKey what={told(undoWords(f, undo))} remaining={() => (undo.until - now) / 1000} onUndo={() => desk.run({ command: { do: "Undo", number: undo.number } })} />;
 }
 
-/** Beside the reason, in a place kept free for it: the rule behind a refusal, or putting a suggestion aside. */
+/** Beside the gold key: the rule behind a refusal, or putting a suggestion aside. */
 function Aside({ desk, next }: { desk: Desk; next: NextAct | undefined }): JSX.Element | null {
   const why = desk.answerWhy.value;
   if (why !== undefined) return <Key key="why" class="aside" onPress={() => desk.tellWhy(why)}>{say("words.why")}</Key>;

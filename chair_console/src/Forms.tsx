@@ -31,6 +31,7 @@ export function Forms({ desk }: { desk: Desk }): JSX.Element | null {
     case "saveNote":
     case "saveHands":
     case "papers":
+    case "printBallots":
     case "changePerson":
     case "explain": return null;
     case "ask": return <Ask key={opened.asking.danger[0]} desk={desk} asking={opened.asking} />;

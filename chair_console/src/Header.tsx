@@ -1,4 +1,4 @@
-/** Facts to glance at: session, quorum, delay, the lobby, calls, the hub's time and link, the user and who presides; each opens its panel. */
+/** The desk's one header line: the session and its marks, whatever has failed, quorum, delay, calls, the time and a menu. */
 
 import type { JSX } from "preact";
 import { text } from "../../hub/client/catalogue.ts";
@@ -8,8 +8,8 @@ import { hour, moment, of } from "../../hub/client/format.ts";
 import { linkShown } from "../../hub/client/told.ts";
 import { Icon, Logo } from "../../hub/client/parts/Icon.tsx";
 import { LinkState } from "../../hub/client/parts/LinkState.tsx";
-import type { SittingShape } from "../../hub/client/protocol.ts";
-import { whenHeld } from "./closing.ts";
+import { Menu, type MenuAct } from "../../hub/client/parts/Menu.tsx";
+import { SessionBadge } from "../../hub/client/parts/SessionBadge.tsx";
 import { oneCopy } from "./copies.ts";
 import { delay, delayWords, forecast } from "./delay.ts";
 import type { Desk } from "./desk.ts";
@@ -18,37 +18,56 @@ import { type Facts, inGroup, nameOf, personOf, presidingOf, shortName, sittingO
 import { unanswered } from "./notices.ts";
 import { recordingTrouble } from "./recording.ts";
 import { chairWord, hasRemote, hasTimetable, rollOf } from "./room.ts";
-import { type Phrase, say, told } from "./words.ts";
+import { joined, say, told } from "./words.ts";
 
 export function Header({ desk }: { desk: Desk }): JSX.Element {
   const f = desk.facts.value;
-  const chair = presidingOf(f, desk.live.welcome.value?.room);
+  // What comes and goes stands left of the keys that stay, so that none of those moves.
   return (
     <header class="top">
       <Logo />
-      <Who desk={desk} f={f} heardAt={desk.live.link.value.heardAt ?? f.now} />
+      <Who desk={desk} f={f} />
+      {hasRemote(f) && <LobbyFact desk={desk} f={f} />}
+      <LinkTrouble desk={desk} f={f} />
+      <CallLink live={desk.live} />
       <div class="facts">
         <Present desk={desk} f={f} />
         {hasTimetable(f) && <Behind desk={desk} f={f} />}
-        <CallLink live={desk.live} />
-        {hasRemote(f) && <LobbyFact desk={desk} f={f} />}
         <Bell desk={desk} f={f} />
-        <button type="button" class="fact time" onClick={() => desk.show("devices")}>
-          <b><Time desk={desk} /></b>
-          <LinkState link={linkShown(desk.live.link.value, f.now)} brief />
-        </button>
-        <button type="button" class="fact chair" onClick={() => desk.show("presiding")}>
-          <b>{personOf(f, f.own?.person)?.name ?? f.own?.name}</b>
-          <span>{told(chairWord(f))}{chair !== f.own?.person && `: ${nameOf(f, chair)}`}</span>
-        </button>
-        <button type="button" class="fact r help" aria-label={text("words.manual")} onClick={() => { desk.opened.value = { is: "manual" }; }}><Icon name="help" /></button>
+        <b class="hour"><Time desk={desk} /></b>
+        <Menu look="bare" label={say("desk.header_menu")} acts={menuActs(desk, f)} note={<SittingNote desk={desk} f={f} />} />
       </div>
     </header>
   );
 }
 
+function menuActs(desk: Desk, f: Facts): MenuAct[] {
+  const chair = presidingOf(f, desk.live.welcome.value?.room);
+  const user = personOf(f, f.own?.person)?.name ?? f.own?.name ?? "";
+  const presides = chair === f.own?.person ? told(chairWord(f)) : `${told(chairWord(f))}: ${nameOf(f, chair)}`;
+  const legend: MenuAct = { id: "legend", icon: "grid", label: say("desk.legend"), onAct: () => desk.show("legend") };
+  return [
+    { id: "manual", icon: "help", label: text("words.manual"), onAct: () => desk.run({ open: { is: "manual" } }) },
+    ...(f.session?.host ? [] : [legend]),
+    { id: "devices", icon: "link", label: say("desk.connection"), onAct: () => desk.show("devices") },
+    { id: "screen", icon: "sliders", label: say("desk.screen_and_account"), onAct: () => desk.show("screen") },
+    { id: "presiding", icon: "people", label: joined([user, presides]), onAct: () => desk.show("presiding") },
+  ];
+}
+
+function SittingNote({ desk, f }: { desk: Desk; f: Facts }): JSX.Element {
+  const sitting = sittingOf(f);
+  return (
+    <>
+      {sitting && <p>{joined([sitting.title, [`desk.stage.${sitting.stage}`]])}</p>}
+      <p>{told(rollOf(f).note)}</p>
+      <LinkState link={linkShown(desk.live.link.value, f.now)} brief />
+    </>
+  );
+}
+
 export function Time({ desk }: { desk: Desk }): JSX.Element {
-  return <time role="timer" aria-label={say("desk.hub_time")}>{moment(desk.live.now.value / 1000)}</time>;
+  return <time role="timer" aria-label={say("desk.hub_time")}>{hour(desk.live.now.value / 1000)}</time>;
 }
 
 const MOST_LETTERS = 34;
@@ -60,32 +79,25 @@ function fitting({ session }: Facts): string {
   return session?.mark || name.length > MOST_LETTERS ? name.replace(/(?:,| của)? HĐND.*$/u, "") : name;
 }
 
-/** A long title would push out whether the council sits or rests. */
-function dayAndPart(sitting: SittingShape): string {
-  return sitting.title.length > MOST_LETTERS ? whenHeld(sitting) : sitting.title;
-}
-
-function Who({ desk, f, heardAt }: { desk: Desk; f: Facts; heardAt: number }): JSX.Element {
-  const sitting = sittingOf(f);
-  const stage: Phrase = [`desk.stage.${sitting?.stage ?? "planned"}`];
+function Who({ desk, f }: { desk: Desk; f: Facts }): JSX.Element {
+  const heardAt = desk.live.link.value.heardAt ?? f.now;
   return (
     <div class="who">
-      <span>
-        {f.session?.mark && <em class="tag">{say(`desk.mark_${f.session.mark}`)}</em>}
-        <b title={f.session?.name}>{fitting(f)}</b>
-      </span>
-      <span class="when">
-        {oneCopy(f) && <em class="tag one" title={oneCopy(f)}><Icon name="lost" />{say("desk.one_copy_short")}</em>}
-        {sitting?.closed && <em class="tag"><Icon name="lock" />{say("desk.private_short")}</em>}
-        {inGroup(f) && <em class="tag">{f.session?.rooms[f.room ?? ""]?.name}</em>}
-        <Recorded desk={desk} />
-        <span class="sitting">
-          <span class="yields">{f.fresh ? sitting && (f.session?.host ? whenHeld(sitting) : dayAndPart(sitting)) : say("desk.figures_stopped", { time: moment(heardAt / 1000) })}</span>
-          {f.fresh && <span class="stands">{` · ${told(stage)}`}</span>}
-        </span>
-      </span>
+      <b title={f.session?.name}>{fitting(f)}</b>
+      {f.session?.mark && <SessionBadge label={say(`desk.mark_${f.session.mark}`)} />}
+      {oneCopy(f) && <em class="tag one" title={oneCopy(f)}><Icon name="lost" />{say("desk.one_copy_short")}</em>}
+      {sittingOf(f)?.closed && <em class="tag"><Icon name="lock" />{say("desk.private_short")}</em>}
+      {inGroup(f) && <em class="tag">{f.session?.rooms[f.room ?? ""]?.name}</em>}
+      <Recorded desk={desk} />
+      {!f.fresh && <span>{say("desk.figures_stopped", { time: moment(heardAt / 1000) })}</span>}
     </div>
   );
+}
+
+function LinkTrouble({ desk, f }: { desk: Desk; f: Facts }): JSX.Element | null {
+  const link = linkShown(desk.live.link.value, f.now);
+  if (link.kind === "live") return null;
+  return <button type="button" class="fact" onClick={() => desk.show("devices")}><LinkState link={link} brief /></button>;
 }
 
 /** That it is recorded, or why it is not though it ought to be. */
@@ -104,7 +116,8 @@ function Present({ desk, f }: { desk: Desk; f: Facts }): JSX.Element {
   return (
     <button type="button" class="fact roll" onClick={() => desk.show("people")}>
       <b>{say("desk.present", { count: of(present, total) })}</b>
-      {quorate ? <span class="ok">✓ {told(note)}</span> : <span class={quorate === false ? "loss" : undefined}>{told(note)}</span>}
+      {quorate && <span class="ok">✓ {say("desk.quorate")}</span>}
+      {quorate === false && <span class="loss">{told(note)}</span>}
     </button>
   );
 }
@@ -117,7 +130,6 @@ function Behind({ desk, f }: { desk: Desk; f: Facts }): JSX.Element {
   return (
     <button type="button" class={`fact pace${late ? " late" : ""}`} onClick={() => { desk.wide.value = !desk.wide.value; }}>
       <b>{told(words)}</b>
-      <span>{say("desk.forecast", { time: hour(end / 1000) })}</span>
     </button>
   );
 }
@@ -125,7 +137,7 @@ function Behind({ desk, f }: { desk: Desk; f: Facts }): JSX.Element {
 function Bell({ desk, f }: { desk: Desk; f: Facts }): JSX.Element {
   const count = unanswered(f).length;
   return (
-    <button type="button" class={`fact r bell${count > 0 ? " on" : ""}`} aria-label={say("desk.notices_count", { count })} onClick={() => desk.show("notices")}>
+    <button type="button" class={`fact bell${count > 0 ? " on" : ""}`} aria-label={say("desk.notices_count", { count })} onClick={() => desk.show("notices")}>
       <Icon name="bell" />
       {count > 0 && <b aria-hidden="true">{count}</b>}
     </button>

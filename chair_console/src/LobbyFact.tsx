@@ -1,4 +1,4 @@
-/** The lobby in the header: how many wait, their names from the newest on, and whether this desk can ring. */
+/** The lobby in the header: who waits, from the newest on. An empty lobby is mentioned only if its bell cannot ring. */
 
 import type { JSX } from "preact";
 import { canRing, sound } from "../../hub/client/alarm.ts";
@@ -15,23 +15,18 @@ export function LobbyFact({ desk, f }: { desk: Desk; f: Facts }): JSX.Element {
   const count = waiting.length;
   const names = waiting.map(({ key, name }, place) => [place > 0 && ", ", <bdi key={key} data-waits={key}>{name}</bdi>]);
   const referred = hasLobby(f) && waiting.some(({ key }) => lobby.value[key]?.referred);
-  const [first, second] = count > 0 ? [say(referred ? "desk.door_referred" : "desk.door_waiting", { count }), names] : idleLines(f);
+  const silent = count === 0 && f.fresh && hasLobby(f) && whySilent();
   return (
-    <button type="button" class={`fact r lobby-key${count > 0 ? " on" : ""}`} onClick={() => desk.show(count > 0 && hasLobby(f) ? "lobby" : "afar")}>
-      {count === 0 && <Icon name="door" />}
-      <span aria-live="polite">
-        <b>{count > 0 && <Icon name="door" />}{first}</b>
-        <span>{second}</span>
-      </span>
-    </button>
+    <div class="door" aria-live="polite">
+      {count > 0 && (
+        <button type="button" class="fact lobby-key on" onClick={() => desk.show(hasLobby(f) ? "lobby" : "afar")}>
+          <b>{say(referred ? "desk.door_referred" : "desk.door_waiting", { count })}</b>
+          <span>{names}</span>
+        </button>
+      )}
+      {silent && <span class="fact"><Icon name="door" />{say(silent)}</span>}
+    </div>
   );
-}
-
-/** A bell that would stay silent is named while nobody waits: afterwards the key itself is lit. */
-function idleLines(f: Facts): [string, string] {
-  if (!f.fresh) return [say("desk.door"), say("desk.door_unknown")];
-  const silent = hasLobby(f) && whySilent();
-  return silent ? [say("desk.door_free"), say(silent)] : [say("desk.door"), say("desk.door_empty")];
 }
 
 function whySilent(): Key | undefined {

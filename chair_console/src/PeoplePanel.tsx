@@ -11,7 +11,7 @@ import type { PersonShape } from "../../hub/client/protocol.ts";
 import { of } from "../../hub/client/format.ts";
 import { seatState } from "../../hub/client/parts/seats.ts";
 import { isShutOut } from "../../hub/client/shut-out.ts";
-import { type Desk, EXPLAIN } from "./desk.ts";
+import { type Desk, EXPLAIN, NOT_SPOKEN } from "./desk.ts";
 import { type Facts, groupOf, isHere, seatOf } from "./facts.ts";
 import { attends, shortGroup } from "./lists.ts";
 import { changePlace, endMandate } from "./person-acts.ts";
@@ -45,7 +45,7 @@ export function PeoplePanel({ desk }: { desk: Desk }): JSX.Element {
   const explain = desk.person.value === EXPLAIN;
   const errand = ERRANDS[desk.person.value];
   const filters = explain ? TO_EXPLAIN : FILTERS;
-  const [picked, choose] = useState<Filter | undefined>(undefined);
+  const [picked, choose] = useState<Filter | undefined>(desk.person.value === NOT_SPOKEN ? "not_spoken" : undefined);
   const filter = picked !== undefined && filters.includes(picked) ? picked : filters[0] ?? "all";
   const found = useMemo(() => meant(f, filter, typed), [f.people, f.attendance, f.desk?.not_spoken, filter, typed]);
   const { present = 0, total = 0 } = f.attendance ?? {};

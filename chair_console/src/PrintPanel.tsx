@@ -3,14 +3,10 @@
 import type { JSX } from "preact";
 import { Key } from "../../hub/client/parts/Key.tsx";
 import type { Desk } from "./desk.ts";
-import { papers } from "./printing.ts";
+import { papers, print } from "./printing.ts";
 import { Side } from "./Side.tsx";
 import { offWhileStale } from "./why-not.ts";
 import { say } from "./words.ts";
-
-function print(path: string): void {
-  open(`/office/sessions/${document.body.dataset["served"] ?? ""}/paper/${path}`, "_blank", "popup,width=820,height=640");
-}
 
 export function PrintPanel({ desk }: { desk: Desk }): JSX.Element {
   return (
@@ -18,7 +14,7 @@ export function PrintPanel({ desk }: { desk: Desk }): JSX.Element {
       <div class="rows">
         <p class="about">{say("desk.print_how")}</p>
         <div class="acts">
-          {papers(desk.facts.value).map(({ name, path }) => <Key key={name} {...offWhileStale(desk)} icon="print" onPress={() => print(path)}>{say(name)}</Key>)}
+          {papers(desk.facts.value).map((paper) => <Key key={paper.name} {...offWhileStale(desk)} icon="print" onPress={() => print(paper)}>{say(paper.name)}</Key>)}
         </div>
       </div>
     </Side>

@@ -12,6 +12,7 @@ import { type Facts, nameOf, queueOf } from "./facts.ts";
 import { shortGroup } from "./lists.ts";
 import { candidates, questionActs, registered, stageWords } from "./questioning.ts";
 import { type RowAct, rowActs } from "./queue.ts";
+import { QueueMenu } from "./QueuePanel.tsx";
 import { Side } from "./Side.tsx";
 import { VoterQuestions } from "./VoterQuestions.tsx";
 import { say, told } from "./words.ts";
@@ -24,7 +25,7 @@ export function QuestioningPanel({ desk }: { desk: Desk }): JSX.Element {
   const waiting = registered(f);
   const others = queueOf(f).filter(({ kind }) => kind !== "question");
   return (
-    <Side desk={desk} title={say("desk.questioning")} class="questioning" head={<Raise desk={desk} f={f} />} foot={<Feet desk={desk} f={f} />}>
+    <Side desk={desk} title={say("desk.questioning")} class="questioning" head={<QueueMenu desk={desk} f={f} />} foot={<Feet desk={desk} f={f} />}>
       <Respondent desk={desk} f={f} />
       <div class="rows questions" tabIndex={0} role="group">
         <Round desk={desk} f={f} />
@@ -48,11 +49,6 @@ export function QuestioningPanel({ desk }: { desk: Desk }): JSX.Element {
       </div>
     </Side>
   );
-}
-
-function Raise({ desk, f }: { desk: Desk; f: Facts }): JSX.Element | null {
-  if (!f.fresh || !f.may("RegisterQuestionFor")) return null;
-  return <Key look="plain" onPress={() => desk.show("people")}>{say("desk.find_person")}</Key>;
 }
 
 /** Whose turn it is to answer; another one of the same item is chosen here. */
@@ -132,8 +128,8 @@ function Feet({ desk, f }: { desk: Desk; f: Facts }): JSX.Element {
       {f.may("OpenDebate") && (
         <Key {...off} onPress={() => desk.run({ command: { do: debate ? "CloseDebate" : "OpenDebate" } })}>{say(debate ? "desk.close_debate" : "words.open_debate")}</Key>
       )}
-      {f.may("OpenRegistration") && (
-        <Key {...off} onPress={() => desk.run({ command: { do: registration ? "CloseRegistration" : "OpenRegistration" } })}>{say(registration ? "words.lock_requests" : "desk.open_registration")}</Key>
+      {!registration && f.may("OpenRegistration") && (
+        <Key {...off} onPress={() => desk.run({ command: { do: "OpenRegistration" } })}>{say("desk.open_registration")}</Key>
       )}
     </>
   );

@@ -6,7 +6,7 @@ import { Key } from "../../hub/client/parts/Key.tsx";
 import { Menu, type MenuAct } from "../../hub/client/parts/Menu.tsx";
 import { PersonLine, QueueRow } from "../../hub/client/parts/Rows.tsx";
 import type { QueueShape } from "../../hub/client/protocol.ts";
-import type { Desk } from "./desk.ts";
+import { type Desk, NOT_SPOKEN } from "./desk.ts";
 import { type Facts, nameOf, queueOf, sittingOf, waitingOf } from "./facts.ts";
 import { type RowAct, queueFacts, rowActs, skippedActs, spokenWords } from "./queue.ts";
 import { shortGroup } from "./lists.ts";
@@ -26,7 +26,7 @@ export function QueuePanel({ desk }: { desk: Desk }): JSX.Element {
   const queue = waitingOf(f);
   const acts = (request: QueueShape): RowAct[] => [...rowActs(f, request), ...changePlace(f, request.person)];
   return (
-    <Side desk={desk} title={say("desk.queue")} note={String(queue.length)} head={<Registration desk={desk} f={f} />} foot={listKeys(desk, f)}>
+    <Side desk={desk} title={say("desk.queue")} note={String(queue.length)} head={<QueueMenu desk={desk} f={f} />} foot={listKeys(desk, f)}>
       <div class="rows" tabIndex={0} role="group">
         <ol class="queue">
           {queue.map((request, index) => (
@@ -38,10 +38,10 @@ export function QueuePanel({ desk }: { desk: Desk }): JSX.Element {
           ))}
         </ol>
         {queue.length === 0 && <p class="empty">{say(f.floor?.registration ? "desk.nobody_waits" : "desk.registration_closed")}</p>}
+        <OpenRegistration desk={desk} f={f} />
         <VoterQuestions desk={desk} />
         <NotThere desk={desk} f={f} />
         <Skipped desk={desk} f={f} />
-        <Quiet f={f} />
       </div>
     </Side>
   );
@@ -54,11 +54,21 @@ function resting(desk: Desk, f: Facts): ReturnType<typeof offWhileStale> {
   return offBecause(desk, stage === "suspended" ? "sitting_suspended" : "no_sitting_open");
 }
 
-function Registration({ desk, f }: { desk: Desk; f: Facts }): JSX.Element | null {
-  const open = f.floor?.registration === true;
-  const name = open ? "CloseRegistration" : "OpenRegistration";
-  if (!f.may(name)) return null;
-  return <Key {...resting(desk, f)} look="plain" onPress={() => desk.run({ command: { do: name } })}>{say(open ? "words.lock_requests" : "desk.open_registration")}</Key>;
+export function QueueMenu({ desk, f }: { desk: Desk; f: Facts }): JSX.Element {
+  const count = notHeard(f);
+  const acts: (MenuAct | false)[] = [
+    { id: "find", icon: "search", label: say("desk.find_person"), onAct: () => desk.show("people") },
+    f.fresh && f.floor?.registration === true && f.may("CloseRegistration") && {
+      id: "close", icon: "lock", label: say("words.lock_requests"), onAct: () => desk.run({ command: { do: "CloseRegistration" } }),
+    },
+    count > 0 && { id: "silent", icon: "people", label: say("desk.not_heard_yet", { count }), onAct: () => desk.show("people", NOT_SPOKEN) },
+  ];
+  return <Menu look="bare" label={say("desk.acts_with", { title: say("desk.queue") })} acts={acts.filter((act) => act !== false)} />;
+}
+
+function OpenRegistration({ desk, f }: { desk: Desk; f: Facts }): JSX.Element | null {
+  if (f.floor?.registration || !f.may("OpenRegistration")) return null;
+  return <div class="part"><Key {...resting(desk, f)} onPress={() => desk.run({ command: { do: "OpenRegistration" } })}>{say("desk.open_registration")}</Key></div>;
 }
 
 /** They can't be called, so they have no number; their place is theirs again once the sitting is public. */
@@ -96,19 +106,12 @@ function Skipped({ desk, f }: { desk: Desk; f: Facts }): JSX.Element | null {
   );
 }
 
-/** A hint, not a list: who has not been heard yet in this session. */
-function Quiet({ f }: { f: Facts }): JSX.Element | null {
-  const count = notHeard(f);
-  return count > 0 && f.floor?.registration ? <p class="empty">{say("desk.not_heard_yet", { count })}</p> : null;
-}
-
 function listKeys(desk: Desk, f: Facts): JSX.Element | undefined {
   const debate = f.floor?.debate ? "CloseDebate" : "OpenDebate";
-  if (!(["AskFor", debate, "GiveFloorTo"] as const).some(f.may)) return undefined;
+  if (!([debate, "GiveFloorTo"] as const).some(f.may)) return undefined;
   const off = resting(desk, f);
   return (
     <>
-      {f.may("AskFor") && <Key onPress={() => desk.show("people")}>{say("desk.find_person")}</Key>}
       {f.may(debate) && <Key {...off} onPress={() => desk.run({ command: { do: debate } })}>{say(f.floor?.debate ? "desk.close_debate" : "words.open_debate")}</Key>}
       {f.may("GiveFloorTo") && <Key {...off} onPress={() => desk.run({ open: { is: "explain" } })}>{say("words.call_explanation")}</Key>}
     </>

@@ -21,7 +21,7 @@ export function QuorumLost(props: Props): JSX.Element {
   return (
     <div class="interrupted">
       <div class="halted">
-        {hasClock(vote) && <DrumClock times="vote" size={9} figure={2.5} state="paused" total={Math.max(vote.seconds, halt.seconds) * 1000} remaining={() => halt.seconds * 1000} />}
+        {hasClock(vote) && <DrumClock times="vote" size={9} figure={2.125} state="paused" total={Math.max(vote.seconds, halt.seconds) * 1000} remaining={() => halt.seconds * 1000} />}
         <div>
           <Figures {...props} />
           {!byPeople(vote) && <p class="sub"><b>{vote.pressed}</b>/{issuedIn(vote)} {say(vote.form === "secret" ? "desk.have_cast" : "desk.have_pressed", { count: vote.pressed })}</p>}

@@ -27,6 +27,7 @@ import { QuestioningPanel } from "./QuestioningPanel.tsx";
 import { QueuePanel } from "./QueuePanel.tsx";
 import { AnswersPanel } from "./AnswersPanel.tsx";
 import { ScreenPanel } from "./ScreenPanel.tsx";
+import { LegendPanel } from "./SeatPanel.tsx";
 import { SeriesPanel } from "./SeriesPanel.tsx";
 import { SpeakingPanel } from "./SpeakingPanel.tsx";
 import { VersionsPanel } from "./VersionsPanel.tsx";
@@ -38,7 +39,7 @@ import { useWholeRows } from "./whole-rows.ts";
 const PANELS: Readonly<Record<Exclude<Panel, "phase">, (props: { desk: Desk }) => JSX.Element>> = {
   queue: QueuePanel, people: PeoplePanel, person: PersonPanel, speaking: SpeakingPanel, microphones: MicrophonePanel,
   devices: DevicesPanel, afar: AfarPanel, feed: FeedPanel, notices: NoticesPanel, presiding: PresidingPanel, votes: VotesPanel, series: SeriesPanel, versions: VersionsPanel, groups: GroupsPanel, promises: PromisesPanel, elections: ElectionsPanel, screen: ScreenPanel,
-  keys: KeysPanel, lobby: LobbyPanel, print: PrintPanel, why: WhyPanel,
+  keys: KeysPanel, lobby: LobbyPanel, print: PrintPanel, legend: LegendPanel, why: WhyPanel,
 };
 
 export function RightColumn({ desk }: { desk: Desk }): JSX.Element {

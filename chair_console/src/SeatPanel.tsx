@@ -9,8 +9,10 @@ import type { Desk } from "./desk.ts";
 import { inGroup, nameOf } from "./facts.ts";
 import { planOf } from "../../hub/client/scenes/plan.ts";
 import { membersOf } from "./room.ts";
-import { legendOf, personStates, seatStates } from "./seats.ts";
+import { legendOf, personStates, remoteWords, seatStates, troublesOf } from "./seats.ts";
+import { Side } from "./Side.tsx";
 import { titleFills } from "./Stage.tsx";
+import { say } from "./words.ts";
 
 const NO_SEATS = { hall: [], presidium: [], sites: [] };
 
@@ -18,17 +20,25 @@ export function SeatPanel({ desk }: { desk: Desk }): JSX.Element | null {
   const f = desk.facts.value;
   const phase = desk.phase.value;
   if (titleFills(f, phase)) return null;
+  const troubles = troublesOf(f, phase);
+  const remote = inGroup(f) ? undefined : remoteWords(f);
   return (
     <section class="pn hallplan">
       {inGroup(f) ? <Members desk={desk} /> : <Hall desk={desk} />}
-      <SeatLegend entries={legendOf(f, phase)} />
+      {troubles.length > 0 && <SeatLegend entries={troubles} />}
+      {remote && <Key look="plain" class="line" icon="next" iconLast onPress={() => desk.show("afar")}><span>{remote}</span></Key>}
     </section>
   );
 }
 
+/** What each sign on the plan means in this phase, and how many seats have it. */
+export function LegendPanel({ desk }: { desk: Desk }): JSX.Element {
+  return <Side desk={desk} title={say("desk.legend")}><SeatLegend entries={legendOf(desk.facts.value, desk.phase.value)} /></Side>;
+}
+
 function Hall({ desk }: { desk: Desk }): JSX.Element {
   const f = desk.facts.value;
-  const plan = useMemo(() => (f.plan && f.session ? planOf(f.plan, f.people, f.session) : NO_SEATS), [f.plan, f.people, f.session]);
+  const plan = useMemo(() => (f.plan && f.session ? { ...planOf(f.plan, f.people, f.session), sites: [] } : NO_SEATS), [f.plan, f.people, f.session]);
   return (
     <div class="pl">
       <SeatPlan

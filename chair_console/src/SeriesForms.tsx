@@ -2,6 +2,7 @@
 
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
+import { itemSubject } from "../../hub/client/item-subject.ts";
 import { forRecord } from "../../hub/client/catalogue.ts";
 import type { DraftShape, ItemShape, SeriesShape } from "../../hub/client/protocol.ts";
 import type { Desk } from "./desk.ts";
@@ -48,7 +49,7 @@ export function ConsentForm({ desk }: { desk: Desk }): JSX.Element {
         {all.map((item) => (
           <label class="pick" key={item.id}>
             <input type="checkbox" checked={chosen.includes(item.id)} onChange={() => turn(item.id)} />
-            <span><b>{numberOf(f.agenda, item.id)}</b> {item.title}</span>
+            <span><b>{numberOf(f.agenda, item.id)}</b> {itemSubject(item.title)}</span>
           </label>
         ))}
       </fieldset>

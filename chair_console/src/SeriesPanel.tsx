@@ -1,6 +1,7 @@
 /** Votes that belong together: every issue, draft and amendment with what it came to, and the vote that is next. */
 
 import type { JSX } from "preact";
+import { itemSubject } from "../../hub/client/item-subject.ts";
 import { OutcomeLine } from "../../hub/client/parts/OutcomeMark.tsx";
 import { Key } from "../../hub/client/parts/Key.tsx";
 import { Menu, type MenuAct } from "../../hub/client/parts/Menu.tsx";
@@ -62,7 +63,7 @@ function Part({ desk, f, series, part }: OneProps & { part: DraftShape }): JSX.E
   const facts = [number === undefined ? "" : say("words.item", { number }), out === undefined ? "" : say("words.taken_out_by", { name: nameOf(f, out) })];
   const ask = ofPart(series, part);
   return (
-    <OutcomeLine outcome={part.outcome} out={out !== undefined} title={part.title} note={facts.filter(Boolean).join(" · ")}>
+    <OutcomeLine outcome={part.outcome} out={out !== undefined} title={itemSubject(part.title)} note={facts.filter(Boolean).join(" · ")}>
       <>
         {ask && <Prepare desk={desk} f={f} ask={ask} />}
         {series.open && f.fresh && f.may("TakeOut") && (out === undefined

@@ -29,8 +29,8 @@ export function Speaking({ desk }: { desk: Desk }): JSX.Element | null {
       <div>
         <div class="say">
           <span>{joined([invited || excluded ? ["desk.voice.invited"] : [`desk.speaks.${speech.kind}`, { attempt: speech.attempt }], afar ? placeOf(f, afar) : ""])}</span>
-          {excluded && <span class="live cut"><Icon name="lock" />{say("desk.shut_out")}</span>}
-          {!afar && !excluded && hasRemote(f) && <Heard f={f} speech={speech} />}
+          {excluded && <span class="live"><Icon name="lock" />{say("desk.shut_out")}</span>}
+          {!afar && !excluded && hasRemote(f) && <MicrophoneCut f={f} speech={speech} />}
         </div>
         <div class="name serif">{nameOf(f, speech.person)}</div>
         {(!afar || f.floor?.interrupted) && <div class="sub">{about(f, speech)}</div>}
@@ -76,24 +76,20 @@ function Clock({ desk, speech }: { desk: Desk; speech: SpeechShape }): JSX.Eleme
   const note = !fresh
     ? say("words.clock_as_of", { time: moment(heardAt / 1000) })
     : speech.auto_paused && !isUnbegun(speech) ? say("desk.voice.auto_paused")
-    : <>{say(!running ? stillWord(speech) : speechLeft(speech, at()) > 0 ? "words.clock_left" : "words.clock_over")}<br />{minutes}</>;
+    : !running ? say(stillWord(speech))
+    : speechLeft(speech, at()) > 0 ? minutes : say("words.clock_over");
   return (
     <DrumClock
-      times="speech" size={11.25} figure={3.25} note={note} total={speech.allowed / 1000}
+      times="speech" size={11.25} figure={2.75} note={note} total={speech.allowed / 1000}
       state={running && fresh ? "running" : "paused"}
       remaining={() => speechLeft(speech, at())}
     />
   );
 }
 
-function Heard({ f, speech }: { f: Facts; speech: SpeechShape }): JSX.Element {
-  const open = f.floor?.microphones.open.includes(speech.person);
-  return (
-    <span class={`live${open ? "" : " cut"}`}>
-      <Icon name={open ? "microphone" : "mute"} />
-      {say(open ? "desk.microphone_open" : "desk.microphone_cut")}
-    </span>
-  );
+function MicrophoneCut({ f, speech }: { f: Facts; speech: SpeechShape }): JSX.Element | null {
+  if (f.floor?.microphones.open.includes(speech.person)) return null;
+  return <span class="live"><Icon name="mute" />{say("desk.microphone_cut")}</span>;
 }
 
 function Controls({ desk, speech }: { desk: Desk; speech: SpeechShape }): JSX.Element {

@@ -2,6 +2,7 @@
 
 import type { JSX } from "preact";
 import { Fault, SpeakerLeft } from "./Audibility.tsx";
+import { budget } from "./delay.ts";
 import type { Desk } from "./desk.ts";
 import { type Facts, itemOf, numberOf } from "./facts.ts";
 import { isFault, speakerAfar } from "./hearing.ts";
@@ -9,7 +10,7 @@ import { type Phase, isVoting } from "./phase.ts";
 import { Quiet } from "./Quiet.tsx";
 import { Speaking } from "./Speaking.tsx";
 import { Voting } from "./Voting.tsx";
-import { type Phrase, type Words, say, told } from "./words.ts";
+import { type Words, joined, say, told } from "./words.ts";
 
 /** Letters of a title that leave room for the seats, and that fit the stage at full size. */
 const FITS = { seats: 150, stage: 330 } as const;
@@ -43,7 +44,9 @@ export function Stage({ desk }: { desk: Desk }): JSX.Element {
 function ItemHead({ f, whole }: { f: Facts; whole: boolean }): JSX.Element {
   const item = itemOf(f, f.agenda?.under_way);
   if (item === undefined) return <Head kind={["desk.no_item_under_way"]} title={f.session?.name ?? ""} />;
-  const kind: Phrase = [`desk.item.${item.kind}`];
+  // While nobody speaks, the time stands large below the title.
+  const time = !whole && item.minutes > 0 ? say("words.minutes_used", budget(item.used, item.started_at, item.minutes, f.now)) : "";
+  const kind = joined([[`desk.item.${item.kind}`], time]);
   return <Head number={numberOf(f.agenda, item.id)} kind={kind} title={item.title} folded={!whole} whole={whole} />;
 }
 
@@ -51,7 +54,7 @@ export interface HeadProps {
   number?: number | undefined;
   kind: Words;
   title: string;
-  /** Two lines are enough: nothing is read aloud from here. */
+  /** A few lines are enough: nothing is read aloud from here. */
   folded?: boolean;
   /** Large and uncut, to be read aloud. */
   whole?: boolean;

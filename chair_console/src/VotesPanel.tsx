@@ -1,6 +1,7 @@
 /** The declared and annulled votes of the session, newest first. */
 
 import type { JSX } from "preact";
+import { itemSubject } from "../../hub/client/item-subject.ts";
 import { text } from "../../hub/client/catalogue.ts";
 import { dated } from "../../hub/client/format.ts";
 import { ChoiceMark, Icon } from "../../hub/client/parts/Icon.tsx";
@@ -92,7 +93,7 @@ function VoteRow({ desk, vote, latest }: { desk: Desk; vote: PastVoteShape; late
       <div>
         <div class="nm">{outcomeOf(vote)}{counts}</div>
         <div class="mt">{number !== undefined && `${say("words.item", { number })} · `}{dated(vote.at / 1000)}{vote.reason ? ` · ${vote.reason}` : ""}</div>
-        <p>{vote.title}</p>
+        <p title={vote.title}>{itemSubject(vote.title)}</p>
         {note && <p>{note}</p>}
         {announcement && <p><b>{say("desk.aloud")}:</b> <span class="serif">{announcement}</span></p>}
         {why && <Key look="plain" class="asks" label={say("desk.why_of", { title: vote.title })} onPress={() => desk.tellWhy(why)}>{text("words.why")}</Key>}

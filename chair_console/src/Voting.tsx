@@ -174,7 +174,7 @@ function Clock({ desk, f, vote }: VoteProps): JSX.Element {
   const seconds = Math.round((clock?.total ?? 0) / 1000);
   return (
     <DrumClock
-      times="vote" size={9.75} figure={2.75} total={seconds * 1000} state={f.fresh ? "running" : "paused"}
+      times="vote" size={9.75} figure={2.25} total={seconds * 1000} state={f.fresh ? "running" : "paused"}
       remaining={() => clock?.left(desk.live.now.value) ?? 0}
       note={f.fresh ? say("words.clock_within_seconds", { seconds }) : say("words.clock_as_of", { time: moment(heardAt / 1000) })}
     />

@@ -40,6 +40,7 @@ export type Opened =
   | { readonly is: "relief"; readonly name?: string; readonly post?: string; readonly item?: string | undefined }
   | { readonly is: "committee"; readonly proposing?: { readonly item: string | undefined } }
   | ElectionForm
+  | { readonly is: "printBallots"; readonly step: string }
   | { readonly is: "round" | "seal" }
   | { readonly is: "conclude" | "saveNote" | "saveHands" | "papers" | "changePerson" }
   | { readonly is: "scene" | "present" | "manual" | "suspend" | "count" | "persons" | "consent" | "explain" };

@@ -15,6 +15,7 @@ import { type Facts, type Shown, SECOND } from "./facts.ts";
 import { type Feed, createFeed } from "./feed.ts";
 import { createPassed } from "./passed.ts";
 import { type Phase, phaseOf } from "./phase.ts";
+import { ballotPapers, print } from "./printing.ts";
 import { warily } from "./privacy.ts";
 import { outcomeText } from "./words.ts";
 import { type Explained, explain } from "../../hub/client/why.ts";
@@ -22,10 +23,12 @@ import type { Outcome } from "../../hub/client/asks.ts";
 
 /** What stands in the right column: the list the moment is about, or what was chosen instead. */
 export type Panel =
-  | "phase" | "queue" | "people" | "person" | "speaking" | "microphones" | "devices" | "afar" | "lobby" | "feed" | "notices" | "presiding" | "votes" | "series" | "versions" | "groups" | "promises" | "elections" | "keys" | "print" | "screen" | "why";
+  | "phase" | "queue" | "people" | "person" | "speaking" | "microphones" | "devices" | "afar" | "lobby" | "feed" | "notices" | "presiding" | "votes" | "series" | "versions" | "groups" | "promises" | "elections" | "keys" | "print" | "screen" | "legend" | "why";
 
 /** The panel `people` chooses whom to call for an explanation. */
 export const EXPLAIN = "explain";
+/** The panel `people` lists those who have not spoken. */
+export const NOT_SPOKEN = "not_spoken";
 /** What the panel `people` chooses somebody for. */
 export type Errand = typeof EXPLAIN | "home" | "mandate";
 
@@ -178,6 +181,10 @@ export function createDesk(live: Live): Desk {
         const number = live.welcome.peek()?.session;
         return location.assign(facts.peek().session?.host ? `/office/meetings/${number}` : `/office/sessions/${number}/minutes`);
       }
+      case "printBallots":
+        // If the browser blocks the window, the step stays on the gold key.
+        if (print(ballotPapers(facts.peek()))) passed.add(what.step);
+        return;
       case "changePerson": return location.assign(changePersonPath(facts.peek(), live.welcome.peek()?.session));
       case "saveNote": return withNoteForm((form) => form?.querySelector<HTMLElement>("[type=submit]")?.click());
       case "saveHands": {

@@ -3,7 +3,8 @@
 import { hour, moment } from "../../hub/client/format.ts";
 import type { IconName } from "../../hub/client/parts/Icon.tsx";
 import type { VoiceShape } from "../../hub/client/protocol.ts";
-import { type Facts, SECOND, isExcluded, nameOf, personOf } from "./facts.ts";
+import { roundOf } from "../../hub/client/questioning.ts";
+import { type Facts, SECOND, isExcluded, nameOf, nextToSpeak, personOf } from "./facts.ts";
 import type { Phrase } from "./words.ts";
 
 export interface Speaker extends VoiceShape {
@@ -71,7 +72,7 @@ export function isWallExcluded(f: Facts): boolean {
   return isExcluded(f, "room/hall");
 }
 
-/** What is wrong with the wall while it matters, and its cure. */
+/** What is wrong with the wall while anybody attends from afar, and its cure. */
 export function wallTrouble(f: Facts): readonly [what: Phrase, cure: Phrase] | undefined {
   const { audibility } = f;
   if (!audibility?.needed) return undefined;
@@ -84,6 +85,17 @@ export function wallTrouble(f: Facts): readonly [what: Phrase, cure: Phrase] | u
   if (loudspeaker === "unknown" && f.connectionsUnknown) return undefined;
   if (loudspeaker !== "plays") return [[loudspeaker === "unknown" ? "words.wall_unproven" : "words.wall_silent"], [`words.wall_cure_${loudspeaker}`]];
   return frozen.length > 0 ? [["words.wall_frozen"], ["words.wall_cure_unconnected"]] : undefined;
+}
+
+/** Return the wall's trouble if this desk should be told unasked: a technician's always, another when a remote speaker has the floor or is next. */
+export function wallWarning(f: Facts): ReturnType<typeof wallTrouble> {
+  // The stage names this fault itself, with its cure.
+  if (speakerAfar(f)?.state === "loudspeaker") return undefined;
+  const isRemote = (person: string | undefined): boolean => person !== undefined && f.session?.rooms[roomOf(f, person)]?.kind === "remote";
+  const toAsk = roundOf(f.questioning).find(({ stage }) => stage === "registered");
+  const speakers = [f.floor?.speech?.person, nextToSpeak(f)?.person, toAsk?.person, f.questioning?.respondent];
+  const matters = f.own?.roles.includes("technician") || speakers.some(isRemote);
+  return matters ? wallTrouble(f) : undefined;
 }
 
 /** The operator of somebody's room has said that its microphone is ready. */

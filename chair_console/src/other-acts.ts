@@ -1,4 +1,4 @@
-/** "Việc khác": all that this desk may do, in four groups. What can't be done now keeps its place and says why. */
+/** "Việc khác": all that this desk may do, in five groups, and the closing apart. What can't be done now keeps its place and says why. */
 
 import { find, fold } from "../../hub/client/names.ts";
 import type { IconName } from "../../hub/client/parts/Icon.tsx";
@@ -55,9 +55,7 @@ function ofSitting(f: Facts): Listed {
   const discussed = room?.item === undefined ? room?.ended : undefined;
   return [
     decides(f, "ChangeResumption") && breaking(f),
-    decides(f, "CloseSitting") && act("close", "desk.close_sitting", "leave", endSlot(f)),
     decides(f, "DecidePrivacy") && privacy(f),
-    inCouncilHall(f) ? act("presiding", "desk.change_person", "people", { does: CHANGE_PERSON }) : panel("presiding", "desk.hand_over", "people"),
     act("agenda", "desk.agenda", "agenda", { does: { wide: true } }),
     !inGroup(f) && panel("versions", "words.versions", "page"),
     f.may("FinishItem") && act("finish", "desk.finish_item", "done", or(item !== undefined && endingItem(f, { do: "FinishItem", item }), "desk.no_item_under_way")),
@@ -107,19 +105,29 @@ function ofVotes(f: Facts, phase: Phase): Listed {
   ];
 }
 
-function ofDelegates(f: Facts): Listed {
+function ofSpeaking(f: Facts): Listed {
   const speech = f.floor?.speech;
   const round = f.questioning?.round;
   return [
-    panel("people", "desk.attendance", "people"),
     panel("queue", "desk.queue", "hand"),
     f.may("GiveFloorTo") && act("explain", "desk.call_to_explain", "call", { does: { open: { is: "explain" } } }),
     f.may("EndSpeech") && act("end", "desk.end_speech", "done", or(speech && { command: { do: "EndSpeech", speech: speech.id } }, "desk.off.no_speech")),
-    decides(f, "AttendFromHome") && act("home", "desk.to_home", "home", { does: { panel: "people", errand: "home" } }),
-    decides(f, "AttendFromHome") && act("mandate", "desk.end_mandate", "leave", or(f.may("EndMandate") && { panel: "people", errand: "mandate" }, "desk.off.secretary")),
     panel("speaking", "desk.speaking_times", "clock"),
     panel("promises", "desk.promises", "agenda"),
     decides(f, "FinishRound") && act("round", "desk.finish_round", "page", or(round && !round.finished && { command: { do: "FinishRound", round: round.id, rest_in_writing: true } }, "desk.off.no_round")),
+  ];
+}
+
+function ofAttendance(f: Facts): Listed {
+  const on = !f.session?.simulation;
+  return [
+    panel("people", "desk.attendance", "people"),
+    panel("afar", "desk.afar", "door"),
+    inCouncilHall(f) ? act("presiding", "desk.change_person", "people", { does: CHANGE_PERSON }) : panel("presiding", "desk.hand_over", "people"),
+    decides(f, "AttendFromHome") && act("home", "desk.to_home", "home", { does: { panel: "people", errand: "home" } }),
+    decides(f, "AttendFromHome") && act("mandate", "desk.end_mandate", "leave", or(f.may("EndMandate") && { panel: "people", errand: "mandate" }, "desk.off.secretary")),
+    f.session?.demonstration === true && f.may("SwitchSimulation")
+      && act("simulation", on ? "desk.simulate" : "desk.stop_simulating", "people", { does: { command: { do: "SwitchSimulation", on } } }),
   ];
 }
 
@@ -132,18 +140,14 @@ export function presenting(f: Facts): Offer<Doing> {
 }
 
 function ofHall(f: Facts): Listed {
-  const on = !f.session?.simulation;
   return [
     panel("microphones", "desk.microphones", "microphone"),
-    panel("afar", "desk.afar", "door"),
     f.may("ShowScene") && act("scene", "desk.hall", "screen", { does: { open: { is: "scene" } } }),
     mayPresent(f) && act("present", "desk.present_document", "page", presenting(f)),
     f.own?.roles.includes("technician") === true && panel("feed", "desk.feed", "microphone"),
     panel("devices", "desk.devices", "link"),
     panel("notices", "desk.notices", "bell"),
     panel("screen", "desk.this_screen", "screen"),
-    f.session?.demonstration === true && f.may("SwitchSimulation")
-      && act("simulation", on ? "desk.simulate" : "desk.stop_simulating", "people", { does: { command: { do: "SwitchSimulation", on } } }),
   ];
 }
 
@@ -165,9 +169,14 @@ function applies(f: Facts, { id }: OtherAct): boolean {
 export function otherActs(f: Facts, phase: Phase): readonly ActGroup[] {
   const group = (title: Key, listed: Listed): ActGroup => ({ title, acts: listed.flatMap((one) => (one && applies(f, one) ? [f.fresh ? one : cutOff(one)] : [])) });
   return [
-    group("desk.acts_sitting", ofSitting(f)), group("desk.acts_votes", ofVotes(f, phase)),
-    group("desk.acts_delegates", ofDelegates(f)), group("desk.acts_hall", ofHall(f)),
+    group("desk.acts_sitting", ofSitting(f)), group("desk.acts_speaking", ofSpeaking(f)), group("desk.acts_votes", ofVotes(f, phase)),
+    group("desk.acts_attendance", ofAttendance(f)), group("desk.acts_hall", ofHall(f)),
   ];
+}
+
+/** Return the act that ends the sitting or the session, for a desk that may. It belongs to no group. */
+export function closingAct(f: Facts): OtherAct | undefined {
+  return decides(f, "CloseSitting") ? { ...endSlot(f), id: "close", icon: "leave", danger: true } : undefined;
 }
 
 /** Other words for an act: they stand under its name, and find it. */
@@ -175,7 +184,7 @@ export function alsoCalled({ id }: OtherAct): string {
   return say(`desk.also.${id}`);
 }
 
-const SOUGHT = ["agenda", "annul", "people", "personnel", "prepare", "presiding", "print", "queue", "series", "suspend"] as const;
+const SOUGHT = ["agenda", "annul", "close", "people", "personnel", "prepare", "presiding", "print", "queue", "series", "suspend"] as const;
 
 /** Words that find an act, and have no room under its name. */
 function alsoSought({ id }: OtherAct): readonly string[] {
@@ -183,11 +192,11 @@ function alsoSought({ id }: OtherAct): readonly string[] {
 }
 
 /** What a few letters mean, without marks; exact names come first, and an act's own name before its other words. */
-export function actsFound(groups: readonly ActGroup[], typed: string): readonly OtherAct[] {
+export function actsFound(acts: readonly OtherAct[], typed: string): readonly OtherAct[] {
   const asked = fold(typed.trim());
   if (asked === "") return [];
   const names = (one: OtherAct): string[] => [told(one.label), ...alsoCalled(one).split(", "), ...alsoSought(one)];
-  const hits = groups.flatMap(({ acts }) => acts).filter((one) => find([one], typed, () => names(one).join(" ")).length > 0);
+  const hits = acts.filter((one) => find([one], typed, () => names(one).join(" ")).length > 0);
   const rank = (one: OtherAct): number => {
     const label = fold(told(one.label));
     const inLabel = find([label], typed, String).length > 0;

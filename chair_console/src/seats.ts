@@ -1,11 +1,15 @@
 /** The hall as whoever presides sees it: the hub's plan, and what each seat shows in this phase. */
 
+import { of } from "../../hub/client/format.ts";
+import { HOME } from "../../hub/client/media/party.ts";
 import { type Seat, type SeatFacts, type SeatKind, type SeatPhase, type SeatState, seatState } from "../../hub/client/parts/seats.ts";
+import { siteName } from "../../hub/client/scenes/plan.ts";
 import { isShutOut } from "../../hub/client/shut-out.ts";
 import { type Shown, type Facts, inGroup, isHere, personOf, waitingOf } from "./facts.ts";
+import { roomOf } from "./hearing.ts";
 import type { Phase } from "./phase.ts";
 import { membersOf, rollOf } from "./room.ts";
-import { say } from "./words.ts";
+import { joined, say } from "./words.ts";
 
 /** What the seats tell in this phase; who has dropped a secret ballot is not told to everybody at the desk. */
 export function seatPhase(f: Shown, phase: Phase): SeatPhase {
@@ -87,4 +91,26 @@ export function legendOf(f: Facts, phase: Phase): readonly Legend[] {
     if (kind === "lost" && f.connectionsUnknown) return { state, count: say("desk.unknown_count") };
     return { state, count: known[kind] ?? count(kind) };
   });
+}
+
+/** Return the lines of the legend that tell of a fault. Only those stand under the plan. */
+export function troublesOf(f: Facts, phase: Phase): readonly Legend[] {
+  return legendOf(f, phase).filter(({ state, count }) => (state.kind === "lost" || state.kind === "shut_out") && count !== 0);
+}
+
+/** More remote rooms than this are added up, so that no name is cut. */
+const MOST_NAMED = 3;
+
+/** Say in one line how many delegates attend in each remote room and at home, if any belong there. */
+export function remoteWords(f: Facts): string | undefined {
+  const remote = membersOf(f).map(({ id }) => ({ room: roomOf(f, id), here: isHere(f, id) })).filter(({ room }) => f.session?.rooms[room]?.kind === "remote");
+  const atHome = remote.filter(({ room, here }) => room === HOME && here).length;
+  const inRooms = remote.filter(({ room }) => room !== HOME);
+  const rooms = [...new Set(inRooms.map(({ room }) => room))];
+  const present = (people: typeof remote): string => of(people.filter(({ here }) => here).length, people.length);
+  const named = rooms.length > MOST_NAMED
+    ? [say("desk.remote_rooms", { count: rooms.length, present: present(inRooms) })]
+    : rooms.map((id) => `${siteName(f.session?.rooms[id]?.name ?? id)} ${present(inRooms.filter(({ room }) => room === id))}`);
+  const places = joined([...named, atHome > 0 ? say("desk.remote_home", { count: atHome }) : ""]);
+  return places === "" ? undefined : say("desk.remote_places", { places });
 }

@@ -4,12 +4,12 @@ import { typing } from "../../hub/client/reload.ts";
 import { keyboardTaken } from "../../hub/client/parts/focus.ts";
 import type { Desk } from "./desk.ts";
 import { type KeyAct, keyAct } from "./keys.ts";
-import { undoOffer } from "./slots.ts";
+import { undoable } from "./slots.ts";
 
 function act(desk: Desk, what: KeyAct): void {
   const f = desk.facts.value;
   const speech = f.floor?.speech;
-  const undo = undoOffer(f);
+  const undo = undoable(f);
   if (typeof what === "object") return openRow(what.row);
   switch (what) {
     case "close":
@@ -24,7 +24,7 @@ function act(desk: Desk, what: KeyAct): void {
       if (speech && f.may("CutMicrophone")) desk.run({ command: { do: "CutMicrophone", person: speech.person } });
       return;
     case "undo":
-      if ("does" in undo) desk.run(undo.does);
+      if (undo) desk.run({ command: { do: "Undo", number: undo.number } });
   }
 }
 

@@ -1,9 +1,8 @@
-/** The keys that always stand on the desk edge: what each says and does just now, or why it rests. */
+/** Break, closing and undo: what each says and does just now, or why it rests. */
 
-import type { CommandName } from "../../hub/client/protocol.ts";
+import type { CommandName, UndoShape } from "../../hub/client/protocol.ts";
 import { type Doing, closeSession, closeSitting } from "./asking.ts";
 import { type Facts, MINUTE, inGroup, isLastSitting, sittingOf } from "./facts.ts";
-import { forChair } from "./room.ts";
 import type { Phrase } from "./words.ts";
 
 export type Offer<D = Doing> = { readonly does: D } | { readonly off: Phrase };
@@ -59,11 +58,9 @@ export function breakSlot(f: Facts): Slot {
 /** Only whoever did these, or presides, takes them back. */
 const OWN_TO_UNDO: ReadonlySet<string> = new Set(["ItemStarted", "ItemFinished", "VotePrepared", "SittingSuspended"]);
 
-export function undoOffer(f: Facts): Offer {
+/** Return the act that this desk can take back just now. */
+export function undoable(f: Facts): UndoShape | undefined {
   const undo = f.desk?.undo;
-  if (!f.fresh) return { off: ["desk.nothing_is_sent"] };
-  if (!f.may("Undo")) return { off: forChair(f) };
-  if (undo === undefined || undo.until <= f.now) return { off: ["desk.off.undo"] };
-  if (OWN_TO_UNDO.has(undo.act) && undo.actor !== f.own?.person && !f.may("StartItem")) return { off: forChair(f) };
-  return { does: { command: { do: "Undo", number: undo.number } } };
+  if (!f.fresh || !f.may("Undo") || undo === undefined || undo.until <= f.now) return undefined;
+  return OWN_TO_UNDO.has(undo.act) && undo.actor !== f.own?.person && !f.may("StartItem") ? undefined : undo;
 }

@@ -5,7 +5,7 @@ import type { EntryShape, HaltShape, RefusalReason, VotePart } from "../../hub/c
 import { boxOf } from "../../hub/client/scenes/box-facts.ts";
 import { aboutOf } from "../../hub/client/series.ts";
 import type { Why } from "../../hub/client/why.ts";
-import { type NextAct, DUE, NOT_DUE } from "./act.ts";
+import { type NextAct, DUE, NOT_DUE, STEP } from "./act.ts";
 import { type Doing, annulHalted } from "./asking.ts";
 import { toDeclaring } from "./box/declaring.ts";
 import type { BoxLead } from "./box/lead.ts";
@@ -18,6 +18,7 @@ import { countsInline, deviceWarning, repeatByHands } from "./hands.ts";
 import { connectionWarning } from "./lists.ts";
 import { whoSees } from "./middle.ts";
 import type { Phase } from "./phase.ts";
+import { mayPrint } from "./printing.ts";
 import { voteAgainOrWarn } from "./vote-again.ts";
 import type { Phrase } from "./words.ts";
 
@@ -41,7 +42,7 @@ function usualAct(f: Facts, phase: Phase): NextAct | undefined {
   const { vote } = f;
   if (vote === undefined) return undefined;
   switch (phase) {
-    case "ready": return opening(f, vote);
+    case "ready": return boardMissing(f, vote) ? choosingBoard(f, vote) : printing(f, vote) ?? opening(f, vote);
     case "open": return byPeople(vote) ? countingOf(f, vote) : closing(f, vote);
     // After the hub was away three equal keys stand in the middle, none of them gold.
     case "interrupted": return vote.halt && halted(f, vote, vote.halt);
@@ -60,8 +61,17 @@ function waiting(act: string, label: Phrase, bold: Phrase, reason: RefusalReason
   return { mode: "locked", act, label, small: NOT_DUE, bold, why: { reason } };
 }
 
+/** Offer the ballot papers until this desk has opened them or skipped the step. A body's meeting has none to print. */
+function printing(f: Facts, vote: VotePart): NextAct | undefined {
+  const step = `${STEP}print:${vote.id}`;
+  if (vote.form !== "paper" || f.session?.host || !mayPrint(f) || f.passedOver?.has(step)) return undefined;
+  return {
+    mode: "now", act: step, icon: "print", label: ["desk.step.print_ballots"], reason: ["desk.roll", { count: vote.present }],
+    small: DUE, bold: ["desk.step_why.print_ballots"], does: { open: { is: "printBallots", step } },
+  };
+}
+
 function opening(f: Facts, vote: VotePart): NextAct {
-  if (boardMissing(f, vote)) return choosingBoard(f, vote);
   const missing = vote.quorum - vote.present;
   const blocked = missing > 0 && f.desk?.preparing.quorum !== false;
   const does: Doing = { command: { do: "OpenVote", vote: vote.id } };

@@ -39,7 +39,9 @@ test("a paper ballot without a committee is not opened: the council votes on one
   assert.deepEqual(nextAct(before)?.label, ["desk.step.counting_board"]);
   const chosen = moment({ vote: ballot(), votes: votes(past("b1")) });
   assert.deepEqual(nextAct(chosen)?.does, { open: { is: "committee" } });
-  assert.equal(nextAct(moment({ vote: ballot(), desk: counts("A3", "A4", "A5") }))?.act, "open:v1");
+  const ready = moment({ vote: ballot(), desk: counts("A3", "A4", "A5") });
+  assert.equal(nextAct(ready)?.act, "step:print:v1");
+  assert.equal(nextAct({ ...ready, passedOver: new Set(["step:print:v1"]) })?.act, "open:v1");
 });
 
 test("an electronic ballot, and a council that asks for none, need no committee", () => {

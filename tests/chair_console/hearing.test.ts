@@ -2,11 +2,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Facts } from "../../chair_console/src/facts.ts";
-import { chain, isOnCamera, speakerAfar, wallTrouble } from "../../chair_console/src/hearing.ts";
+import { chain, isOnCamera, speakerAfar, wallTrouble, wallWarning } from "../../chair_console/src/hearing.ts";
 import { nextAct } from "../../chair_console/src/next-act.ts";
 import { queueFacts } from "../../chair_console/src/queue.ts";
 import type { Audibility, VoiceShape } from "../../hub/client/protocol.ts";
-import { MINUTE, NINE, SECOND, floor, moment, request, speech } from "./moments.ts";
+import { MINUTE, NINE, SECOND, floor, moment, request, session, speech } from "./moments.ts";
 
 const SPEECH = speech({ ends_at: NINE + MINUTE });
 const PARTY = `person/${SPEECH.person}`;
@@ -70,6 +70,19 @@ test("the wall's trouble is told only where somebody is afar", () => {
   assert.equal(wallTrouble(afar("heard")), undefined);
   assert.equal(wallTrouble(afar("heard", 0, { loudspeaker: "blocked", needed: false })), undefined);
   assert.deepEqual(wallTrouble(afar("heard", 0, { frozen: [PARTY] }))?.[0], ["words.wall_frozen"]);
+});
+
+test("a silent wall warns the chair only when a remote speaker has the floor or is next, and the technician always", () => {
+  const { attendance } = moment();
+  const silent: Partial<Facts> = {
+    audibility: { say: "audibility", loudspeaker: "blocked", needed: true, voices: {} },
+    session: session("open", { rooms: { site: { id: "site", name: "Điểm cầu", kind: "remote" } } }),
+    attendance: { ...attendance!, people: { ...attendance?.people, A4: { kind: "online", at: NINE, room: "site", how: "card" } } },
+  };
+  const [remote, inHall] = [request("r1", "A4"), request("r2", "A3")];
+  const floors = [floor(), floor([inHall, remote]), floor([remote, inHall]), floor([], { speech: speech({ person: "A4" }) })];
+  assert.deepEqual(floors.map((one) => wallWarning(moment({ ...silent, floor: one }))?.[0][0]), [undefined, undefined, "words.wall_silent", "words.wall_silent"]);
+  assert.deepEqual(wallWarning(moment(silent, ["technician"]))?.[0], ["words.wall_silent"]);
 });
 
 test("the queue says first that a room is ready", () => {

@@ -73,9 +73,38 @@ async def skip_hands(page: Page) -> None:
 
 
 async def other(page: Page, words: str) -> None:
-    """Take something from "Việc khác"."""
-    await page.locator(".edge .menu > button").click()
+    """Find something in "Việc khác" and take it."""
+    await find_other(page, words)
     await page.get_by_role("menuitem").filter(has=page.get_by_text(words, exact=True)).click()
+
+
+async def find_other(page: Page, words: str) -> None:
+    """Open "Việc khác" and type into its search."""
+    await page.locator(".edge .menu > button").click()
+    await page.locator(".others input").fill(words)
+
+
+async def end_sitting(page: Page) -> None:
+    """Press the last key of "Việc khác", which ends the sitting or closes the session."""
+    await page.locator(".edge .menu > button").click()
+    await page.locator(".others .last button").click()
+
+
+async def from_menu(page: Page, within: str, words: str) -> None:
+    """Take something from the "⋯" of the header (`.top`) or of the right column (`.side .ph`)."""
+    await page.locator(f"{within} .menu > button").click()
+    await page.get_by_role("menuitem", name=words).click()
+
+
+async def unfold_hall(page: Page) -> None:
+    """Show the wall's preview and its keys."""
+    await page.locator(".hall > button[aria-expanded=false]").click()
+
+
+async def skip_printing(page: Page) -> None:
+    """Pass over the offer to print the ballot papers."""
+    await settled(page, "In phiếu")
+    await page.get_by_role("button", name="Bỏ qua gợi ý").click()
 
 
 async def says(page: Page, words: str) -> None:

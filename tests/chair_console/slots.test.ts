@@ -5,16 +5,16 @@ import { signal } from "@preact/signals";
 import { watchLobby } from "../../chair_console/src/lobby.ts";
 import type { Facts } from "../../chair_console/src/facts.ts";
 import { nextAct } from "../../chair_console/src/next-act.ts";
-import { actsFound, otherActs } from "../../chair_console/src/other-acts.ts";
+import { actsFound, closingAct, otherActs } from "../../chair_console/src/other-acts.ts";
 import { phaseOf } from "../../chair_console/src/phase.ts";
 import { papers } from "../../chair_console/src/printing.ts";
-import { legendOf, personStates } from "../../chair_console/src/seats.ts";
-import { type Offer, breakSlot, endSlot, undoOffer } from "../../chair_console/src/slots.ts";
+import { legendOf, personStates, remoteWords, troublesOf } from "../../chair_console/src/seats.ts";
+import { type Offer, breakSlot, endSlot, undoable } from "../../chair_console/src/slots.ts";
 import { told } from "../../chair_console/src/words.ts";
 import { DESK, MINUTE, NINE, floor, moment, request, session, sitting, speech, vote } from "./moments.ts";
 
 const came = (offer: Offer<unknown> | undefined): unknown => offer && ("off" in offer ? offer.off[0] : offer.does);
-const acts = (f: Facts) => otherActs(f, phaseOf(f)).flatMap((group) => group.acts);
+const acts = (f: Facts) => [...otherActs(f, phaseOf(f)).flatMap((group) => group.acts), closingAct(f) ?? []].flat();
 const act = (f: Facts, id: string): unknown => came(acts(f).find((one) => one.id === id));
 
 test("a break is one press, and five minutes more count from its end or from now", () => {
@@ -33,7 +33,39 @@ test("a key that rests knows why", () => {
     assert.equal(came(slot(moment({ fresh: false }))), "desk.nothing_is_sent");
     assert.equal(came(slot(moment({ session: session("planned") }))), "desk.not_opened");
   }
-  assert.equal(came(undoOffer(moment({ desk: { ...DESK, undo: { number: 9, act: "FloorGiven", until: NINE, actor: "A1" } } }))), "desk.off.undo");
+});
+
+test("undo is offered only while it is possible", () => {
+  const until = (time: number): Partial<Facts> => ({ desk: { ...DESK, undo: { number: 9, act: "ItemStarted", until: time, actor: "A5" } } });
+  assert.equal(undoable(moment(until(NINE + 1)))?.number, 9);
+  for (const f of [moment(until(NINE)), moment({ ...until(NINE + 1), fresh: false }), moment(until(NINE + 1), ["secretary"])]) assert.equal(undoable(f), undefined);
+});
+
+test("closing is in no group, and is found by either of its names", () => {
+  assert.ok(otherActs(moment(), "item").every((group) => group.acts.every(({ id }) => id !== "close")));
+  for (const typed of ["be mac", "ket thuc phien"]) assert.equal(actsFound(acts(moment()), typed)[0]?.id, "close");
+});
+
+test("gold offers the ballot papers before a paper vote, once, to whoever may print", () => {
+  const paper = { vote: vote("prepared", { form: "paper" }) };
+  const step = nextAct(moment(paper));
+  assert.deepEqual([step?.mode, step?.does], ["now", { open: { is: "printBallots", step: step?.act } }]);
+  assert.equal(nextAct(moment(paper, ["secretary"]))?.act, step?.act);
+  const passedOver = new Set([step?.act ?? ""]);
+  for (const f of [moment({ ...paper, passedOver }), moment({ vote: vote("prepared") }), moment(paper, ["technician"])]) assert.match(nextAct(f)?.act ?? "", /^open:v1/u);
+  assert.equal(nextAct(moment({ vote: vote("prepared", { form: "paper", id: "v2" }), passedOver }))?.icon, "print");
+});
+
+test("under the plan stand only faults, and each remote room with its whole name", () => {
+  assert.deepEqual([troublesOf(moment(), "item"), remoteWords(moment())], [[], undefined]);
+  assert.deepEqual(troublesOf(moment({ lost: { A2: NINE } }), "item"), [{ state: { kind: "lost" }, count: 1 }]);
+  const placed = (...places: string[]): string | undefined => {
+    const rooms = Object.fromEntries(places.map((id) => [id, { id, name: `Điểm cầu xã Đông Sơn Thượng ${id}`, kind: "remote" as const }]));
+    const people = Object.fromEntries(places.map((room, at) => [`A${at + 2}`, { kind: at === 1 ? "absent_excused" : "online", at: NINE, room, how: "clerk" } as const]));
+    return remoteWords(moment({ session: session("open", { rooms }), attendance: { ...moment().attendance!, people } }));
+  };
+  assert.equal(placed("a", "a", "home"), "Dự từ xa: xã Đông Sơn Thượng a 1/2 · tại nhà 1");
+  assert.equal(placed("a", "b", "c", "d"), "Dự từ xa: 4 điểm cầu 3/4");
 });
 
 test("only in the last sitting does the end key close the session", () => {
@@ -75,15 +107,13 @@ test("a demonstration can be emptied of its simulated delegates", () => {
 
 test("acts are found by the chair's own words, with marks or without", () => {
   const meant = { nghi: "suspend", "tạm dừng": "suspend", dừng: "close", "BE MAC": "close", vang: "people", ốm: "home", in: "votes", "phieu giay": "count", xyz: undefined, " ": undefined };
-  for (const [typed, id] of Object.entries(meant)) assert.equal(actsFound(otherActs(moment(), "item"), typed)[0]?.id, id, typed);
+  for (const [typed, id] of Object.entries(meant)) assert.equal(actsFound(acts(moment()), typed)[0]?.id, id, typed);
 });
 
 test("an act's own name counts before the other words for an act", () => {
-  const listed = otherActs(moment(), "item");
   const keys = { id: "keys", label: ["desk.box.keys"], icon: "lock", does: { panel: "keys" } } as const;
-  const groups = [{ title: "desk.acts_votes", acts: [keys] } as const, ...listed];
   const meant = { huy: "annul", HUỶ: "annul", "huy ket qua": "annul", "huy khoa": "keys", "bieu quyet lai": "repeat" };
-  for (const [typed, id] of Object.entries(meant)) assert.equal(actsFound(groups, typed)[0]?.id, id, typed);
+  for (const [typed, id] of Object.entries(meant)) assert.equal(actsFound([keys, ...acts(moment())], typed)[0]?.id, id, typed);
 });
 
 test("the door rings once for each arrival", () => {

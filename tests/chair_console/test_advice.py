@@ -16,7 +16,15 @@ from hub.meeting.state.meeting import Item
 from hub.meeting.votes.vote_end import CloseVote
 from hub.meeting.votes.vote_results import AnnulVote
 from tests.chair_console.chamber import OPENED, PRESENT, present
-from tests.chair_console.page import gold, other, press_gold, settled, skip_hands, sound
+from tests.chair_console.page import (
+    end_sitting,
+    gold,
+    other,
+    press_gold,
+    settled,
+    skip_hands,
+    sound,
+)
 from tests.delegate_ui.sitting import CHAIR, RESOLUTION_TITLE, SITTING, council
 
 if TYPE_CHECKING:
@@ -84,7 +92,7 @@ async def test_the_closing_question_lists_what_is_open_and_leads_there(chamber: 
     page = await at_the_draft(chamber, "dark")
     await chamber.ask(CHAIR, StartItem(item="i2"))
     await settled(page, "Ghi chức vụ cần bầu")
-    await other(page, "Kết thúc phiên họp")
+    await end_sitting(page)
     question = page.get_by_role("dialog", name="Kết thúc phiên họp sáng")
     await question.get_by_text("Còn 4 việc chưa xong").wait_for()
     assert await question.locator("li small").all_inner_texts() == [
@@ -97,7 +105,7 @@ async def test_the_closing_question_lists_what_is_open_and_leads_there(chamber: 
     await sound(page, "advice-closing")
     await question.get_by_role("button", name="Đến mục này").first.click()
     await settled(page, "Biểu quyết toàn văn dự thảo")
-    await other(page, "Kết thúc phiên họp")
+    await end_sitting(page)
     await question.get_by_role("button", name="Vẫn bế mạc, ghi 4 việc").click()
     await page.locator(".stage").get_by_text("Kỳ họp đã bế mạc").wait_for()
     assert await page.locator(".ag.done").count() == 0
@@ -105,17 +113,17 @@ async def test_the_closing_question_lists_what_is_open_and_leads_there(chamber: 
 
 async def test_a_wrong_item_and_an_early_end_both_lead_back(chamber: Chamber) -> None:
     page = await at_the_draft(chamber)
-    await page.get_by_role("button", name="Xem cả").click()
+    await page.locator(".agenda .ph").get_by_role("button").click()
     await page.get_by_role("button", name="Việc với mục 4").click()
     await page.get_by_role("menuitem", name="Bắt đầu mục này").click()
     await page.get_by_role("button", name="Thu gọn").click()
-    await settled(page, "Nghị quyết quy định thẩm quyền")
+    await settled(page, "Thẩm quyền")
     await gold(page).hover()
     await page.mouse.down()
-    await page.locator(".ag.now", has_text="Nghị quyết quy định").wait_for()
+    await page.locator(".ag.now", has_text="Thẩm quyền").wait_for()
     await page.mouse.up()
     assert await page.locator(".ag.done").count() == 0
-    await other(page, "Kết thúc phiên họp")
+    await end_sitting(page)
     await page.get_by_role("button", name="Chỉ kết thúc phiên này").click()
     await press_gold(page, "Họp thêm một phiên")
     await page.get_by_role("dialog").get_by_role("textbox").fill("Còn nội dung")
@@ -137,7 +145,7 @@ async def test_what_follows_from_a_rating_names_its_persons(chamber: Chamber) ->
     await press_gold(page, "Công bố kết quả")
     await page.get_by_role("button", name="Chuẩn bị bỏ phiếu tín nhiệm: Lê Văn An").wait_for()
     await sound(page, "advice-rating")
-    await other(page, "Kết thúc phiên họp")
+    await end_sitting(page)
     await page.get_by_role("button", name="Chuẩn bị: Lê Văn Cư").click()
     await page.get_by_text("Miễn nhiệm chức vụ Giám đốc Sở đối với Lê Văn Cư").wait_for()
     await sound(page, "advice-relief")

@@ -7,7 +7,7 @@ from hub.meeting.speaking.microphones import OpenMicrophone
 from hub.meeting.speaking.speakers import AskToSpeak
 from hub.meeting.votes.vote_start import OpenVote, PrepareVote
 from tests.chair_console.chamber import DISCUSSED, OPENED, PRESENT, present
-from tests.chair_console.page import says
+from tests.chair_console.page import end_sitting, says, unfold_hall
 from tests.delegate_ui.sitting import CHAIR, PHONG, SITTING, SON, YEN
 from tests.pace import PATIENCE
 
@@ -25,8 +25,10 @@ class Desk:
         named = f'button:is(:has-text("{words}"), [aria-label*="{words}"]):visible'
         await self.page.locator(within).locator(named).first.click()
 
-    async def choose(self, words, menu=".edge"):
+    async def choose(self, words, menu=".edge", group=""):
         await self.page.locator(f"{menu} .menu > button").click()
+        if group:
+            await self.press(group, ".others")
         await self.page.locator("[role=menuitem]").get_by_text(words).first.click()
 
     async def confirm(self, words):
@@ -53,7 +55,7 @@ async def manage_queue(desk, chamber):
     await desk.until("floor", lambda floor: floor["registration"])
     for person in (PHONG, YEN, SON):
         await chamber.ask(person, AskToSpeak(), "tablet")
-    await desk.press("Khóa đăng ký", ".side")
+    await desk.choose("Khóa đăng ký", ".side .ph")
     await desk.until("floor", lambda floor: not floor["registration"])
     phong, yen, son = desk.screen.parts["floor"]["order"]
     await desk.choose("Đưa lên đầu danh sách", row("Quốc Sơn"))
@@ -80,12 +82,12 @@ async def control_speech(desk):
     await desk.until("floor", lambda floor: floor["speech"]["allowed"] == 480_000_000)
     await desk.press("Ngắt micro", ".stage")
     await desk.press("Mở micro", ".stage")
-    await desk.page.locator(".stage").get_by_text("Micro mở").wait_for()
+    await desk.page.locator(".stage").get_by_text("Ngắt micro").wait_for()
 
 
 async def use_side_panels(desk, chamber):
     await chamber.ask(YEN, OpenMicrophone(), "tablet")
-    await desk.choose("Micro")
+    await desk.choose("Micro", group="Hình và tiếng")
     await desk.press("Cho Trương Kim Ngọc Yến mở micro", ".side")
     await desk.press("Ngắt micro của Trương Kim Ngọc Yến", ".side")
     await desk.page.get_by_label("Ngắt micro của Trương Kim Ngọc Yến").wait_for(state="detached")
@@ -99,6 +101,7 @@ async def use_side_panels(desk, chamber):
 
 
 async def change_scene_and_agenda(desk):
+    await unfold_hall(desk.page)
     await desk.press("Đổi cảnh")
     await desk.press("Hủy", "dialog[open]")
     await desk.page.locator("dialog[open]").wait_for(state="detached")
@@ -106,7 +109,7 @@ async def change_scene_and_agenda(desk):
     await desk.page.locator("dialog[open]").get_by_role("radio", name="Thông báo").check()
     await desk.confirm("Đưa lên màn hình")
     await desk.until("scene", lambda scene: scene.get("text") == "Theo đề nghị.")
-    await desk.press("Xem cả")
+    await desk.press("mục", ".agenda .ph")
     await desk.choose("Rút khỏi chương trình", '.wide .ln[data-item="30"]')
     await desk.confirm("Rút khỏi chương trình")
     await desk.until("agenda", lambda agenda: agenda["items"]["30"]["stage"] == "dropped")
@@ -121,19 +124,19 @@ async def annul_vote(desk, chamber):
     closes_at = desk.screen.parts["vote"]["closes_at"]
     await desk.press("15 giây")
     await desk.until("vote", lambda vote: vote["closes_at"] == closes_at + 15_000_000)
-    await desk.choose("Hủy biểu quyết")
+    await desk.choose("Hủy biểu quyết", group="Biểu quyết, bầu cử")
     await desk.confirm("Hủy biểu quyết")
     await desk.until("vote", lambda vote: vote["stage"] == "annulled")
 
 
 async def close_sitting(desk):
-    await desk.choose("Chuyển sang họp kín")
+    await desk.choose("Chuyển sang họp kín", group="Chương trình, thời gian")
     await desk.confirm("Chuyển sang họp kín")
     await desk.until("session", lambda session: session["sittings"][SITTING]["closed"])
-    await desk.choose("Giải lao")
+    await desk.choose("Giải lao", group="Chương trình, thời gian")
     await desk.page.get_by_label("15 phút, đến").check()
     await desk.press("Giải lao", "dialog[open]")
     await says(desk.page, "Họp tiếp lúc")
-    await desk.choose("Kết thúc phiên họp")
+    await end_sitting(desk.page)
     await desk.press("Chỉ kết thúc phiên này", "dialog[open]")
     await desk.until("session", lambda session: session["sittings"][SITTING]["stage"] == "closed")

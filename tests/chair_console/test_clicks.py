@@ -69,7 +69,7 @@ async def test_one_annulled_vote_and_two_by_hand_take_fifteen_clicks(chamber: Ch
     await press_gold(chair, "Biểu quyết lại bằng giơ tay")
     await chair.locator("dialog .danger").click()
     await count_and_declare(chair, clerk, 18)
-    for words in (items[1].title, "đăng ký", "Bằng giơ tay", "Mở biểu quyết"):
+    for words in ("Dự toán ngân sách", "đăng ký", "Bằng giơ tay", "Mở biểu quyết"):
         await press_gold(chair, words)
     await count_and_declare(chair, clerk, 15, 2, 1)
     await press_gold(chair, "Bế mạc")

@@ -15,7 +15,7 @@ from hub.meeting.speaking.floor import GiveFloorTo
 from hub.meeting.speaking.registration import OpenRegistration
 from hub.meeting.speaking.speakers import AskToSpeak
 from tests.chair_console.chamber import OPENED, PRESENT, present
-from tests.chair_console.page import says, sound
+from tests.chair_console.page import says, sound, unfold_hall
 from tests.delegate_ui.sitting import CHAIR, SITTING, YEN
 
 if TYPE_CHECKING:
@@ -33,6 +33,7 @@ async def test_the_preview_names_a_private_item_no_sooner_than_the_wall(chamber:
     await chamber.ask(CHAIR, OpenRegistration())
     await chamber.ask(YEN, AskToSpeak(), "tablet")
     page = await chamber.desk()
+    await unfold_hall(page)
     preview = page.locator(".hall .w-preview")
     await preview.get_by_text("Phiên họp kín").wait_for()
     await sound(page, "closed")

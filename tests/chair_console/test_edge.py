@@ -11,7 +11,7 @@ from hub.meeting.agenda.insertion import InsertItem
 from hub.meeting.sitting.closed import DecidePrivacy
 from hub.meeting.votes.vote_start import PrepareVote
 from tests.chair_console.chamber import DISCUSSED, OPENED, PRESENT, present
-from tests.chair_console.page import gold, other, press_gold, says, settled, sound
+from tests.chair_console.page import from_menu, gold, other, press_gold, says, settled, sound
 from tests.chair_console.test_sitting import REGISTERED, asks
 from tests.delegate_ui.sitting import CHAIR, PHONG, SECRETARY, SITTING, SON, YEN
 from tests.pace import PATIENCE_MS
@@ -26,7 +26,7 @@ TALKING = (present(*PRESENT), OPENED, DISCUSSED, REGISTERED, *asks(PHONG, YEN))
 # Notes every arrangement that the keys of head and edge ever have.
 WATCH = """() => {
   window.places = new Set();
-  const fixed = '.fact, .edge > .menu, .edge > .key:not(.aside)';
+  const fixed = '.facts > :not(.roll), .edge > .menu, .edge > .rest, .edge > .gold';
   const keys = () => [...document.querySelectorAll(fixed)];
   const place = (key) => [key.offsetLeft, key.offsetTop, key.offsetWidth, key.offsetHeight];
   const look = () => window.places.add(JSON.stringify(keys().map(place)));
@@ -64,8 +64,8 @@ async def test_no_key_moves_from_phase_to_phase_and_a_dashed_one_says_why(chambe
     await page.evaluate(WATCH)
     await press_gold(page, "Phạm Hữu Hồng Phong")
     await page.locator(".undo").click()
-    await page.locator(".undo.off").click(force=True)
-    await says(page, "Không còn việc nào lấy lại được")
+    await page.locator(".undo").wait_for(state="detached")
+    await says(page, "Đã lấy lại việc vừa làm")
     assert await page.locator(".queue > li").count() == 2
     await break_and_go_on(page)
     await chamber.ask(CHAIR, PrepareVote(title="Kéo dài phiên họp", seconds=300))
@@ -81,13 +81,13 @@ async def test_no_key_moves_from_phase_to_phase_and_a_dashed_one_says_why(chambe
 async def test_enter_is_the_gold_keys_after_the_mouse_and_after_a_dialog(chamber: Chamber) -> None:
     await chamber.open(*TALKING, *asks(SON))
     page = await chamber.desk(theme="dark")
-    await page.get_by_role("button", name="Khóa đăng ký").click()
+    await from_menu(page, ".side .ph", "Khóa đăng ký")
     await settled(page, "Phong")
     await page.keyboard.press("Enter")
     await settled(page, "Yến")
     await page.locator(".edge .menu > button").click()
     await page.get_by_role("search").get_by_role("textbox").fill("nghi")
-    assert await page.locator(".others").evaluate(UNCUT)
+    assert await page.locator(".others .listed").evaluate(UNCUT)
     await sound(page, "other-acts-found")
     await page.keyboard.press("Enter")
     radio = page.get_by_role("radio").first
@@ -146,5 +146,7 @@ async def test_one_goes_home_and_is_shut_out_and_a_mandate_ends(chamber: Chamber
     await page.locator(".side .ps", has_text="Phong").get_by_text("không dự họp kín").wait_for()
     await page.locator(".queue > .first").get_by_text("Yến").wait_for()
     await page.locator(".legend").get_by_text("Không dự họp kín").wait_for()
-    assert await page.locator(".legend b").all_inner_texts() == ["1", "78", "0", "5", "1"]
+    await from_menu(page, ".top", "Chú giải sơ đồ")
+    await page.locator(".side .legend").wait_for()
+    assert await page.locator(".side .legend b").all_inner_texts() == ["1", "78", "0", "5", "1"]
     await sound(page, "shut-out")

@@ -17,7 +17,7 @@ from hub.meeting.speaking.registration import OpenRegistration
 from hub.meeting.speaking.speakers import AskToSpeak
 from hub.meeting.state.meeting import Item, Room
 from tests.chair_console.chamber import OPENED, PRESENT, present
-from tests.chair_console.page import gold, other, press_gold, sound
+from tests.chair_console.page import from_menu, gold, other, press_gold, sound, unfold_hall
 from tests.delegate_ui.sitting import CHAIR, SITTING, council, name_of
 
 if TYPE_CHECKING:
@@ -85,8 +85,10 @@ async def test_a_group_is_led_at_its_own_desk_from_the_first_word_to_the_summary
     members = page.locator(".hallplan")
     await members.get_by_role("button", name=f"{name_of(24)}, Đang nói").wait_for()
     assert await members.get_by_role("button").count() == 21  # one more leads the other group
-    await page.get_by_text("21 đại biểu chưa phát biểu").wait_for()
     await sound(page, "group-speaks")
+    await from_menu(page, ".side .ph", "21 đại biểu chưa phát biểu")
+    await page.get_by_role("button", name="Chưa phát biểu", pressed=True).wait_for()
+    await page.keyboard.press("Escape")
     await press_gold(page, "Cảm ơn đại biểu")
     await press_gold(page, "Kết thúc thảo luận tổ")
     await press_gold(page, "Viết tổng hợp ý kiến")
@@ -116,6 +118,7 @@ async def test_the_hall_sees_every_group_and_what_it_brings_back(chamber: Chambe
     await page.get_by_text(POINTS[0]).wait_for()
     await sound(page, "groups-overview-dark")
     await page.get_by_role("button", name="Chiếu tổng hợp của Tổ thảo luận số 1").click()
+    await unfold_hall(page)
     await page.locator(".w-preview").get_by_text("Tổng hợp ý kiến thảo luận tổ").wait_for()
 
 

@@ -1,4 +1,4 @@
-"""The "?" of the desk opens the manual over it."""
+"""The menu in the desk's header opens the manual over it."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ import pytest
 from hub.web.manual import render_file
 from hub.web.manual_contents import page_files
 from tests.chair_console.chamber import DISCUSSED, OPENED, PRESENT, present
-from tests.chair_console.page import sound
+from tests.chair_console.page import from_menu, sound
 from tests.delegate_ui.sitting import CLERK
 
 if TYPE_CHECKING:
@@ -40,7 +40,7 @@ async def test_each_reads_their_own_page_and_follows_its_links(
 ) -> None:
     await chamber.open(present(*PRESENT), OPENED, DISCUSSED)
     page = await chamber.desk()
-    await page.get_by_role("button", name="Hướng dẫn").click()
+    await from_menu(page, ".top", "Hướng dẫn")
     await reads(page, "chair")
     await sound(page, "manual")
     await page.locator("article.manual a[href='/help/desk']").first.click()
@@ -50,5 +50,5 @@ async def test_each_reads_their_own_page_and_follows_its_links(
     await page.locator("dialog").wait_for(state="detached")
     assert page.url.endswith("/desk")
     clerks = await chamber.desk(CLERK, language="en")
-    await clerks.get_by_role("button", name="Help").click()
+    await from_menu(clerks, ".top", "Help")
     await reads(clerks, "clerk", "en")

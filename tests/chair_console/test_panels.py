@@ -14,7 +14,7 @@ from hub.meeting.speaking.microphones import OpenMicrophone
 from hub.meeting.speaking.registration import OpenRegistration
 from hub.meeting.speaking.speakers import AskToSpeak
 from tests.chair_console.chamber import DISCUSSED, OPENED, PRESENT, present
-from tests.chair_console.page import other, picture, sound
+from tests.chair_console.page import from_menu, other, picture, sound
 from tests.delegate_ui.sitting import CHAIR, PHONG, SECRETARY, SITTING, YEN
 
 if TYPE_CHECKING:
@@ -85,7 +85,7 @@ async def test_presiding_is_handed_over_and_the_desk_loses_its_keys(chamber: Cha
     await chamber.open(present(*PRESENT), OPENED, DISCUSSED)
     page, deputy = await asyncio.gather(chamber.desk(), chamber.desk("D02"))
     await deputy.locator(".gold.lock").wait_for()
-    await page.locator(".top .fact.chair").click()
+    await from_menu(page, ".top", "Chủ tọa")
     await page.locator(".side li", has_text="có mặt").first.get_by_role("button").click()
     await page.get_by_role("dialog").get_by_role("button", name="Chuyển quyền chủ tọa").click()
     await page.locator(".gold.lock").wait_for()

@@ -14,7 +14,18 @@ from hub.meeting.speaking.floor import GiveFloorTo
 from hub.meeting.speaking.registration import OpenRegistration
 from hub.meeting.speaking.speakers import AskToSpeak
 from tests.chair_console.chamber import DISCUSSED, OPENED, PRESENT, present
-from tests.chair_console.page import gold, other, picture, press_gold, says, settled, sound
+from tests.chair_console.page import (
+    end_sitting,
+    from_menu,
+    gold,
+    other,
+    picture,
+    press_gold,
+    says,
+    settled,
+    sound,
+    unfold_hall,
+)
 from tests.delegate_ui.sitting import (
     CHAIR,
     CLERK,
@@ -102,7 +113,7 @@ async def test_the_clock_goes_by_keyboard_and_the_microphone_is_cut_at_once(
     await page.keyboard.press("m")
     await page.get_by_text("Đã ngắt micro").wait_for()
     await page.get_by_role("button", name="Mở micro").click()
-    await page.get_by_text("Micro mở").wait_for()
+    await page.get_by_role("button", name="Ngắt micro").wait_for()
 
 
 @pytest.mark.slow
@@ -110,8 +121,8 @@ async def test_letters_can_be_switched_off_and_are_inert_in_a_field(chamber: Cha
     await chamber.open(present(*PRESENT), OPENED, DISCUSSED, REGISTERED, *asks(PHONG, YEN))
     page = await chamber.desk()
     await press_gold(page, "Phạm Hữu Hồng Phong")
-    await page.get_by_text("Micro mở").wait_for()
-    await page.get_by_role("button", name="Tìm người").click()
+    await page.get_by_role("button", name="Ngắt micro").wait_for()
+    await from_menu(page, ".side .ph", "Tìm người")
     await page.get_by_role("searchbox").fill("")
     await page.get_by_role("searchbox").press("m")
     assert await page.get_by_role("searchbox").input_value() == "m"
@@ -123,7 +134,7 @@ async def test_letters_can_be_switched_off_and_are_inert_in_a_field(chamber: Cha
     await page.keyboard.press("m")
     await page.keyboard.press("Escape")
     await page.get_by_role("heading", name="Đăng ký phát biểu").wait_for()
-    assert await page.get_by_text("Micro mở").count() == 1
+    assert await page.get_by_role("button", name="Ngắt micro").count() == 1
 
 
 @pytest.mark.slow
@@ -137,7 +148,7 @@ async def test_a_row_of_the_queue_is_moved_skipped_and_refused_with_a_reason(
     await page.keyboard.press("3")
     await page.get_by_role("menuitem", name="Đưa lên đầu danh sách").click()
     await rows.first.get_by_text("Cao Đình Quốc Sơn").wait_for()
-    await page.locator(".undo:not(.off)").wait_for()
+    await page.locator(".undo").wait_for()
     await page.keyboard.press("2")
     await page.get_by_role("menuitem", name="Bỏ qua, mời lại sau").click()
     await page.get_by_role("heading", name="Đã bỏ qua").wait_for()
@@ -177,7 +188,7 @@ async def test_a_refusal_is_said_beside_the_gold_key_in_the_users_words(chamber:
 async def test_somebody_is_found_without_marks_and_entered_by_the_clerk(chamber: Chamber) -> None:
     await chamber.open(present(*PRESENT[:60]), OPENED, DISCUSSED, REGISTERED)
     page = await chamber.desk(CLERK)
-    await page.locator(".top .fact").first.click()
+    await page.locator(".top .fact.roll").click()
     await page.get_by_role("searchbox").fill("phong pham huu to dai bieu so 1")
     await page.locator(".side .go").click()
     await page.get_by_role("button", name="Ghi vào danh sách phát biểu").click()
@@ -196,7 +207,7 @@ async def test_somebody_is_found_without_marks_and_entered_by_the_clerk(chamber:
 async def test_a_card_reader_checks_in_whoever_shows_a_card(chamber: Chamber) -> None:
     await chamber.open(present(*PRESENT[:60]), OPENED)
     page = await chamber.desk(CLERK_2)
-    await page.locator(".top .fact").first.click()
+    await page.locator(".top .fact.roll").click()
     reader = page.get_by_label("Quét thẻ, hoặc gõ số đại biểu rồi Enter")
     await reader.fill("không phải số")
     await reader.press("Enter")
@@ -229,6 +240,7 @@ async def test_the_hall_is_shown_what_was_previewed_and_follows_again(chamber: C
     await chamber.open(present(*PRESENT), OPENED, DISCUSSED, demonstration=True)
     page = await chamber.desk(TECHNICIAN)
     wall = await chamber.screen(CHAIR, "desk")
+    await unfold_hall(page)
     await page.get_by_role("button", name="Đổi cảnh").click()
     await page.get_by_role("radio", name="Thông báo").check()
     await page.get_by_role("textbox", name="Nội dung").fill("Nghỉ 10 phút")
@@ -266,14 +278,14 @@ async def test_a_break_is_announced_ended_and_the_sitting_closed_asked_once(
 
 
 async def closed_with_items_left(page: Page) -> None:
-    await other(page, "Kết thúc phiên họp")
+    await end_sitting(page)
     dialog = page.get_by_role("dialog", name="Kết thúc phiên họp sáng")
     await dialog.wait_for()
     await page.keyboard.press("Escape")
-    await other(page, "Kết thúc phiên họp")
+    await end_sitting(page)
     await dialog.get_by_role("button", name="Chỉ kết thúc phiên này").click()
     await settled(page, "Họp thêm một phiên")
-    await page.locator(".edge").get_by_role("button", name="Bế mạc kỳ họp").click()
+    await end_sitting(page)
     await page.get_by_text("mục chưa xong, sẽ được ghi").wait_for()
     await page.get_by_role("dialog").get_by_role("button", name="Bế mạc kỳ họp").click()
     await says(page, "Không có việc chờ bàn điều hành")

@@ -67,7 +67,7 @@ async def test_what_the_council_adopted_is_changed_by_another_vote(chamber: Cham
 
 async def propose(page: Page) -> None:
     """Propose another item, by the form that says that it takes a vote."""
-    await page.get_by_role("button", name="Xem cả").click()
+    await page.locator(".agenda .ph").get_by_role("button").click()
     await page.get_by_role("button", name="Thêm mục", exact=False).first.click()
     await page.get_by_text("Thay đổi này phải được HĐND biểu quyết", exact=False).wait_for()
     await page.get_by_label("Tên nội dung", exact=False).first.fill(

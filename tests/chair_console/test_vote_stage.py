@@ -17,7 +17,7 @@ from hub.meeting.sitting.sittings import SuspendSitting
 from hub.meeting.state.vote_state import Subject
 from hub.meeting.votes.vote_start import PrepareVote
 from tests.chair_console.chamber import OPENED, PRESENT, present
-from tests.chair_console.page import gold, press_gold, says, sound
+from tests.chair_console.page import gold, press_gold, says, skip_printing, sound, unfold_hall
 from tests.chair_console.test_series import LIST
 from tests.chair_console.test_voting import BEGUN, VOTERS, prepared, press, vote_of
 from tests.delegate_ui.sitting import CHAIR, CLERK, CLERK_2, RESOLUTION, SITTING, YEN
@@ -75,6 +75,12 @@ async def comes_back(chamber: Chamber, person: str) -> None:
 async def test_after_a_refusal_the_next_card_or_pin_needs_no_click(chamber: Chamber) -> None:
     await chamber.open(present(*PRESENT), OPENED, BEGUN, prepared(form=Form.PAPER))
     page = await chamber.desk()
+    page.context.set_default_timeout(PATIENCE_MS)  # the PDF opens in another window
+    async with page.context.expect_event("response", lambda one: "/pdf" in one.url) as printed:
+        await press_gold(page, "In phiếu")
+    ballots = await printed.value
+    assert "/paper/ballots/pdf" in ballots.url
+    assert ballots.headers["content-type"] == "application/pdf"
     await press_gold(page, "Mở biểu quyết")
     await press_gold(page, ENTER)
     await shows_card(chamber, page, YEN)
@@ -97,6 +103,7 @@ async def test_a_lost_quorum_waits_for_the_chair_and_gold_leads_on(chamber: Cham
     await press(chamber, await vote_of(chamber, "open"), *VOTERS[:3])
     await chamber.ask(PRESENT[20], LeaveEarly(sitting=SITTING), "tablet")
     await page.get_by_text("Có mặt 56/85, cần 57: thiếu 1 đại biểu.").wait_for()
+    await unfold_hall(page)
     await page.locator(".w-preview").get_by_text("Thiếu túc số").wait_for()
     await sound(page, "quorum-lost")
     await page.get_by_role("button", name="Chờ đủ túc số").click()
@@ -115,6 +122,7 @@ async def test_two_enter_paper_figures_at_the_chairs_desk_also_in_a_break(chambe
     await chamber.open(present(*PRESENT), OPENED, BEGUN, prepared(form=Form.PAPER))
     page = await chamber.desk()
     assert "sẵn sàng" not in (await page.locator(".col.middle").inner_text()).lower()
+    await skip_printing(page)
     await press_gold(page, "Mở biểu quyết")
     for person, figures in ((CLERK, (62, 14, 3)), (CLERK_2, (62, 13, 4))):
         await press_gold(page, ENTER)

@@ -14,6 +14,7 @@ from hub.meeting.votes.secret_ballots import DropSecretBallot
 from hub.meeting.votes.vote_start import OpenVote, PrepareVote, ReadyToVote
 from tests.chair_console.chamber import LARGE, OPENED, PRESENT, present
 from tests.chair_console.page import (
+    find_other,
     gold,
     other,
     picture,
@@ -78,20 +79,20 @@ async def test_a_vote_is_prepared_opened_closed_by_holding_declared_and_left(
     await page.get_by_role("button", name="Chuẩn bị", exact=True).click()
     await take(chamber, page, await vote_of(chamber, "prepared"))
     await press_gold(page, "Công bố kết quả")
-    await page.locator(".stage").get_by_text("KHÔNG THÔNG QUA", exact=True).wait_for()
+    await page.locator(".stage .vd").get_by_text("KHÔNG THÔNG QUA").wait_for()
     await page.locator(".stage:has(.vd) .for dd").get_by_text("9", exact=True).wait_for()
     await page.locator(".side .ps .nm").nth(2).wait_for()
     await sound(page, "vote-result")
     await ask_why_it_failed(page)
     await press_gold(page, "Trở lại mục chưa tiến hành")
     await says(page, "Khi trình bày xong")
-    await page.get_by_role("region", name="Vì sao").wait_for(state="detached")
+    await page.get_by_text("Cần 43 trên 85").wait_for(state="detached")
 
 
 async def ask_why_it_failed(page: Page) -> None:
     """Ask the declared result why, and read its numbers and its law."""
-    await page.locator(".stage").get_by_role("button", name="Vì sao?").click()
-    why = page.get_by_role("region", name="Vì sao")
+    why = page.locator(".stage details")
+    await why.get_by_text("Vì sao?").click()
     await why.get_by_text("Cần 43 trên 85, được 9.").wait_for()
     await why.get_by_text("Căn cứ: Luật số 72/2025/QH15").wait_for()
     await sound(page, "why-failed")
@@ -202,7 +203,7 @@ async def test_nothing_is_sent_from_a_desk_that_is_cut_off(chamber: Chamber) -> 
     chamber.wire.silence()
     await page.locator(".stale .gold.lock").wait_for()
     await page.keyboard.press("Enter")
-    await page.locator(".edge .menu > button").click()
+    await find_other(page, "Bỏ phần chuẩn bị")
     assert await page.get_by_role("menuitem", name="Bỏ phần chuẩn bị").is_disabled()
     await sound(page, "stale-dark")
     await page.keyboard.press("Escape")
@@ -301,7 +302,7 @@ async def test_a_secret_vote_names_nobody_at_the_desk_and_who_has_not_only_to_th
     await clerk.get_by_role("heading", name="Chưa biểu quyết 68 đại biểu").wait_for()
     await hold(page, "Chỉ bàn điều hành thấy số liệu này")
     await press_gold(page, "Công bố kết quả")
-    await page.locator(".stage").get_by_text("KHÔNG THÔNG QUA", exact=True).wait_for()
+    await page.locator(".stage .vd").get_by_text("KHÔNG THÔNG QUA").wait_for()
     assert await page.locator(".side .tabs").count() == 0
 
 

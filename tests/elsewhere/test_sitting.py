@@ -15,7 +15,7 @@ import pytest
 
 from hub.meeting.sitting.attendance import CheckIn
 from tests.browsing import ROOT
-from tests.chair_console.page import TAKEN, gold, other, press_gold, settled
+from tests.chair_console.page import TAKEN, end_sitting, gold, other, press_gold, settled
 from tests.days import day_ahead
 from tests.delegate_ui.conftest import Tablet
 from tests.elsewhere.devices import Devices, ordinary_devices, programs
@@ -113,7 +113,7 @@ async def sit(machine: Machine, devices: Devices, office: Page, desk: Page) -> N
         await hold_gold(desk, "Khai mạc phiên họp")
         await speak(machine, desk, wall, tablet)
         await vote(desk, wall, tablet, others)
-    await other(desk, "Kết thúc phiên họp")
+    await end_sitting(desk)
     await desk.get_by_role("dialog").get_by_role("button", name="Chỉ kết thúc phiên này").click()
     await settled(desk, "Bế mạc kỳ họp")
     await print_roll(office)

@@ -67,8 +67,8 @@ async def play(studio: Studio) -> None:
     await studio.take("desk-attendance", clerks)
     await clerks.close()
     desks = await studio.screens(CHAIR, Door.DESK, "/desk")
-    await desks.click(".top .who")  # a browser rings only once it was touched
-    await desks.say("desk.door_empty")
+    await desks.click(".top .who > b")  # a browser rings only once it was touched
+    await desks.lose(".door .fact")
     await desks.show(".edge .gold:not(.wait):not(.lock)")
     await studio.take("desk-before", desks)
     await desks.close()

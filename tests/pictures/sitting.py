@@ -81,8 +81,8 @@ async def _seated(studio: Studio) -> Hall:
         studio.screens(council.wall, Door.WALL, "/display?lang={language}"),
     )
     await walls.click("body")  # a browser sounds only once it was touched
-    await desks.click(".top .who")
-    await desks.say("desk.door_empty")
+    await desks.click(".top .who > b")
+    await desks.lose(".door .fact")
     return Hall(desks, tablets, walls, await studio.person(CHAIR, "desk"), others)
 
 
@@ -94,7 +94,8 @@ async def _speaking(studio: Studio, hall: Hall) -> None:
     await hall.walls.show(".w-name")
     await studio.take("wall-speaker", hall.walls)
     await hall.desks.click(".edge .menu > button")
-    await hall.desks.show("dialog.others")
+    await hall.desks.click(".others .group:nth-of-type(3)")
+    await hall.desks.show(".others .listed")
     await studio.take("desk-menu", hall.desks)
     await hall.desks.escape()
     await hall.chair.ask(EndSpeech(speech=hall.chair.parts["floor"]["speech"]["id"]))

@@ -12,6 +12,7 @@ from hub.meeting.state.vote_state import Subject
 from hub.meeting.verifiable.key_ceremony import BeginSealing
 from hub.meeting.votes.vote_start import OpenVote, PrepareVote
 from nghitruong.demo.box.voter import Voter
+from tests.chair_console.page import other
 from tests.hub.verifiable.room import Room
 from tests.pace import PATIENCE
 from tests.pictures import sitting
@@ -43,9 +44,7 @@ async def play(studio):
 
 
 async def _choose(desk, key):
-    await desk.page.locator(".edge .menu > button").click()
-    label = desk.page.get_by_text(text(desk.language, key), exact=True)
-    await desk.page.get_by_role("menuitem").filter(has=label).click()
+    await other(desk.page, text(desk.language, key))
 
 
 async def _election(studio, desks):

@@ -16,7 +16,7 @@ from hub.meeting.votes.vote_end import CloseVote
 from hub.meeting.votes.vote_results import DeclareResult
 from hub.meeting.votes.vote_start import OpenVote, PrepareVote
 from nghitruong.demo import cast
-from tests.chair_console.page import settled
+from tests.chair_console.page import other, settled
 from tests.pace import PATIENCE
 from tests.pictures.council import CLERK, SECRETARY
 from tests.pictures.shots import OVERVIEW
@@ -80,9 +80,7 @@ async def on_tablets(studio: Studio, hall: Hall) -> None:
 
 
 async def _prepare(desk: Screen) -> None:
-    await desk.page.locator(".edge .menu > button").click()
-    wanted = desk.page.get_by_text(text(desk.language, "desk.prepare_vote"), exact=True)
-    await desk.page.get_by_role("menuitem").filter(has=wanted).click()
+    await other(desk.page, text(desk.language, "desk.prepare_vote"))
     await desk.words("desk.how_taken").wait_for()
 
 

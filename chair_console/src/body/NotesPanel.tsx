@@ -2,6 +2,7 @@
 
 import type { JSX } from "preact";
 import { useEffect, useRef } from "preact/hooks";
+import { itemSubject } from "../../../hub/client/item-subject.ts";
 import { useLoaded } from "../../../hub/client/documents/loading.ts";
 import { fetched } from "../../../hub/client/documents/shelf.ts";
 import { Key } from "../../../hub/client/parts/Key.tsx";
@@ -185,7 +186,7 @@ function NoteForm({ desk }: { desk: Desk }): JSX.Element {
         >
           {["", ...(f.agenda?.order ?? [])].map((id) => (
             <option key={id} value={id}>
-              {joined([itemName(f, id), itemOf(f, id)?.title.slice(0, 80) ?? ""])}
+              {joined([itemName(f, id), itemSubject(itemOf(f, id)?.title ?? "").slice(0, 80)])}
             </option>
           ))}
         </select>

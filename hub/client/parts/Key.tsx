@@ -62,19 +62,17 @@ export interface UndoKeyProps {
   what: string;
   /** Milliseconds left of the ten seconds; read while drawing, so it may read signals. */
   remaining: () => number;
-  /** Also while it is dashed, so that the desk can say why. */
   onUndo: () => void;
 }
 
-/** Always stands on the desk edge: says for ten seconds what it takes back, and is dashed otherwise. */
+/** Says what it takes back, and for how many seconds it still can. */
 export function UndoKey({ what, remaining, onUndo }: UndoKeyProps): JSX.Element {
   const seconds = Math.ceil(remaining() / 1000);
-  const off = seconds <= 0;
   return (
-    <button type="button" class={`key tall undo${off ? " off" : ""}`} aria-disabled={off} aria-keyshortcuts="U" onClick={onUndo}>
+    <button type="button" class="key tall undo" aria-keyshortcuts="U" onClick={onUndo}>
       <Icon name="undo" />
       <span class="gl">
-        <span><b>{text("words.undo")}</b> {!off && <small>{text("words.undo_left", { seconds })}</small>}</span>
+        <span><b>{text("words.undo")}</b> <small>{text("words.undo_left", { seconds })}</small></span>
         <small>{what}</small>
       </span>
     </button>

@@ -184,7 +184,7 @@ async def is_recorded(hall: Hall, chair: HybridScreen, *pages: Page) -> None:
     marks = [page.locator(".rec").get_by_text(RECORDED).filter(visible=True) for page in pages]
     for mark in marks:
         await mark.wait_for()
-    await says_that_it_sits(pages[-2])
+    await has_room_for_the_mark(pages[-2])
     await is_read_from_the_last_row(pages[-1])
     await chair.ask(DecidePrivacy(sitting=SITTING, closed=True, reason="công tác nhân sự"))
     for mark in marks:
@@ -192,11 +192,11 @@ async def is_recorded(hall: Hall, chair: HybridScreen, *pages: Page) -> None:
     assert await asyncio.to_thread(recordings, hall, REMOTE) == {600}
 
 
-async def says_that_it_sits(desk: Page) -> None:
-    """The mark may shorten the sitting's name, but not the word after it."""
+async def has_room_for_the_mark(desk: Page) -> None:
+    """The mark may shorten the session's name, but stands whole itself."""
     inside = """(one) => one.getBoundingClientRect().right
       <= one.closest(".who").getBoundingClientRect().right + 0.5"""
-    assert await desk.locator(".top .who .stands", has_text="đang họp").evaluate(inside)
+    assert await desk.locator(".top .who .rec").evaluate(inside)
 
 
 async def is_read_from_the_last_row(wall: Page) -> None:

@@ -196,7 +196,7 @@ async def test_whoever_is_called_before_joining_is_led_in(tmp_path: Path) -> Non
         await chair.ask(Admit(people=(HA,)))
         await home.get_by_role("button", name="Mở micro, phát biểu").wait_for()
         await home.get_by_role("button", name="Thiếu hình").wait_for()
-        await desk.locator(".fact.lobby-key:not(.on)").click()
+        await desk.locator(".hallplan").get_by_role("button", name="Dự từ xa").click()
         await sends_out_at_the_second_try(desk, home, chair)
 
 

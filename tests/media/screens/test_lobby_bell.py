@@ -77,7 +77,7 @@ async def test_it_rings_once_touched_and_again_when_the_chair_asks(tmp_path: Pat
         await pictured(desk, ARTEFACTS / "referred.png")
         await desk.get_by_text("2 chờ thư ký xem").click()
         await desk.get_by_role("button", name="Cho cả 2 vào").click()
-        await desk.get_by_text("Phòng chờ", exact=True).wait_for()
+        await desk.locator(".lobby-key").wait_for(state="detached")
         assert await desk.get_by_text(NO_BELL).count() == 0
 
 
@@ -102,7 +102,7 @@ async def test_of_forty_in_a_vote_only_names_in_sight_are_seen(tmp_path: Path) -
         await desk.get_by_role("button", name="Cho cả 39 vào").click()
         for home in homes:
             await home.until(lambda parts: parts["own"]["admitted"])
-        await desk.get_by_text("không ai chờ").wait_for()
+        await desk.locator(".lobby-key").wait_for(state="detached")
         await desk.get_by_text("40 đã vào, 0 đang chờ").wait_for()
 
 

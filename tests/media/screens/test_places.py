@@ -94,6 +94,7 @@ async def hall(tmp_path: Path) -> AsyncIterator[Hall]:
 async def other(page: Page, words: str) -> None:
     """Take something from the desk's other acts."""
     await page.get_by_role("button", name="Việc khác", exact=True).first.click()
+    await page.locator(".others input").fill(words)
     await page.get_by_role("menuitem", name=words).click()
 
 

@@ -161,9 +161,12 @@ def test_a_chair_annuls_his_own_election_and_hands_back(office, chromium):
         context.set_default_timeout(PATIENCE_MS)
         desk = context.new_page()
         desk.goto("/desk")
-        desk.locator(".fact.chair b").get_by_text(f"Nguyễn Văn {NEW} (").wait_for()
+        desk.locator(".top .menu > button").click()
+        desk.get_by_role("menuitem", name=f"Nguyễn Văn {NEW} (").wait_for()
+        desk.keyboard.press("Escape")
         assert "Hệ quả" not in desk.locator(".bases").first.inner_text()
         desk.locator(".edge .menu > button").click()
+        desk.get_by_role("button", name="Biểu quyết, bầu cử").click()
         desk.get_by_role("menuitem").get_by_text("Kết quả đã công bố").click()
         annul = desk.locator(".side").get_by_role("button", name="Hủy kết quả")
         annul.last.click()  # the committee's vote, on which the ballot depends

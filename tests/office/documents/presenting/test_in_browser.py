@@ -18,6 +18,7 @@ from hub.meeting.votes.vote_start import OpenVote, PrepareVote
 from office.documents.rules import Kind
 from office.documents.tables import pages
 from tests.browsing import ROOT, grave, pictured
+from tests.chair_console.page import unfold_hall
 from tests.delegate_ui.conftest import RESTED
 from tests.delegate_ui.reading import SCROLLED
 from tests.hub.meeting.sentences import CHAIR, SECRETARY
@@ -100,6 +101,7 @@ async def looked_at(**screens: Page) -> None:
 
 async def presenting_a_clause(hall: Hall) -> Page:
     desk = await hall.screen(SECRETARY, "desk")
+    await unfold_hall(desk)
     await key(desk, "Trình bày").click()
     await key(desk, "Dự thảo nghị quyết").click()
     await press_gold(desk, "Sang trang 2")
@@ -141,6 +143,7 @@ async def test_a_full_page_fills_the_walls_width_and_the_presenter_moves_wall_an
     papers.add(("\n".join([CLAUSE] * 10), TEXT[2]), title="Báo cáo dài")
     desk, wall = await hall.screen(SECRETARY, "desk"), await hall.screen("W1", "hall")
     tablet = await hall.screen("A5")
+    await unfold_hall(desk)
     await key(desk, "Trình bày").click()
     await key(desk, "Báo cáo dài").click()
     await press_gold(tablet, "Đọc cùng thư ký, trang 1")
@@ -165,6 +168,7 @@ async def test_papers_of_one_title_are_told_apart_by_their_kind_on_desk_and_wall
     papers.add(item="2", kind=Kind.SUBMISSION, number="412/TTr-UBND")
     papers.add(item="2", kind=Kind.VERIFICATION, number="87/BC-KTNS")
     desk, wall = await hall.screen(SECRETARY, "desk"), await hall.screen("W1", "hall")
+    await unfold_hall(desk)
     await key(desk, "Trình bày").click()
     await desk.get_by_role("searchbox").fill("tham tra")
     await expect(desk.locator(".pr-choose li")).to_have_count(1, timeout=PATIENCE_MS)
@@ -224,6 +228,7 @@ async def test_the_chair_finds_a_document_by_night_and_presents_with_the_keyboar
 ) -> None:
     papers.add((f"{TEXT[1]}\n{CLAUSE * 5}",), title="Báo cáo kinh tế - xã hội", number="12/BC-UBND")
     desk, wall = await hall.screen(CHAIR, "desk"), await hall.screen("W1", "hall")
+    await desk.locator(".hall > button").press("Enter")
     await key(desk, "Trình bày").wait_for()
     await looked_at(desk_before=desk)
     await desk.evaluate("document.documentElement.dataset.theme = 'dark'")

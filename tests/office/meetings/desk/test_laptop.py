@@ -177,7 +177,9 @@ async def test_the_clerk_holds_a_meeting_for_its_chair(office: Secretariat, room
     await room.start()
     people = office.meeting(number).people
     page = await room.enter(CLERK, number, Door.DESK)
-    await expect(page.locator(".fact.chair b")).to_have_text(people[CLERK].name)
+    await page.locator(".top .menu > button").click()
+    await expect(page.get_by_role("menuitem").last).to_contain_text(f"{people[CLERK].name} · ")
+    await page.keyboard.press("Escape")
     await check(page, "secretary")
     await laptop.hold_meeting(page, [laptop.Topic("Thống nhất", vote=True)])
     await laptop.to_papers(page)

@@ -1,0 +1,189 @@
+"""The desk stays calm in every phase: low bars that never wrap, few controls, a long agenda."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+import pytest
+from msgspec.structs import replace
+
+from hub.meeting.agenda.agenda import StartItem
+from hub.meeting.kinds import AttendanceKind, Form, ItemKind
+from hub.meeting.personnel.sheet_setup import PrepareRating
+from hub.meeting.questioning.office_holders import ListOfficeHolder
+from hub.meeting.questioning.question_groups import AdoptGroups, ProposeGroup
+from hub.meeting.questioning.question_requests import RegisterQuestion
+from hub.meeting.sitting.attendance import RecordAttendance
+from hub.meeting.sitting.closed import DecidePrivacy
+from hub.meeting.sitting.sittings import SuspendSitting
+from hub.meeting.speaking.floor import EndSpeech, GiveFloor, GiveFloorTo
+from hub.meeting.speaking.registration import OpenRegistration
+from hub.meeting.speaking.speakers import AskFor
+from hub.meeting.state.meeting import Item
+from hub.meeting.votes.vote_end import CloseVote
+from hub.meeting.votes.vote_results import AnnulVote, DeclareResult
+from hub.meeting.votes.vote_start import OpenVote, PrepareVote
+from tests.browsing import pictured
+from tests.budgets import DESKS, Budget, measure, over_budget
+from tests.chair_console.chamber import ARTEFACTS, DISCUSSED, OPENED, PRESENT, present
+from tests.chair_console.test_room import LONGEST_TITLE
+from tests.delegate_ui.sitting import (
+    CHAIR,
+    CLERK,
+    DISCUSSION,
+    INVITEE,
+    PHONG,
+    REMOTE,
+    RESOLUTION,
+    SECRETARY,
+    SITTING,
+    SON,
+    YEN,
+    council,
+    name_of,
+)
+from tests.delegate_ui.test_elections import PLANNED
+from tests.delegate_ui.test_sheet import persons
+from tests.layout import Size, layout_faults
+
+if TYPE_CHECKING:
+    from playwright.async_api import Page
+
+    from hub.meeting.sitting.session import Plan
+    from nghitruong.demo.screen import SocketScreen
+    from tests.chair_console.chamber import Chamber
+
+pytestmark = [pytest.mark.slow, pytest.mark.timeout(240)]
+
+SIZES = (Size(1024, 768), *reversed(DESKS))
+# Only the controls outside the lists count, since a list has one in each line.
+BUDGET = Budget(bars=".top, .edge", most_bars=0.2, most_controls=21)
+LEAST_LINES = 7
+QUESTIONING = "32"
+TITLE = f"Thông qua dự thảo {LONGEST_TITLE}"
+IN_SIGHT = """(all) => all.filter((one) => {
+  const {left, width, top, bottom} = one.getBoundingClientRect();
+  const at = (y) => one.contains(document.elementFromPoint(left + width / 2, y));
+  return at(top + 2) && at(bottom - 2);
+}).length"""
+CROSSES_RING = """(drums) => drums.some((drum) => {
+  const rim = drum.querySelector('.rim').getBoundingClientRect();
+  const {left, right, top, bottom} = drum.querySelector('b').getBoundingClientRect();
+  const [x, y, capitals] = [rim.x + rim.width / 2, rim.y + rim.height / 2, 0.36 * (bottom - top)];
+  const up = Math.abs((top + bottom) / 2 - y) + capitals;
+  return Math.hypot(Math.max(x - left, right - x), up) > rim.width / 2;
+})"""
+
+
+def plan() -> Plan:
+    """Return a demonstration with a long name, whose many items have long titles."""
+    made = council(demonstration=True, secret_electronic=True)
+    kinds = {QUESTIONING: ItemKind.QUESTIONING}
+    items = [replace(one, kind=kinds.get(one.id, one.kind)) for one in made.items]
+    items = [replace(one, title=TITLE) if one.id == DISCUSSION else one for one in items]
+    items += [
+        Item(id=f"r{number}", title=TITLE, kind=ItemKind.VOTE, minutes=6, sitting=SITTING)
+        for number in range(12)
+    ]
+    return replace(made, items=tuple(items))
+
+
+class Walk:
+    """The chair's desk in one sitting, and the faults found on it so far."""
+
+    def __init__(self, chamber: Chamber, page: Page, chair: SocketScreen, language: str) -> None:
+        self.chamber, self.page, self.chair, self.language = chamber, page, chair, language
+        self.faults: list[str] = []
+
+    async def look(self, phase: str, selector: str) -> None:
+        """Wait until the desk shows the selector, and check it at every size."""
+        await self.page.locator(selector).first.wait_for()
+        for size in SIZES:
+            await self.page.set_viewport_size({"width": size.width, "height": size.height})
+            self.faults += [f"{phase} at {size}: {fault}" for fault in await self._faults(size)]
+            await pictured(self.page, ARTEFACTS / f"budgets/{self.language}-{phase}-{size}.png")
+
+    async def _faults(self, size: Size) -> list[str]:
+        listed = self.page.locator(".agenda .go, .side .rows :is(button, a)")
+        await measure(self.page, BUDGET)  # waits for the layout
+        allowed = BUDGET.most_controls + await listed.evaluate_all(IN_SIGHT)
+        faults = await over_budget(self.page, BUDGET._replace(most_controls=allowed))
+        lines = await self.page.locator(".agenda .ag").evaluate_all(IN_SIGHT)
+        if lines < LEAST_LINES:
+            faults.append(f"{lines} agenda lines")
+        if await self.page.locator(".drum:visible").evaluate_all(CROSSES_RING):
+            faults.append("the clock's digits cross its ring")
+        return faults + (await layout_faults(self.page) if size in DESKS else [])
+
+    async def open_vote(self, prepared: PrepareVote | PrepareRating, name: str) -> str:
+        vote = str((await self.chair.ask(prepared))["number"])
+        await self.look(f"{name}-prepared", ".stage.prepared")
+        await self.chair.ask(OpenVote(vote=vote))
+        await self.look(f"{name}-open", ".stage.open")
+        return vote
+
+    async def declare(self, vote: str, name: str) -> None:
+        await self.chair.ask(CloseVote(vote=vote))
+        await self.look(f"{name}-closed", ".stage.closed")
+        await self.chair.ask(DeclareResult(vote=vote))
+        await self.look(f"{name}-result", ".stage.declared")
+
+    async def end_speech(self) -> None:
+        await self.chair.until(lambda parts: "speech" in parts["floor"])
+        await self.chair.ask(EndSpeech(speech=self.chair.parts["floor"]["speech"]["id"]))
+
+
+async def debating(walk: Walk) -> None:
+    await walk.look("planned", ".quiet")
+    await walk.chamber.ask(*OPENED)
+    await walk.chamber.ask(*DISCUSSED)
+    await walk.chair.ask(OpenRegistration())
+    await walk.look("item", ".whole")
+    for person in (YEN, REMOTE, SON):
+        await walk.chamber.ask(SECRETARY, AskFor(person=person))
+    await walk.chair.ask(GiveFloorTo(person=PHONG))
+    await walk.look("speech", ".stage .drum")
+    await walk.chair.ask(GiveFloorTo(person=REMOTE))
+    await walk.look("remote", f".stage .name:has-text('{name_of(int(REMOTE[1:]) - 1)}')")
+    await walk.end_speech()
+
+
+async def questioning(walk: Walk) -> None:
+    ask, chair = walk.chamber.ask, walk.chair
+    await ask(CLERK, ListOfficeHolder(person=INVITEE, office="Giám đốc", body="Sở Tài chính"))
+    await ask(CLERK, ProposeGroup(title=TITLE[:150], respondents=(INVITEE,), item=QUESTIONING))
+    await chair.until(lambda parts: parts["questioning"]["groups"])
+    groups = tuple(chair.parts["questioning"]["groups"])
+    await chair.ask(AdoptGroups(groups=groups, decision="Biểu quyết"))
+    await chair.ask(StartItem(item=QUESTIONING))
+    await chair.ask(OpenRegistration())
+    await ask(SON, RegisterQuestion(), "tablet")
+    await chair.until(lambda parts: parts["questioning"]["questions"] and parts["floor"]["order"])
+    await chair.ask(GiveFloor(request=chair.parts["floor"]["order"][0]))
+    await walk.look("questioning", ".stage .question")
+    await walk.end_speech()
+
+
+async def voting(walk: Walk) -> None:
+    await walk.chair.ask(StartItem(item=RESOLUTION))
+    named = PrepareVote(title=TITLE, item=RESOLUTION, seconds=600)
+    await walk.declare(await walk.open_vote(named, "vote"), "vote")
+    paper = await walk.open_vote(PrepareVote(title="Miễn nhiệm", form=Form.PAPER), "paper")
+    await walk.chair.ask(AnnulVote(vote=paper, reason="Phiếu in sai"))
+    await walk.chamber.ask(CLERK, PLANNED)
+    await walk.chair.ask(DecidePrivacy(sitting=SITTING, closed=True, reason="Nhân sự"))
+    rating = PrepareRating(title="Lấy phiếu tín nhiệm", persons=persons(4), form=Form.SECRET)
+    await walk.declare(await walk.open_vote(rating, "secret"), "secret")
+    await walk.chair.ask(SuspendSitting(sitting=SITTING))
+    await walk.look("break", ".break")
+
+
+@pytest.mark.parametrize(("language", "theme"), [("vi", "light"), ("en", "dark")])
+async def test_every_phase_keeps_its_budget(chamber: Chamber, language: str, theme: str) -> None:
+    online = RecordAttendance(sitting=SITTING, people=(REMOTE,), kind=AttendanceKind.ONLINE)
+    await chamber.open(present(*PRESENT), (CLERK, online), plan=plan())
+    page = await chamber.desk(language=language, theme=theme)
+    walk = Walk(chamber, page, await chamber.screen(CHAIR, "desk"), language)
+    for phase in (debating, questioning, voting):
+        await phase(walk)
+    assert not walk.faults, "\n".join(walk.faults)
