@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from enum import StrEnum
+from pathlib import Path
 from typing import TYPE_CHECKING
 
 from msgspec import Struct, structs
@@ -56,6 +57,13 @@ def record_backup(
     detail = {name: value for name, value in detail.items() if value is not None}
     with write(engine) as connection:
         record_audit(connection, ACTIONS[proven], ActingUser(actor, ""), folder, now, **detail)
+
+
+def backed_up_folders(engine: Engine) -> list[Path]:
+    """Return every folder that a hub, timer or command has backed up to."""
+    query = select(audit.c.subject).filter_by(act=AuditAction.BACKED_UP).distinct()
+    with engine.connect() as connection:
+        return sorted(map(Path, connection.scalars(query)))
 
 
 def last_backup(engine: Engine, folder: str = "") -> Backups:

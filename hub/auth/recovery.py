@@ -288,6 +288,11 @@ def open_keys(
     return _spares_in(related) | newest
 
 
+def opens_keys(folder: Path, code: str) -> bool:
+    """Return whether a code opens any sealed keys in a folder of backups."""
+    return bool(_unseal_all(folder, code))
+
+
 def keys_under(folder: Path, code: str) -> list[keys.Key]:
     """Return every key that a code opens in a folder, whichever installation's it is."""
     return [*map(keys.Key, _spares_in(_unseal_all(folder, code).values()).values())]

@@ -7,6 +7,7 @@ from starlette.responses import Response
 
 from db.engine import write
 from hub.auth import first_run, keys, recovery, shared_recovery
+from hub.auth.backups import backed_up_folders
 from hub.meeting.base import UserError
 from hub.record import disks, installations
 from hub.web.requests import PageRequest
@@ -177,11 +178,14 @@ def make_sheet(request: PageRequest) -> Response:
 
 
 def _save_keys(request: PageRequest) -> None:
-    settings = request.site.auth.settings
-    chosen = disks.chosen_disk(settings)
-    if chosen and disks.find_plugged(settings, chosen):
-        with suppress(OSError):  # the pages say so, and the next backup tries again
-            recovery.save_keys(settings.keys_dir, chosen.folder, state=_recovery_state(request))
+    """Seal the keys with the current code on the chosen disk, and wherever an old code has them."""
+    auth, state = request.site.auth, _recovery_state(request)
+    chosen = disks.chosen_disk(auth.settings)
+    own = chosen.folder if chosen and disks.find_plugged(auth.settings, chosen) else None
+    for folder in {*backed_up_folders(auth.engine), *([own] if own else [])}:
+        with suppress(OSError):  # Health says so, and the next backup tries again
+            if folder == own or recovery.own_keys_in(folder, state):
+                recovery.save_keys(auth.settings.keys_dir, folder, state=state)
 
 
 def show_sheet(request: PageRequest) -> Response:

@@ -1,4 +1,4 @@
-"""Check the backups that really exist: whether they keep coming, and whether any is readable.
+"""Check the backups that really exist: whether they keep coming, and who can open them.
 
 The audit log names every folder that was backed up to, by whichever hub, timer or command.
 """
@@ -14,7 +14,7 @@ from msgspec import json
 from sqlalchemy import func, select
 
 from db.audit import audit
-from hub.auth import shared_recovery
+from hub.auth import recovery, shared_recovery
 from hub.auth.audit import AuditAction
 from hub.auth.backups import BackupFacts, Writer
 from hub.auth.service import MINUTE
@@ -98,6 +98,26 @@ def check_encryption(installation: Installation) -> Iterator[Finding]:
         yield Finding(Status.SKIPPED, "backup_elsewhere", {"folders": _names(away)})
     else:
         yield Finding(Status.UNUSED, "backup_nothing_yet", link=BACKUPS_PATH)
+
+
+def check_sheet(installation: Installation) -> Iterator[Finding]:
+    """Try the confirmed sheet's code on the keys in every folder that holds backups."""
+    if installation.is_trial():
+        yield TRIAL
+        return
+    settings = installation.settings
+    state = shared_recovery.read_state(settings, installation.live)
+    folders = sorted(run.folder for run in _last_runs(installation))
+    away = [folder for folder in folders if not _is_present(folder)]
+    used = [it for it in folders if it not in away and installations.own_backups(settings, it)]
+    if not state.paper_code or not (used or away):
+        yield Finding(Status.UNUSED, "backup_sheet_unused", link=BACKUPS_PATH)
+    elif shut := [it for it in used if not recovery.opens_keys(it, state.paper_code)]:
+        yield warning("backup_sheet_fails", BACKUPS_PATH, folders=_names(shut))
+    elif away and (not used or len(state.sheets) > 1):
+        yield Finding(Status.SKIPPED, "backup_sheet_away", {"folders": _names(away)})
+    else:
+        yield ok("backup_sheet_opens", folders=_names(used))
 
 
 def _is_scheduled(installation: Installation, last: Run) -> bool:

@@ -38,6 +38,7 @@ from office.admin.health.backup_evidence import (
     MAX_PROVINCE_BACKUP_AGE,
     check_encryption,
     check_schedule,
+    check_sheet,
 )
 from office.admin.health.findings import SKIPPED, TRIAL, Finding, Status, ok, problem, warning
 from office.admin.health.journal import check_journal
@@ -493,6 +494,7 @@ CHECKS: dict[str, Callable[[Installation], Iterator[Finding]]] = {
     "backup": check_backup,
     "backup_schedule": check_schedule,
     "backup_encryption": check_encryption,
+    "backup_sheet": check_sheet,
     "recordings": check_recordings,
     "keys": check_keys,
     "converters": check_converters,

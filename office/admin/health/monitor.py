@@ -14,7 +14,8 @@ from office.admin.health.tables import health_problem
 
 # In polls, which are a minute apart. Frequent wrong sign-ins could lock the mail account.
 PERIODS = {"mail": 60, "database": 60, "converters": 10, "backup": 5, "keys": 5, "recordings": 5}
-ON_REQUEST = {"backup_schedule", "backup_encryption"}  # they read whole folders, and only warn
+# These read whole folders, and only warn.
+ON_REQUEST = {"backup_schedule", "backup_encryption", "backup_sheet"}
 BACKUP_GRACE = 90  # a PC that was switched off has had no chance to back up
 log = logging.getLogger(__name__)
 

@@ -10,7 +10,8 @@ from hub.auth.audit import AuditAction
 from hub.auth.key_history import register_key
 from hub.auth.service import Door
 from hub.record import backups, disks
-from office.admin.backups.status import BACKUPS_PATH
+from office.admin.backups.status import BACKUPS_PATH, RECOVERY_PATH
+from office.admin.backups.views import SHEET_PATH
 from office.admin.health import checks
 from office.admin.health.measures import CHECKS_USED, assess_level
 from office.admin.health.runner import check_site, installation_of
@@ -137,3 +138,30 @@ def test_the_log_names_who_asked_for_each_backup(house, usb, tmp_path):
     assert last_actor() == "shell:nam"
     command(house, tmp_path / "nas", TRIGGER_UNIT="nghitruong-backup.timer")
     assert last_actor() == "hub"
+
+
+def test_a_replaced_code_reaches_every_folder_or_health_names_it(house, usb, tmp_path):
+    def finding():
+        [found] = check_site(house.site, "en", ["backup_sheet"])["backup_sheet"]
+        return found.code, found.values["folders"]
+
+    keys_dir = house.doors.settings.keys_dir
+    present, away = tmp_path / "present", tmp_path / "away"
+    press(house, act="encrypt")
+    command(house, present)
+    command(house, away)
+    away.rename(tmp_path / "drawer")
+    old = recovery.read_code(keys_dir)
+    admin = house.signed_in(ADMIN, Door.DESK)
+    admin.open(BACKUPS_PATH)
+    admin.send(RECOVERY_PATH, replace=recovery.sheet_number(old))
+    new = recovery.read_code(keys_dir)
+    admin.open(SHEET_PATH)
+    admin.send(SHEET_PATH, number=recovery.sheet_number(new))
+    assert recovery.opens_keys(present, new)
+    assert not recovery.opens_keys(present, old)
+    assert finding() == ("backup_sheet_away", str(away))
+    (tmp_path / "drawer").rename(away)
+    assert finding() == ("backup_sheet_fails", str(away))
+    command(house, away)
+    assert finding() == ("backup_sheet_opens", f"{away}, {present}")
