@@ -234,8 +234,11 @@ class JournalRepairer:
         batch.add(PendingCommand(context, command_id, command, lambda _: None))
         journal.append(connection, self._number, [*plan.rows, *batch.chain.rows])
         discard_boxes(connection, self._number, meeting, command.boxes)
-        detail = _audit_detail(command.loss)
-        record_audit(connection, AuditAction.EVENTS_LOST, HUB, str(self._number), now, **detail)
+        # The audit entries of losses among the rows went back with the database.
+        earlier = meeting.losses[len(plan.evidence.stored.losses) :]
+        entries = [(recorded.at, _audit_detail(recorded.loss)) for recorded in earlier]
+        for at, detail in [*entries, (now, _audit_detail(command.loss))]:
+            record_audit(connection, AuditAction.EVENTS_LOST, HUB, str(self._number), at, **detail)
         log.error(
             "session %d: the journal lost events; %d were put back", self._number, len(plan.rows)
         )
@@ -257,5 +260,6 @@ def _audit_detail(loss: Loss) -> dict[str, int | bool]:
         "events_restored": loss.restored,
         "votes_affected": len(unrestored),
         "ballots_lost": sum(len(lost.voters) for lost in unrestored),
+        "not_recountable": sum(lost.unboxed for lost in loss.votes),
         "extent_known": loss.certain,
     }

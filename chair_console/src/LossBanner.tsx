@@ -11,7 +11,7 @@ import { say, told } from "./words.ts";
 
 export function LossBanner({ desk, loss }: { desk: Desk; loss: LossShape }): JSX.Element {
   const f = desk.facts.value;
-  const { headline, notes, lines } = lossReport(loss);
+  const { headline, notes, lines } = lossReport(loss, f.votes);
   const mayAnnul = f.may("AcceptLoss") && !inGroup(f) && loss.votes.some((vote) => vote.may_continue);
   return (
     <div class="away loss" role="alert">

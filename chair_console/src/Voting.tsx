@@ -254,7 +254,7 @@ function Annulled({ f, vote }: VoteProps): JSX.Element {
   return (
     <>
       <Verdict outcome="annulled" needed={vote.needed} got={vote.tally?.in_favour ?? 0} total={vote.base} present={vote.present} note={note} />
-      <p class="sub why">{say("desk.reason_was", { reason: vote.reason ?? "" })}</p>
+      <p class="sub why">{say("desk.reason_was", { reason: vote.box_lost ? say("desk.box_not_whole") : vote.reason ?? "" })}</p>
       {standingNotes(f.agenda, vote.standing).map((one) => <p key={one} class="sub why"><b>{one}</b></p>)}
     </>
   );

@@ -1,11 +1,12 @@
 /** What the desk says and offers after the journal has lost acknowledged events. */
 
 import { moment } from "../../hub/client/format.ts";
-import type { LossShape, LostVoteShape } from "../../hub/client/protocol.ts";
+import type { LossShape, LostVoteShape, VotesPart } from "../../hub/client/protocol.ts";
 import { type NextAct, DUE } from "./act.ts";
 import type { Doing } from "./asking.ts";
 import { type Facts, type Shown, inGroup } from "./facts.ts";
 import type { Phase } from "./phase.ts";
+import { attemptOf } from "./tally.ts";
 import type { Phrase, Words } from "./words.ts";
 
 const MAX_RESTORED_LINES = 3;
@@ -22,7 +23,7 @@ export interface LossReport {
 }
 
 /** Describe a loss: every vote that needs attention, and the latest of those that were restored. */
-export function lossReport(loss: LossShape): LossReport {
+export function lossReport(loss: LossShape, votes?: VotesPart): LossReport {
   const restored = loss.votes.filter((vote) => vote.effect === "restored");
   const others = loss.votes.filter((vote) => vote.effect !== "restored");
   const notes: Phrase[] = [];
@@ -31,21 +32,31 @@ export function lossReport(loss: LossShape): LossReport {
   if (restored.length > MAX_RESTORED_LINES) {
     notes.push(["desk.loss_more", { count: restored.length - MAX_RESTORED_LINES }]);
   }
+  const isWhole = loss.votes.every((vote) => vote.effect !== "annulled" && vote.ballots === 0);
+  const restoredWord = isWhole ? "desk.loss_restored" : "desk.loss_partly_restored";
   return {
-    headline: [loss.restored ? "desk.loss_restored" : "desk.loss_gone", { time: moment(loss.until / 1000) }],
+    headline: [loss.restored ? restoredWord : "desk.loss_gone", { time: moment(loss.until / 1000) }],
     notes,
     lines: [...others, ...restored.slice(-MAX_RESTORED_LINES)].map((vote) => ({
-      title: vote.title ?? ["desk.loss_unnamed"],
+      title: titleOf(vote, votes),
       facts: vote.effect === "restored" ? restoredFacts(vote) : [...missingFacts(loss, vote), consequence(vote)],
     })),
   };
 }
 
+function titleOf({ title, vote = "" }: LostVoteShape, votes?: VotesPart): Words {
+  if (title === undefined) return ["desk.loss_unnamed"];
+  const attempt = attemptOf(votes, votes?.votes[vote] ?? {});
+  return attempt > 1 ? ["desk.loss_attempt", { title, attempt }] : title;
+}
+
 function restoredFacts(vote: LostVoteShape): Phrase[] {
+  if (vote.stage === "annulled") return [["desk.loss_still_annulled"]];
   const facts: Phrase[] = [["desk.loss_vote_restored"]];
   if (vote.passed !== undefined && vote.stage === "declared") {
     facts.push([vote.passed ? "desk.loss_kept_passed" : "desk.loss_kept_failed"]);
   }
+  if (vote.unboxed) facts.push(["desk.loss_unboxed"]);
   return facts;
 }
 

@@ -1810,7 +1810,8 @@ export interface CopiesShape {
  * A vote that a loss touched. One that is gone from a closed sitting has no `title`.
  *
  * `stage` and `passed` say how far it had come, and are absent if that is unknown. `ballots` are
- * gone. A held vote is annulled when the chair goes on, unless it `may_continue`.
+ * gone. A held vote is annulled when the chair goes on, unless it `may_continue`. The result of
+ * an `unboxed` vote stands, but cannot be recounted.
  */
 export interface LostVoteShape {
   readonly effect: LossEffect;
@@ -1820,6 +1821,7 @@ export interface LostVoteShape {
   readonly stage?: VoteStage;
   readonly passed?: boolean;
   readonly may_continue?: boolean;
+  readonly unboxed?: boolean;
 }
 
 /**
@@ -3734,7 +3736,8 @@ export interface RecordExcuses {
  * A vote that a loss touched. `stage` and `passed` say how far it had come, if that is known.
  *
  * `vote` is empty if the journal no longer has it, and `title` if it was held in a closed sitting.
- * `voters` are the people whose ballots are gone.
+ * `voters` are the people whose ballots are gone. `unboxed`: its declared result stands, but its
+ * secret ballots are gone.
  */
 export interface LostVote {
   readonly vote: string;
@@ -3744,6 +3747,7 @@ export interface LostVote {
   readonly stage?: VoteStage;
   readonly passed?: boolean;
   readonly voters?: readonly string[];
+  readonly unboxed?: boolean;
 }
 
 /**

@@ -240,7 +240,8 @@ class LostVoteShape(Shape, frozen=True):
     """A vote that a loss touched. One that is gone from a closed sitting has no `title`.
 
     `stage` and `passed` say how far it had come, and are absent if that is unknown. `ballots` are
-    gone. A held vote is annulled when the chair goes on, unless it `may_continue`.
+    gone. A held vote is annulled when the chair goes on, unless it `may_continue`. The result of
+    an `unboxed` vote stands, but cannot be recounted.
     """
 
     effect: LossEffect
@@ -250,6 +251,7 @@ class LostVoteShape(Shape, frozen=True):
     stage: VoteStage | None = None
     passed: bool | None = None
     may_continue: bool | None = None
+    unboxed: bool | None = None
 
 
 class LossShape(Shape, frozen=True):

@@ -37,6 +37,7 @@ from nghitruong.cli.backup_age import newest, report_age
 from nghitruong.cli.ownership import FULL, preserve_ownership
 from nghitruong.cli.storage_errors import AWAY, NEWER, not_done, unreadable
 from nghitruong.cli.verify import (
+    check_tails,
     format_results,
     office_line,
     place_of,
@@ -160,6 +161,7 @@ def back_up(arguments: Namespace) -> int:
         return OFFICE_STATUS.get(copy.office_misfit.what, status)
     print_backup(arguments, proven, copy, tidied.spared)
     print_warnings(tidied)
+    check_tails(arguments.data)  # last, because a copy of what is left is still worth having
     return 0
 
 

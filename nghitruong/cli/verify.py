@@ -13,6 +13,8 @@ from db.engine import LIVE_FILE, read_only_engine
 from hub import progress
 from hub.auth import keys, recovery
 from hub.catalogue import text
+from hub.journal_repair import TailState, compare_tail
+from hub.journal_tail import saved_tails
 from hub.meeting.base import UserError
 from hub.record.backup_writer import BackupWriteError, verify_copy
 from hub.record.backups import is_backup, is_encrypted
@@ -54,6 +56,8 @@ def run(arguments: Namespace) -> int:
     try:
         proven, office = verify_all(arguments.data)
         check_witness(proven, set(witness) - set(office.digests))
+        if not is_backup(arguments.data):
+            check_tails(arguments.data)
     except VerificationError as misfit:
         return report_mismatch(misfit.session, misfit, as_json=arguments.json)
     except (DBAPIError, NotReadable) as failure:
@@ -73,6 +77,17 @@ def verify_all(data: Path) -> tuple[dict[int, VerifiedSession], VerifiedOffice]:
     settings = load_settings(data)
     proven = verify_sessions(place_of(data), thorough=True)
     return proven, verify_office(open_store(settings), data, settings.database_url)
+
+
+def check_tails(data: Path) -> None:
+    """Raise VerificationError if the database lacks the last event that this hub acknowledged."""
+    for session, tail in saved_tails(data):
+        with place_of(data).engine.connect() as connection:
+            state = compare_tail(connection, session, tail)
+        if state in (TailState.EVENTS_LOST, TailState.SESSION_LOST):
+            error = VerificationError(tail.head.number, "events_lost")
+            error.session = session
+            raise error
 
 
 def ask_for_code() -> str:

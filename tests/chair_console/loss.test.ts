@@ -4,15 +4,15 @@ import { test } from "node:test";
 import { lossAct, lossReport } from "../../chair_console/src/loss.ts";
 import { nextAct } from "../../chair_console/src/next-act.ts";
 import { told } from "../../chair_console/src/words.ts";
-import type { LossShape, LostVoteShape } from "../../hub/client/protocol.ts";
+import type { LossShape, LostVoteShape, VotesPart } from "../../hub/client/protocol.ts";
 import { DESK, NINE, moment } from "./moments.ts";
 
 function lossOf(votes: LostVoteShape[], changes: Partial<LossShape> = {}): LossShape {
   return { number: 9, until: NINE, restored: false, certain: true, votes, ...changes };
 }
 
-function lines(loss: LossShape): string[] {
-  return lossReport(loss).lines.map((line) => `${told(line.title)}: ${line.facts.map(told).join("; ")}`);
+function lines(loss: LossShape, votes?: VotesPart): string[] {
+  return lossReport(loss, votes).lines.map((line) => `${told(line.title)}: ${line.facts.map(told).join("; ")}`);
 }
 
 const GONE: LostVoteShape = {
@@ -29,6 +29,18 @@ test("each vote is told with its result, its ballots and what follows", () => {
     "A: mất kết quả đã công bố là THÔNG QUA; mất 3 phiếu; sẽ bị hủy, cần biểu quyết lại",
     "Một biểu quyết trong phiên họp kín: đã hủy để giữ bí mật lá phiếu, cần bỏ phiếu lại",
   ]);
+});
+
+test("an annulled attempt is not called restored, and an empty box is named", () => {
+  const first: LostVoteShape = { effect: "restored", title: "A", stage: "annulled", ballots: 0 };
+  const second: LostVoteShape = { ...first, stage: "declared", passed: true, vote: "2", unboxed: true };
+  const votes = { votes: { 2: { repeats: "1" } } } as unknown as VotesPart;
+  assert.deepEqual(lines(lossOf([first, second]), votes), [
+    "A: vẫn bị hủy",
+    "A (lượt 2): đã khôi phục; giữ kết quả THÔNG QUA; phiếu kín không còn để kiểm lại",
+  ]);
+  const partly = lossOf([{ effect: "annulled", title: "A", ballots: 59 }], { restored: true });
+  assert.match(told(lossReport(partly).headline), /chỉ khôi phục được một phần/u);
 });
 
 test("what is unknown is said to be unknown", () => {

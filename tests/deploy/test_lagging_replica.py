@@ -138,7 +138,7 @@ async def test_running_hubs_put_a_declared_result_back(cluster, form):
         assert all("ballot" in tablet.parts["own"] for tablet in late)
     await asyncio.to_thread(wait_until, cluster.has_no_box, PATIENCE)
     assert len(cluster.verified().meeting.losses) == 1
-    assert "journal_restored" in cluster.health()
+    assert ("journal_restored" if form is Form.NAMED else "journal_lost") in cluster.health()
 
 
 @pytest.mark.parametrize("form", [Form.NAMED, Form.SECRET])

@@ -30,6 +30,7 @@ from hub.meeting.votes.losses import AcceptLoss
 from hub.meeting.votes.secret_ballots import DropSecretBallot
 from hub.meeting.votes.vote_start import PrepareVote
 from hub.processor import MeetingProcessor
+from hub.record.backups import list_backups
 from hub.record.folder import RecordLocation, boxes_of, verify_session
 from hub.record.replay import VerificationError
 from hub.record.restore import install_record, stage
@@ -44,6 +45,7 @@ from office.record.drafting.minutes import draft
 from tests.failures import expects_error
 from tests.hub.meeting.sentences import CHAIR
 from tests.hub.verifiable.council import PRESENT, Council
+from tests.nghitruong.cli.typed import asked, done
 
 LOSS = expects_error("the journal lost events")
 EARLY, LATE = PRESENT[:10], PRESENT[10:50]
@@ -199,6 +201,33 @@ def test_a_declared_secret_result_is_restored_and_said_not_to_be_recounted(sitti
     assert "its secret ballots can no longer be recounted" in sitting.minutes()
     write_record(hub.data, record_in(hub.doors.settings, sitting.account()))
     assert not verify.read_journal(hub.data, []).votes[restored.id].recounted
+
+
+@LOSS
+def test_going_back_twice_keeps_the_first_loss_in_health(sitting, hub):
+    secret(sitting)
+    sitting.go_back().restart().ask(CHAIR, AcceptLoss(number=sitting.meeting.losses[0].number))
+    sitting.begin(Form.SECRET).vote_for(LATE).closed().settled().declared().go_back().restart()
+    installation = Installation(hub.doors.settings, hub.clock.now(), "en", running=False)
+    with closing(installation):
+        findings = run_checks(installation, ["journal"])["journal"]
+    losses = [finding.values for finding in findings if finding.code == "journal_lost"]
+    counts = [(loss["ballots_lost"], loss["not_recountable"]) for loss in losses]
+    assert counts == [(0, 1), (len(LATE), 0)]
+    assert f"Ballots lost: at least {len(LATE)}." in sitting.minutes()
+    assert "The vote “Ngân sách” stays annulled." in sitting.minutes()
+
+
+@LOSS
+def test_verify_and_backup_fail_until_the_hub_has_recorded_the_loss(sitting, hub, tmp_path_factory):
+    sitting.begin().copy().vote_for(EARLY).closed().declared().go_back()
+    folder = tmp_path_factory.mktemp("backups")
+    for command in (["verify"], ["backup", folder]):
+        answer = asked(*command, "--data", hub.data)
+        assert (answer.returncode, "no longer holds it" in answer.stderr) == (2, True)
+    assert len(list_backups(folder)) == 1
+    sitting.restart()
+    done(asked("verify", "--data", hub.data))
 
 
 def test_an_empty_box_without_a_recorded_loss_still_fails_both_checks(sitting, hub):

@@ -24,7 +24,8 @@ class LostVote(Struct, frozen=True, kw_only=True):
     """A vote that a loss touched. `stage` and `passed` say how far it had come, if that is known.
 
     `vote` is empty if the journal no longer has it, and `title` if it was held in a closed sitting.
-    `voters` are the people whose ballots are gone.
+    `voters` are the people whose ballots are gone. `unboxed`: its declared result stands, but its
+    secret ballots are gone.
     """
 
     vote: str
@@ -34,6 +35,7 @@ class LostVote(Struct, frozen=True, kw_only=True):
     stage: VoteStage | None = None
     passed: bool | None = None
     voters: tuple[str, ...] = ()
+    unboxed: bool = False
 
     @property
     def may_continue(self) -> bool:

@@ -89,6 +89,7 @@ def _lost_votes(evidence: Evidence, damaged_boxes: Collection[str]) -> Iterator[
                 stage=vote.stage if evidence.known else None,
                 passed=vote.result.passed if vote.result else None,
                 voters=() if are_back else voters,
+                unboxed=vote.id in damaged_boxes and _is_declared(current),
             )
 
 
@@ -97,6 +98,10 @@ def _effect(evidence: Evidence, current: Vote | None, *, unsafe: bool) -> LossEf
         return LossEffect.RESTORED if evidence.restores else LossEffect.MISSING
     # A second count of a secret box, beside the first, would show how the last voters chose.
     return LossEffect.ANNULLED if current.form is Form.SECRET else LossEffect.HELD
+
+
+def _is_declared(vote: Vote | None) -> bool:
+    return vote is not None and vote.stage is VoteStage.DECLARED
 
 
 def _same_vote(meeting: Meeting, vote: Vote) -> Vote | None:

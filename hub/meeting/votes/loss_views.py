@@ -42,6 +42,7 @@ def _vote_shape(meeting: Meeting, lost: LostVote) -> LostVoteShape:
         passed=lost.passed,
         ballots=len(lost.voters),
         may_continue=lost.may_continue if is_held and not was_annulled else None,
+        unboxed=lost.unboxed or None,
     )
 
 

@@ -42,10 +42,10 @@ def _recent_losses(installation: Installation) -> Iterator[Finding]:
         detail = msgspec.json.decode(row.detail)
         if row.act == AuditAction.SESSION_LOST:
             code = "journal_session_lost"
-        elif detail["events_restored"] and detail["extent_known"] and not detail["votes_affected"]:
-            code = "journal_restored"
-        else:
+        elif detail["votes_affected"] or detail["not_recountable"] or not detail["extent_known"]:
             code = "journal_lost"
+        else:
+            code = "journal_restored" if detail["events_restored"] else "journal_lost"
         status = Status.PROBLEM if installation.now - row.at < PROBLEM_PERIOD else Status.WARNING
         values = {**detail, "session": row.subject, "time": format_timestamp(row.at)}
         yield Finding(status, code, values)

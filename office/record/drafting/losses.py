@@ -46,12 +46,16 @@ def _sentences(account: Account, wording: Wording, loss: Loss, hour: str) -> Ite
             vote = wording.word("record.loss_vote_unnamed")
         if lost.effect is LossEffect.ANNULLED:
             yield wording.word("record.loss_vote_annulled", vote=vote)
+            if lost.voters and lost.title:
+                yield wording.word("record.loss_box_ballots", count=len(lost.voters))
         elif lost.effect is not LossEffect.RESTORED:
             facts = join_clauses(_missing(wording, loss, lost)) if lost.title else ""
             facts = facts or wording.word("record.loss_step")
             yield wording.word("record.loss_vote_lacks", vote=vote, facts=facts)
         elif lost.vote in account.unboxed and lost.stage is VoteStage.DECLARED:
             yield wording.word("record.loss_vote_unboxed", vote=vote)
+        elif lost.stage is VoteStage.ANNULLED:
+            yield wording.word("record.loss_vote_still_annulled", vote=vote)
         else:
             yield wording.word("record.loss_vote_restored", vote=vote)
     if not loss.certain:
