@@ -215,7 +215,7 @@ def test_going_back_twice_keeps_the_first_loss_in_health(sitting, hub):
     counts = [(loss["ballots_lost"], loss["not_recountable"]) for loss in losses]
     assert counts == [(0, 1), (len(LATE), 0)]
     assert f"Ballots lost: at least {len(LATE)}." in sitting.minutes()
-    assert "The vote “Ngân sách” stays annulled." in sitting.minutes()
+    assert "The vote “Ngân sách”: still annulled." in sitting.minutes()
 
 
 @LOSS
