@@ -49,6 +49,8 @@ class SocketScreen:
     made with: `ssl`, `local_addr`.
     """
 
+    answer_seconds = ANSWER_SECONDS
+
     def __init__(
         self, url: str, cookies: dict[str, str], origin: str | None = None, **wire: Any
     ) -> None:
@@ -115,7 +117,7 @@ class SocketScreen:
         answer = asyncio.get_running_loop().create_future()
         self._answers[command_id] = answer
         try:
-            async with asyncio.timeout(ANSWER_SECONDS):
+            async with asyncio.timeout(self.answer_seconds):
                 await self._socket.send(text)
                 payload: Json = await answer
         except asyncio.CancelledError as lost:

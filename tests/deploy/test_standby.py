@@ -88,6 +88,7 @@ async def press(screen: SocketScreen, vote: str, choice: Choice) -> int:
 
 async def pressed_at_last(screen: SocketScreen, vote: str, choice: Choice) -> int:
     """Press again and again, until it is recorded."""
+    screen.answer_seconds = SocketScreen.answer_seconds  # give up as soon as a tablet would
     async with asyncio.timeout(NOTICED_SECONDS):
         while True:
             try:

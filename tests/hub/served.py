@@ -59,6 +59,8 @@ DOORS = {"tablet": Door.SEAT, "desk": Door.DESK, "hall": Door.WALL}
 class PatientScreen(SocketScreen):
     """A screen that waits as long as a busy machine may take."""
 
+    answer_seconds = PATIENCE
+
     async def until(
         self, true: Callable[[dict[str, Any]], bool], seconds: float = PATIENCE
     ) -> None:
