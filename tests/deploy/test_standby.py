@@ -18,7 +18,7 @@ from db.postgres import create_pooled_engine, open_connection
 from hub.meeting.kinds import Choice
 from hub.meeting.sitting.standby import GoOnWithOneCopy
 from hub.meeting.votes.ballots import CastBallot
-from nghitruong.demo.screen import Refusal, Unanswered
+from nghitruong.demo.screen import ANSWER_SECONDS, Refusal, Unanswered
 from office.kit.database.backup import verify_office
 from office.kit.files.store import open_store
 from tests.cluster import a_cluster
@@ -88,7 +88,7 @@ async def press(screen: SocketScreen, vote: str, choice: Choice) -> int:
 
 async def pressed_at_last(screen: SocketScreen, vote: str, choice: Choice) -> int:
     """Press again and again, until it is recorded."""
-    screen.answer_seconds = SocketScreen.answer_seconds  # give up as soon as a tablet would
+    screen.answer_seconds = ANSWER_SECONDS  # give up as soon as a tablet would
     async with asyncio.timeout(NOTICED_SECONDS):
         while True:
             try:
