@@ -2,6 +2,7 @@
 
 import io
 import unicodedata
+from types import SimpleNamespace
 
 import pytest
 from openpyxl import Workbook
@@ -96,9 +97,10 @@ def test_no_host_name_is_another_councils_or_the_servers_own(place, taken, name)
     assert host_name(COMMUNE, place, taken) == name
 
 
-async def test_an_infected_list_is_not_read(monkeypatch):
+async def test_an_infected_list_is_not_read(monkeypatch, tmp_path):
+    province = SimpleNamespace(settings=SimpleNamespace(folder=tmp_path))
     action = Action(action="add", file=b"a,b\n" + MARK, file_name="xa.csv")
     with imitation() as address:
         monkeypatch.setenv("NGHITRUONG_CLAMD_SOCKET", address)
         with pytest.raises(UserError, match=r"files\.infected"):
-            await _read_entries(None, action)
+            await _read_entries(province, action)
