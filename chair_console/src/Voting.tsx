@@ -247,7 +247,7 @@ function Annulled({ f, vote }: VoteProps): JSX.Element {
   return (
     <>
       <NoVerdict outcome="annulled" note={note} />
-      <p class="sub why">{say("desk.reason_was", { reason: vote.reason ?? "" })}</p>
+      <p class="sub why">{say("desk.reason_was", { reason: vote.box_lost ? say("desk.box_not_whole") : vote.reason ?? "" })}</p>
       {standingNotes(f.agenda, vote.standing).map((one) => <p key={one} class="sub why"><b>{one}</b></p>)}
     </>
   );
