@@ -162,8 +162,8 @@ class DemoPages:
         signed_in["chair"] = desk.session.id
         request.user.session = None  # the forms belong to the browser, and outlast these sign-ins
         vote = self._vote(request)
-        values = {"steps": Step, "step": vote.step(), "subject": vote.subject()}
-        return _show(request, "vote", signed_in=signed_in, **values)
+        step, subject = vote.step(), vote.subject()
+        return _show(request, "vote", signed_in=signed_in, steps=Step, step=step, subject=subject)
 
     def _step(self, request: PageRequest) -> Response:
         living = sessions.active_sessions(request.site.auth, request.now)
