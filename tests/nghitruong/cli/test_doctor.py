@@ -81,7 +81,7 @@ def test_broken_settings_and_damage_are_both_reported(hub, doctor, name, capsys)
 @pytest.mark.slow
 def test_a_demonstration_needs_no_backup_sheet_or_certificate(hub, doctor):
     hub.prepare(structs.replace(plan(), demonstration=True))
-    assert doctor(hub.data, status="unused").count("trial") == 5
+    assert doctor(hub.data, status="unused").count("trial") == 6
     assert doctor(hub.data, status="warning") == []
 
 
