@@ -216,13 +216,13 @@ function Lists(): JSX.Element {
       </Specimen>
       <Specimen title="Chương trình">
         <ol class="agbox">
-          <AgendaRow number={27} state="done" title="Báo cáo tổng hợp ý kiến thảo luận của Tổ thảo luận số 4" minutes={8} />
+          <AgendaRow number={27} state="done" title="Báo cáo tổng hợp ý kiến thảo luận của Tổ thảo luận số 4" />
           <AgendaRow
-            number={28} state="now" budget={{ used: 73, planned: 118, due: 55 }}
+            number={28} state="now"
             title="Thảo luận tại hội trường về kinh tế - xã hội và các báo cáo, dự thảo nghị quyết trình kỳ họp"
           />
-          <AgendaRow number={29} state="next" title="UBND tỉnh tiếp thu, giải trình các ý kiến thảo luận" minutes={20} />
-          <AgendaRow number={46} state="next" title={TITLE} minutes={100} onPress={nothing} />
+          <AgendaRow number={29} state="next" title="UBND tỉnh tiếp thu, giải trình các ý kiến thảo luận" />
+          <AgendaRow number={46} state="next" title={TITLE} onPress={nothing} />
         </ol>
       </Specimen>
     </>

@@ -2,7 +2,6 @@
 
 import type { ComponentChildren, JSX } from "preact";
 import { text } from "../catalogue.ts";
-import { planned } from "../format.ts";
 import type { ItemState } from "../item-state.ts";
 import { HOME } from "../media/party.ts";
 import { parted } from "../names.ts";
@@ -76,29 +75,17 @@ export function QueueRow(props: QueueRowProps): JSX.Element {
   );
 }
 
-export interface Budget {
-  /** Minutes used and planned. */
-  used: number;
-  planned: number;
-  /** Minutes that should be used by now; a mark on the bar. */
-  due?: number;
-}
-
 export interface AgendaRowProps {
   number: string | number;
   title: string;
   state: ItemState;
-  /** Planned minutes, at the end of the line. */
-  minutes?: number;
-  /** Time used against planned, for the item under way. */
-  budget?: Budget;
   onPress?: () => void;
   /** False for the rows that only the arrow keys reach. */
   tabStop?: boolean;
 }
 
 export function AgendaRow(props: AgendaRowProps): JSX.Element {
-  const { number, title, state, budget } = props;
+  const { number, title, state } = props;
   const words = { done: text("words.item_done"), now: text("words.item_now"), next: "", unvoted: "", handed_out: "" }[state];
   return (
     <li class={`ag ${state}`} aria-current={state === "now" ? "step" : undefined}>
@@ -107,10 +94,8 @@ export function AgendaRow(props: AgendaRowProps): JSX.Element {
         ? <button type="button" class="go" tabIndex={props.tabStop === false ? -1 : 0} onClick={props.onPress}><Title title={title} /></button>
         : <Title title={title} />}
       {words && <span class="vh">({words})</span>}
-      {props.minutes !== undefined && <em>{planned(props.minutes)}</em>}
       {state === "unvoted" && <b class="used">{text("words.item_unvoted")}</b>}
       {state === "handed_out" && <span class="used">{text("words.item_handed_out")}</span>}
-      {budget && <BudgetBar budget={budget} />}
     </li>
   );
 }
@@ -118,23 +103,4 @@ export function AgendaRow(props: AgendaRowProps): JSX.Element {
 /** Each word is a box, so that a shortened title ends between words: half a syllable reads as another word. */
 function Title({ title }: { title: string }): JSX.Element {
   return <span class="tx">{title.split(" ").map((word, index) => <>{index > 0 && " "}<span>{word}</span></>)}</span>;
-}
-
-/** Time used against planned; past the plan the bar is full and the words say so. */
-export function BudgetBar({ budget }: { budget: Budget }): JSX.Element {
-  const share = (minutes: number): string =>
-    `${Math.min(100, (100 * minutes) / Math.max(1, budget.planned)).toFixed(1)}%`;
-  return (
-    <>
-      <div class="bar" aria-hidden="true">
-        <i style={{ width: share(budget.used) }} />
-        {budget.due !== undefined && <u style={{ left: share(budget.due) }} />}
-      </div>
-      <span class="used">
-        {text("words.minutes_used_before")}
-        <b>{budget.used}</b>
-        {text("words.minutes_used_after", { planned: budget.planned })}
-      </span>
-    </>
-  );
 }
