@@ -22,7 +22,7 @@ from hub.meeting.votes.vote_results import DeclareResult
 from hub.meeting.votes.vote_start import OpenVote, PrepareVote
 from tests.browsing import ROOT, grave, pictured
 from tests.chair_console.chamber import OPENED, PRESENT, present
-from tests.chair_console.page import gold, other, press_gold, sound
+from tests.chair_console.page import gold, other, press_gold, skip_printing, sound
 from tests.delegate_ui.sitting import CHAIR, CLERK, HA, SECRETARY, council, name_of
 from tests.hub.crowd import all_ask, screens
 from tests.test_questioning import Round
@@ -226,5 +226,7 @@ async def ballot_prepared(hall: Electing, how: str, name: str) -> None:
     await looked_at(hall.desk_page, f"{name}-form")
     await form.get_by_role("button", name="Chuẩn bị", exact=True).click()
     await form.wait_for(state="detached")
+    if how.startswith("Phiếu giấy"):
+        await skip_printing(hall.desk_page)
     await gold(hall.desk_page).get_by_text("Mở biểu quyết").wait_for()
     await looked_at(hall.desk_page, f"{name}-ready")

@@ -15,7 +15,7 @@ from docx import Document
 
 from hub.meeting.personnel.sheet_ballots import DropSheet
 from tests.browsing import faults_on, pictured
-from tests.chair_console.page import gold, other, skip_printing
+from tests.chair_console.page import gold, other
 from tests.delegate_ui.conftest import RESTED
 from tests.delegate_ui.sitting import CLERK, HA, SECRETARY
 from tests.electing import (
@@ -170,7 +170,6 @@ async def test_the_same_on_paper_is_counted_by_two_and_recorded_ready_to_sign(
 ) -> None:
     await hall.begin(*LISTED, electronic=False)
     await ballot_prepared(hall, "Phiếu giấy, Ban kiểm phiếu kiểm", "desk-paper")
-    await skip_printing(hall.desk_page)
     await hall.press("Mở biểu quyết")
     vote = await hall.vote()
     await on_the_wall(hall, "hall-paper", CHIEF, DEPUTY, *(name for _, name in STANDING))

@@ -31,6 +31,13 @@ test("it stays locked if the chair has a desk, if that is not known, and for a s
 
 test("signing out, handing over and taking over all find it", () => {
   for (const typed of ["dang xuat", "doi nguoi", "ban giao", "nhan quyen", "chuyen quyen chu toa"]) {
-    assert.equal(actsFound(otherActs(moment(), "item").flatMap(({ acts }) => acts), typed)[0]?.id, "presiding", typed);
+    assert.equal(
+      actsFound(
+        otherActs(moment(), "item").flatMap(({ acts }) => acts),
+        typed,
+      )[0]?.id,
+      "presiding",
+      typed,
+    );
   }
 });

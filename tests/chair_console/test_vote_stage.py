@@ -159,6 +159,7 @@ async def test_a_visitor_in_the_chair_takes_a_list_by_hands_and_a_rating(chamber
     words = await read_aloud(page, "list-declared")
     assert "đã thông qua 5 nghị quyết: Nghị quyết về nội dung thứ 48;" in words
     await chamber.ask(CHAIR, PrepareRating(title=RATED, item=RESOLUTION, persons=office_holders(2)))
+    await skip_printing(page)
     await press_gold(page, "Mở biểu quyết")
     figures = 80, 80, 79, 1, 60, 15, 4, "", 10, 23, 45, 1  # invalid lines may be left blank
     await tries(page, *figures, look="")
