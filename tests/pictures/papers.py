@@ -98,6 +98,7 @@ async def _take_notes(tablet: Screen) -> None:
 
 async def _presenting(studio: Studio) -> None:
     desks = await studio.screens(SECRETARY, Door.DESK, "/desk")
+    await desks.click(".pn.hall > button")
     await desks.each(lambda one: one.button("present.present").click())
     await desks[0].page.locator(".pr-choose li button").first.click()
     await desks.show(".pr-portion")
