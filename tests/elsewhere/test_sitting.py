@@ -180,7 +180,7 @@ async def vote(desk: Page, wall: Page, tablet: Tablet, others: list[SocketScreen
         await cast(screen)
     await press_gold(desk, "Đóng biểu quyết")
     await press_gold(desk, "Công bố kết quả")
-    await wall.get_by_text("cần 5/9, có 8").first.wait_for()
+    await wall.get_by_text("Tán thành đạt 88,89").first.wait_for()
 
 
 async def print_roll(office: Page) -> None:
