@@ -5,7 +5,7 @@ from __future__ import annotations
 import asyncio
 from typing import TYPE_CHECKING, Any
 
-from hub.meeting.kinds import Choice
+from hub.meeting.kinds import AttendanceKind, Choice
 from hub.meeting.personnel.sheet_ballots import DropSheet
 from hub.meeting.questioning.question_requests import RegisterQuestion
 from hub.meeting.sitting.attendance import CheckIn
@@ -15,7 +15,6 @@ from hub.meeting.votes.room_hands import ReportHands
 from hub.meeting.votes.secret_ballots import DropSecretBallot
 from hub.meeting.votes.vote_start import ReadyToVote
 from nghitruong.demo.box.voter import Voter
-from nghitruong.demo.cast import FIGURES
 from nghitruong.demo.orders import GUIDED_SECONDS
 from nghitruong.demo.screen import Refusal, Unanswered
 
@@ -150,17 +149,19 @@ class SimulatedDelegate:
         item = agenda.get("items", {}).get(agenda.get("under_way"), {})
         if not floor.get("registration") or item.get("kind") not in DISCUSSIONS:
             return None
-        if parts["own"].get("attendance", {}).get("kind", "").startswith("absent"):
+        attends = parts["own"].get("attendance", {}).get("kind", "")
+        if attends.startswith("absent"):
             return None
         about = f"speak:{item['id']}"
         if "request" in parts["own"] or floor["waiting"] >= MOST_WAITING or about in self._done:
             return None
-        if self.person not in FIGURES and self._chance.random() > TALKATIVE:
+        # The hall hears a remote speaker only through a display, which the visitor may not have.
+        if attends == AttendanceKind.ONLINE or self._chance.random() > TALKATIVE:
             self._done.add(about)  # nothing to say on this item
             return None
         questioned = "respondent" in parts.get("questioning", {})
         command = RegisterQuestion() if questioned else AskToSpeak()
-        return about, self._chance.uniform(4, 6 if self.person in FIGURES else 60), command
+        return about, self._chance.uniform(4, 60), command
 
 
 class SimulatedOperator(SimulatedDelegate):

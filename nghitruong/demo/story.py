@@ -225,7 +225,9 @@ class Story:
         self._do(self._chair, StartItem(item=item.id))
         self._do(self._chair, OpenRegistration(), 10)
         self._connect_those_afar()
-        for person in (*self._delegates()[6:40:14], *cast.FIGURES):
+        people = self._meeting.people
+        in_hall = [person for person in self._delegates() if people[person].room == HALL]
+        for person in in_hall[6::7][:4]:
             self._do(person, AskToSpeak(), 15)
         queue = self._meeting.rooms[HALL].queue
         self._do(self._chair, GiveFloor(request=queue[0]), 5)

@@ -112,6 +112,7 @@ def test_there_is_somebody_on_the_floor_and_something_owed(told: Meeting) -> Non
     room = told.rooms["hall"]
     assert room.speech is not None
     assert len(room.queue) == 3
+    assert {told.people[told.requests[key].person].room for key in room.queue} == {"hall"}
     assert may(told, room.presiding or "", EndSpeech(speech=room.speech.id))
     figures = report(told, localtime(told.at).date()).figures
     assert (figures.owed, figures.promises) == (2, 3)
