@@ -79,3 +79,8 @@ test("a place on the page is found in the reflowed text, and back", () => {
   assert.equal(heightAt(anchors, 300), 1100);
   assert.equal(heightAt(anchors, -40), 0);
 });
+
+test("a short last line stays in its sentence, and a lettered point begins a new one", () => {
+  const page = [line("a) nền đường rộng 12", 600), line("m;", 760), line("b) Cầu vượt", 900), line("c) Cống", 1060)];
+  assert.deepEqual(cut(page, print(page)), ["text a) nền đường rộng 12 m;", "text b) Cầu vượt", "text c) Cống"]);
+});

@@ -6,6 +6,7 @@ import { useLoaded } from "../../../hub/client/documents/loading.ts";
 import type { Change, Version } from "../../../hub/client/documents/shelf.ts";
 import { say } from "../../../hub/client/documents/words.ts";
 import { Key } from "../../../hub/client/parts/Key.tsx";
+import { phone } from "./layout.ts";
 import type { Mark } from "./plugin.ts";
 import type { Reader } from "./reader.ts";
 
@@ -71,8 +72,12 @@ export function ChangeStrip({ reader, changes }: { reader: Reader; changes: Chan
           )}
         </span>
       </span>
-      <Key onPress={() => step(-1)}>{say("reader.previous_change")}</Key>
-      <Key onPress={() => step(1)}>{say("reader.next_change")}</Key>
+      <Key icon="back" label={say("reader.previous_change")} onPress={() => step(-1)}>
+        {!phone.value && say("reader.previous_change")}
+      </Key>
+      <Key icon="next" iconLast label={say("reader.next_change")} onPress={() => step(1)}>
+        {!phone.value && say("reader.next_change")}
+      </Key>
       <Key look="bare" icon="close" label={say("reader.dismiss")} onPress={leave} />
     </div>
   );

@@ -9,7 +9,7 @@ import { toggleContents } from "./Toolbar.tsx";
 import { toolsOf } from "./tools.ts";
 
 export function readerActs(reader: Reader): MenuAct[] {
-  if (reader.version.value === undefined) return [];
+  if (reader.version.value === undefined || reader.searching.value) return [];
   const acts: (MenuAct | false | undefined)[] = [
     phone.value && {
       id: "contents",

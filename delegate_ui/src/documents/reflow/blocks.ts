@@ -35,7 +35,13 @@ export function blocksOf(paragraphs: readonly Paragraph[], graphics: readonly Bo
     const [only, ...others] = row.filter((part) => !isRule(part));
     const last = blocks.at(-1);
     if (only?.words.length && others.length === 0) {
-      if (!isPageNumber(only)) blocks.push({ ...only, kind: isHeading(only.words) ? "heading" : "text" });
+      if (last && continues(last, only)) {
+        blocks[blocks.length - 1] = {
+          ...last,
+          box: around([last.box, only.box]),
+          words: [...last.words, ...only.words],
+        };
+      } else if (!isPageNumber(only)) blocks.push({ ...only, kind: isHeading(only.words) ? "heading" : "text" });
     } else if (last?.kind === "picture") blocks[blocks.length - 1] = pictureOf([last, ...row]);
     else if (only) blocks.push(pictureOf(row));
   }
@@ -83,6 +89,12 @@ function rowsOf(parts: Part[]): Part[][] {
     bottom = Math.max(bottom, part.bottom);
   }
   return rows;
+}
+
+/** Whether a part is the rest of a sentence. A short last line is often stored as a paragraph of its own. */
+function continues(block: Block, part: Part): boolean {
+  const follows = block.kind === "text" && block.first + block.words.length === part.first;
+  return follows && !/[.;:!?]$/u.test(textOf(block.words)) && /^\p{Ll}(?![.)])/u.test(textOf(part.words));
 }
 
 function isRule({ words, box }: Part): boolean {
