@@ -17,7 +17,7 @@ from hub.meeting.kinds import AttendanceKind, Choice, ItemKind, Mark, SubjectKin
 from hub.meeting.media.admission import Admit
 from hub.meeting.people import Role, Sex
 from hub.meeting.rules.day_count import HALL_ZONE
-from hub.meeting.sitting.attendance import RecordAttendance
+from hub.meeting.sitting.attendance import RecordAttendance, present_delegates
 from hub.meeting.sitting.group_rooms import members_of
 from hub.meeting.sitting.home import AttendFromHome
 from hub.meeting.sitting.rooms import AppointPresiding
@@ -225,9 +225,9 @@ class Story:
         self._do(self._chair, StartItem(item=item.id))
         self._do(self._chair, OpenRegistration(), 10)
         self._connect_those_afar()
-        people = self._meeting.people
-        in_hall = [person for person in self._delegates() if people[person].room == HALL]
-        for person in in_hall[6::7][:4]:
+        people, present = self._meeting.people, set(present_delegates(self._meeting))
+        spread = (person for person in self._delegates()[20::14] if person in present)
+        for person in [person for person in spread if people[person].room == HALL][:4]:
             self._do(person, AskToSpeak(), 15)
         queue = self._meeting.rooms[HALL].queue
         self._do(self._chair, GiveFloor(request=queue[0]), 5)
