@@ -226,8 +226,8 @@ class Story:
         self._do(self._chair, OpenRegistration(), 10)
         self._connect_those_afar()
         people, present = self._meeting.people, set(present_delegates(self._meeting))
-        spread = (person for person in self._delegates()[20::14] if person in present)
-        for person in [person for person in spread if people[person].room == HALL][:4]:
+        spread = (person for person in self._delegates()[6::14] if person in present)
+        for person in [person for person in spread if people[person].room == HALL][:5]:
             self._do(person, AskToSpeak(), 15)
         queue = self._meeting.rooms[HALL].queue
         self._do(self._chair, GiveFloor(request=queue[0]), 5)
