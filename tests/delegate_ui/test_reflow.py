@@ -36,6 +36,9 @@ pytestmark = [pytest.mark.slow, pytest.mark.timeout(120)]
 # The number of the first word that is wholly in sight.
 FIRST_IN_SIGHT = """(frame) => Number([...frame.querySelectorAll('[data-word]')].find(
   (word) => word.getBoundingClientRect().top >= frame.getBoundingClientRect().top).dataset.word)"""
+# The tablet may fetch a page for offline use before anybody listens for requests.
+HAS_FETCHED = """(path) => performance.getEntriesByType("resource")
+  .some(({name}) => name.includes(path))"""
 
 
 def reflowed(tablet: Tablet, number: int) -> Locator:
@@ -78,8 +81,8 @@ async def test_a_phone_reflows_the_text_with_its_changes_until_the_sitting_is_cl
 async def test_large_text_has_my_notes_and_needs_no_network(hall: Hall) -> None:
     async with paperless(hall):
         tablet = await hall.tablet(has_touch=True)
-        async with tablet.page.expect_request_finished(lambda one: "/1/pages/3/words" in one.url):
-            await reads(tablet, 2)
+        await reads(tablet, 2)
+        await tablet.page.wait_for_function(HAS_FETCHED, arg="/1/pages/3/words")
         await tablet.other("Ghi chú")
         await marks(tablet, "thiệt", "hại")
         await types(tablet, "Hỏi Sở Tài chính")
