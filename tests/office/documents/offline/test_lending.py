@@ -107,7 +107,8 @@ def test_the_worker_names_only_files_that_anybody_gets(office: Secretariat, bund
     assert worker.headers["cache-control"] == "no-store"
     told = json.loads(worker.text.splitlines()[0].removeprefix("const OFFLINE = ").rstrip(";"))
     page, app = browser.get(told["page"]).text, browser.get("/tablet.webmanifest").json()
-    assert [name in page for name in told["files"] if "woff2" not in name] == [True, True]
+    named = [name in page for name in told["files"] if "woff2" not in name]
+    assert named == [True, True, False]  # the script for large text is loaded when it is needed
     assert "main-" not in page
     for path in (*told["files"], *(icon["src"] for icon in app["icons"])):
         assert browser.get(path).status_code == 200, path
