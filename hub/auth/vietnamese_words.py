@@ -27,4 +27,5 @@ _PLACES = """
 """
 _PHRASES = "anhyeuem emyeuanh yeuem yeuanh yeu toiyeu khongbiet khongco xinchao giadinh hanhphuc"
 
+FAMILY_NAMES = frozenset(_FAMILY_NAMES.split())
 WORDS = frozenset(f"{_FAMILY_NAMES} {_MIDDLE_AND_GIVEN_NAMES} {_PLACES} {_PHRASES}".split())

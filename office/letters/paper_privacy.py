@@ -50,8 +50,9 @@ def save_edits(
     step = next(step for step in course if step.id == id)
     first, proposed = papers.first_of(course, step), proposed_lines(row, course, step)
     printed = called(row["code"], identities.one(row["writer"]).writer)
-    # Only where it was printed: a short name may be a word, or a part of somebody else's.
-    in_place = re.compile(rf"(?:^|(?<=: )|(?<=, của )){re.escape(printed)}(?=[.,;]|$)")
+    # A bare name only where it was printed: it may be a word, or a part of somebody else's.
+    bare = rf"(?:^|(?<=: )|(?<=của )|(?<=[Ôô]ng )|(?<=[Bb]à )){re.escape(printed)}(?=[.,;]|$)"
+    in_place = re.compile(re.escape(printed) if printed.endswith(")") else bare)
 
     def conceal(line: str) -> str:
         line = in_place.sub(papers.WRITER, line)

@@ -42,6 +42,7 @@ if TYPE_CHECKING:
 
     from hub.web.requests import PageRequest
     from office.letters.identity import Writer
+    from office.official.document import Official
 
 
 def load_draft(request: PageRequest, key: str) -> Draft | None:
@@ -93,6 +94,9 @@ def _draft(
             next(corrections, ""),
             on_edit=lambda tx, values: save_edits(tx, settings, row["id"], id, values),
             correct=lambda tx: papers.subject_of(operations.correct(tx, id)),
+            printed=partial(
+                _printed, row["code"], shown.writer, shown.protected, first.act in TO_WRITER
+            ),
         ),
     )
 
@@ -127,32 +131,41 @@ def _send(
         draft = _draft(request, connection, {**row, "kind": kind}, step.id, writer is not None)
         subject = papers.subject_of(step.id)
         official = build_paper(connection, subject, draft, request.site.council()).official
-
-    def fill(words: str) -> str:
-        words = restore_name(None if protected else writer, words)
-        return words.replace(papers.WRITER, called(row["code"], writer))
-
-    greeted = papers.unnamed_writer(row["code"]) if to_writer else ""  # the salutation has them
-    official = finish(
-        replace(
-            official,
-            title=fill(official.title),
-            blocks=tuple(rewritten_blocks(official.blocks, fill)),
-            signers=(Signer("signer", step.capacity.upper().replace(", ", "\n"), step.signer),),
-            recipients=tuple(name for name in official.recipients if name != greeted),
-            number=step.number,
-            day=step.dated.isoformat() if step.dated else "",
-            mark=say(f"outgoing.state_{step.paper_state}")
-            if step.paper_state in VOID
-            else paper_mark(request.site.at_hand(), LANGUAGES[0]),
-            made_at=request.now,
-        )
+    official = replace(
+        _printed(row["code"], writer, protected, to_writer, official),
+        signers=(Signer("signer", step.capacity.upper().replace(", ", "\n"), step.signer),),
+        number=step.number,
+        day=step.dated.isoformat() if step.dated else "",
+        mark=say(f"outgoing.state_{step.paper_state}")
+        if step.paper_state in VOID
+        else paper_mark(request.site.at_hand(), LANGUAGES[0]),
+        made_at=request.now,
     )
+    format = request.path["format"]
+    if format == "pdf" or step.number:  # else the file may still be edited and come back
+        official = finish(official)
     if kind != row["kind"]:
         notice = Paragraph(say("letters.paper_sealed_since"))
         official = replace(official, blocks=(*official.blocks, notice))
-    format = request.path["format"]
     return download(request, make_file(MAKERS[format], official), f"{draft.title}.{format}")
+
+
+def _printed(
+    code: str, writer: Writer | None, protected: bool, to_writer: bool, official: Official
+) -> Official:
+    """Return a paper with its writer in the place of `WRITER`."""
+
+    def fill(words: str) -> str:
+        words = restore_name(None if protected else writer, words)
+        return words.replace(papers.WRITER, called(code, writer))
+
+    greeted = papers.unnamed_writer(code) if to_writer else ""  # the salutation has them
+    return replace(
+        official,
+        title=fill(official.title),
+        blocks=tuple(rewritten_blocks(official.blocks, fill)),
+        recipients=tuple(name for name in official.recipients if name != greeted),
+    )
 
 
 def _kind_when_issued(connection: Connection, letter: int, paper: int) -> str:

@@ -80,13 +80,25 @@ class Picture(Struct, frozen=True, tag=True):
 Block = Paragraph | Table | Picture
 
 
-class ReturnedBody(Struct, frozen=True):
+class Origin(Struct, frozen=True):
+    """What a DOCX remembers of the paper that it was made from. It holds checksums, no words."""
+
+    paper: str
+    texts: tuple[str, ...]  # for each block of the body
+    formats: tuple[str, ...] = ()  # likewise
+    parts: dict[str, str] = {}  # title, recipients, letterhead, signatures and annexes
+
+
+class ReturnedBody(Struct, frozen=True, omit_defaults=True):
     """The body of a file that comes back, and the kinds of things in it that can't be kept."""
 
     blocks: list[Block]
     lost: list[str]
     title: str = ""  # or a letter's "V/v …"; empty if the file has lost our styles
     recipients: tuple[str, ...] = ()  # as printed: see `expand_recipients`
+    kind: str = ""  # "BIÊN BẢN"
+    below: int = 0  # how many of the last blocks stand below the signatures
+    origin: Origin | None = None
 
 
 class Signer(Struct, frozen=True):
@@ -123,6 +135,7 @@ class Official(Struct, frozen=True, kw_only=True):
     made_at: int = 0
     language: str = "vi"
     numbered: bool = True  # else it is never issued, and has no place for number, date and seal
+    origin: str = ""  # names the paper in its DOCX, so that the file is known when it comes back
 
 
 class BallotSection(Struct, frozen=True):

@@ -17,8 +17,6 @@ if TYPE_CHECKING:
 
     from office.official.document import Block, Runs, Table
 
-_IMPLIED = {Style.BODY: "", Style.BASIS: "i"}  # the other styles are bold
-
 
 class PlacedCell(NamedTuple):
     """A cell in one row. One that reaches down from above has no height and no words."""
@@ -38,6 +36,11 @@ def display_block(block: Block) -> Block:
     return block.inset if isinstance(block, Paragraph) and block.inset else block
 
 
+def implied_format(style: Style) -> str:
+    """Return the formatting that a style gives to all its words."""
+    return {Style.BODY: "", Style.BASIS: "i"}.get(style, "b")
+
+
 def runs_of(paragraph: Paragraph) -> Runs:
     """Return a paragraph's words with their looks. An article's number is bold by default."""
     # A keyed paragraph must come back from Word as it went out.
@@ -51,7 +54,7 @@ def normalize_runs(paragraph: Paragraph) -> Paragraph:
     """Fit the runs to the text, and keep them only where style and bold phrases say too little."""
     if not paragraph.runs:
         return paragraph
-    runs = refit_runs(paragraph.runs, paragraph.text, _IMPLIED.get(paragraph.style, "b"))
+    runs = refit_runs(paragraph.runs, paragraph.text, implied_format(paragraph.style))
     simple = replace(paragraph, runs=(), bold=tuple(value for value, look in runs if look == "b"))
     same = refit_runs(runs_of(simple), paragraph.text) == runs
     return simple if same else replace(paragraph, runs=runs, bold=())

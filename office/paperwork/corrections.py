@@ -52,10 +52,11 @@ def load_correction(request: PageRequest, key: str) -> Draft | None:
         return None
     lacks = "" if stands else "paperwork.nothing_to_correct"
     # Whoever got the first paper must get its correction.
-    recipients = dict.fromkeys((*addressees(corrected.recipients)[0], *draft.recipients))
+    former = tuple(addressees(corrected.recipients)[0])
     return replace(
         draft,
-        recipients=tuple(recipients),
+        recipients=tuple(dict.fromkeys((*former, *draft.recipients))),
+        also_to=former,
         lacks=lacks,
         obsolete="",
         settled=None,
@@ -89,6 +90,12 @@ def correction_of(connection: Connection, corrected: Edition) -> Edition | None:
 def corrected_edition(connection: Connection, subject: str) -> Edition | None:
     kind, _, key = subject.partition(":")
     return store.get_edition(connection, parse_id(key)) if kind == CORRECTION else None
+
+
+def first_subject(connection: Connection, subject: str) -> str:
+    """Return the subject of the paper that a correction goes back to. Any other is its own."""
+    corrected = corrected_edition(connection, subject)
+    return first_subject(connection, corrected.subject) if corrected else subject
 
 
 def replaced_edition(connection: Connection, subject: str) -> Edition | None:

@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from datetime import date
 from functools import partial
-from typing import cast
+from typing import Literal, cast
 
 from msgspec import Struct
 
@@ -20,6 +20,20 @@ from office.outgoing.series import COUNCIL, DELEGATION
 PATH = "/office/papers"
 say = partial(text, LANGUAGES[0])  # papers are in Vietnamese, whoever makes them
 FACTS_HERE = "[Phần lấy từ hồ sơ]"  # a line of a text, in whose place the facts stand
+FieldType = Literal["text", "lines", "place", "body", "date", "time"]
+
+
+class RecordField(Struct, frozen=True):
+    """A value of the record that may change together with a paper."""
+
+    key: str
+    label: str  # a catalogue key
+    type: FieldType
+    value: str  # a date is ISO, and an hour `08:00`
+    words: str  # as the paper prints it
+    lines: tuple[str, ...] = ()  # if any, it is offered for them only, however they are changed
+    required: bool = True
+    allowed: bool = True  # whether this user may change it in its module
 
 
 class Settled(Struct, frozen=True):
@@ -42,6 +56,7 @@ class Entered(Struct, frozen=True):
     # Gets the edits, with `signer` and `capacity`. Returns what may be stored of them.
     on_edit: Callable[[Change, dict[str, str]], dict[str, str]]
     correct: Callable[[Change], str]  # enters its correction, and returns that paper's subject
+    printed: Callable[[Official], Official] | None = None  # fills in what its files show this user
 
 
 class Draft(Struct, frozen=True, kw_only=True):
@@ -54,8 +69,18 @@ class Draft(Struct, frozen=True, kw_only=True):
     same_facts: str = ""  # another wording of them, which does not outdate a submitted paper
     snapshot: bool = False  # facts and annexes are those of a day; later ones do not outdate it
     text: str = ""  # proposed, and open to editing; it follows the facts, or holds `FACTS_HERE`
+    # Lines of facts and text: those with counts, verdicts or people voted on, which nobody may
+    # change, and other wording that was voted, whose change needs a reason.
+    counts: str = ""
+    voted: str = ""
+    quoted: tuple[str, ...] = ()  # the record's values in a text that is not from the catalogue
+    fields: tuple[RecordField, ...] = ()  # the values that may change with it
+    # Words the draft as it would be with other values of `fields`, by key. It may refuse them.
+    reword: Callable[[Mapping[str, str]], Draft] | None = None
+    text_gives_tasks: bool = False  # tasks are made from the issued words, so none can be missed
     annexes: tuple[Annex, ...] = ()
     recipients: tuple[str, ...] = ()
+    also_to: tuple[str, ...] = ()  # those of them who got the paper that this one corrects
     signers: tuple[Signer, ...] = ()  # to choose from, in place of the issuer's heads
     signed_for: tuple[str, ...] = ()  # bodies whose heads may sign, in place of the issuer's
     cosigners: tuple[Signer, ...] = ()  # they all sign before the chosen one

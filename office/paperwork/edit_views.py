@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
-from functools import partial
+from dataclasses import replace
 from typing import TYPE_CHECKING
+
+import msgspec
 
 from hub.meeting.base import UserError
 from office.kit.acts import run_idempotent
@@ -12,20 +14,27 @@ from office.kit.formats import parse_list
 from office.kit.forms import Form, LongTextField, TextField
 from office.kit.forms.views import render_form, save_form
 from office.official.addressees import split_recipients
+from office.official.prose import blocks_of, words_of
 from office.outgoing.operations import active_edition
 from office.outgoing.recipients import MOST_RECIPIENTS
 from office.paperwork import store, views
 from office.paperwork.drafts import FACTS_HERE
-from office.paperwork.paper import build_paper
-from office.paperwork.word import LONGEST_TITLE, uploaded_values
+from office.paperwork.file_changes import apply_changes
+from office.paperwork.paper import build_paper, reworded
+from office.paperwork.word import LONGEST_TITLE, WordTarget, take_upload
+from office.paperwork.word_body import encode_body, follow_record
 
 if TYPE_CHECKING:
+    from collections.abc import Iterator, Sequence
+
     from sqlalchemy import Connection
     from starlette.responses import Response
 
     from hub.web.requests import PageRequest
     from office.kit.changes import Change
+    from office.official.document import Block, Official
     from office.paperwork.paper import Paper
+    from office.paperwork.word import Taken
 
 
 class TextForm(Form):
@@ -39,7 +48,9 @@ class TextForm(Form):
 
 def _reload(connection: Connection, paper: Paper) -> Paper:
     """Return the paper with the edits stored now, or refuse if it was submitted meanwhile."""
-    now = build_paper(connection, paper.subject, paper.draft, paper.issuer.council)
+    now = build_paper(
+        connection, paper.subject, paper.recorded or paper.draft, paper.issuer.council
+    )
     if now.locked or active_edition(connection, paper.subject):
         raise UserError("paperwork.locked")
     return now
@@ -47,7 +58,7 @@ def _reload(connection: Connection, paper: Paper) -> Paper:
 
 def _save(tx: Change, paper: Paper, **values: str) -> int:
     """Store edits. What equals the proposal is stored as empty, and so follows the record."""
-    if "recipients" in values:
+    if values.get("recipients"):
         names = parse_list(split_recipients(values["recipients"]))
         if len(names) > MOST_RECIPIENTS:
             raise UserError("outgoing.too_many_recipients", limit=MOST_RECIPIENTS)
@@ -85,7 +96,8 @@ def edit(request: PageRequest) -> Response:
         return _save(tx, paper, **form.data)
 
     def reset(tx: Change) -> int:
-        return _save(tx, _reload(tx.connection, paper), title="", text="", recipients="", upload="")
+        unedited = dict.fromkeys(("title", "text", "recipients", "upload", "answers"), "")
+        return _save(tx, _reload(tx.connection, paper), **unedited)
 
     if "reset" in request.form:
         run_idempotent(request, reset)
@@ -110,25 +122,88 @@ def add_recipients(request: PageRequest) -> Response:
     return request.redirect(paper.path)
 
 
+class _PaperTarget(WordTarget):
+    def __init__(self, paper: Paper) -> None:
+        self.paper, self.path = paper, paper.path
+
+    def load(self, connection: Connection) -> Official:
+        self.paper = _reload(connection, self.paper)
+        printed = self.paper.draft.entered and self.paper.draft.entered.printed
+        return printed(self.paper.official) if printed else self.paper.official
+
+    def questioned(self, taken: Taken) -> Iterator[str]:
+        if self.paper.draft.entered:
+            return  # the file's names become placeholders only when it is stored
+        stored = msgspec.structs.replace(self.paper.stored, **self._values(taken))
+        for difference in replace(self.paper, stored=stored).review.questions:
+            yield from filter(None, (difference.recorded, difference.written))
+
+    def store(self, tx: Change, taken: Taken) -> None:
+        stored = self.paper.stored
+        former = {"former_title": stored.title, "former_recipients": stored.recipients}
+        _save(tx, self.paper, **self._values(taken), **({} if stored.upload else former))
+
+    def _values(self, taken: Taken) -> dict[str, str]:
+        """Return the columns to store. Unchanged lines keep what printing fills in them."""
+        blocks = self.paper.official.blocks
+        note = [block for block in blocks if block not in self.paper.body]  # it is added in print
+        body = [block for block in apply_changes(blocks, taken.changes) if block not in note]
+        details = {"title": taken.title, "recipients": taken.recipients}
+        upload = {"upload": _encoded(self.paper, body)}
+        return upload | {name: value for name, value in details.items() if value}
+
+
+def _encoded(paper: Paper, body: Sequence[Block]) -> str:
+    """A paper that names a sealed person stores no checksums of the record's words."""
+    return encode_body(body, None if paper.draft.entered else paper.proposed)
+
+
 def upload(request: PageRequest) -> Response:
     """Take a paper that was finished in Word. With `discard`, undo all that its files changed."""
     paper = views.get_paper(request, to_edit=True)
 
-    def take(tx: Change, values: dict[str, str]) -> int:
-        now = _reload(tx.connection, paper)
-        former = {"former_title": now.stored.title, "former_recipients": now.stored.recipients}
-        return _save(tx, now, **values, **({} if now.upload else former))
-
     def discard(tx: Change) -> int:
-        stored = _reload(tx.connection, paper).stored
-        former = {"title": stored.former_title, "recipients": stored.former_recipients}
-        return _save(tx, paper, upload="", **former) if stored.upload else 1
+        now = _reload(tx.connection, paper)
+        if not now.upload:
+            return 1
+        former = {"title": now.stored.former_title, "recipients": now.stored.former_recipients}
+        unasked = replace(now, draft=now.recorded or now.draft)
+        return _save(tx, unasked, upload="", answers="", **former)
 
     try:
-        if "discard" in request.form:
-            run_idempotent(request, discard)
-        else:
-            run_idempotent(request, partial(take, values=uploaded_values(request, paper.official)))
+        if "discard" not in request.form:
+            return take_upload(request, _PaperTarget(paper))
+        run_idempotent(request, discard)
+    except UserError as error:
+        return views.show(request, error)
+    return request.redirect(paper.path)
+
+
+def settle(request: PageRequest) -> Response:
+    """Store the answers on a paper's differences, and give it the record's words where asked."""
+    paper = views.get_paper(request, to_edit=True)
+
+    def work(tx: Change) -> int:
+        before = _reload(tx.connection, paper)
+        restored, answers = before.review.read_settlement(request)
+        after = replace(before, draft=reworded(before.recorded or before.draft, answers))
+        comparison = before.review.comparison
+        values = {"answers": answers.encode()}
+        body = comparison.restored_body(restored)
+        if before.upload:
+            values["upload"] = _encoded(after, follow_record(body, before.proposed, after.proposed))
+        elif before.stored.text:
+            old, new = blocks_of(before.draft.text), blocks_of(after.draft.text)
+            values["text"] = words_of(follow_record(body, old, new))
+        if comparison.restores_title(restored):
+            values["title"] = ""
+        if before.stored.recipients:
+            names = comparison.restored_recipients(restored, after.draft.recipients)
+            values["recipients"] = "\n".join(names)
+        return _save(tx, after, **values)
+
+    try:
+        run_idempotent(request, work)
     except UserError as error:
         return views.show(request, error)
     return request.redirect(paper.path)

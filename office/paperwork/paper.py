@@ -9,21 +9,30 @@ from typing import TYPE_CHECKING
 
 import msgspec
 
+from hub.meeting.base import UserError
 from office.kit.fingerprints import fingerprint_of
 from office.official.document import Official, Paragraph, ReturnedBody, Style
 from office.official.finishing import without_type
+from office.official.marks import plain_text
 from office.official.prose import blocks_of, words_of
 from office.official.texts import territory_of
 from office.outgoing.issuers import get_issuer
-from office.outgoing.operations import CORRECTION, State
+from office.outgoing.operations import CORRECTION, UNISSUED, State
 from office.outgoing.recipients import addressees
 from office.outgoing.series import LETTER, RESOLUTION, TYPE_CODES
 from office.paperwork import corrections, store
+from office.paperwork.answers import Answers, decode_answers
+from office.paperwork.comparison import Comparison
 from office.paperwork.drafts import FACTS_HERE, load_draft, paper_path, say
-from office.paperwork.figures import Difference, find_differences
+from office.paperwork.facts import RecordLine, Rule
+from office.paperwork.review import Review
 from office.paperwork.secrecy import is_withheld
+from office.paperwork.word import origin_name
+from office.paperwork.word_body import current_body, decode_body
 
 if TYPE_CHECKING:
+    from collections.abc import Sequence
+
     from sqlalchemy import Connection
 
     from hub.web.requests import PageRequest
@@ -31,6 +40,8 @@ if TYPE_CHECKING:
     from office.outgoing.issuers import Issuer
     from office.paperwork.drafts import Draft
     from office.paperwork.store import Edition, StoredText
+
+_WORDING = ("title", "facts", "same_facts", "text", "quoted", "fields", "annexes")
 
 
 @dataclass(frozen=True)
@@ -42,6 +53,8 @@ class Paper:
     edition: Edition | None
     replaces: Edition | None  # the issued or annulled paper that this one names
     withheld: bool  # its standing edition tells of a state secret
+    recorded: Draft | None = None  # the record's own, if `draft` has the changes that it asks for
+    first_subject: str = ""  # of the paper that a correction goes back to
 
     @property
     def path(self) -> str:
@@ -98,8 +111,7 @@ class Paper:
     @cached_property
     def upload(self) -> ReturnedBody | None:
         """The body as it was finished in Word. It takes the place of facts and text."""
-        stored = self.stored.upload
-        return msgspec.json.decode(stored, type=ReturnedBody) if stored else None
+        return decode_body(self.stored.upload)
 
     @property
     def words_kept(self) -> bool:
@@ -111,7 +123,8 @@ class Paper:
     def outdated(self) -> bool:
         """Whether the record has changed since the paper was submitted, or else edited."""
         if not self.locked:
-            edited = (self.stored.text or self.upload) and not self.draft.settled
+            is_fixed = self.upload.origin is None if self.upload else bool(self.stored.text)
+            edited = is_fixed and not self.draft.settled
             unchanged = ("", fingerprint_of(self.draft.text))  # a migrated text has no fingerprint
             return bool(edited) and self.stored.proposed not in unchanged
         replaced = self.edition is not None and self.edition.replaced_by is not None
@@ -120,14 +133,61 @@ class Paper:
         return comparable and not replaced and self.stored.submitted_facts not in same
 
     @cached_property
-    def differences(self) -> list[Difference]:
-        """The lines of the record that the uploaded body words otherwise."""
-        return find_differences(*self._words(), self.upload.blocks) if self.upload else []
+    def proposed(self) -> tuple[Block, ...]:
+        """Its blocks as the record words them. A submitted paper has the facts of that day."""
+        return self._worded(self._words()[0], self._proposed_text)
+
+    @property
+    def _proposed_text(self) -> str:
+        return self.draft.text if self.stored.text and not self.draft.settled else self._words()[1]
 
     @cached_property
     def body(self) -> tuple[Block, ...]:
         """Its blocks, without the sentence that names a replaced paper."""
-        return tuple(self.upload.blocks) if self.upload else self._worded()
+        if self.upload is None:
+            return self._worded(*self._words())
+        return tuple(
+            self.upload.blocks if self.locked else current_body(self.upload, self.proposed)
+        )
+
+    @cached_property
+    def review(self) -> Review:
+        """How it differs from the record, and what was answered on that."""
+        answers, draft = decode_answers(self.stored.answers), self.draft
+        if self.edition and self.locked and self.edition.state not in UNISSUED:
+            answers = Answers(kept=answers.kept)  # its module has taken the requests
+        return Review(self._comparison(), answers, (self.recorded or draft).fields, draft.fields)
+
+    def _comparison(self) -> Comparison:
+        """Compare the body from Word, or else the text, which is all that the editor offers."""
+        draft = self.draft
+        if draft.settled or self.withheld or not self.words_kept:
+            return Comparison((), ())
+        facts, text = self._words()
+        lines = self._record_lines(self.proposed, self._worded(facts, ""))
+        in_text = self._record_lines(blocks_of(self._proposed_text), ())
+        return Comparison(
+            record=lines if self.upload else in_text,
+            body=self.body if self.upload else blocks_of(text),
+            titles=(draft.title, self.title),
+            recipients=(
+                draft.recipients,
+                self.recipients if self.stored.recipients else draft.recipients,
+            ),
+            quoted=(*draft.quoted, *(field.words for field in draft.fields)),
+            names_appointment=any(field.type in ("time", "place") for field in draft.fields),
+            asks_about_work=not draft.text_gives_tasks or self.corrects,
+            unchanged=() if self.upload else [line for line in lines if line.rule is not Rule.TEXT],
+        )
+
+    def _record_lines(self, blocks: Sequence[Block], facts: Sequence[Block]) -> list[RecordLine]:
+        marked = {
+            Rule.RECORD: facts,
+            Rule.VOTED: blocks_of(self.draft.voted),
+            Rule.COUNT: blocks_of(self.draft.counts),
+        }
+        rules = {plain_text(block): rule for rule, own in marked.items() for block in own}
+        return [RecordLine(block, rules.get(plain_text(block), Rule.TEXT)) for block in blocks]
 
     @cached_property
     def official(self) -> Official:
@@ -143,20 +203,27 @@ class Paper:
             number=settled.notation if settled else "",
             day=settled.day.isoformat() if settled and settled.day else "",
             numbered=type in TYPE_CODES,
+            origin=origin_name(self.issuer.council, self.first_subject or self.subject),
         )
 
     def up_to_date(self) -> Paper:
         """Return it for copies that must tell what the record says now.
 
-        An outdated edition gives way to a draft of its text. So does an unsigned Word file whose
-        figures differ.
+        An outdated edition gives way to a draft, and so does one whose changes of the record have
+        not been made yet. That draft keeps only the edits that agree with the record.
         """
-        if self.locked:
-            is_stale = self.outdated or self.withheld
-        else:
-            is_stale = any(difference.in_figures for difference in self.differences)
-        stored = msgspec.structs.replace(self.stored, upload="")
-        return replace(self, edition=None, stored=stored) if is_stale else self
+        is_current = not (self.outdated or self.withheld or self.recorded)
+        if self.locked and is_current:
+            return self
+        stored = self.stored
+        if self.locked and not self.recorded:
+            stored = msgspec.structs.replace(stored, upload="")
+        now = replace(self, draft=self.recorded or self.draft, recorded=None, stored=stored)
+        now = replace(now, edition=None) if self.locked else now
+        if now.review.questions:
+            unedited = msgspec.structs.replace(stored, upload="", text="", title="")
+            return replace(now, stored=unedited)
+        return now
 
     def _words(self) -> tuple[str, str]:
         """Return facts and text: as they were submitted, or else as they are now."""
@@ -166,9 +233,8 @@ class Paper:
             return self.stored.submitted_facts, self.stored.submitted_text
         return self.facts, self.text
 
-    def _worded(self) -> tuple[Block, ...]:
+    def _worded(self, facts: str, text: str) -> tuple[Block, ...]:
         heading = (_enacting_body(self.issuer),) if self.draft.type == RESOLUTION else ()
-        facts, text = self._words()
         before, _, after = text.rpartition(FACTS_HERE)
         before = before.replace(FACTS_HERE, "")
         if isinstance(self.draft.facts, str) or facts != self.facts:
@@ -193,15 +259,40 @@ def build_paper(connection: Connection, subject: str, draft: Draft, council: str
     else:
         edition = store.last_editions(connection, [subject]).get(subject)
         replaces = corrections.replaced_edition(connection, subject)
+    stored = store.stored_text(connection, subject)
+    is_issued = edition is not None and edition.state == State.ISSUED
+    requested = None if is_issued else _as_requested(draft, decode_answers(stored.answers))
     return Paper(
         subject,
-        draft,
+        requested or draft,
         get_issuer(connection, draft.issuer, council),
-        store.stored_text(connection, subject),
+        stored,
         edition,
         replaces,
         withheld=edition is not None and is_withheld(connection, edition),
+        recorded=draft if requested else None,
+        first_subject=corrections.first_subject(connection, subject),
     )
+
+
+def reworded(draft: Draft, answers: Answers) -> Draft:
+    """Return a draft in the words that it has once its requests are met. Its module may refuse."""
+    requests = answers.pending(draft.fields)
+    if not (requests and draft.reword):
+        return draft
+    other = draft.reword({key: request.value for key, request in requests.items()})
+    # A correction also goes to whoever got the first paper.
+    recipients = dict.fromkeys((*other.recipients, *draft.also_to))
+    words = {name: getattr(other, name) for name in _WORDING}
+    return msgspec.structs.replace(draft, **words, recipients=tuple(recipients))
+
+
+def _as_requested(draft: Draft, answers: Answers) -> Draft | None:
+    try:
+        requested = reworded(draft, answers)
+    except UserError:  # a value that was good when it was asked for, such as a day
+        return msgspec.structs.replace(draft, lacks=draft.lacks or "paperwork.request_refused")
+    return None if requested is draft else requested
 
 
 def paper_in_force(connection: Connection, subject: str, draft: Draft, council: str) -> Paper:

@@ -21,15 +21,20 @@ _LONG_NAMES = {"UBND": "[Ủủ]y ban nhân dân|[Uu]ỷ ban nhân dân", "HĐND
 _BODY = re.compile(r"\b(UBND (?:tỉnh|thành phố)|(?:UBND|HĐND) (?:xã|phường|đặc khu))\b((?: \w+)*)")
 
 
-def named_bodies(
-    connection: Connection, words: str, today: date, listed: Iterable[str] = ()
-) -> list[str]:
-    """Return the committees, departments and communes in a text that are not yet `listed`."""
+def known_bodies(connection: Connection, today: date) -> list[str]:
+    """Return the names of the committees, departments and communes that exist on a day."""
     query = select(unit.c.name).where(
         unit.c.kind.in_(("committee", *OUTSIDE_KINDS)),
         func.coalesce(unit.c.last_day, today) >= today,
     )
-    units = connection.scalars(query.order_by(unit.c.id)).all()
+    return list(connection.scalars(query.order_by(unit.c.id)))
+
+
+def named_bodies(
+    connection: Connection, words: str, today: date, listed: Iterable[str] = ()
+) -> list[str]:
+    """Return the committees, departments and communes in a text that are not yet `listed`."""
+    units = known_bodies(connection, today)
     text = _comparable(words)
     found = [name for name in units if _comparable(name) in text]
     for name in _authorities(words):

@@ -1,10 +1,12 @@
 """Registers the page of a paper."""
 
+from office.documents.compare.rules import diff_words
 from office.kit.rights import INSIDE
 from office.kit.rights.groups import LEADERS, OFFICE
 from office.kit.slice import Page, Slice
+from office.official.inline_styles import cells_of
 from office.outgoing.operations import CORRECTION
-from office.paperwork import corrections, edit_views, secrecy, store, views
+from office.paperwork import corrections, drawing, edit_views, review, secrecy, store, views, word
 from office.paperwork.drafts import PATH, paper_path
 
 ONE = f"{PATH}/{{kind}}/{{key}}"
@@ -16,7 +18,10 @@ SLICE = Slice(
         Page(f"{ONE}/file", READERS, views.file),
         # As a form with files, a long text may pass the usual limit of a request.
         Page(f"{ONE}/text", READERS, edit_views.edit, edit_views.edit, file=True),
-        Page(f"{ONE}/word", READERS, post=edit_views.upload, file=True),
+        Page(f"{ONE}/word", READERS, post=edit_views.upload, fields=word.MOST_FIELDS, file=True),
+        Page(
+            f"{ONE}/settle", READERS, post=edit_views.settle, fields=review.MOST_FIELDS, file=True
+        ),
         Page(f"{ONE}/recipients", READERS, post=edit_views.add_recipients),
         Page(f"{ONE}/submit", READERS, post=views.submit),
         Page(f"{ONE}/take-back", READERS, post=views.take_back),
@@ -24,7 +29,14 @@ SLICE = Slice(
     ],
     jobs=[secrecy.ERASE],
     papers={CORRECTION: corrections.load_correction},
-    for_macros={"paperwork_path": paper_path},
+    for_macros={
+        "paperwork_path": paper_path,
+        "cells_of": cells_of,
+        "describe_request": review.describe_request,
+        "diff_words": diff_words,
+        "inked": drawing.inked,
+        "picture_url": drawing.picture_url,
+    },
     manual="signing",
     paper_page=views.paper_page,
     signing_notes=views.signing_notes,

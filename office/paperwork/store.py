@@ -92,6 +92,7 @@ class StoredText(Struct, frozen=True):
     submitted_facts: str = ""
     submitted_text: str = ""
     old_wording: bool = False
+    answers: str = ""
 
 
 def load_editions(connection: Connection, *where: ColumnElement[bool]) -> list[Edition]:
@@ -207,9 +208,12 @@ def rewritten(values: Mapping[str, str], rewrite: Callable[[str], str]) -> dict[
 
 
 def _rewritten_upload(upload: str, rewrite: Callable[[str], str]) -> str:
+    """Rewrite a stored body. If it changes, the checksums of the former words go too."""
     body = msgspec.json.decode(upload, type=ReturnedBody)
     blocks = list(rewritten_blocks(body.blocks, rewrite))
-    return msgspec.json.encode(msgspec.structs.replace(body, blocks=blocks)).decode()
+    if blocks == body.blocks:
+        return upload
+    return msgspec.json.encode(msgspec.structs.replace(body, blocks=blocks, origin=None)).decode()
 
 
 def rewritten_blocks(blocks: Iterable[Block], rewrite: Callable[[str], str]) -> Iterator[Block]:

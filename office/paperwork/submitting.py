@@ -19,6 +19,7 @@ from office.official.finishing import finish
 from office.outgoing.series import symbol_of
 from office.outgoing.submission import Submission, submit
 from office.paperwork import store
+from office.paperwork.word_body import encode_body
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator
@@ -114,6 +115,8 @@ def submit_paper(tx: Change, paper: Paper, files: Typeset) -> int:
     """Submit a draft's paper, keep its words, and tell its module. Return its edition's id."""
     edition = submit_typeset(tx, files, paper.subject, paper.path, session=paper.draft.session)
     words = {"submitted_facts": paper.facts, "submitted_text": paper.text}
+    if paper.upload:
+        words["upload"] = encode_body(paper.body, paper.proposed)
     store.store_text(tx.connection, paper.subject, **words, old_wording=False)
     if paper.draft.on_submit:
         paper.draft.on_submit(tx, edition)

@@ -23,6 +23,7 @@ texts = Table(
     Column("submitted_text", Text, nullable=False, server_default=""),
     # Its kind words the same facts otherwise now, so `submitted_facts` cannot be compared.
     Column("old_wording", Boolean, nullable=False, server_default="0"),
+    Column("answers", Text, nullable=False, server_default=""),  # `Answers`, as JSON
     sqlite_autoincrement=True,
 )
 

@@ -25,7 +25,7 @@ from office.outgoing.series import workspace_of
 from office.paperwork import corrections, store, submitting
 from office.paperwork.drafts import paper_path, say
 from office.paperwork.paper import load_paper
-from office.paperwork.recipients import named_bodies
+from office.paperwork.recipients import known_bodies, named_bodies
 from office.paperwork.signer_choice import choose_signer, former_choice, read_choice
 from office.paperwork.signers import signers_of
 from office.registers.books import paper_mark
@@ -68,9 +68,16 @@ def show(request: PageRequest, refusal: UserError | None = None) -> Response:
         signers=signers_of(request, paper.draft) if is_open else {},
         choice=former_choice(request, paper)._asdict() | dict(request.form) if is_open else {},
         unlisted=unlisted_bodies(request, paper) if is_open else [],
+        typed=request.form,
+        bodies=_known_bodies(request) if is_open and paper.review.questions else [],
         correction_path=correction and paper_path(correction),
         issuing=load_issuing(request, edition.id) if edition and not paper.draft.obsolete else None,
     )
+
+
+def _known_bodies(request: PageRequest) -> list[str]:
+    with request.site.office.connect() as connection:
+        return known_bodies(connection, request.today)
 
 
 def _shown(request: PageRequest, paper: Paper) -> Official:
@@ -98,7 +105,7 @@ def _filed_text(request: PageRequest, paper: Paper) -> str:
 
 def unlisted_bodies(request: PageRequest, paper: Paper) -> list[str]:
     """Return the bodies that the editable words name, and that are not among the recipients."""
-    words = words_of(paper.upload.blocks) if paper.upload else paper.text
+    words = words_of(paper.body) if paper.upload else paper.text
     with request.site.office.connect() as connection:
         listed = (*paper.recipients, paper.issuer.name)
         return named_bodies(connection, f"{paper.title}\n{words}", request.today, listed)
@@ -158,6 +165,7 @@ def _check_unchanged(request: PageRequest, paper: Paper) -> None:
         raise UserError(paper.draft.lacks)
     if fingerprint_of(paper.official) != request.form.get("seen"):
         raise UserError("paperwork.changed_since")
+    paper.review.require_settled()
     if paper.draft.check:
         paper.draft.check(paper.official)
 
@@ -218,7 +226,7 @@ def paper_page(request: PageRequest, edition: Row[Any]) -> str | None:
 
 
 def signing_notes(request: PageRequest, id: int) -> Iterator[SigningNote]:
-    """Tell the signer of a record that has changed, and of figures that differ from it."""
+    """Tell the signer of a record that has changed, and of how the paper differs from it."""
     with request.site.office.connect() as connection:
         edition = store.get_edition(connection, id)
     if not (edition and edition.state in UNISSUED):
@@ -231,6 +239,4 @@ def signing_notes(request: PageRequest, id: int) -> Iterator[SigningNote]:
         label, path = paper.draft.parent
         note = text(language, paper.draft.obsolete or "paperwork.outdated_unissued")
         yield SigningNote(note, path, label)
-    if count := sum(difference.in_figures for difference in paper.differences):
-        note = text(language, "paperwork.figures_differ", count=count)
-        yield SigningNote(note, f"{paper.path}#differences", text(language, "paperwork.compare"))
+    yield from paper.review.signing_notes(language, paper.path)

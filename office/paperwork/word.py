@@ -1,43 +1,271 @@
-"""Reads the Word file in which a clerk has finished a paper. The file itself is not kept."""
+"""The one way back from Word, for every kind of paper. The file itself is not kept.
+
+An upload stores nothing: it shows what the file would change. That page's form carries the file's
+words, and they are compared with the paper again when it is sent.
+"""
+
+from __future__ import annotations
+
+from abc import ABC, abstractmethod
+from typing import TYPE_CHECKING, NamedTuple
 
 import msgspec
+from msgspec.structs import replace
 
 from hub.meeting.base import UserError
-from hub.web.requests import PageRequest
 from hub.web.typed_text import one_line, within
+from office.kit.acts import is_resubmission, run_idempotent
+from office.kit.fingerprints import fingerprint_of
 from office.kit.formats import parse_list
-from office.official.addressees import expand_recipients
-from office.official.document import Official, ReturnedBody
+from office.kit.rendering import render
+from office.official.addressees import expand_recipients, recipient_lines
+from office.official.document import Paragraph, ReturnedBody
 from office.official.files import read_returned
+from office.official.marks import letters_mark, plain_text
 from office.official.texts import letter_subject
+from office.paperwork.file_changes import (
+    FileChange,
+    Source,
+    apply_changes,
+    body_changes,
+    with_ids,
+)
+from office.paperwork.pairing import likeness
 
-MOST_BLOCKS = 5000
+if TYPE_CHECKING:
+    from collections.abc import Iterable, Iterator, Sequence
+
+    from sqlalchemy import Connection
+    from starlette.responses import Response
+
+    from hub.web.requests import PageRequest
+    from office.kit.changes import Change
+    from office.official.document import Block, Official
+
+MOST_BLOCKS = 20_000
+MOST_CHANGES = 2000
+MOST_FIELDS = MOST_CHANGES + 10  # of the preview's form
 LONGEST_TITLE = 1000
 
 
-def read_upload(request: PageRequest) -> ReturnedBody:
+class Taken(NamedTuple):
+    """The changes that were chosen, and what they make of the paper."""
+
+    changes: list[FileChange]  # of the body
+    blocks: list[Block]
+    title: str  # empty if it stays
+    recipients: str  # one a line; likewise
+
+
+class WordTarget(ABC):
+    """A kind of paper, as the upload sees it."""
+
+    path: str  # of its page; the upload is at `path`/word
+    needs_reason = False
+    takes_details = True  # whether a file may change title and recipients
+    least_shared = 0.0  # of their words, for a file without an origin to be this paper's
+
+    @abstractmethod
+    def load(self, connection: Connection) -> Official:
+        """Read the paper as its DOCX is now, or refuse if it cannot be changed."""
+
+    @abstractmethod
+    def store(self, tx: Change, taken: Taken) -> None:
+        """Change the paper that `load` has just read."""
+
+    def prepare(self, connection: Connection, returned: ReturnedBody) -> ReturnedBody:
+        """Return a file's body in the form of this paper's blocks."""
+        return returned
+
+    def refusal(self, change: FileChange) -> str:
+        """Return the catalogue key of why a change cannot be taken, if it cannot."""
+        return ""
+
+    def questioned(self, taken: Taken) -> Iterable[str]:
+        """Return the lines, of the record and of the file, that taking this would ask about."""
+        return ()
+
+
+def origin_name(council: str, subject: str) -> str:
+    """Return what names a paper in its DOCX: see `Official.origin`."""
+    return fingerprint_of((council, subject))
+
+
+def take_upload(request: PageRequest, target: WordTarget, done: str = "") -> Response:
+    """Preview an uploaded file, or take the chosen changes and go to `done`.
+
+    Raise `UserError` if the file cannot be read or is another paper's.
+    """
+    if "carried" not in request.form:
+        return _preview(request, target, _read_upload(request))
+    returned = _carried(request)
+
+    def work(tx: Change) -> int:
+        official, changes = _compare(tx.connection, target, returned)
+        chosen = list(_chosen(request, target, changes))
+        if not chosen:
+            raise UserError("paperwork.none_ticked")
+        target.store(tx, _taken(official, chosen))
+        return 1
+
+    with request.site.office.connect() as connection:
+        is_repeated = is_resubmission(connection, request)
+    try:
+        if not is_repeated:
+            run_idempotent(request, work)
+    except UserError as error:
+        return _preview(request, target, returned, error)
+    return request.redirect(done or target.path)
+
+
+def _read_upload(request: PageRequest) -> ReturnedBody:
     if request.upload is None or not request.upload.content:
-        raise UserError("minutes.file_needed")
+        raise UserError("paperwork.file_needed")
     returned = read_returned(request.upload.content)
     if not returned.blocks:
         raise UserError("paperwork.file_empty")
-    if len(returned.blocks) > MOST_BLOCKS:
-        raise UserError("official.too_long")
     return returned
 
 
-def uploaded_values(request: PageRequest, sent: Official) -> dict[str, str]:
-    """Return the uploaded body, and the title and recipients if the file changes them."""
-    returned = read_upload(request)
-    return {"upload": msgspec.json.encode(returned).decode()} | changed_details(returned, sent)
+def _carried(request: PageRequest) -> ReturnedBody:
+    try:
+        return msgspec.json.decode(request.form["carried"], type=ReturnedBody)
+    except msgspec.DecodeError:
+        raise UserError("doors.form_expired") from None
 
 
-def changed_details(returned: ReturnedBody, sent: Official) -> dict[str, str]:
-    """Return a file's title and recipients, each only if it differs from what was sent."""
-    values = {}
-    if returned.title and returned.title != (letter_subject(sent) or sent.title):
-        values["title"] = within(one_line(returned.title), LONGEST_TITLE)
-    names = parse_list(expand_recipients(returned, sent))
-    if names and set(names) != set(parse_list(sent.recipients)):
-        values["recipients"] = "\n".join(names)
-    return values
+def _preview(
+    request: PageRequest,
+    target: WordTarget,
+    returned: ReturnedBody,
+    refusal: UserError | None = None,
+) -> Response:
+    with request.site.office.connect() as connection:
+        official, changes = _compare(connection, target, returned)
+        has_origin = target.prepare(connection, returned).origin is not None
+    own = [change for change in changes if change.source is not Source.HERE]
+    questioned = set(target.questioned(_taken(official, own)))
+    return render(
+        request,
+        "paperwork/word.html",
+        refusal=refusal,
+        target=target,
+        official=official,
+        own=own,
+        later=[change for change in changes if change.source is Source.HERE],
+        refused={change.id: why for change in changes if (why := target.refusal(change))},
+        questioned={one.id for one in own if {one.old_text, one.new_text} & questioned},
+        notices=_notices(target, official, returned, has_origin=has_origin),
+        carried=msgspec.json.encode(returned).decode(),
+        seen=_fingerprint(changes),
+        typed=request.form if refusal else {},
+        ticked=request.form_lists.get("take", []) if refusal else None,
+    )
+
+
+def _notices(
+    target: WordTarget, official: Official, returned: ReturnedBody, *, has_origin: bool
+) -> list[str]:
+    """Return the ends of the keys that name what the upload drops, accepts or cannot tell."""
+    notices = [*returned.lost, *([] if has_origin else ["no_origin"])]
+    if _has_other_kind(official, returned):
+        notices.append("kind")
+    details = _detail_changes(official, returned, returned.blocks)
+    if not target.takes_details and any(change.source is not Source.HERE for change in details):
+        notices.append("details")
+    return notices
+
+
+def _has_other_kind(official: Official, returned: ReturnedBody) -> bool:
+    return bool(returned.kind) and letters_mark([returned.kind]) != letters_mark([official.kind])
+
+
+def _compare(
+    connection: Connection, target: WordTarget, returned: ReturnedBody
+) -> tuple[Official, list[FileChange]]:
+    if len(returned.blocks) > MOST_BLOCKS:
+        raise UserError("official.too_long")
+    official = target.load(connection)
+    returned = target.prepare(connection, returned)
+    if _is_foreign(target, official, returned):
+        raise UserError("paperwork.file_foreign")
+    changes = body_changes(official.blocks, returned)
+    if len(changes) > MOST_CHANGES:
+        raise UserError("paperwork.file_long")
+    if target.takes_details:
+        own = (change for change in changes if change.source is not Source.HERE)
+        details = _detail_changes(official, returned, apply_changes(official.blocks, own))
+        changes += with_ids(details)
+    return official, changes
+
+
+def _is_foreign(target: WordTarget, official: Official, returned: ReturnedBody) -> bool:
+    if returned.origin:
+        return returned.origin.paper != official.origin
+    own, other = (
+        {word for block in blocks for word in plain_text(block).split()}
+        for blocks in (official.blocks, returned.blocks)
+    )
+    return _has_other_kind(official, returned) or likeness(own, other) < target.least_shared
+
+
+def _detail_changes(
+    official: Official, returned: ReturnedBody, body: list[Block]
+) -> Iterator[FileChange]:
+    """Yield the title and the recipients if a file has others. `body` says who is `Như trên`."""
+    title = letter_subject(official) or official.title
+    if returned.title and returned.title != " ".join(title.split()):
+        source = _source(returned, "title", [title], [returned.title])
+        yield FileChange(0, Paragraph(title), Paragraph(returned.title), source, "title")
+    old = parse_list(official.recipients)
+    new = parse_list(expand_recipients(replace(returned, blocks=body), official))
+    if new and set(new) != set(old):
+        source = _source(returned, "recipients", recipient_lines(official), returned.recipients)
+        was, now = (Paragraph("\n".join(f"{name};" for name in names)) for names in (old, new))
+        yield FileChange(0, was, now, source, "recipients")
+
+
+def _source(returned: ReturnedBody, part: str, here: Sequence[str], file: Sequence[str]) -> Source:
+    given = returned.origin.parts.get(part) if returned.origin else None
+    if given is None:
+        return Source.UNKNOWN
+    if letters_mark(here) == given:
+        return Source.FILE
+    return Source.HERE if letters_mark(file) == given else Source.BOTH
+
+
+def _fingerprint(changes: Iterable[FileChange]) -> str:
+    """Lines that are added here meanwhile, as during a sitting, do not outdate a preview."""
+    return fingerprint_of([change.id for change in changes if change.source is not Source.HERE])
+
+
+def _chosen(
+    request: PageRequest, target: WordTarget, changes: Sequence[FileChange]
+) -> Iterator[FileChange]:
+    if request.form.get("seen") != _fingerprint(changes):
+        raise UserError("paperwork.changed_since_preview")
+    ticked = set(request.form_lists.get("take", ()))
+    for change in changes:
+        if change.source is Source.BOTH:
+            choice = request.form.get(f"clash:{change.id}", "")
+        else:
+            takes_all = "all" in request.form and change.source is Source.UNKNOWN
+            choice = "file" if takes_all or change.id in ticked else "here"
+        if choice == "here" or target.refusal(change):
+            continue
+        if choice == "file":
+            yield change
+        elif choice == "both" and change.old and change.new and change.part == "body":
+            yield replace(change, at=change.at + 1, old=None)
+        else:
+            raise UserError("paperwork.clash_open")
+
+
+def _taken(official: Official, changes: Sequence[FileChange]) -> Taken:
+    body = [change for change in changes if change.part == "body"]
+    details = {
+        change.part: change.new.text for change in changes if isinstance(change.new, Paragraph)
+    }
+    title = within(one_line(details.get("title", "")), LONGEST_TITLE)
+    names = parse_list(details.get("recipients", "").splitlines())
+    return Taken(body, apply_changes(official.blocks, body), title, "\n".join(names))

@@ -87,6 +87,12 @@ def request_facts(business: Business, request: Request) -> str:
     session = business.meeting.session
     lines = [say("personnel.request_to", authority=request.authority), *_bases(session)]
     lines.append(say("personnel.request_held", session=session.name, council=council_of(session)))
+    return "\n".join(filter(None, (*lines, request_results(business, request))))
+
+
+def request_results(business: Business, request: Request) -> str:
+    """Return the lines that say who was elected or relieved, and by which count."""
+    lines = []
     for number, decision in enumerate(request.decisions, 1):
         verb = say("personnel.verb_elect") if decision.action is Action.ELECT else _verb(decision)
         result = say(

@@ -2,7 +2,7 @@
 
 from collections.abc import Callable
 from datetime import date
-from functools import partial, wraps
+from functools import wraps
 
 from sqlalchemy import select
 from starlette.responses import Response
@@ -27,7 +27,6 @@ from office.kit.roles import ORGANIZERS, RECORD_KEEPERS, RECORD_READERS
 from office.kit.shortcuts import or_404
 from office.official.files import official_docx
 from office.paperwork.drafts import Draft, say
-from office.paperwork.figures import require_figures
 from office.personnel import following, papers, roster
 from office.personnel.operations import file_resolution
 from office.personnel.queries import SUBJECT, Business, Matter
@@ -269,7 +268,7 @@ def load_request(request: PageRequest, key: str) -> Draft | None:
         type="submission",
         title=papers.request_title(found),
         facts=facts,
-        check=partial(require_figures, facts),
+        counts=papers.request_results(business, found),
         text=papers.request_text(business, found),
         recipients=(found.authority,),
         session=number,

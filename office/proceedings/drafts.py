@@ -16,28 +16,33 @@ from office.documents.tables import paper_items
 from office.kit.changes import Change
 from office.kit.shortcuts import or_404
 from office.ledger.tables import FROM_HEARING
-from office.official.document import Official, Paragraph, ReturnedBody, Signer
+from office.official.document import Block, Official, ReturnedBody, Signer
 from office.official.texts import lower_first
 from office.outgoing.issuers import Issuer, get_issuer, issuer_of
 from office.outgoing.operations import STANDING, State
 from office.outgoing.recipients import addressees
 from office.outgoing.series import DELEGATION, symbol_of
+from office.paperwork.answers import Answers, decode_answers
+from office.paperwork.comparison import Comparison
 from office.paperwork.corrections import replacement_note
+from office.paperwork.drafts import RecordField
 from office.paperwork.recipients import named_bodies
+from office.paperwork.review import Review
 from office.paperwork.signers import Places, choose_signers, meeting_signers
 from office.paperwork.store import get_edition, store_text, stored_text
 from office.paperwork.submitting import Typeset, submit_typeset
+from office.paperwork.word import origin_name
+from office.paperwork.word_body import current_body, decode_body, encode_body
 from office.petitions.directory import Directory, body_key
 from office.proceedings import corrections
 from office.proceedings.appraisals import cite_submissions, list_submitters
 from office.proceedings.papers import TYPES, Kind, Paper, editions_of, latest
+from office.proceedings.review import body_of, note_fields, record_lines, requested_notes
 from office.proceedings.tables import duties, editions, edits
-from office.proceedings.word import load_upload
 from office.proceedings.wording import (
     TOPICS,
     Line,
     Writer,
-    printed_lines,
     promiser,
     say,
 )
@@ -69,6 +74,8 @@ class Draft:
     upload: ReturnedBody | None
     typed_recipients: list[str]  # those of the uploaded file, if it changed them
     bound: list[str]  # the bodies that its conclusions and promises name
+    answers: Answers  # `account` has the notes as its requests leave them
+    recorded_fields: list[RecordField]  # of the notes as the journal has them
 
     @property
     def locked(self) -> bool:
@@ -118,7 +125,54 @@ class Draft:
     @property
     def shown(self) -> object:
         """What somebody must have seen to submit it."""
-        return (self.lines, self.upload) if self.upload else self.lines
+        return (self.lines, self.body) if self.upload else self.lines
+
+    @cached_property
+    def proposed(self) -> list[Block]:
+        """Its body as the record words it."""
+        return body_of(self._record)
+
+    @cached_property
+    def body(self) -> list[Block]:
+        if self.upload is None:
+            return body_of(self._written)
+        return self.upload.blocks if self.locked else current_body(self.upload, self.proposed)
+
+    @property
+    def _written(self) -> list[Line]:
+        if self.standing and self.locked and not self.standing.withheld:
+            return corrections.lines_of(self.standing)
+        return self.lines
+
+    @property
+    def _record(self) -> list[Line]:
+        """Its lines without the edits that were made on the page."""
+        return [
+            self.originals[line.key] if line.key in self.edits else line for line in self._written
+        ]
+
+    @cached_property
+    def review(self) -> Review:
+        """How it differs from the record, and what was answered on that."""
+        fields = note_fields(self.duties, self._record)
+        comparison = Comparison(
+            record=record_lines(self._record, self.account.notes),
+            body=self.body,
+            titles=(self._record[0].text, self._written[0].text),
+            recipients=(self.proposed_recipients, self.recipients),
+            asks_about_work=self.paper.kind is not Kind.APPRAISAL,  # which only recommends
+        )
+        finder = self._first_body_in if self.paper.kind in BINDING else None
+        return Review(comparison, self.answers, self.recorded_fields, fields, finder)
+
+    @property
+    def known_bodies(self) -> list[str]:
+        return [row.name for row in self.directory.units.values() if row.last_day is None]
+
+    def _first_body_in(self, words: str) -> str:
+        places = {name: words.casefold().find(name.casefold()) for name in self.known_bodies}
+        named = (name for name, place in places.items() if place >= 0)
+        return min(named, key=lambda name: (places[name], -len(name)), default="")
 
     @property
     def duties(self) -> list[Note]:
@@ -154,8 +208,10 @@ class Draft:
 
     @property
     def recipients(self) -> list[str]:
-        if self.typed_recipients:
-            return self.typed_recipients
+        return self.typed_recipients or self.proposed_recipients
+
+    @property
+    def proposed_recipients(self) -> list[str]:
         names = [*self.host.invited, *(note.assignee for note in self.duties), *self.bound]
         names = [str(self.directory.body(name)["body"]) for name in names if name]
         if self.paper.kind is Kind.APPRAISAL:
@@ -176,24 +232,18 @@ class Draft:
         return tuple({signer.person: signer for signer in signers}.values())
 
     def official(self, chosen: Mapping[str, str], recipients: Sequence[str], now: int) -> Official:
-        title, *body = self.lines
-        paragraphs = (
-            Paragraph(words, line.style)
-            for line in printed_lines(body)
-            for words in line.text.splitlines()
-            if words.strip()
-        )
         return Official(
             kind=say(f"kind_{self.paper.kind}"),
-            title=" ".join(title.text.split()),
+            title=" ".join(self.lines[0].text.split()),
             council=self.issuer.letterhead,
             symbol=self.symbol,
             place=self.issuer.place,
-            blocks=tuple(self.upload.blocks if self.upload else paragraphs),
+            blocks=tuple(self.body),
             signers=self.signers(chosen),
             recipients=tuple(recipients),
             mark=self.account.export.mark,
             made_at=now,
+            origin=origin_name(self.issuer.council, self.paper.subject),
         )
 
 
@@ -218,7 +268,8 @@ def load_draft(
     if paper.item and paper.item not in account.items.keys() - account.secret:
         raise UserError("proceedings.withheld")
     host = or_404(account.host)
-    writer = Writer(account, host, speech_texts(connection, paper.session))
+    said = speech_texts(connection, paper.session)
+    writer = Writer(account, host, said)
     held_on = to_local_time(writer.sitting.opened_at or "").date()
     issuer = issuer_of(host.bodies[0], account.export.session.council)
     if is_assembly_team(connection, host.bodies[0]):
@@ -232,14 +283,19 @@ def load_draft(
     subject = paper.subject
     if standing:
         subject = paper.subject_after(standing.id) if correcting else standing.subject
-    upload = load_upload(connection, subject)
+    stored, directory = stored_text(connection, subject), Directory(connection)
+    upload, answers = decode_body(stored.upload), decode_answers(stored.answers)
+    fields = note_fields(_duties(paper, account), lines)
+    if requests := answers.pending(fields):
+        account = replace(account, notes=requested_notes(account.notes, requests, directory))
+        lines = Writer(account, host, said).lines(paper, about, submissions)
     notes = _duties(paper, account)
     if replaced := standing if correcting else latest(history, State.ANNULLED):
         added = corrections.replacement_lines(replaced)
         if correcting and paper.kind in BINDING and not replaced.withheld:
             added += corrections.changed_duties(connection, replaced, notes, lines)
         lines[-1:-1] = added  # before the closing sentence
-        if upload and (correcting or not standing):
+        if upload and upload.origin is None and (correcting or not standing):
             old = get_edition(connection, replaced.id)
             upload.blocks[-1:-1] = replacement_note(old, upload.blocks)
     words = "\n".join(note.text for note in notes)
@@ -255,7 +311,7 @@ def load_draft(
         held_on=held_on,
         originals=originals,
         edits={key: row for key, row in changed.items() if key in originals},
-        directory=Directory(connection),
+        directory=directory,
         series=series,
         symbol=symbol_of(connection, series, held_on),
         standing=standing,
@@ -263,8 +319,10 @@ def load_draft(
         submitters=list_submitters(connection, paper),
         subject=subject,
         upload=upload,
-        typed_recipients=stored_text(connection, subject).recipients.splitlines(),
+        typed_recipients=stored.recipients.splitlines(),
         bound=named_bodies(connection, words, held_on, listed) if notes else [],
+        answers=answers,
+        recorded_fields=fields,
     )
 
 
@@ -305,7 +363,7 @@ def submit_draft(tx: Change, draft: Draft, files: Typeset) -> int:
         raise UserError("outgoing.already_submitted")
     lines = draft.lines
     if draft.upload:
-        store_text(tx.connection, draft.subject, upload=msgspec.json.encode(draft.upload).decode())
+        store_text(tx.connection, draft.subject, upload=encode_body(draft.body, draft.proposed))
         # Its words may tell of any of these items, so each one's secrecy must withhold it.
         items = [paper.item] if paper.item else draft.account.items
         lines = [*lines, *(Line(f"word:{item}", "", item=item) for item in items)]

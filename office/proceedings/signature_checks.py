@@ -14,11 +14,12 @@ from office.kit.database.live import read_live
 from office.kit.slice import SigningNote
 from office.outgoing.operations import State
 from office.outgoing.tables import outgoing
+from office.proceedings.appraisals import target_of
 from office.proceedings.corrections import lines_of
-from office.proceedings.papers import EDITIONS
+from office.proceedings.drafts import load_draft
+from office.proceedings.papers import EDITIONS, Kind, Paper
 from office.proceedings.results import are_related
-from office.proceedings.word import differences_of, load_upload
-from office.record.loader import whole_account_since
+from office.record.loader import account_for, whole_account_since
 
 DECIDING = ("ResultDeclared", "SheetDeclared", "VoteAnnulled", "ItemDropped")
 # A paper that is signed in ink may get its number before its signature.
@@ -49,11 +50,12 @@ def signing_notes(request: PageRequest, paper: int) -> Iterator[SigningNote]:
         if line.warning and line.text:
             words = f"{text(language, line.warning)} “{line.text.removeprefix('- ')}”"
             yield SigningNote(words, edition.link, label)
+    account = account_for(request, edition.session, strict=True)
+    own = Paper(edition.session, Kind(edition.paper_kind), edition.item)
     with request.site.office.connect() as connection:
-        differences = differences_of(lines_of(edition), load_upload(connection, edition.subject))
-    if count := sum(difference.in_figures for difference in differences):
-        note = text(language, "paperwork.figures_differ", count=count)
-        yield SigningNote(note, f"{edition.link}#differences", text(language, "paperwork.compare"))
+        target = target_of(request.site, connection, own)
+        draft = load_draft(connection, own, account, target.title if target else "")
+    yield from draft.review.signing_notes(language, edition.link)
 
 
 def _unissued(office: Engine, paper: int) -> Row[Any] | None:

@@ -6,6 +6,7 @@ from hub.web.access import OWN_DOOR
 from office.kit.hooks import Section, Slot
 from office.kit.slice import Page, Slice
 from office.meetings.permissions import MANAGERS
+from office.paperwork.word import MOST_FIELDS
 from office.proceedings import (
     agenda,
     appraisals,
@@ -31,7 +32,7 @@ SLICE = Slice(
         Page(f"{ONE}/file", views.FILE_READERS, views.as_file),
         Page(OWN_FILE, views.FILE_READERS, views.as_file, doors=OWN_DOOR),
         # A long paragraph is more than a plain form may hold.
-        Page(f"{ONE}/{{step}}", MANAGERS, post=views.act, file=True),
+        Page(f"{ONE}/{{step}}", MANAGERS, post=views.act, fields=MOST_FIELDS, file=True),
         Page(SURVEYS, MANAGERS, edit_survey, edit_survey),
         Page(f"{SURVEYS}/{{id}}", MANAGERS, edit_survey, edit_survey),
         Page(f"{SURVEYS}/{{id}}/remove", MANAGERS, post=remove_survey),

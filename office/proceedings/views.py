@@ -1,5 +1,6 @@
 """The pages on which a meeting's papers are read, changed and submitted."""
 
+import dataclasses
 from collections.abc import Iterator
 from typing import Any, NamedTuple
 
@@ -31,9 +32,9 @@ from office.official import texts
 from office.official.files import MAKERS
 from office.outgoing.operations import STANDING, State
 from office.paperwork.signers import edition_signers
-from office.paperwork.store import erase_texts, store_text
+from office.paperwork.store import erase_texts
 from office.paperwork.submitting import typesetting
-from office.paperwork.word import uploaded_values
+from office.paperwork.word import take_upload
 from office.proceedings import agenda, appraisals, papers
 from office.proceedings.corrections import lines_of
 from office.proceedings.drafts import (
@@ -44,8 +45,8 @@ from office.proceedings.drafts import (
     subject_of,
     submit_draft,
 )
+from office.proceedings.editing import MeetingPaper, settle
 from office.proceedings.papers import Kind, Paper
-from office.proceedings.word import differences_of
 from office.record.account import Account
 from office.record.loader import account_for
 from office.record.minutes.paper import recipients_in
@@ -201,7 +202,6 @@ def show(request: PageRequest, refusal: UserError | None = None) -> Response:
         submitted=submitted,
         returned=history[-1].reason if history else "",
         lines=lines,
-        differences=differences_of(lines, draft.upload),
         target=source.target,
         superior=texts.superior(letterhead),
         issuer=texts.issuer(letterhead),
@@ -210,7 +210,7 @@ def show(request: PageRequest, refusal: UserError | None = None) -> Response:
         notes={note.id: note for note in draft.account.notes},
         duties={subject_of(paper.session, note): note for note in draft.duties},
         tasks=by_subject,
-        units=[row.name for row in draft.directory.units.values() if row.last_day is None],
+        units=draft.known_bodies,
         strangers={
             note.assignee
             for note in draft.duties
@@ -255,6 +255,9 @@ def act(request: PageRequest) -> Response:
     step = or_404(STEPS.get(request.path["step"]))
     source = _get_source(request, context, paper)
     try:
+        if step is _discard_upload and "discard" not in request.form:
+            target = MeetingPaper(_read_draft(request, source), source.draft, request.now)
+            return take_upload(request, target)
         step(request, context, source)
     except UserError as error:
         return show(request, error)
@@ -299,23 +302,22 @@ def _save_note(request: PageRequest, context: SessionContext, source: Source) ->
     run_commands(request, context, command)
 
 
-def _save_upload(request: PageRequest, context: SessionContext, source: Source) -> None:
-    """Take a paper that was finished in Word. With `discard`, return to its lines."""
-    draft = _read_draft(request, source)
-    sent = draft.official({}, draft.recipients, request.now)
-    values = {} if "discard" in request.form else uploaded_values(request, sent)
-    title = values.pop("title", "")
+def _discard_upload(request: PageRequest, context: SessionContext, source: Source) -> None:
+    """Return from a body that was finished in Word to the paper's lines."""
 
     def work(tx: Change) -> bool:
         current = source.draft(tx.connection)
         if current.locked:
             raise UserError("proceedings.locked")
-        if title:
-            save_line(tx, current, "title", title)
-        if values:
-            store_text(tx.connection, current.subject, **values)
-        else:
-            erase_texts(tx, [current.subject])
+        erase_texts(tx, [current.subject])
+        return True
+
+    run_idempotent(request, work)
+
+
+def _settle(request: PageRequest, context: SessionContext, source: Source) -> None:
+    def work(tx: Change) -> bool:
+        settle(tx, request, source.draft)
         return True
 
     run_idempotent(request, work)
@@ -334,6 +336,10 @@ def _submit(request: PageRequest, context: SessionContext, source: Source) -> No
     if draft.warnings and not request.form.get("confirmed"):
         raise UserError("proceedings.confirm_needed")
     official = draft.official(request.form, recipients_in(recipients), request.now)
+    draft.review.require_settled()
+    sent_to = dataclasses.replace(draft, typed_recipients=[*official.recipients] or [""])
+    for missing in sent_to.review.questions:
+        raise UserError("proceedings.recipient_needed", body=missing.recorded)
 
     def work(tx: Change) -> int:
         current = source.draft(tx.connection)
@@ -344,7 +350,13 @@ def _submit(request: PageRequest, context: SessionContext, source: Source) -> No
         run_idempotent(request, work)
 
 
-STEPS = {"line": _save_line, "note": _save_note, "word": _save_upload, "submit": _submit}
+STEPS = {
+    "line": _save_line,
+    "note": _save_note,
+    "word": _discard_upload,
+    "settle": _settle,
+    "submit": _submit,
+}
 
 
 def as_file(request: PageRequest) -> Response:

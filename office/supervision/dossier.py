@@ -110,6 +110,7 @@ class Dossier(Struct, frozen=True):
             may_edit=False,
             lacks=self.lacks(kind),
             settled=self._settled(kind),
+            text_gives_tasks=kind in (Kind.CONCLUSION, Kind.OUTLINE),
         )
 
     def paper(self, connection: Connection, kind: Kind, council: str = "") -> Paper:

@@ -13,8 +13,8 @@ from office.official.document import Paragraph
 from office.paperwork.signers import secretaries
 from office.record.loader import account_in
 from office.record.minutes import operations
+from office.record.minutes.operations import Wish
 from office.record.minutes.queries import minutes_of
-from office.record.minutes.word import Wish
 
 if TYPE_CHECKING:
     from hub.web.users import Site

@@ -44,11 +44,37 @@ def body_of(results: list[ParsedBlock], *, own_annexes: bool = False) -> list[Pa
     if not any(parsed_block.styles & _OURS for parsed_block in results):
         return list(_unsigned(_untitled(filled)))
     # In our own file, whatever was typed outside the form's own parts is body.
-    annex, titles = styles.ANNEX.name.lower(), {styles.KIND.name.lower(), styles.TITLE.name.lower()}
+    annex, heading = styles.ANNEX.name.lower(), {id(part) for part in _heading(results)}
     form = _OURS | _ABOVE | _AFTER
     own = takewhile(lambda parsed_block: own_annexes or annex not in parsed_block.styles, filled)
-    body = [parsed_block for parsed_block in own if not parsed_block.styles & form]
-    return list(dropwhile(lambda parsed_block: parsed_block.styles & titles, body))
+    return [part for part in own if not part.styles & form and id(part) not in heading]
+
+
+def heading_of(results: list[ParsedBlock], look: styles.Look) -> list[str]:
+    """Return the lines of the paper's kind or title, each with single spaces."""
+    parts = (part for part in _heading(results) if look.name.lower() in part.styles)
+    return [" ".join(line.split()) for part in parts for line in _lines(part.block) if line.strip()]
+
+
+def _heading(results: list[ParsedBlock]) -> list[ParsedBlock]:
+    """Return the kind and title, which end at the rule below them.
+
+    Their styles are Word's own "Title" and "Subtitle", which people also use in the body.
+    """
+    titles = {styles.KIND.name.lower(), styles.TITLE.name.lower()}
+    if any(styles.SUBJECT.name.lower() in part.styles for part in results[:FRONT]):
+        return []  # a letter has its subject in the letterhead
+    front = dropwhile(lambda part: not part.styles & titles, results[:FRONT])
+    above_rule = takewhile(lambda part: styles.RULE.name.lower() not in part.styles, front)
+    filled = (part for part in above_rule if not _is_empty(part.block))
+    return list(takewhile(lambda part: part.styles & titles, filled))
+
+
+def count_below_signatures(results: list[ParsedBlock]) -> int:
+    """Return how many blocks of our own file's body stand below its signatures."""
+    signed = next((at for at, part in enumerate(results) if part.styles & _OURS), len(results))
+    below = {id(part) for part in results[signed:]}
+    return sum(id(part) in below for part in body_of(results))
 
 
 def _lines(block: Block) -> list[str]:

@@ -1,7 +1,7 @@
 """Finds a paragraph's key again after the file was edited.
 
 A hidden bookmark spans each keyed paragraph. Bookmarks are too short for keys, so the file also
-lists the keys in order, each with a checksum of its text.
+lists the keys in order, each with a checksum of its text. The list also holds the file's `Origin`.
 """
 
 from __future__ import annotations
@@ -12,7 +12,10 @@ from collections import Counter, defaultdict
 from typing import TYPE_CHECKING, NamedTuple
 from xml.sax.saxutils import quoteattr
 
+import msgspec
+
 from office.kit.fonts import clean_for_print
+from office.official.document import Origin
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Sequence
@@ -38,23 +41,37 @@ def bookmarked(runs: str, number: int) -> str:
     return f'{start}{runs}<w:bookmarkEnd w:id="{number}"/>'
 
 
-def listed(keyed: Sequence[Paragraph]) -> bytes:
+def listed(keyed: Sequence[Paragraph], origin: Origin | None) -> bytes:
     keys = "".join(
         f'<key name={quoteattr(paragraph.key)} sum="{checksum(paragraph.text)}"/>'
         for paragraph in keyed
     )
-    return f'<keys xmlns="urn:nghitruong:keys">{keys}</keys>'.encode()
+    source = f" origin={quoteattr(msgspec.json.encode(origin).decode())}" if origin else ""
+    return f'<keys xmlns="urn:nghitruong:keys"{source}>{keys}</keys>'.encode()
 
 
 def listed_in(package: Package) -> list[KeyEntry]:
+    root = _list_in(package)
+    entries = () if root is None else root
+    return [KeyEntry(element.get("name", ""), element.get("sum", "")) for element in entries]
+
+
+def origin_in(package: Package) -> Origin | None:
+    """Return what a file remembers of its paper, or None if that is missing or damaged."""
+    root = _list_in(package)
+    try:
+        return None if root is None else msgspec.json.decode(root.get("origin", ""), type=Origin)
+    except msgspec.DecodeError:
+        return None
+
+
+def _list_in(package: Package) -> Element | None:
     for link in package.links(package.main_part()).values():
         if link.kind == "customXml" and link.part in package:
             root = package.tree(link.part)
             if root.tag == "keys":
-                return [
-                    KeyEntry(element.get("name", ""), element.get("sum", "")) for element in root
-                ]
-    return []
+                return root
+    return None
 
 
 def bookmarks_in(body: Element) -> dict[Element, Counter[int]]:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from copy import deepcopy
 from typing import TYPE_CHECKING
 from xml.etree.ElementTree import SubElement
 
@@ -26,13 +27,17 @@ _SIGNS = {
     "struck": (("r/rPr/strike", "val"), ("r/rPr/dstrike", "val"), ("r/rPr/vanish", "val")),
     "cropped": (*(("srcRect", side) for side in "ltrb"), ("xfrm", "rot")),
 }
+_TRACKED = re.compile(rb"<(?:\w+:)?(?:ins|del|moveFrom|moveTo|cellIns|cellDel)\s")
 _SWITCHES = {"struck"}  # on without a value
 # Text boxes that hold a draft's label, its letterhead or its signature.
 _FORM_BOX = re.compile(r"\W*($|d\S+ th\S+o\b.{0,30}$|cộng h|nơi nhận|chủ tịch)", re.IGNORECASE)
 
 
 def losses_in(element: Element) -> Iterator[str]:
-    """Yield the kinds of loss in a paragraph or a table."""
+    """Yield the kinds of loss in a paragraph or a table. What is deleted cannot be lost."""
+    element = deepcopy(element)
+    for parent in list(element.iter()):
+        parent[:] = [entry for entry in parent if entry.tag not in ("del", "moveFrom")]
     tags = {entry.tag for entry in element.iter()}
     for kind, signs in _SIGNS.items():
         unsaid = "1" if kind in _SWITCHES else ""
@@ -43,6 +48,11 @@ def losses_in(element: Element) -> Iterator[str]:
             for entry in element.iterfind(f".//{path}")
         ):
             yield kind
+
+
+def has_tracked_changes(document: bytes) -> bool:
+    """Whether a document's XML has insertions, deletions or moves that nobody has accepted."""
+    return bool(_TRACKED.search(document))
 
 
 def mark_gaps(body: Element) -> None:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
+from difflib import SequenceMatcher
 from itertools import groupby, takewhile
 from typing import TYPE_CHECKING, NamedTuple, TypeVar
 
@@ -105,7 +106,9 @@ class Reader:
         ]
 
     def blocks(self) -> list[Block]:
-        body = body_of(self._read())
+        return self._keyed(body_of(self._read()))
+
+    def _keyed(self, body: list[ParsedBlock]) -> list[Block]:
         texts = [
             parsed_block.block.text if isinstance(parsed_block.block, Paragraph) else ""
             for parsed_block in body
@@ -192,7 +195,8 @@ class Reader:
         return self._package.read(link.part) if link and wanted else b""
 
     def _text(self, spans: list[Span]) -> str:
-        return clean_for_print(self._letters[_passage(spans)].text).strip()
+        words = self._letters[_passage(spans)].text
+        return clean_for_print(_in_shown_case(words, spans)).strip()
 
     def _found(self, part: Text | Grid | Picture | Paragraph) -> ParsedBlock:
         if isinstance(part, Text):
@@ -219,6 +223,20 @@ class Reader:
         return Paragraph(
             words, style, tuple(phrase for phrase in phrases if phrase and phrase in words)
         )
+
+
+def _in_shown_case(words: str, spans: list[Span]) -> str:
+    """Apply Word's "All caps" to the decoded words, which may be fewer letters than were typed."""
+    if not any(font.in_capitals for _, font in spans):
+        return words
+    typed = "".join(letters for letters, _ in spans)
+    capitals = [font.in_capitals for letters, font in spans for _ in letters]
+    shown = list(words)
+    for _, a, b, c, d in SequenceMatcher(None, typed, words, autojunk=False).get_opcodes():
+        for at in range(c, d):
+            source = max(0, min(a + at - c, b - 1))
+            shown[at] = shown[at].upper() if capitals[source] else shown[at]
+    return "".join(shown)
 
 
 def _unstruck(spans: list[Span]) -> list[Span]:

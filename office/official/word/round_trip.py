@@ -13,10 +13,12 @@ from office.kit.tables.formats.markup import child, integer
 from office.official.document import Cell, Paragraph, Picture, ReturnedBody, Table
 from office.official.inline_styles import normalize_runs, refit_runs
 from office.official.pictures import compact
-from office.official.word.losses import losses_in
+from office.official.word import keys, origins
+from office.official.word.body import body_of, count_below_signatures, heading_of
+from office.official.word.losses import has_tracked_changes, losses_in
 from office.official.word.markup import LINE
 from office.official.word.reader import Grid, Reader, Text, read_with
-from office.official.word.styles import ANNEX, RECIPIENT, SENT_TO, SUBJECT, TITLE
+from office.official.word.styles import ANNEX, KIND, RECIPIENT, SENT_TO, STATE, SUBJECT, TITLE
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -42,13 +44,37 @@ class _Returning(Reader):
         self._listed: set[Element] = set()
         for parent in (self._body, *self._body.iter("tc")):
             self._listed.update(self._recipients_in(parent))
-        blocks = self.blocks()
+        parsed = self._read()
+        blocks = self._keyed(body_of(parsed))
         for element in self.elements_of_body():
-            self._lost.update(losses_in(element))
+            if not self._is_letterhead(element):
+                self._lost.update(losses_in(element))
+        if has_tracked_changes(self._package.read(self._package.main_part())):
+            self._lost.add("tracked")
         if any(isinstance(block, Paragraph) and "\n" in block.text for block in blocks):
             self._lost.add("breaks")
-        title = " ".join(" ".join(self._lines_in(TITLE, SUBJECT)).split())
-        return ReturnedBody(blocks, sorted(self._lost), title, tuple(self._lines_in(RECIPIENT)))
+        origin = keys.origin_in(self._package)
+        if origin:
+            self._lost.update(origins.changed_parts(origin, self._styled_texts()))
+        return ReturnedBody(
+            blocks,
+            sorted(self._lost),
+            title=" ".join((*self._lines_in(SUBJECT), *heading_of(parsed, TITLE))).strip(),
+            recipients=tuple(self._lines_in(RECIPIENT)),
+            kind=" ".join(heading_of(parsed, KIND)),
+            below=count_below_signatures(parsed),
+            origin=origin,
+        )
+
+    def _is_letterhead(self, element: Element) -> bool:
+        return any(self._style(paragraph) == STATE.name.lower() for paragraph in element.iter("p"))
+
+    def _styled_texts(self) -> Iterator[tuple[str, str]]:
+        """Yield each paragraph's style and words."""
+        for paragraph in find_nearest(self._body, "p"):
+            runs = self._paragraphs.shown_runs(paragraph)
+            words = "".join(node.text or "" for run in runs for node in run.iterfind("t"))
+            yield self._style(paragraph), words
 
     def _recipients_in(self, parent: Element) -> list[Element]:
         """Return the paragraphs below `Nơi nhận:`, in whatever style they were typed.
@@ -75,7 +101,8 @@ class _Returning(Reader):
                 if self._style(paragraph) in names:
                     spans = self._paragraphs.read(paragraph)
                     words = "".join(words for words, font in spans if not font.struck)
-                    yield from filter(str.strip, clean_for_print(words).splitlines())
+                    lines = clean_for_print(words).splitlines()
+                    yield from (" ".join(line.split()) for line in lines if line.strip())
 
     def _picture(self, drawing: Element) -> Picture | None:
         if drawing.find(".//blip") is None:
@@ -115,7 +142,10 @@ class _Returning(Reader):
 
 def _runs(spans: list[Span]) -> Runs:
     return tuple(
-        (clean_for_print(words), "b" * font.bold + "i" * font.italic + "u" * font.underlined)
+        (
+            clean_for_print(words.upper() if font.in_capitals else words),
+            "b" * font.bold + "i" * font.italic + "u" * font.underlined,
+        )
         for words, font in spans
     )
 

@@ -10,7 +10,7 @@ from docx.opc.constants import CONTENT_TYPE, RELATIONSHIP_TYPE
 from docx.opc.packuri import PackURI
 from docx.opc.part import Part
 from docx.oxml import parse_xml
-from docx.oxml.ns import nsdecls
+from docx.oxml.ns import nsdecls, qn
 from docx.shared import Mm
 
 from hub.catalogue import text
@@ -21,7 +21,7 @@ from office.official.document import Paragraph, Printout, Table
 from office.official.inline_styles import PlacedCell, cells_of, display_block, runs_of
 from office.official.picture_size import fit_size
 from office.official.placeholders import BRACKETS
-from office.official.word import keys, styles
+from office.official.word import keys, origins, styles
 from office.official.word import markup as xml
 from office.official.word.markup import KEEP, LINE, line
 from office.official.word.page import empty_file
@@ -31,7 +31,7 @@ if TYPE_CHECKING:
 
     from docx.document import Document
 
-    from office.official.document import Block, Official, Picture
+    from office.official.document import Block, Official, Origin, Picture
 
 HALVES = (65.0, 100.0)
 LONG_ROW = 600  # letters; such a row may go on overleaf
@@ -49,7 +49,8 @@ def as_docx(official: Official) -> bytes:
     parts = [_letterhead(official)]
     if not texts.letter_subject(official):
         parts.append(_title(styles.KIND, official.kind.upper(), official.title))
-    parts += [*_body(file, official.blocks, keyed), _signatures(official)]
+    body = origins.with_keys(official) if official.origin else official.blocks
+    parts += [*_body(file, body, keyed), _signatures(official)]
     if isinstance(official, Printout) and official.footnote:
         parts.append(line(styles.NOTE, official.footnote, '<w:jc w:val="left"/>'))
     for number, annex in enumerate(official.annexes, 1):
@@ -67,7 +68,8 @@ def as_docx(official: Official) -> bytes:
         section.getparent().replace(section, deepcopy(end))
     for number, picture in enumerate(file.element.xpath("//wp:docPr"), 1):
         picture.set("id", str(number))
-    _list_keys(file, keyed)
+    origin = origins.origin_of(official, _styled_texts(file)) if official.origin else None
+    _list_keys(file, keyed, origin)
     file.save(result := io.BytesIO())
     return result.getvalue()
 
@@ -214,10 +216,19 @@ def _signatures(official: Official) -> str:
     return xml.paragraph(styles.RULE, "") + xml.table([xml.row(cells, widths)], widths) + below
 
 
-def _list_keys(file: Document, keyed: list[Paragraph]) -> None:
+def _styled_texts(file: Document) -> Iterator[tuple[str, str]]:
+    """Yield each paragraph's style and words."""
+    names = {look.id: look.name.lower() for look in styles.ALL}
+    for paragraph in file.element.body.iter(qn("w:p")):
+        words = "".join(node.text or "" for node in paragraph.iter(qn("w:t")))
+        yield names.get(paragraph.style, ""), words
+
+
+def _list_keys(file: Document, keyed: list[Paragraph], origin: Origin | None) -> None:
     """Add the list of keys as custom XML, which Word and LibreOffice hand on unchanged."""
     package = file.part.package
-    listed = Part(PackURI("/customXml/item2.xml"), CONTENT_TYPE.XML, keys.listed(keyed), package)
+    content = keys.listed(keyed, origin)
+    listed = Part(PackURI("/customXml/item2.xml"), CONTENT_TYPE.XML, content, package)
     kind = CONTENT_TYPE.OFC_CUSTOM_XML_PROPERTIES
     about = Part(PackURI("/customXml/itemProps2.xml"), kind, _ITEM.encode(), package)
     listed.relate_to(about, RELATIONSHIP_TYPE.CUSTOM_XML_PROPS)

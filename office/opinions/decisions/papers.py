@@ -1,7 +1,5 @@
 """Words the notice of a written decision's result, and the Standing Committee's resolution."""
 
-from functools import partial
-
 from msgspec.structs import asdict
 
 from hub.clock import localtime
@@ -26,7 +24,6 @@ from office.opinions.decisions.tables import decisions
 from office.outgoing.issuers import issuer_of
 from office.outgoing.series import NOTICE, RESOLUTION
 from office.paperwork.drafts import Draft, say
-from office.paperwork.figures import require_figures
 from office.paperwork.recipients import named_bodies
 
 
@@ -54,7 +51,8 @@ def load_draft(kind: str, request: PageRequest, key: str) -> Draft | None:
         )
         facts = _count(decision, decision.result, ballots)
         text = _remarks(decision, ballots)
-    voted = decision.wording if kind == RESOLUTION_PAPER else ""
+    is_resolution = kind == RESOLUTION_PAPER
+    counts = facts[-1:] if is_resolution else [*facts]  # the other grounds may be reworded
     if decision.annulled_at:
         facts.append(say("decisions.why_annulled", reason=decision.reason))
     return Draft(
@@ -66,7 +64,8 @@ def load_draft(kind: str, request: PageRequest, key: str) -> Draft | None:
         recipients=(*bound, say("decisions.text_recipients", body=decision.body.name)),
         parent=(decision.question, f"{OFFICE_PATH}/{decision.id}"),
         may_edit=may_edit,
-        check=partial(require_figures, "\n".join([*facts, voted])),
+        counts="\n".join(counts),
+        voted=text if is_resolution else "",
         lacks="decisions.is_annulled" if decision.annulled_at else "",
     )
 

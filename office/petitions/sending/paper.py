@@ -101,12 +101,14 @@ def word_letter(
     to = addressee_of(connection, choice.body, choice.central)
     template = words["central" if choice.central and kind is Kind.TRANSFER else kind]
     helpers = dict.fromkeys(row["helping"] for row in rows if kind is Kind.TRANSFER)
+    values = _values(connection, choice, rows, council, today)
     return Draft(
         type=operations.SERIES[kind],
         title=say(f"sending.paper_{kind}", body=choice.body),
         issuer=own_issuer(),
         facts=say("sending.dear", body=to),
-        text=WORDING.filled(template, _values(connection, choice, rows, council, today)),
+        text=WORDING.filled(template, values),
+        quoted=tuple(values[name] for name in ("body", "count", "limit", "round")),
         annexes=(Annex(say("sending.paper_annex"), (_table(connection, kind, rows),)),),
         recipients=tuple(filter(None, (to, *helpers, *words["recipients"].splitlines()))),
         parent=(say("sending.title"), PATH),

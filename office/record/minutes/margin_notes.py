@@ -2,20 +2,16 @@
 
 from __future__ import annotations
 
-from base64 import b64encode
 from functools import partial
-from itertools import groupby
 from typing import TYPE_CHECKING, NamedTuple
 
 from hub.catalogue import text
-from office.documents.compare.rules import diff_words
 from office.kit.formats import format_duration
-from office.official.inline_styles import cells_of, runs_of
+from office.paperwork.drawing import inked
 from office.record.account import to_local_time
 from office.record.event_names import key_of_event
 
 if TYPE_CHECKING:
-    from office.official.document import Paragraph, Picture
     from office.record.account import Account, Happening
     from office.record.drafting import DraftLine
     from office.record.minutes.rules import Entry
@@ -40,28 +36,6 @@ def pieces(entry: Entry) -> list[tuple[str, list[str]]]:
     if entry.hand and not entry.line.text:
         return [(entry.source, ["del"])]
     return inked(entry.source if entry.hand else entry.line.text, entry.line.paragraph)
-
-
-def inked(was: str, paragraph: Paragraph) -> list[tuple[str, list[str]]]:
-    """Return a paragraph's stretches, with "ins" for the words that are new."""
-    runs = runs_of(paragraph)
-    if was == paragraph.text:
-        return [(words, list(look)) for words, look in runs]
-    looks = (look for words, look in runs for _ in words)
-    return [
-        ("".join(letters), ["ins"] * new + list(look))
-        for stretch, new in diff_words(was, paragraph.text)[1]
-        for look, letters in groupby(stretch, lambda _: next(looks, ""))
-    ]
-
-
-def source_of(picture: Picture) -> str:
-    """The picture travels inside the page, so it is seen by exactly those who see its line."""
-    kind = "png" if picture.png.startswith(b"\x89PNG") else "jpeg"
-    return f"data:image/{kind};base64,{b64encode(picture.png).decode()}"
-
-
-DRAWING = {"cells_of": cells_of, "source_of": source_of, "inked": inked}  # for `parts.html`
 
 
 def journal_of(account: Account, line: DraftLine, language: str) -> Journal:

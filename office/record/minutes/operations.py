@@ -4,12 +4,13 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from msgspec import to_builtins
+from msgspec import Struct, to_builtins
 from sqlalchemy import select
 
 from hub.meeting.base import UserError
 from office.documents.tables import paper_items
-from office.record.minutes.rules import mark, normalize_paragraph, tidy
+from office.official.document import Paragraph
+from office.record.minutes.rules import changes_counts, mark, normalize_paragraph, tidy
 from office.record.minutes.tables import edits
 
 if TYPE_CHECKING:
@@ -19,9 +20,17 @@ if TYPE_CHECKING:
     from office.record.drafting import DraftLine
     from office.record.minutes.queries import Minutes
     from office.record.minutes.rules import Entry
-    from office.record.minutes.word import Wish
 
 LINE_LETTERS, REASON_LETTERS = 100_000, 500
+
+
+class Wish(Struct, frozen=True):
+    """A line as somebody wants it; `after` is given for a new one."""
+
+    key: str
+    paragraph: Paragraph
+    seen: str = ""
+    after: str = ""
 
 
 def keep(tx: Change, minutes: Minutes, wishes: Iterable[Wish], reason: str) -> None:
@@ -39,6 +48,8 @@ def keep(tx: Change, minutes: Minutes, wishes: Iterable[Wish], reason: str) -> N
             raise UserError("minutes.on_paper")
         if entry and entry.seen not in (wish.seen, mark(wish.paragraph)):
             raise UserError("minutes.colleague")
+        if entry and changes_counts(entry, wish.paragraph.text):
+            raise UserError("minutes.counts_fixed")
         _store(tx, minutes, wish, entry, _placed(wish, entry, place) | {"reason": reason})
         places[wish.key] = place
 

@@ -14,6 +14,7 @@ from office.official.addressees import split_recipients
 from office.official.document import Official, Paragraph, Style
 from office.official.files import official_pdf, place_of
 from office.paperwork.signers import Places, choose_signers, minutes_signers
+from office.paperwork.word import origin_name
 from office.record.annexes import annexes_of
 from office.record.minutes.rules import lines_of, tidy
 from office.roster.rules import parse_term
@@ -76,7 +77,13 @@ def official_of(minutes: Minutes, entries: Sequence[Entry], recipients: str, now
         mark=export.mark,
         made_at=now,
         language=minutes.language,
+        origin=origin_of(minutes.account),
     )
+
+
+def origin_of(account: Account) -> str:
+    """Return what names the open minutes, or those of the closed sittings, in their DOCX."""
+    return origin_name(account.export.session.council, f"minutes:{account.session}:{account.part}")
 
 
 def add_page_mark(minutes: Minutes, paper: Official) -> Official:
@@ -108,7 +115,7 @@ def correction_of(minutes: Minutes, paper: Official) -> Official:
         *_corrected(minutes),
         Paragraph(t("minutes.correction_closing")),
     )
-    return replace(paper, blocks=blocks)
+    return replace(paper, blocks=blocks, origin="")
 
 
 def _corrected(minutes: Minutes) -> Iterator[Paragraph]:

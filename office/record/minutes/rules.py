@@ -14,6 +14,7 @@ from hub.meeting.kinds import Stage
 from office.kit.fingerprints import fingerprint_of
 from office.official.document import Paragraph, Picture, Runs, Style, Table
 from office.official.inline_styles import normalize_runs
+from office.paperwork.rewording import keeps_counts
 from office.record.drafting import DraftLine
 
 if TYPE_CHECKING:
@@ -21,7 +22,6 @@ if TYPE_CHECKING:
 
     from office.record.account import Account
 
-FIGURE = re.compile(r"\d+(?:[.,]\d+)*")
 UNWRITABLE = re.compile("[\x00-\x08\x0e-\x1b\ud800-\udfff\ufffe\uffff]")  # in a DOCX
 SPACES = re.compile(r"[^\S\u00a0]+")
 
@@ -56,10 +56,7 @@ class Entry(Struct, frozen=True):
     @property
     def differs(self) -> bool:
         """Whether its figures or its verdict are not the journal's."""
-        if self.counted is None:
-            return False
-        kept = FIGURE.findall(self.counted.text) == FIGURE.findall(self.line.text)
-        return not (kept and all(verdict in self.line.text for verdict in self.counted.bold))
+        return self.counted is not None and changes_counts(self, self.line.text)
 
     @property
     def pending(self) -> bool:
@@ -78,6 +75,15 @@ class Entry(Struct, frozen=True):
     def seen(self) -> str:
         """What a form carries, to find out whether the line has changed meanwhile."""
         return mark(self.line.paragraph)
+
+
+def changes_counts(entry: Entry, words: str) -> bool:
+    """Whether these words for a line would change its counts, its verdict or the people in it."""
+    counted = entry.counted or entry.line
+    if not counted.figures:
+        return False
+    has_verdict = all(verdict in words for verdict in counted.bold)
+    return not (has_verdict and keeps_counts(counted.text, words))
 
 
 def tidy(raw_value: str) -> str:

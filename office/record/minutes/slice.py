@@ -2,13 +2,12 @@
 
 from office.kit.roles import CLOSED_RECORD_READERS, RECORD_KEEPERS, RECORD_READERS
 from office.kit.slice import Area, Entry, Page, Period, Slice
+from office.paperwork.word import MOST_FIELDS
 from office.record.minutes import next_session, settings_views, submission, views, word_views
 from office.record.minutes.access import CLOSED, OPEN, SECRETARY
 from office.record.minutes.checklist import checklist
 from office.record.minutes.secrecy import forget
 from office.record.minutes.today import today
-
-FIELDS = word_views.MOST_CHANGES + 10
 
 SLICE = Slice(
     pages=[
@@ -23,7 +22,14 @@ SLICE = Slice(
                 Page(path, readers, views.index, views.save, file=True),
                 Page(f"{path}/progress", readers, views.progress),
                 Page(f"{path}/file", readers, word_views.as_file),
-                Page(f"{path}/word", writers, word_views.index, word_views.take, FIELDS, file=True),
+                Page(
+                    f"{path}/word",
+                    writers,
+                    word_views.index,
+                    word_views.take,
+                    MOST_FIELDS,
+                    file=True,
+                ),
             )
         ),
         Page(f"{OPEN}/clip/{{speech}}", RECORD_READERS, views.clip),

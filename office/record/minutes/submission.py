@@ -22,11 +22,11 @@ from office.paperwork.word import LONGEST_TITLE
 from office.record.loader import account_in
 from office.record.minutes import paper
 from office.record.minutes.access import OPEN, MinutesContext
+from office.record.minutes.handouts import record_export
 from office.record.minutes.operations import require_same_secrets
 from office.record.minutes.queries import customs_of, minutes_of
 from office.record.minutes.rules import is_over, mark_of_all
 from office.record.minutes.tables import editions
-from office.record.minutes.word import record_export
 from office.record.resolutions import access as resolutions
 from office.record.transcripts.queries import speech_texts
 
@@ -118,6 +118,8 @@ def _obstacle(minutes: Minutes) -> str:
 def _require_approved(minutes: Minutes, seen: str) -> None:
     if obstacle := _obstacle(minutes):
         raise UserError(obstacle)
+    if any(entry.pending and entry.differs for entry in minutes.entries):
+        raise UserError("minutes.counts_fixed")
     if mark_of_all(minutes.entries) != seen:
         raise UserError("minutes.changed_since")
 

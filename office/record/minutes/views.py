@@ -23,11 +23,11 @@ from office.record.item_states import ItemState, item_state
 from office.record.minutes import margin_notes, next_session, operations
 from office.record.minutes.access import OPEN, part_asked, read, visit
 from office.record.minutes.adoption import warnings_of
+from office.record.minutes.operations import Wish
 from office.record.minutes.queries import course_of
 from office.record.minutes.rules import is_over
 from office.record.minutes.submission import SUBMIT, approval_context, queue
 from office.record.minutes.tables import edits
-from office.record.minutes.word import Wish
 from office.record.resolutions.submission import SUBMIT as SUBMIT_RESOLUTIONS
 from office.record.transcripts.queries import clip_of
 from office.session.access import command_id, get_session
@@ -97,7 +97,6 @@ def _around(request: PageRequest, context: MinutesContext, minutes: Minutes) -> 
     standing = [] if context.closed else minutes.course.standing
     return {
         **warnings,
-        **margin_notes.DRAWING,
         "pieces": margin_notes.pieces,
         "over": is_over(context.account),
         "approval": approval_context(request, context, minutes),

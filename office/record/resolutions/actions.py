@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from datetime import date
-from functools import partial
 from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import select
@@ -11,14 +10,13 @@ from sqlalchemy import select
 from hub.meeting.base import UserError
 from hub.web.typed_text import within
 from office.documents.access import findable, reader_of
-from office.kit.acts import is_resubmission, run_idempotent
+from office.kit.acts import run_idempotent
 from office.kit.formats import parse_id, parse_list, to_iso_date
 from office.kit.jobs import enqueue
 from office.kit.jobs.args import SessionArgs
 from office.official.addressees import split_recipients
 from office.outgoing.recipients import MOST_RECIPIENTS
 from office.paperwork.signers import CAPACITIES, presiders
-from office.paperwork.word import changed_details, read_upload
 from office.record.resolutions import views
 from office.record.resolutions.access import visit
 from office.record.resolutions.annexes import AttachedAnnex, available_annexes
@@ -29,7 +27,7 @@ from office.record.resolutions.sync import READ
 from office.record.resolutions.tables import relations, resolutions, usual_recipients
 from office.record.resolutions.text.final_text import MOST_EDITS, Edit
 from office.record.resolutions.text.pieces import tidy
-from office.record.resolutions.text.word_edits import edits_from
+from office.record.resolutions.text.word_edits import require_same_people
 from office.session.access import require_unchanged
 
 if TYPE_CHECKING:
@@ -57,50 +55,6 @@ def act(request: PageRequest) -> Response:
         return request.redirect(run_idempotent(request, work) or request.user.path)
     except UserError as error:
         return views.index(request, error)
-
-
-def upload(request: PageRequest) -> Response:
-    """Take a text that was finished in Word. Each changed paragraph becomes an edit."""
-    result = visit(request)
-    if not result.may_write:
-        raise UserError("doors.not_allowed")
-    seen = result.one(request)
-
-    def work(tx: Change, edits: list[Edit], details: dict[str, str]) -> int:
-        resolution = result.anew(request, tx.connection)
-        if resolution.row is None or resolution.row != seen.row:
-            raise UserError("changed_meanwhile")
-        store_text(tx.connection, resolution.row.id, edits=[*resolution.edits, *edits])
-        if title := details.get("title"):
-            store_text(tx.connection, resolution.row.id, title=within(title, LONGEST_REASON))
-        if names := details.get("recipients"):
-            tx.update(resolutions, resolution.row.id, recipients=_recipient_names(names))
-        return 1
-
-    try:
-        with request.site.office.connect() as connection:
-            is_repeated = is_resubmission(connection, request)
-        if not is_repeated:
-            edits, details = _changes_in_file(request, seen)
-            run_idempotent(request, partial(work, edits=edits, details=details))
-    except UserError as error:
-        return views.index(request, error)
-    return request.redirect(f"{seen.path}/difference")
-
-
-def _changes_in_file(
-    request: PageRequest, resolution: Resolution
-) -> tuple[list[Edit], dict[str, str]]:
-    if resolution.locked or not resolution.draft:
-        raise UserError("resolutions.locked" if resolution.locked else "resolutions.not_now")
-    first, returned = by_hand(request, resolution.next_edit), read_upload(request)
-    if {"footnotes", "drawings"} & set(returned.lost):
-        raise UserError("resolutions.file_loses")
-    edits = edits_from(returned.blocks, resolution.revised.pieces, resolution.as_printed, first)
-    details = changed_details(returned, resolution.official())
-    if not (edits or details):
-        raise UserError("resolutions.file_unchanged")
-    return edits, details
 
 
 def by_hand(request: PageRequest, number: int = 0, **what: str) -> Edit:
@@ -142,6 +96,8 @@ def _edit(tx: Change, request: PageRequest, resolution: Resolution, row: Any) ->
         raise UserError("resolutions.unchanged")
     if not text and len(resolution.revised.pieces) == 1:
         raise UserError("resolutions.text_needed")
+    if not request.form.get("matter"):  # else the council's own amendment may name another
+        require_same_people(piece.text, text)
     _add_edit(tx, request, resolution, row, key=piece.key, was=piece.text, text=text)
     return piece.key
 
@@ -221,7 +177,7 @@ def _day(raw_value: str) -> date | None:
     return date.fromisoformat(iso) if (iso := to_iso_date(raw_value)) else None
 
 
-def _recipient_names(lines: str) -> list[str]:
+def recipient_names(lines: str) -> list[str]:
     typed = parse_list(map(tidy, split_recipients(lines)))
     names = [within(name, LONGEST_REASON) for name in typed]
     if len(names) > MOST_RECIPIENTS:
@@ -233,7 +189,7 @@ def _recipients(
     tx: Change, request: PageRequest, resolution: Resolution, normative: bool
 ) -> list[str] | None:
     """Return None for the usual ones, so that they follow the series and the office's custom."""
-    names = _recipient_names(request.form.get("recipients", ""))
+    names = recipient_names(request.form.get("recipients", ""))
     if resolution.withheld or not (names and request.form.get("usual")):
         return None if names in ([], resolution.usual_recipients(resolution.normative)) else names
     query = select(usual_recipients.c.id).filter_by(normative=normative)

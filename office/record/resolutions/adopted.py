@@ -55,4 +55,4 @@ def build_preview(resolution: Resolution, now: int = 0) -> Official:
     """Return the paper, marked so that nobody takes it for the certified one."""
     official = resolution.official(now)
     marks = official.mark, text("vi", "resolutions.uncertified")
-    return replace(official, mark=" · ".join(filter(None, marks)))
+    return replace(official, mark=" · ".join(filter(None, marks)), origin=resolution.origin)

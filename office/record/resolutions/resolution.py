@@ -18,6 +18,7 @@ from office.official.prose import words_of
 from office.outgoing.operations import STANDING, State
 from office.paperwork.recipients import named_bodies
 from office.paperwork.signers import certifier, is_council_chair
+from office.paperwork.word import origin_name
 from office.record.resolutions.annexes import AttachedAnnex, attached_to, is_unread
 from office.record.resolutions.checks import (
     FORBIDDEN,
@@ -29,7 +30,7 @@ from office.record.resolutions.checks import (
     replacement_checks,
 )
 from office.record.resolutions.decided import draft_decisions, seems_normative
-from office.record.resolutions.store import lacks_details, path_of, rows_in
+from office.record.resolutions.store import lacks_details, path_of, rows_in, subject_of
 from office.record.resolutions.tables import usual_recipients
 from office.record.resolutions.text.details import Details
 from office.record.resolutions.text.effective_dates import EffectiveDate, main_date
@@ -309,6 +310,12 @@ class Resolution:
             mark=self.account.export.mark,
             made_at=now,
         )
+
+    @property
+    def origin(self) -> str:
+        """What names it in its DOCX."""
+        subject = subject_of(self.account.session, self.item)
+        return origin_name(self.account.export.session.council, subject)
 
     @property
     def signer(self) -> Signer:

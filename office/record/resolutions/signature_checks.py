@@ -14,13 +14,14 @@ from office.kit.database.live import read_live
 from office.kit.slice import SigningNote
 from office.official.document import Signer
 from office.outgoing.operations import State
+from office.paperwork.figures import changed_figures
 from office.paperwork.signers import is_council_chair
 from office.record.loader import whole_account_since
 from office.record.resolutions.resolution import resolutions_of
 from office.record.resolutions.store import path_of, rows_where
 from office.record.resolutions.sync import DECIDING, UNISSUED
 from office.record.resolutions.tables import resolutions
-from office.record.resolutions.text.final_text import Edit
+from office.record.resolutions.text.final_text import Edit, net_changes
 from office.record.resolutions.voted_draft import is_supplied, voted_draft
 
 if TYPE_CHECKING:
@@ -76,9 +77,9 @@ def _changes_by_office(row: Row[Any], language: str) -> Iterator[str]:
             "resolutions.sign_replaced" if voted_draft(row).pieces else "resolutions.sign_supplied"
         )
         yield text(language, key, reason=row.chosen["reason"])
-    if edits := [edit for edit in convert(row.edits or [], list[Edit]) if edit.key]:
-        note = text(language, "resolutions.sign_edited", count=len(edits))
-        if count := sum(bool(edit.figures) for edit in edits):
+    if changes := net_changes(convert(row.edits or [], list[Edit])):
+        note = text(language, "resolutions.sign_edited", count=len(changes))
+        if count := sum(bool(changed_figures(was, now)) for was, now in changes):
             note += " " + text(language, "resolutions.sign_figures", count=count)
         yield note
 

@@ -2,7 +2,16 @@
 
 from office.kit.hooks import Section, Slot
 from office.kit.slice import Area, Entry, Page, Period, Slice
-from office.record.resolutions import actions, erratum, issued_views, source_views, sync, views
+from office.paperwork.word import MOST_FIELDS
+from office.record.resolutions import (
+    actions,
+    erratum,
+    issued_views,
+    source_views,
+    sync,
+    views,
+    word,
+)
 from office.record.resolutions.checklist import checklist
 from office.record.resolutions.secrecy import forget_items, forget_secrets
 from office.record.resolutions.signature_checks import check_signing, signing_notes
@@ -16,7 +25,7 @@ SLICE = Slice(
         Page(ONE, READERS, views.index, actions.act, fields=100, file=True),  # for a long table
         Page(f"{ONE}/difference", READERS, get=views.difference),
         Page(f"{ONE}/preview", READERS, get=views.preview),
-        Page(f"{ONE}/word", WRITERS, post=actions.upload, file=True),
+        Page(f"{ONE}/word", WRITERS, post=word.upload, fields=MOST_FIELDS, file=True),
         Page(f"{ONE}/source", WRITERS, source_views.index, source_views.choose, file=True),
         Page(ISSUED + "/{id}/pdf", READERS, get=issued_views.signed),
     ],

@@ -102,7 +102,7 @@ def _submit(job: Job, resolution: Resolution, acting_user: ActingUser) -> bool:
 
 def _printed(job: Job, resolution: Resolution) -> Official:
     """Return the paper. An annulled number is named in its footer, outside the adopted text."""
-    official = resolution.official(job.now)
+    official = replace(resolution.official(job.now), origin=resolution.origin)
     with job.office.connect() as connection:
         old = replaced_edition(connection, subject_of(resolution.account.session, resolution.item))
     if not (old and old.day):

@@ -24,6 +24,7 @@ from office.tasks.escalation.texts import (
     WORDING,
     addressee_of,
     proposed_text,
+    quoted_values,
     recipients_of,
     usual_signers,
 )
@@ -55,6 +56,7 @@ def load_draft(request: PageRequest, key: str) -> Draft | None:
         body = step.body if step else task["body"]
         to = addressee_of(words, rung, body, council)
         proposed = proposed_text(connection, ladder.before(step), rung, to, council)
+        quoted = quoted_values(connection, ladder.before(step))
     standing = step if step and step.state in STANDING else None
     is_obsolete = step is not None and step.state in UNISSUED and ladder.is_outdated(step)
     signers, language = usual_signers(request, words), request.user.language
@@ -63,6 +65,7 @@ def load_draft(request: PageRequest, key: str) -> Draft | None:
         title=say(f"escalation.title_{rung}", body=body),
         issuer=own_issuer(),
         text=proposed,
+        quoted=quoted,
         recipients=recipients_of(words, to, body),
         signers=signers,
         signed_for=() if signers else (own_leaders(),),

@@ -63,19 +63,34 @@ def recipients_of(words: Mapping[str, str], to: str, body: str) -> tuple[str, ..
     return tuple(filter(None, dict.fromkeys((to, body, *words["recipients"].splitlines()))))
 
 
+def quoted_values(connection: Connection, ladder: Ladder) -> tuple[str, ...]:
+    """Return what the record puts into a step's template."""
+    return tuple(filter(None, _values(connection, ladder).values()))
+
+
 def proposed_text(connection: Connection, ladder: Ladder, rung: Rung, to: str, council: str) -> str:
     """Return the salutation and the filled template of a step."""
-    task, council = ladder.task, _named(council)
+    values = _values(connection, ladder) | {"to": to, "council": _named(council)}
+    filled = WORDING.filled(WORDING.read(connection)[rung], values)
+    lines = (say("escalation.dear", body=to), *map(str.strip, filled.splitlines()))
+    return "\n".join(filter(None, lines))
+
+
+def _values(connection: Connection, ladder: Ladder) -> dict[str, str]:
+    task = ladder.task
     rule = Deadlines(connection).due(ANSWER_LIMIT, ladder.today).rule
     unit = say("deadlines.unit_working" if rule.working else "deadlines.unit_calendar")
     status = status_on(task["status"], task["due"], ladder.today)
-    values = {"body": task["body"], "to": to, "council": council, "source": task["source_title"]}
     title = task["title"].rstrip(".").replace("“", "\u2018").replace("”", "\u2019")
-    values |= {"task": f"“{title}”", "due": _due(ladder)}
-    values |= {"status": say(f"tasks.status_{status}").lower(), "limit": f"{rule.days} {unit}"}
-    filled = WORDING.filled(WORDING.read(connection)[rung], values | {"earlier": _earlier(ladder)})
-    lines = (say("escalation.dear", body=to), *map(str.strip, filled.splitlines()))
-    return "\n".join(filter(None, lines))
+    return {
+        "body": task["body"],
+        "source": task["source_title"],
+        "task": f"“{title}”",
+        "due": _due(ladder),
+        "status": say(f"tasks.status_{status}").lower(),
+        "limit": f"{rule.days} {unit}",
+        "earlier": _earlier(ladder),
+    }
 
 
 def _named(council: str) -> str:

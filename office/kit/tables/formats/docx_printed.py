@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 from xml.etree.ElementTree import SubElement
 
 from office.kit.tables.formats.docx_fields import write_out_fields
+from office.kit.tables.formats.docx_grid import merge_near_borders
 from office.kit.tables.formats.docx_paragraphs import MADE_TEXT, find_nearest, is_mark_deleted
 from office.kit.tables.formats.markup import child, is_on
 from office.kit.word_text import gaps
@@ -21,6 +22,8 @@ def as_printed(part: Element) -> Element:
     """Change a body, a header or a list of notes in place, and return it."""
     _clear_prompts(part)
     _remove_deleted_cells(part)
+    for table in part.iter("tbl"):
+        merge_near_borders(table)
     _note_embedded_files(part)
     _unwrap_letters(part)
     for story in [element for element in part.iter() if element.tag in _STORIES]:

@@ -97,6 +97,19 @@ def revise_draft(
     return RevisedText(pieces=pieces, points=list(points.values()), edits=result, lapsed=lapsed)
 
 
+def net_changes(edits: Iterable[Edit]) -> list[tuple[str, str]]:
+    """Return each edited text as it was first and as it is now, unless those are equal."""
+    changes: list[tuple[str, str]] = []
+    for edit in (edit for edit in edits if edit.key):
+        earlier = (at for at, (_, now) in enumerate(changes) if f"\n{edit.was}\n" in f"\n{now}\n")
+        if (at := next(earlier, None)) is None:
+            changes.append((edit.was, edit.text))
+        else:
+            was, now = changes[at]
+            changes[at] = was, now.replace(edit.was, edit.text, 1).strip("\n")
+    return [(was, now) for was, now in changes if was != now]
+
+
 def apply_edit(pieces: list[Piece], edit: Edit) -> list[Piece]:
     at = [piece.key for piece in pieces].index(edit.key)
     new = rewritten(pieces[at], edit.text, f"e{edit.number}")

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from difflib import SequenceMatcher
 from itertools import pairwise, product, zip_longest
 from typing import TYPE_CHECKING
@@ -11,6 +12,7 @@ from msgspec.structs import replace
 from hub.meeting.base import UserError
 from office.kit.fonts import clean_for_print
 from office.official.document import Picture
+from office.paperwork.tokens import people_in
 from office.record.resolutions.text.final_text import MOST_EDITS, apply_edit
 from office.record.resolutions.text.pieces import Piece, mark_in, tidy
 
@@ -36,8 +38,7 @@ def edits_from(
         return [piece for piece in as_printed(pieces) if not piece.annex]
 
     uploaded = [piece for block in blocks if _wording(piece := Piece("", block))]
-    if _likeness(body(), uploaded) < LEAST_ALIKE:
-        raise UserError("resolutions.file_foreign")
+    require_same_people(*("\n".join(piece.text for piece in side) for side in (body(), uploaded)))
     edits: list[Edit] = []
     # An edit renumbers the clauses below it, so their numbers are compared last.
     for wording in (_unnumbered, _wording):
@@ -54,6 +55,16 @@ def edits_from(
         if old is not new and (differing := old or new):
             raise UserError("resolutions.line_fixed", line=_wording(differing)[:200])
     return edits
+
+
+def require_same_people(voted: str, written: str) -> None:
+    """Refuse words that drop a person whom the voted ones name, or put another in their place."""
+    was, now = (
+        Counter(name for line in side.splitlines() for name in people_in(line, addressed=True))
+        for side in (voted, written)
+    )
+    if any(name not in now for name in was) or (was - now and now - was):
+        raise UserError("resolutions.person_fixed")
 
 
 def _wording(piece: Piece) -> str:

@@ -1,0 +1,76 @@
+"""What a clerk answered where a paper differs from the record.
+
+She may keep her words, or ask for a value of the record to change. Such a request changes nothing
+until the paper is issued: the module then takes it, and makes the change by its own operation.
+"""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+import msgspec
+from msgspec import Struct
+
+from hub.meeting.base import UserError
+from office.paperwork.drafts import FieldType, RecordField
+from office.paperwork.store import store_text, stored_text
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable
+
+    from sqlalchemy import Connection
+
+NEW_TASK = "new:"  # begins the keys of a task that the record does not have yet
+
+
+class ChangeRequest(Struct, frozen=True):
+    """A value that the record is to have once the paper is issued."""
+
+    label: str
+    type: FieldType
+    was: str
+    value: str
+    by: str
+
+    def require_unchanged(self, current: str) -> None:
+        """Refuse to issue the paper if the record has got a third value meanwhile."""
+        if current not in (self.was, self.value):
+            raise UserError("paperwork.request_overtaken")
+
+
+class Answers(Struct, frozen=True, omit_defaults=True):
+    kept: dict[str, str] = {}  # the reason, if any, by the id of a difference
+    requests: dict[str, ChangeRequest] = {}  # by the key of a field
+
+    def encode(self) -> str:
+        return msgspec.json.encode(self).decode() if self.kept or self.requests else ""
+
+    def pending(self, fields: Iterable[RecordField]) -> dict[str, ChangeRequest]:
+        """Return the requests that were made for the record as it is now."""
+        values = {field.key: field.value for field in fields}
+        return {
+            key: request
+            for key, request in self.requests.items()
+            if key.startswith(NEW_TASK) or values.get(key) == request.was
+        }
+
+    def overtaken(self, fields: Iterable[RecordField]) -> dict[str, ChangeRequest]:
+        """Return the requests whose value somebody has changed in another way since."""
+        values = {field.key: field.value for field in fields}
+        return {
+            key: request
+            for key, request in self.requests.items()
+            if not key.startswith(NEW_TASK) and values.get(key) not in (request.was, request.value)
+        }
+
+
+def decode_answers(stored: str) -> Answers:
+    return msgspec.json.decode(stored, type=Answers) if stored else Answers()
+
+
+def take_requests(connection: Connection, subject: str) -> dict[str, ChangeRequest]:
+    """Return an issued paper's requests, and remove them. The caller makes their changes."""
+    answers = decode_answers(stored_text(connection, subject).answers)
+    if answers.requests:
+        store_text(connection, subject, answers=Answers(kept=answers.kept).encode())
+    return answers.requests

@@ -1,0 +1,265 @@
+"""Compares a paper, as people have written it, with the paper as the record words it."""
+
+from __future__ import annotations
+
+import re
+from collections import Counter
+from dataclasses import dataclass
+from difflib import SequenceMatcher
+from functools import cached_property
+from typing import TYPE_CHECKING
+
+from msgspec import Struct
+
+from office.kit.fingerprints import fingerprint_of
+from office.official.document import Block, Paragraph, Picture
+from office.official.inline_styles import display_block
+from office.official.marks import format_mark, plain_text
+from office.paperwork.facts import RecordLine, Rule, facts_in
+from office.paperwork.pairing import between, likeness, similar_pairs
+from office.paperwork.rewording import Severity, gives_work, judge, tells_of_a_count
+from office.paperwork.tokens import find_run, keys_of, people_in, tokenize
+
+if TYPE_CHECKING:
+    from collections.abc import Collection, Iterator, Sequence
+
+LEAST_ALIKE = 0.3  # for one line to count as another's new wording
+SECOND_VERSION = 0.5  # for a new line to seem to repeat one of the record
+_PLACE = re.compile(r"(?i)địa điểm|hội trường|phòng họp|trụ sở")
+
+
+class Difference(Struct, frozen=True):
+    """Words of the record that a paper has otherwise or lacks, or words that it adds."""
+
+    severity: Severity
+    recorded: str
+    written: str
+    part: str = "body"  # or "title", "recipients"
+    moved: bool = False  # the same words stand in another place
+    # The record's words are restored by putting `blocks` in the place of these written ones.
+    start: int = 0
+    end: int = 0
+    blocks: tuple[Block, ...] = ()
+
+    @property
+    def id(self) -> str:
+        """Names it for as long as both sides read the same."""
+        return fingerprint_of((self.part, self.recorded, self.written, self.moved))
+
+
+@dataclass
+class _Group:
+    """Lines of the record, and the written lines that stand for them, by their places."""
+
+    recorded: list[int]
+    written: list[int]
+    start: int  # the place among the written lines, also if it has none
+
+
+@dataclass(frozen=True)
+class Comparison:
+    """Both sides of a paper. `quoted` are words that its module knows to be the record's."""
+
+    record: Sequence[RecordLine]
+    body: Sequence[Block]
+    titles: tuple[str, str] = ("", "")  # the record's and the written one
+    recipients: tuple[Sequence[str], Sequence[str]] = ((), ())  # likewise
+    quoted: Sequence[str] = ()
+    names_appointment: bool = False  # a second day, hour or place would mislead its readers
+    asks_about_work: bool = True  # False if tasks are made from the issued words themselves
+    unchanged: Sequence[RecordLine] = ()  # printed too, but not in `body`
+
+    @cached_property
+    def differences(self) -> list[Difference]:
+        return [*self._in_title(), *self._in_body(), *self._in_recipients()]
+
+    def restored_body(self, ids: Collection[str]) -> list[Block]:
+        """Return the written body with the record's words for these differences."""
+        blocks = list(self.body)
+        for difference in reversed(self.differences):
+            if difference.part == "body" and difference.id in ids:
+                blocks[difference.start : difference.end] = difference.blocks
+        return blocks
+
+    def restores_title(self, ids: Collection[str]) -> bool:
+        return any(one.part == "title" and one.id in ids for one in self.differences)
+
+    def restored_recipients(self, ids: Collection[str], proposed: Sequence[str]) -> list[str]:
+        """Return the written and the restored recipients. The record now has the `proposed`."""
+        former, written = self.recipients
+        missing = (one for one in self.differences if one.part == "recipients" and one.id in ids)
+        added = (name for name in proposed if name not in former)
+        names = dict.fromkeys((*added, *(one.recorded for one in missing), *written))
+        return [name for name in names if name in proposed or name not in former]
+
+    @cached_property
+    def _quoted(self) -> list[str]:
+        return [*self.quoted, *(name for name in self.recipients[0] if len(keys_of(name)) > 1)]
+
+    def _in_title(self) -> Iterator[Difference]:
+        recorded, written = self.titles
+        if keys_of(recorded) == keys_of(written):
+            return
+        lines = [RecordLine(Paragraph(recorded), Rule.TEXT)]
+        severity = judge(lines, written, self._quoted)
+        if people_in(recorded) & self._people_voted_on - people_in(written):
+            severity = Severity.FIXED if people_in(written) else severity
+        elif _specifics(recorded) - _specifics(written) and _specifics(written) - _specifics(
+            recorded
+        ):
+            severity = max(severity, Severity.UNCLEAR)
+        yield Difference(severity, recorded, written, "title")
+
+    def _in_recipients(self) -> Iterator[Difference]:
+        """A body that the record's words bind must get the paper."""
+        proposed, written = self.recipients
+        listed = [keys_of(name) for name in written]
+        for name in proposed:
+            keys = keys_of(name)
+            if all(find_run(other, keys) is None for other in listed):
+                severity = Severity.CHANGED if self._is_bound(name) else Severity.WORDING
+                yield Difference(severity, name, "", "recipients")
+
+    def _is_bound(self, name: str) -> bool:
+        keys = keys_of(name)
+        for line in (*self.unchanged, *self.record):
+            tokens = tokenize(line.text)
+            at = find_run([token.key for token in tokens], keys)
+            if at is not None and line.rule is not Rule.COUNT:
+                facts = facts_in(line, tokens, self.quoted)
+                if line.rule is Rule.TASK or any(f.start <= at < f.end for f in facts):
+                    return True
+        return False
+
+    @cached_property
+    def _people_voted_on(self) -> set[str]:
+        voted = (line for line in (*self.unchanged, *self.record) if line.rule is Rule.VOTED)
+        return people_in("\n".join(line.text for line in voted))
+
+    def _in_body(self) -> Iterator[Difference]:
+        old, new = [_comparable(line.block) for line in self.record], [*map(_comparable, self.body)]
+        steps = SequenceMatcher(None, old, new, autojunk=False).get_opcodes()
+        gaps = [(range(a, b), range(c, d)) for how, a, b, c, d in steps if how != "equal"]
+        removed = Counter(old[at] for olds, _ in gaps for at in olds)
+        added = Counter(new[at] for _, news in gaps for at in news)
+        moved = {text for text, count in removed.items() if added[text] == count}
+        for olds, news in gaps:
+            found = [self._moved(at, news.start, news.start) for at in olds if old[at] in moved]
+            found += [
+                self._moved(old.index(new[at]), at, at + 1) for at in news if new[at] in moved
+            ]
+            recorded = [at for at in olds if old[at] not in moved]
+            written = [at for at in news if new[at] not in moved]
+            groups = self._groups(recorded, written, news.stop)
+            found += [self._judged(group, olds) for group in groups]
+            yield from sorted(found, key=lambda difference: (difference.start, difference.end))
+
+    def _moved(self, at: int, start: int, end: int) -> Difference:
+        """Return one half of a move. Below another heading, a line may mean something else."""
+        line = self.record[at]
+        by_rule = {Rule.TEXT: Severity.WORDING, Rule.VOTED: Severity.VOTED}
+        severity = by_rule.get(line.rule, Severity.UNCLEAR)
+        blocks = (line.block,) if start == end else ()
+        return Difference(severity, line.text, line.text, "body", True, start, end, blocks)
+
+    def _groups(self, recorded: list[int], written: list[int], end: int) -> Iterator[_Group]:
+        """Group a changed stretch by its words. A line may have been split, or two joined."""
+        old = [set(keys_of(self.record[at].text)) for at in recorded]
+        new = [set(keys_of(plain_text(self.body[at]))) for at in written]
+        pairs = similar_pairs(old, new, LEAST_ALIKE)
+        groups = [_Group([a], [b], 0) for a, b in pairs]
+        result = []
+        for number, (olds, news) in enumerate(between(pairs, len(old), len(new))):
+            loose_old, loose_new = list(olds), list(news)
+            if number:
+                _absorb(groups[number - 1], loose_old, loose_new, old, new, 0)
+            if number < len(groups):
+                _absorb(groups[number], loose_old, loose_new, old, new, -1)
+            if len(loose_old) == len(loose_new):  # each was typed over
+                result += [_Group([a], [b], 0) for a, b in zip(loose_old, loose_new, strict=True)]
+            else:
+                result += [_Group([a], [], 0) for a in loose_old]
+                result += [_Group([], [b], 0) for b in loose_new]
+            result += groups[number : number + 1]
+        placed = []
+        for group in reversed(result):
+            places = sorted(written[b] for b in group.written)
+            end = places[0] if places else end
+            placed.append(_Group(sorted(recorded[a] for a in group.recorded), places, end))
+        return reversed(placed)
+
+    def _judged(self, group: _Group, gap: range) -> Difference:
+        lines = [self.record[at] for at in group.recorded]
+        blocks = [self.body[at] for at in group.written]
+        recorded = "\n".join(line.text for line in lines)
+        written = "\n".join(map(plain_text, blocks))
+        if not lines:
+            severity = self._judge_added(written, gap)
+        elif isinstance(display_block(lines[0].block), Picture) and lines[0].rule is not Rule.TEXT:
+            severity = Severity.CHANGED
+        else:
+            severity = judge(lines, " ".join(map(plain_text, blocks)), self._quoted)
+            if severity < Severity.WORK and gives_work(written) and not gives_work(recorded):
+                severity = Severity.WORK
+        if severity is Severity.VOTED and people_in(written) - self._people_voted_on:
+            severity = Severity.FIXED if self._people_voted_on else severity
+        if severity is Severity.WORK and not self.asks_about_work:
+            severity = Severity.WORDING
+        end = group.written[-1] + 1 if group.written else group.start
+        restored = tuple(line.block for line in lines)
+        return Difference(severity, recorded, written, start=group.start, end=end, blocks=restored)
+
+    def _judge_added(self, written: str, gap: range) -> Severity:
+        """Judge a line that stands for none of the record. `gap` are the record's lines there."""
+        if any(line.rule is Rule.VOTED for line in self.record[max(0, gap.start - 1) : gap.stop]):
+            return Severity.VOTED
+        if gives_work(written):
+            return Severity.WORK
+        tokens = tokenize(written)
+        words = {token.key for token in tokens}
+        is_appointment = _PLACE.search(written) or any(t.kind in ("date", "time") for t in tokens)
+        if self.names_appointment and is_appointment:
+            return Severity.UNCLEAR
+        for line in (
+            line for line in (*self.unchanged, *self.record) if line.rule is not Rule.TEXT
+        ):
+            repeats = likeness(words, set(keys_of(line.text))) >= SECOND_VERSION
+            if repeats or (line.rule is Rule.COUNT and tells_of_a_count(written)):
+                return Severity.UNCLEAR
+        return Severity.WORDING
+
+
+def _absorb(
+    group: _Group,
+    loose_old: list[int],
+    loose_new: list[int],
+    old: Sequence[set[str]],
+    new: Sequence[set[str]],
+    side: int,
+) -> None:
+    """Move unpaired neighbours into a group while its other side has most of their words.
+
+    `side` is the end of the unpaired lines that touches the group.
+    """
+    for loose, own, words, others, other_words in (
+        (loose_new, group.written, new, group.recorded, old),
+        (loose_old, group.recorded, old, group.written, new),
+    ):
+        while loose:
+            covered = set().union(*(words[at] for at in own))
+            spare = set().union(*(other_words[at] for at in others)) - covered
+            wanted = words[loose[side]] - covered
+            if not wanted or len(wanted & spare) < 0.6 * len(wanted):
+                break
+            own.append(loose.pop(side))
+
+
+def _comparable(block: Block) -> str:
+    """Return a block's words without the closing signs, which are set when it is typeset."""
+    if isinstance(display_block(block), Picture):
+        return format_mark(block)
+    return plain_text(block).removesuffix("./.").rstrip(".;,")
+
+
+def _specifics(line: str) -> set[str]:
+    return {token.key for token in tokenize(line) if token.is_specific}

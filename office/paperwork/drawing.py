@@ -1,0 +1,32 @@
+"""What the macros of `parts.html` need to draw a paper's blocks and their changes."""
+
+from __future__ import annotations
+
+from base64 import b64encode
+from itertools import groupby
+from typing import TYPE_CHECKING
+
+from office.documents.compare.rules import diff_words
+from office.official.inline_styles import runs_of
+
+if TYPE_CHECKING:
+    from office.official.document import Paragraph, Picture
+
+
+def inked(was: str, paragraph: Paragraph) -> list[tuple[str, list[str]]]:
+    """Return a paragraph's stretches, each with its tags: "ins" for new words, "b", "i", "u"."""
+    runs = runs_of(paragraph)
+    if was == paragraph.text:
+        return [(words, list(look)) for words, look in runs]
+    looks = (look for words, look in runs for _ in words)
+    return [
+        ("".join(letters), ["ins"] * new + list(look))
+        for stretch, new in diff_words(was, paragraph.text)[1]
+        for look, letters in groupby(stretch, lambda _: next(looks, ""))
+    ]
+
+
+def picture_url(picture: Picture) -> str:
+    """Return a picture as a data URL, so that it is seen by exactly those who see its page."""
+    kind = "png" if picture.png.startswith(b"\x89PNG") else "jpeg"
+    return f"data:image/{kind};base64,{b64encode(picture.png).decode()}"

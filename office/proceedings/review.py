@@ -1,0 +1,83 @@
+"""Compares a body's paper with its meeting's record, and knows which notes may change with it."""
+
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from functools import partial
+
+from msgspec.structs import replace
+
+from hub.meeting.base import UserError
+from hub.meeting.sitting.notes import MAX_NOTE_LENGTH
+from hub.meeting.state.host_state import Note, NoteKind
+from office.kit.formats import format_days_off
+from office.official.document import Block, Paragraph
+from office.official.marks import plain_text
+from office.paperwork.answers import NEW_TASK, ChangeRequest
+from office.paperwork.drafts import RecordField
+from office.paperwork.facts import RecordLine, Rule
+from office.petitions.directory import Directory
+from office.proceedings.corrections import PREFIX
+from office.proceedings.wording import Line, printed_lines
+
+
+def paragraphs_of(line: Line) -> list[Paragraph]:
+    return [Paragraph(words, line.style) for words in line.text.splitlines() if words.strip()]
+
+
+def body_of(lines: Sequence[Line]) -> list[Block]:
+    """Return the printed paragraphs of a paper's lines, which begin with its title."""
+    return [block for line in printed_lines(lines[1:]) for block in paragraphs_of(line)]
+
+
+def record_lines(lines: Sequence[Line], notes: Iterable[Note]) -> list[RecordLine]:
+    """Return the same paragraphs, each with how far it may be changed."""
+    remarks = {note.id for note in notes if note.kind is NoteKind.NOTE}
+
+    def rule_of(line: Line) -> Rule:
+        if line.figures:
+            return Rule.COUNT
+        if line.note:
+            return Rule.RECORD if line.note in remarks else Rule.TASK
+        quotes_a_change = line.key.startswith(PREFIX) and line.key.count(":") > 1
+        return Rule.RECORD if quotes_a_change else Rule.TEXT
+
+    return [
+        RecordLine(block, rule_of(line))
+        for line in printed_lines(lines[1:])
+        for block in paragraphs_of(line)
+    ]
+
+
+def note_fields(notes: Iterable[Note], lines: Iterable[Line]) -> list[RecordField]:
+    """Return the words, body and deadline of each note. A key is `<note>:<name>`."""
+    printed = {line.note: [*map(plain_text, paragraphs_of(line))] for line in lines if line.note}
+    return [field for note in notes for field in _fields_of(note, printed.get(note.id, []))]
+
+
+def _fields_of(note: Note, paragraphs: list[str]) -> Iterator[RecordField]:
+    if not paragraphs:
+        return
+    field = partial(RecordField, lines=tuple(paragraphs), required=False)
+    yield field(f"{note.id}:text", "paperwork.task_text", "text", note.text, note.text)
+    yield field(f"{note.id}:assignee", "paperwork.task_body", "body", note.assignee, note.assignee)
+    yield field(f"{note.id}:due", "paperwork.task_due", "date", note.due, format_days_off(note.due))
+
+
+def requested_notes(
+    notes: Sequence[Note], requests: Mapping[str, ChangeRequest], directory: Directory
+) -> tuple[Note, ...]:
+    """Return the notes as the requests leave them. One without words is removed.
+
+    A new conclusion has an id that begins with `NEW_TASK` until the journal gives it one.
+    """
+    changed = {note.id: note for note in notes}
+    for key, request in requests.items():
+        id, _, name = key.rpartition(":")
+        if id.startswith(NEW_TASK):
+            changed.setdefault(id, Note(id=id, kind=NoteKind.CONCLUSION, text=""))
+        value = request.value
+        if len(value) > MAX_NOTE_LENGTH:
+            raise UserError("parts.too_long", count=len(value), limit=MAX_NOTE_LENGTH)
+        if name == "assignee" and value:
+            value = str(directory.body(value)["body"])
+        changed[id] = replace(changed[id], **{name: value})
+    return tuple(note for note in changed.values() if note.text)

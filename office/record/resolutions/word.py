@@ -1,0 +1,88 @@
+"""Takes a resolution back from Word. Each changed paragraph becomes an edit with a reason."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from hub.meeting.base import UserError
+from hub.web.typed_text import within
+from office.official.document import Picture
+from office.paperwork.file_changes import apply_changes
+from office.paperwork.word import WordTarget, take_upload
+from office.record.resolutions import views
+from office.record.resolutions.access import visit
+from office.record.resolutions.actions import LONGEST_REASON, by_hand, recipient_names
+from office.record.resolutions.adopted import build_preview
+from office.record.resolutions.store import store_text
+from office.record.resolutions.tables import resolutions
+from office.record.resolutions.text.final_text import Edit
+from office.record.resolutions.text.word_edits import edits_from
+
+if TYPE_CHECKING:
+    from collections.abc import Sequence
+
+    from sqlalchemy import Connection
+    from starlette.responses import Response
+
+    from hub.web.requests import PageRequest
+    from office.kit.changes import Change
+    from office.official.document import Block, Official
+    from office.paperwork.file_changes import FileChange
+    from office.paperwork.word import Taken
+
+
+class _ResolutionTarget(WordTarget):
+    needs_reason = True
+    least_shared = 0.35
+
+    def __init__(self, request: PageRequest) -> None:
+        self.request, self.session = request, visit(request)
+        if not self.session.may_write:
+            raise UserError("doors.not_allowed")
+        self.resolution = self.session.one(request)
+        self.path = self.resolution.path
+
+    def load(self, connection: Connection) -> Official:
+        self.resolution = resolution = self.session.anew(self.request, connection)
+        if resolution.locked or not (resolution.draft and resolution.row):
+            raise UserError("resolutions.locked" if resolution.locked else "resolutions.not_now")
+        return build_preview(resolution)
+
+    def refusal(self, change: FileChange) -> str:
+        if change.part != "body":
+            return ""
+        if change.old_text == change.new_text or isinstance(change.new, Picture):
+            return "resolutions.words_only"
+        try:
+            blocks = apply_changes(self.resolution.official().blocks, [change])
+            self._edits(blocks, Edit(number=self.resolution.next_edit, reason="", by="", at=0))
+        except UserError as error:
+            # An added clause moves the numbers below it, so it may be whole only with others.
+            if error.reason == "resolutions.person_fixed" or self._is_from_journal(change):
+                return error.reason.replace("line_fixed", "journal_fixed")
+        return ""
+
+    def _is_from_journal(self, change: FileChange) -> bool:
+        own = [piece.block for piece in self.resolution.revised.pieces]
+        return change.old is not None and change.old not in own
+
+    def _edits(self, blocks: Sequence[Block], first: Edit) -> list[Edit]:
+        return edits_from(blocks, self.resolution.revised.pieces, self.resolution.as_printed, first)
+
+    def store(self, tx: Change, taken: Taken) -> None:
+        resolution = self.resolution
+        id = resolution.row.id if resolution.row else 0
+        edits = self._edits(taken.blocks, by_hand(self.request, resolution.next_edit))
+        store_text(tx.connection, id, edits=[*resolution.edits, *edits])
+        if taken.title:
+            store_text(tx.connection, id, title=within(taken.title, LONGEST_REASON))
+        if taken.recipients:
+            tx.update(resolutions, id, recipients=recipient_names(taken.recipients))
+
+
+def upload(request: PageRequest) -> Response:
+    target = _ResolutionTarget(request)
+    try:
+        return take_upload(request, target, f"{target.path}/difference")
+    except UserError as error:
+        return views.index(request, error)
