@@ -11,7 +11,7 @@ from sqlalchemy import select
 
 from hub.meeting.base import UserError
 from office.kit.jobs import enqueue
-from office.letters import papers, store
+from office.letters import amending, papers, store
 from office.letters.identity import Identities, mask_again
 from office.letters.rules import TO_WRITER
 from office.letters.sealing import OVERWRITE
@@ -21,7 +21,8 @@ from office.official.document import Paragraph, Picture, ReturnedBody
 from office.official.prose import blocks_of, words_of
 from office.outgoing.operations import amend
 from office.outgoing.tables import deliveries, outgoing
-from office.paperwork.store import rewritten
+from office.paperwork.answers import decode_answers
+from office.paperwork.store import rewritten, stored_text
 
 if TYPE_CHECKING:
     from hub.settings import Settings
@@ -66,8 +67,15 @@ def save_edits(
         tx.update(steps, id, **signed)
     entry = tx.connection.execute(select(outgoing).filter_by(id=step.paper)).one()
     names, unnamed = entry.recipients, papers.unnamed_writer(row["code"])
-    if "recipients" in values:
-        typed = values["recipients"].replace(papers.WRITER, unnamed).splitlines()
+    stored = stored_text(tx.connection, papers.subject_of(id))
+    requests = decode_answers(values.get("answers", stored.answers)).requests
+    if asked := requests.get("body"):
+        if conceal(asked.value) != asked.value:
+            raise UserError("letters.body_names_writer")
+        first = amending.amended(tx.connection, first, {"body": asked.value})
+    if values.keys() & {"recipients", "answers"}:
+        listed = values.get("recipients", stored.recipients)
+        typed = listed.replace(papers.WRITER, unnamed).splitlines()
         usual = papers.recipients_of(first.act, row["code"], first.body)
         names = list(dict.fromkeys((*[unnamed] * (first.act in TO_WRITER), *(typed or usual))))
     amend(tx, entry, signer=signed.get("signer", entry.signer), recipients=names)

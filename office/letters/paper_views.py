@@ -11,11 +11,12 @@ from sqlalchemy import select
 from hub.catalogue import LANGUAGES, text
 from hub.meeting.base import NotFound
 from office.kit.changes import history
+from office.kit.council.workspace import call_in_workspace
 from office.kit.download import download, make_file
 from office.kit.formats import parse_id
 from office.kit.rendering import paper_mark
 from office.kit.rights import actor_of, may
-from office.letters import operations, papers, store
+from office.letters import amending, operations, papers, store
 from office.letters.identity import Identities
 from office.letters.identity_views import after_look
 from office.letters.paper_privacy import called, save_edits
@@ -37,12 +38,14 @@ if TYPE_CHECKING:
     from collections.abc import Mapping
     from types import SimpleNamespace
 
-    from sqlalchemy import Connection, RowMapping
+    from sqlalchemy import Connection, Engine, RowMapping
     from starlette.responses import Response
 
+    from hub.settings import Settings
     from hub.web.requests import PageRequest
     from office.letters.identity import Writer
     from office.official.document import Official
+    from office.paperwork.review import Review
 
 
 def load_draft(request: PageRequest, key: str) -> Draft | None:
@@ -63,20 +66,60 @@ def _draft(
     addressed: bool = False,
 ) -> Draft:
     settings, language = request.site.auth.settings, request.user.language
+    draft = _read_only_draft(
+        request.site.office, connection, settings, language, row, id, addressed
+    )
+    return replace(draft, may_edit=may(actor_of(request), KEEP, row))
+
+
+def check_numbering(office: Engine, settings: Settings, paper: int) -> None:
+    """Refuse a number to a paper that differs from its letter's record. It is never submitted."""
+    query = select(letters, steps.c.id.label("step")).join(steps).where(steps.c.paper == paper)
+    with office.connect() as connection:
+        if (row := connection.execute(query).mappings().first()) is None:
+            return
+
+        def review() -> Review:
+            draft = _read_only_draft(office, connection, settings, LANGUAGES[0], row, row["step"])
+            return build_paper(connection, papers.subject_of(row["step"]), draft, "").review
+
+        call_in_workspace(row["workspace"], review).require_settled()
+
+
+def _read_only_draft(
+    office: Engine,
+    connection: Connection,
+    settings: Settings,
+    language: str,
+    row: Mapping[Any, Any],
+    id: int,
+    addressed: bool = False,
+) -> Draft:
     identities = Identities(connection, settings)
     shown, [letter] = identities.one(row["writer"]), identities.masked([row])
     course = papers.load_course(connection, row, identities)
     step = next(step for step in course if step.id == id)
     first, own = papers.first_of(course, step), f"{store.PATH}/{row['id']}"
     named, file = addressed or shown.writer is not None, f"{own}/papers/{id}"
-    facts, words = papers.words_for(letter, course, step, named=named, protected=shown.protected)
+    words_for = partial(papers.words_for, letter, named=named, protected=shown.protected)
+    facts, words = words_for(course, step)
     corrections = (
         papers.subject_of(later.id)
         for later in course
         if later.paper_subject == f"{CORRECTION}:{step.paper}" and later.paper_state not in VOID
     )
     is_addressed = shown.protected and first.act in TO_WRITER
-    return Draft(
+
+    def reword(values: Mapping[str, str]) -> Draft:
+        with office.connect() as reading:
+            other = amending.amended(reading, first, values)
+        changed = [other if entry is first else entry for entry in course]
+        facts, words = words_for(changed, other if step is first else step)
+        recipients = papers.recipients_of(other.act, row["code"], other.body)
+        fields = amending.fields_of(changed, other)
+        return replace(draft, facts=facts, text=words, recipients=recipients, fields=fields)
+
+    draft = Draft(
         type=papers.SERIES[first.act],
         title=papers.title_of(first.act, row["code"]),
         issuer=own_issuer(),
@@ -85,7 +128,9 @@ def _draft(
         recipients=papers.recipients_of(first.act, row["code"], first.body),
         signers=(Signer("signer", step.capacity, step.signer),),
         parent=(text(language, "letters.called", code=row["code"]), own),
-        may_edit=may(actor_of(request), KEEP, row),
+        may_edit=False,
+        fields=amending.fields_of(course, first),
+        reword=reword,
         notes=(text(language, "letters.writer_here", mark=papers.WRITER),),
         links=(("letters.addressed", f"{file}/pdf?addressed"),) if is_addressed else (),
         entered=Entered(
@@ -99,6 +144,7 @@ def _draft(
             ),
         ),
     )
+    return draft
 
 
 def paper(request: PageRequest) -> Response:

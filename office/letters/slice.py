@@ -4,6 +4,7 @@ from office.kit.search.sources import OwnSearch, TableSearch
 from office.kit.shortcuts import redirect_to
 from office.kit.slice import Area, Entry, Page, Slice
 from office.letters import (
+    amending,
     annulment,
     detail_views,
     entry_views,
@@ -82,6 +83,8 @@ SLICE = Slice(
     manual="letters",
     merged=merged,
     changed=mask_changed_papers,
+    before_signing=paper_views.check_numbering,
+    issued=amending.issued,
     annulled=annulment.paper_voided,
     withdrawn=annulment.paper_voided,
     dependents=annulment.dependents,

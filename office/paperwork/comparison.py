@@ -67,6 +67,7 @@ class Comparison:
     quoted: Sequence[str] = ()
     names_appointment: bool = False  # a second day, hour or place would mislead its readers
     asks_about_work: bool = True  # False if tasks are made from the issued words themselves
+    tasks_stay: bool = False  # the record is issued words, whose tasks do not follow a correction
     unchanged: Sequence[RecordLine] = ()  # printed too, but not in `body`
 
     @cached_property
@@ -203,6 +204,9 @@ class Comparison:
                 severity = Severity.WORK
         if severity is Severity.VOTED and people_in(written) - self._people_voted_on:
             severity = Severity.FIXED if self._people_voted_on else severity
+        if self.tasks_stay:
+            is_task = gives_work(recorded) or gives_work(written)
+            severity = Severity.WORK if is_task else Severity.WORDING
         if severity is Severity.WORK and not self.asks_about_work:
             severity = Severity.WORDING
         end = group.written[-1] + 1 if group.written else group.start

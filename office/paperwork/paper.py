@@ -55,6 +55,7 @@ class Paper:
     withheld: bool  # its standing edition tells of a state secret
     recorded: Draft | None = None  # the record's own, if `draft` has the changes that it asks for
     first_subject: str = ""  # of the paper that a correction goes back to
+    tasks_from: tuple[Block, ...] | None = None  # that paper's body, if tasks were made from it
 
     @property
     def path(self) -> str:
@@ -163,6 +164,9 @@ class Paper:
         draft = self.draft
         if draft.settled or self.withheld or not self.words_kept:
             return Comparison((), ())
+        if self.tasks_from is not None:
+            record = [RecordLine(block, Rule.TEXT) for block in self.tasks_from]
+            return Comparison(record, self.body, tasks_stay=True)
         facts, text = self._words()
         lines = self._record_lines(self.proposed, self._worded(facts, ""))
         in_text = self._record_lines(blocks_of(self._proposed_text), ())
@@ -176,7 +180,7 @@ class Paper:
             ),
             quoted=(*draft.quoted, *(field.words for field in draft.fields)),
             names_appointment=any(field.type in ("time", "place") for field in draft.fields),
-            asks_about_work=not draft.text_gives_tasks or self.corrects,
+            asks_about_work=not draft.text_gives_tasks,
             unchanged=() if self.upload else [line for line in lines if line.rule is not Rule.TEXT],
         )
 
@@ -262,6 +266,8 @@ def build_paper(connection: Connection, subject: str, draft: Draft, council: str
     stored = store.stored_text(connection, subject)
     is_issued = edition is not None and edition.state == State.ISSUED
     requested = None if is_issued else _as_requested(draft, decode_answers(stored.answers))
+    first = corrections.first_subject(connection, subject)
+    gave_tasks = draft.text_gives_tasks and first != subject
     return Paper(
         subject,
         requested or draft,
@@ -271,7 +277,8 @@ def build_paper(connection: Connection, subject: str, draft: Draft, council: str
         replaces,
         withheld=edition is not None and is_withheld(connection, edition),
         recorded=draft if requested else None,
-        first_subject=corrections.first_subject(connection, subject),
+        first_subject=first,
+        tasks_from=build_paper(connection, first, draft, council).body if gave_tasks else None,
     )
 
 

@@ -192,7 +192,7 @@ def rewrite_text(connection: Connection, subject: str, rewrite: Callable[[str], 
     """Rewrite each stored line of one paper."""
     stored = msgspec.structs.asdict(stored_text(connection, subject))
     if (values := rewritten(stored, rewrite)) != stored:
-        store_text(connection, subject, **values)
+        store_text(connection, subject, **values | {"answers": ""})  # they quote the old lines
 
 
 def rewritten(values: Mapping[str, str], rewrite: Callable[[str], str]) -> dict[str, str]:

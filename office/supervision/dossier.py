@@ -55,7 +55,7 @@ def overseer_of(language: str, row: Mapping[Any, Any]) -> str:
 
 
 class Dossier(Struct, frozen=True):
-    row: RowMapping
+    row: Mapping[Any, Any]
     people: Sequence[RowMapping]
     bodies: list[str]
     papers: Mapping[str, store.PaperRecord]

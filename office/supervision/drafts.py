@@ -8,19 +8,24 @@ from typing import TYPE_CHECKING
 from msgspec.structs import replace
 
 from hub.catalogue import text
+from office.deadlines.calculator import Deadlines
 from office.kit.formats import parse_id
 from office.kit.rights import actor_of, permitted
 from office.official.document import Signer
+from office.paperwork.answers import decode_answers
 from office.paperwork.drafts import own_leaders, paper_path
 from office.paperwork.leaders import leader_names
+from office.paperwork.store import stored_text
 from office.supervision import hooks, store
+from office.supervision.amending import amended, fields_of
 from office.supervision.dossier import dossier_of
 from office.supervision.permissions import READ, holds, managed_by, worked_on_by
 from office.supervision.rules import Kind, conclusion_subject
 from office.supervision.tables import supervisions
+from office.supervision.time_limits import too_little_time
 
 if TYPE_CHECKING:
-    from collections.abc import Iterator
+    from collections.abc import Iterator, Mapping
 
     from sqlalchemy import Connection
 
@@ -47,6 +52,8 @@ def load_draft(request: PageRequest, key: str) -> Draft | None:
             return None
         signers, signed_for = tuple(_heads(request, dossier)), (own_leaders(),)
         draft = replace(dossier.draft(connection, kind), signers=signers, signed_for=signed_for)
+        reword = partial(_reworded, request, dossier, kind)
+        draft = replace(draft, fields=fields_of(dossier, kind), reword=reword)
         if row["closed_on"] or not holds(connection, id, managed_by(actor)):
             return draft
         notes = tuple(_notes(connection, request, dossier, kind))
@@ -57,6 +64,18 @@ def load_draft(request: PageRequest, key: str) -> Draft | None:
         links=tuple(_links(dossier, kind)),
         on_submit=partial(_submitted, request, dossier, kind),
     )
+
+
+def _reworded(
+    request: PageRequest, dossier: Dossier, kind: Kind, values: Mapping[str, str]
+) -> Draft:
+    with request.site.office.connect() as connection:
+        other = amended(connection, dossier, values)
+        if "answers_due" in values:
+            deadlines, language = Deadlines(connection), request.user.language
+            if error := too_little_time(deadlines, other.row, request.today, language):
+                raise error
+        return replace(other.draft(connection, kind), fields=fields_of(other, kind))
 
 
 def _heads(request: PageRequest, dossier: Dossier) -> Iterator[Signer]:
@@ -113,4 +132,6 @@ def _submitted(
 ) -> None:
     if kind is Kind.NOTICE and (error := _short_notice(tx.connection, request, dossier.row["id"])):
         raise error
-    hooks.fix(tx, dossier, kind, edition)
+    requests = decode_answers(stored_text(tx.connection, dossier.subject(kind)).answers).requests
+    values = {name: asked.value for name, asked in requests.items()}
+    hooks.fix(tx, amended(tx.connection, dossier, values) if values else dossier, kind, edition)

@@ -13,9 +13,8 @@ from office.kit.council.workspace import (
 )
 from office.kit.rendering import render
 from office.kit.rights import actor_of
-from office.paperwork.drafts import say
-from office.petitions.directory import Directory
-from office.supervision import hooks, store
+from office.supervision import store
+from office.supervision.amending import set_bodies
 from office.supervision.forms import DAYS, SupervisionForm, names_in
 from office.supervision.overseers import (
     head_of,
@@ -26,7 +25,7 @@ from office.supervision.overseers import (
 )
 from office.supervision.permissions import PATH, get_supervision, managed_by
 from office.supervision.rules import DELEGATE, Kind
-from office.supervision.tables import bodies, supervisions
+from office.supervision.tables import supervisions
 from office.supervision.time_limits import too_little_time
 
 if TYPE_CHECKING:
@@ -130,20 +129,3 @@ def _save(tx: Change, request: PageRequest, row: RowMapping | None, form: Superv
 
 def _overseer(connection: Connection, form: SupervisionForm) -> dict[str, Any]:
     return overseer_columns(connection, form.by.data, form.by.format(form.by.data))
-
-
-def set_bodies(tx: Change, id: int, names: list[str]) -> bool:
-    """Say whether bodies were told of it, which no undo takes back."""
-    before = {body["body"]: body["id"] for body in store.bodies_of(tx.connection, id)}
-    directory = Directory(tx.connection)
-    wanted = {element["body"]: element for element in map(directory.body, names)}
-    for name in before.keys() - wanted.keys():
-        tx.delete(bodies, before[name])
-    for entry in (element for name, element in wanted.items() if name not in before):
-        tx.insert(bodies, supervision=id, **entry)
-    notice = store.papers_of(tx.connection, id).get(Kind.NOTICE)
-    if not (notice and notice.day) or before.keys() == wanted.keys():
-        return False
-    hooks.release(tx, id, say("supervision.why_dropped"), before.keys() - wanted.keys())
-    hooks.ask_latecomers(tx, id, wanted.keys() - before.keys())
-    return True

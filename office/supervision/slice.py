@@ -11,6 +11,7 @@ from office.kit.slice import Area, Entry, Page, Slice
 from office.paperwork.moved import moved
 from office.supervision import (
     actions,
+    amending,
     conclusion,
     delegation,
     detail_views,
@@ -73,7 +74,7 @@ SLICE = Slice(
     teams=list_teams,
     merged=mergers.merged,
     typed_numbers=select(papers.c.notation, papers.c.day).filter_by(outgoing=None),
-    issued=hooks.issued,
+    issued=amending.issued,
     annulled=hooks.annulled,
     task_sources={"conclusion": conclusion.passages, "outline": conclusion.outline_passages},
     source_tables=dict.fromkeys(("conclusion", "outline"), ("supervision_paper", "outgoing_paper")),

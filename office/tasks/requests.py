@@ -90,7 +90,7 @@ def request_work(
         "paper": paper,
     }
     if new.due != row.first_due:
-        values |= _moved_deadline(row, new)
+        values |= _moved_deadline(row, new.due, new.due_basis)
     if changed := {name: value for name, value in values.items() if getattr(row, name) != value}:
         store.amend(tx, row.id, **changed)
     if new.lead.body != row.body:
@@ -101,11 +101,19 @@ def request_work(
     return int(row.id)
 
 
-def _moved_deadline(row: Row[Any], new: NewTask) -> dict[str, Any]:
+def move_deadlines(tx: Change, subject: str, due: date, basis: str) -> None:
+    """Give the open tasks of a subject the deadline that their source now sets, and tell them."""
+    query = select(tasks).filter_by(subject=subject).where(store.IS_OPEN, tasks.c.first_due != due)
+    for row in tx.connection.execute(query).all():
+        store.amend(tx, row.id, **_moved_deadline(row, due, basis))
+        updated = store.read(tx.connection, row.id)
+        notifications.notify_lead(tx.connection, updated, "tasks.notice_updated", tx.now)
+
+
+def _moved_deadline(row: Row[Any], due: date, basis: str) -> dict[str, Any]:
     """More time that was granted is not taken away."""
     extended = row.due > row.first_due
-    due = max(new.due, row.due) if extended else new.due
-    return {"due": due, "first_due": new.due, "due_basis": new.due_basis}
+    return {"due": max(due, row.due) if extended else due, "first_due": due, "due_basis": basis}
 
 
 def withdraw_requests(tx: Change, keys: Collection[str], reason: str) -> None:

@@ -12,6 +12,7 @@ from office.kit.roles import DELEGATES
 from office.kit.search.sources import Hit, TableSearch, joined
 from office.kit.slice import Area, Entry, Page, Slice
 from office.petitions.meetings import (
+    amending,
     counter,
     entry_views,
     host_views,
@@ -73,6 +74,7 @@ SLICE = Slice(
     ],
     today=today,
     calendar=calendar_entries,
-    papers={papers.SUBJECT: papers.load_invitation},
+    papers={papers.SUBJECT: amending.load_invitation},
+    issued=amending.issued,
     manual="voter-meetings",
 )

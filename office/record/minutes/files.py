@@ -9,9 +9,9 @@ from office.kit.files.content import read_stored_file
 from office.official.files import MAKERS
 from office.record.loader import account_in
 from office.record.minutes import paper
+from office.record.minutes.handouts import record_export
 from office.record.minutes.queries import course_of, customs_of, minutes_of
 from office.record.minutes.rules import lines_of
-from office.record.minutes.word import record_export
 
 if TYPE_CHECKING:
     from sqlalchemy import Engine

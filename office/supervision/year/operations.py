@@ -20,9 +20,9 @@ from office.outgoing.operations import active_edition
 from office.paperwork.drafts import say
 from office.supervision import hooks
 from office.supervision import store as supervision_store
+from office.supervision.amending import set_bodies
 from office.supervision.forms import names_in
 from office.supervision.overseers import put_in_charge
-from office.supervision.plan_views import set_bodies
 from office.supervision.rules import COUNCIL, DELEGATE
 from office.supervision.tables import supervisions
 from office.supervision.year import store

@@ -1,0 +1,114 @@
+"""Changes a supervision's bodies and days, also when a paper that asks for it is issued."""
+
+from __future__ import annotations
+
+from datetime import date
+from typing import TYPE_CHECKING, Any
+
+from msgspec.structs import replace
+
+from hub.meeting.base import UserError
+from office.kit.formats import parse_id
+from office.kit.tables.cells import format_value
+from office.paperwork.answers import take_requests
+from office.paperwork.corrections import first_subject
+from office.paperwork.drafts import RecordField, say
+from office.petitions.directory import Directory
+from office.supervision import hooks, store
+from office.supervision.dossier import WITH_FACTS
+from office.supervision.forms import LONGEST_NAME, MOST_BODIES, names_in
+from office.supervision.rules import Kind, outline_subject
+from office.supervision.tables import bodies, supervisions
+from office.tasks.requests import move_deadlines
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping
+
+    from sqlalchemy import Connection, Row
+
+    from office.kit.changes import Change
+    from office.supervision.dossier import Dossier
+
+PRINTED_DAYS = ("first_day", "last_day", "answers_due")
+
+
+def fields_of(dossier: Dossier, kind: Kind) -> tuple[RecordField, ...]:
+    """Return what may change with a plan or notice. A notice on its way holds what it names."""
+    if kind not in WITH_FACTS:
+        return ()
+    is_free = kind is Kind.NOTICE or not dossier.is_locked(Kind.NOTICE)
+    names = dossier.bodies
+    fields = [
+        RecordField(
+            "bodies",
+            "supervision.bodies",
+            "lines",
+            "\n".join(names),
+            "; ".join(names),
+            allowed=is_free,
+        )
+    ]
+    for name in PRINTED_DAYS:
+        if day := dossier.row[name]:
+            label, words = f"supervision.{name}", format_value(day)
+            fields.append(RecordField(name, label, "date", day.isoformat(), words, allowed=is_free))
+    return tuple(fields)
+
+
+def amended(connection: Connection, dossier: Dossier, values: Mapping[str, str]) -> Dossier:
+    """Return a dossier with other values of its fields, or refuse them as its form would."""
+    row = {**dossier.row, **_days_in(values)}
+    if row["last_day"] < row["first_day"]:
+        raise UserError("supervision.before_first")
+    if any(row[name] and row[name] > row["last_day"] for name in ("answers_due", "report_due")):
+        raise UserError("supervision.after_last")
+    names = names_in(values["bodies"]) if "bodies" in values else dossier.bodies
+    if len(names) > MOST_BODIES or any(len(name) > LONGEST_NAME for name in names):
+        raise UserError("supervision.too_many_lines", most=MOST_BODIES)
+    directory = Directory(connection)
+    wanted = dict.fromkeys(str(directory.body(name)["body"]) for name in names)
+    # As the record will list them: those that stay come first.
+    staying = [name for name in dossier.bodies if name in wanted]
+    return replace(dossier, row=row, bodies=list(dict.fromkeys((*staying, *wanted))))
+
+
+def _days_in(values: Mapping[str, str]) -> dict[str, date]:
+    return {name: date.fromisoformat(values[name]) for name in PRINTED_DAYS if name in values}
+
+
+def issued(tx: Change, paper: Row[Any]) -> None:
+    """Make the changes that an issued paper asks for, and then what follows from the paper."""
+    kind, _, key = first_subject(tx.connection, paper.subject).partition(":")
+    if kind == "supervision" and (requests := take_requests(tx.connection, paper.subject)):
+        id = parse_id(key.partition(":")[0])
+        row = store.read(tx.connection, id)
+        store.check_open(row)
+        names = "\n".join(body["body"] for body in store.bodies_of(tx.connection, id))
+        for name, request in requests.items():
+            request.require_unchanged(names if name == "bodies" else str(row[name] or ""))
+        days = _days_in({name: request.value for name, request in requests.items()})
+        if days:
+            tx.update(supervisions, id, **days)
+        if "bodies" in requests:
+            set_bodies(tx, id, names_in(requests["bodies"].value))
+        if "answers_due" in days:
+            basis = say("supervision.of_notice", number=paper.notation)
+            move_deadlines(tx, outline_subject(id), days["answers_due"], basis)
+    hooks.issued(tx, paper)
+
+
+def set_bodies(tx: Change, id: int, names: list[str]) -> bool:
+    """Say whether bodies were told of it, which no undo takes back."""
+    before = {body["body"]: body["id"] for body in store.bodies_of(tx.connection, id)}
+    directory = Directory(tx.connection)
+    wanted = {element["body"]: element for element in map(directory.body, names)}
+    for name in before.keys() - wanted.keys():
+        tx.delete(bodies, before[name])
+    for entry in (element for name, element in wanted.items() if name not in before):
+        tx.insert(bodies, supervision=id, **entry)
+    notice = store.papers_of(tx.connection, id).get(Kind.NOTICE)
+    if not (notice and notice.day) or before.keys() == wanted.keys():
+        return False
+    hooks.release(tx, id, say("supervision.why_dropped"), before.keys() - wanted.keys())
+    hooks.ask_latecomers(tx, id, wanted.keys() - before.keys())
+    return True
