@@ -47,6 +47,7 @@ from nghitruong.app.health import monitor_health
 from nghitruong.app.live import LiveMeeting
 from nghitruong.app.members import follow_results, refresh_members, refuse_against_roster
 from nghitruong.app.monitor import Monitor
+from nghitruong.app.papers import follow_papers
 from nghitruong.app.presentations import monitor_presentations
 from nghitruong.app.replication import ReplicationMonitor
 from nghitruong.app.restart import restore_sign_ins
@@ -234,6 +235,7 @@ class Application:
             partial(self._with_office, partial(update_agendas, self.site)),
             partial(self._with_office, partial(refresh_members, self.site)),
             partial(self._with_office, partial(follow_results, self.site)),
+            partial(self._with_office, partial(follow_papers, self.site)),
             partial(monitor_presentations, self.record.office, self.meetings),
             partial(self._with_office, WorkerProcess(self.settings, self.engine, self._shrink).run),
             partial(self.storage_monitor.run, self._send_heartbeats),

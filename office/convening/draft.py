@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from functools import partial
 from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
@@ -9,6 +10,7 @@ from msgspec.structs import replace
 from hub.catalogue import LANGUAGES, text
 from hub.meeting.people import Role
 from office.convening import queries
+from office.convening.amending import amendable
 from office.convening.mail import keep_details
 from office.convening.paper import agenda_rows, usual_text
 from office.convening.placeholders import AGENDA, fill, format_placeholder, values_of
@@ -62,7 +64,7 @@ def load_notice(request: PageRequest, key: str) -> Draft | None:
         keep_details(tx, session, typed | {"answer_by": summons.details.answer_by})
 
     return replace(
-        _draft_of(session, summons),
+        amendable(partial(_draft_of, session), summons, meeting),
         may_edit=bool(roles & ORGANIZERS),
         notes=(text(request.user.language, "convening.own_template"),) if summons.template else (),
         on_submit=keep_deadline,
@@ -92,7 +94,8 @@ def _draft_of(session: int, summons: Summons) -> Draft:
 
 def paper_of(connection: Connection, session: int, summons: Summons) -> Paper:
     subject = f"{queries.SUBJECT}{session}"
-    return paper_in_force(connection, subject, _draft_of(session, summons), summons.council)
+    draft = amendable(partial(_draft_of, session), summons)
+    return paper_in_force(connection, subject, draft, summons.council)
 
 
 def as_edited(connection: Connection, session: int, summons: Summons) -> Summons:

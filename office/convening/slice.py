@@ -2,11 +2,11 @@
 
 from hub.web.access import SEAT_DOOR, InAnySession
 from office.convening import (
+    amending,
     answer_views,
     delegate_views,
     draft,
     mail,
-    registration,
     session_deadlines,
     settings_views,
     views,
@@ -78,6 +78,6 @@ SLICE = Slice(
     made_secret=draft.withhold,
     paper_page=views.paper_page,
     manual="convening",
-    before_signing=registration.check_numbering,
-    issued=mail.take_number,
+    before_signing=amending.check_signing,
+    issued=amending.issued,
 )

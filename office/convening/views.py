@@ -9,6 +9,7 @@ from db.engine import write
 from hub.meeting.base import UserError
 from hub.meeting.conditions import has_begun
 from office.convening import mail, queries, registration
+from office.convening.amending import why_unsendable
 from office.convening.draft import as_edited, paper_of
 from office.convening.forms import DetailsForm
 from office.convening.paper import FILE_NAME, ingredients, make_copies, notice_docx, usual_text
@@ -96,6 +97,9 @@ def send(request: PageRequest) -> Response:
             context = get_session(request)
         with change(request.site.office, request.acting_user, request.now) as tx:
             summons = _required(tx.connection, request, context)
+            notice = paper_of(tx.connection, context.number, summons)
+            if reason := why_unsendable(tx.connection, notice, request.user.language):
+                raise UserError("convening.not_sent_yet", reason=reason)
             require_unchanged(request, summons)
             if summons.last_day < today:
                 raise UserError("convening.over")
@@ -273,13 +277,15 @@ def _before_sending(
     folders = folders_of(connection, request, context)
     partly = partly_sent(papers_in(folders))
     excerpt = summons.wording.text.splitlines()[:2] if summons.wording else customs.excerpt
+    notice = paper_of(connection, context.number, summons)
     return {
         "items": _item_statuses(folders, summons, late),
         "partly": len(partly),
         "widen_path": widen_path(context.number, partly),
         "view": request.query.get("view", ""),
         "excerpt": ["".join(fill(value, values)) for value in excerpt or usual_text(language)[:2]],
-        "notice": paper_of(connection, context.number, summons),
+        "notice": notice,
+        "unsendable": why_unsendable(connection, notice, request.user.language),
         "annulled": queries.annulled_number(connection, context.number),
         "begun": has_begun(context.meeting),
         "send_by": notice_due(connection, context.meeting, opening).day,

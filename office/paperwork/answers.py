@@ -31,6 +31,7 @@ class ChangeRequest(Struct, frozen=True):
     was: str
     value: str
     by: str
+    place: str = ""  # for a new task: where its line stood, in its module's terms
 
     def require_unchanged(self, current: str) -> None:
         """Refuse to issue the paper if the record has got a third value meanwhile."""

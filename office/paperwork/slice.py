@@ -6,7 +6,7 @@ from office.kit.rights.groups import LEADERS, OFFICE
 from office.kit.slice import Page, Slice
 from office.official.inline_styles import cells_of
 from office.outgoing.operations import CORRECTION
-from office.paperwork import corrections, drawing, edit_views, review, secrecy, store, views, word
+from office.paperwork import corrections, drawing, edit_views, journal_queue, review, secrecy, store, views, word
 from office.paperwork.drafts import PATH, paper_path
 
 ONE = f"{PATH}/{{kind}}/{{key}}"
@@ -37,6 +37,7 @@ SLICE = Slice(
         "inked": drawing.inked,
         "picture_url": drawing.picture_url,
     },
+    today=journal_queue.today,
     manual="signing",
     paper_page=views.paper_page,
     signing_notes=views.signing_notes,

@@ -33,3 +33,12 @@ withheld = Table(
     office,
     Column("paper", ForeignKey(outgoing.c.id), primary_key=True, autoincrement=False),
 )
+
+# Issued editions whose requests a meeting's journal has yet to take. They are in `texts.answers`.
+journal_updates = Table(
+    "paperwork_journal_update",
+    office,
+    Column("paper", ForeignKey(outgoing.c.id), primary_key=True, autoincrement=False),
+    Column("kind", Text, nullable=False),  # the name of a `JournalRecord`
+    Column("refusal", Text, nullable=False, server_default=""),  # a `Refusal`, as JSON
+)

@@ -24,6 +24,7 @@ from office.outgoing.operations import UNISSUED, State, give_back
 from office.outgoing.series import workspace_of
 from office.paperwork import corrections, store, submitting
 from office.paperwork.drafts import paper_path, say
+from office.paperwork.journal_queue import queued_update
 from office.paperwork.paper import load_paper
 from office.paperwork.recipients import known_bodies, named_bodies
 from office.paperwork.signer_choice import choose_signer, former_choice, read_choice
@@ -58,6 +59,7 @@ def show(request: PageRequest, refusal: UserError | None = None) -> Response:
     with request.site.office.connect() as connection:
         if edition and not paper.draft.entered and corrections.is_begun(connection, edition):
             correction = store.correction_subject(edition)
+        update = edition and queued_update(connection, edition.id)
     return render(
         request,
         "paperwork/paper.html",
@@ -69,6 +71,7 @@ def show(request: PageRequest, refusal: UserError | None = None) -> Response:
         choice=former_choice(request, paper)._asdict() | dict(request.form) if is_open else {},
         unlisted=unlisted_bodies(request, paper) if is_open else [],
         typed=request.form,
+        update=update,
         bodies=_known_bodies(request) if is_open and paper.review.questions else [],
         correction_path=correction and paper_path(correction),
         issuing=load_issuing(request, edition.id) if edition and not paper.draft.obsolete else None,

@@ -1,6 +1,5 @@
 """An issued paper is corrected by a new edition, which says what it replaces and what changed."""
 
-import re
 from collections.abc import Iterator, Sequence
 from typing import Any
 
@@ -9,6 +8,7 @@ from sqlalchemy import Connection, Row, func, select
 
 from hub.meeting.state.host_state import Note
 from office.kit.changes import Change
+from office.ledger.tables import FROM_HEARING
 from office.official.document import Style
 from office.official.texts import dated
 from office.outgoing.operations import State, amend
@@ -30,6 +30,11 @@ def lines_of(edition: Row[Any]) -> list[Line]:
     return msgspec.convert(edition.lines, list[Line])
 
 
+def note_of(subject: str) -> str:
+    """Return the id of the note that a duty's subject names."""
+    return subject.replace(FROM_HEARING, ":").split(":", 2)[2]
+
+
 def replacement_lines(edition: Row[Any]) -> list[Line]:
     """Name the replaced edition. The clerk may omit an annulled one, which perhaps nobody got."""
     key = f"{PREFIX}{edition.id}"
@@ -47,11 +52,7 @@ def changed_duties(
 ) -> Iterator[Line]:
     """Quote each conclusion or promise that differs from an edition's."""
     rows = connection.execute(select(duties).filter_by(paper=edition.id))
-    # A duty's subject ends with the id of its note.
-    before = {
-        re.split(r"\D", row.subject)[-1]: (row.text, row.assignee, str(row.due or ""))
-        for row in rows
-    }
+    before = {note_of(row.subject): (row.text, row.assignee, str(row.due or "")) for row in rows}
     after = {note.id: (note.text, note.assignee, note.due) for note in notes}
     old = {line.note: line for line in lines_of(edition) if line.note}
     new = {line.note: line for line in lines if line.note}

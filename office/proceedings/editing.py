@@ -14,6 +14,7 @@ from office.paperwork.store import store_text
 from office.paperwork.word import Taken, WordTarget
 from office.paperwork.word_body import encode_body, follow_record
 from office.proceedings.drafts import Draft, save_line
+from office.proceedings.placing import with_places
 from office.proceedings.review import paragraphs_of
 
 Loader = Callable[[Connection], Draft]
@@ -52,6 +53,7 @@ def settle(tx: Change, request: PageRequest, load: Loader) -> None:
     """Store the form's answers, and give the paper the record's words where it asks for them."""
     before = _unlocked(load(tx.connection))
     restored, answers = before.review.read_settlement(request)
+    answers = with_places(answers, before.review, before.lines)
     comparison = before.review.comparison
     store_text(tx.connection, before.subject, answers=answers.encode())
     after = load(tx.connection)

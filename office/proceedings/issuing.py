@@ -1,6 +1,6 @@
 """An issued paper's conclusions become tasks, and its promises join the ledger."""
 
-from collections.abc import Collection, Iterator
+from collections.abc import Collection, Container, Iterator
 from typing import Any
 
 from msgspec.structs import replace
@@ -17,19 +17,22 @@ from office.kit.rights.bodies import Body
 from office.ledger.tables import promises
 from office.outgoing.operations import State
 from office.outgoing.tables import outgoing
+from office.paperwork.journal_queue import queue_update, requests_of
 from office.petitions.directory import Directory
+from office.proceedings.amending import NOTES, by_note
 from office.proceedings.appraisals import FILE_APPRAISAL, withdraw_copy
-from office.proceedings.corrections import remark_replacements
+from office.proceedings.corrections import note_of, remark_replacements
 from office.proceedings.papers import IS_IN_FORCE, Kind, Paper, editions_of, latest
 from office.proceedings.tables import duties, editions
 from office.proceedings.wording import say
 from office.tasks import store
 from office.tasks.giving.sources import passages_of
-from office.tasks.operations import NewTask, give
+from office.tasks.operations import NewTask, cancel, give
 from office.tasks.review.marks import changes_of, citation_of
+from office.tasks.review.operations import propose, update
 from office.tasks.review.queries import open_tasks
 from office.tasks.review.sources import SourceState
-from office.tasks.rules import Source, SourceChange
+from office.tasks.rules import OPEN, Source, SourceChange
 from office.tasks.tables import tasks
 
 IN_FORCE = (
@@ -88,6 +91,11 @@ def follow_edition(tx: Change, paper: Row[Any]) -> None:
                 withdraw_copy(tx, edition.id, "corrected")
         enqueue(tx.connection, FILE_APPRAISAL, PaperArgs(current.id))
     _enforce(tx, current)
+    if current.id == paper.id:
+        queue_update(tx, paper, NOTES.name)
+        asked = by_note(requests_of(tx.connection, paper.subject))
+        for subject in dict.fromkeys(one for one in subjects if note_of(one) in asked):
+            _follow_request(tx, paper, subject, asked[note_of(subject)])
 
 
 def _enforce(tx: Change, paper: Row[Any]) -> None:
@@ -129,6 +137,39 @@ def _give(tx: Change, duty: Row[Any], lead: Body) -> None:
         task = give(tx, replace(passage.origin, quote=duty.text), new)
         if duty.owner != tx.by.actor:  # who numbers the paper does not judge the reports
             store.amend(tx, task, owner=duty.owner, owner_unit=None)
+
+
+def _follow_request(tx: Change, paper: Row[Any], subject: str, fields: Container[str]) -> None:
+    """Update the tasks of a line whose `fields` the paper has changed. It needs no review."""
+    duty = tx.connection.execute(IN_FORCE.where(duties.c.subject == subject)).first()
+    query = select(tasks).filter_by(subject=subject).where(store.COUNTED)
+    given = tx.connection.execute(query).mappings().all()
+    still_open = [task for task in given if task["status"] in OPEN]
+    state = SourceState(next(iter(passages_of(tx.connection, subject, None)), None))
+    for task in still_open:
+        if duty is None or ("assignee" in fields and not duty.assignee):
+            cancel(tx, task["id"], say("withdrawn_by", number=paper.notation))
+            store.amend(tx, task["id"], source_change="")
+        elif changes_of(task, state, task["source_seen"]):
+            _update_task(tx, task, state, is_whole=len(given) == 1)
+    if duty and duty.assignee and duty.due and "assignee" in fields and not still_open:
+        lead = Body(**Directory(tx.connection).body(duty.assignee))
+        if all(task["body"] != lead.body for task in given):  # only the former body's has ended
+            _give(tx, duty, lead)
+
+
+def _update_task(tx: Change, task: RowMapping, state: SourceState, *, is_whole: bool) -> None:
+    """Give a task its line's body and deadline, and its words if it `is_whole` of that line."""
+    assert state.passage
+    passage, changes = state.passage, changes_of(task, state, task["source_seen"])
+    terms = propose(tx.connection, task, state)
+    terms["lead"] = passage.lead if SourceChange.LEAD in changes else task["body"]
+    terms["due"] = (SourceChange.DUE in changes and passage.due) or task["due"]
+    if is_whole and SourceChange.WORDS in changes:
+        terms |= {"title": " ".join(passage.text.split()), "quote": passage.text}
+    basis = task["due_basis"].replace(task["source_title"], passage.origin.source_title)
+    store.amend(tx, task["id"], due_basis=basis)
+    update(tx, task, state, terms)
 
 
 def _cite_new_number(tx: Change, task: RowMapping) -> None:

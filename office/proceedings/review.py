@@ -67,13 +67,15 @@ def requested_notes(
 ) -> tuple[Note, ...]:
     """Return the notes as the requests leave them. One without words is removed.
 
-    A new conclusion has an id that begins with `NEW_TASK` until the journal gives it one.
+    A new one has an id that begins with `NEW_TASK` until the journal gives it one.
     """
     changed = {note.id: note for note in notes}
     for key, request in requests.items():
         id, _, name = key.rpartition(":")
         if id.startswith(NEW_TASK):
-            changed.setdefault(id, Note(id=id, kind=NoteKind.CONCLUSION, text=""))
+            kind, _, item = requests.get(f"{id}:text", request).place.partition(":")
+            new = Note(id=id, kind=NoteKind(kind or NoteKind.CONCLUSION), text="", item=item)
+            changed.setdefault(id, new)
         value = request.value
         if len(value) > MAX_NOTE_LENGTH:
             raise UserError("parts.too_long", count=len(value), limit=MAX_NOTE_LENGTH)

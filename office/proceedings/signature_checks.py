@@ -1,4 +1,4 @@
-"""Shows signers a paper's warnings, and stops a paper whose votes changed after submission."""
+"""Shows signers a paper's warnings, and stops a paper whose votes or requested notes changed."""
 
 from collections.abc import Iterator
 from typing import Any
@@ -14,6 +14,8 @@ from office.kit.database.live import read_live
 from office.kit.slice import SigningNote
 from office.outgoing.operations import State
 from office.outgoing.tables import outgoing
+from office.paperwork.journal_updates import check_requests
+from office.proceedings.amending import NOTES
 from office.proceedings.appraisals import target_of
 from office.proceedings.corrections import lines_of
 from office.proceedings.drafts import load_draft
@@ -28,7 +30,10 @@ UNISSUED = (State.SIGNING, State.SIGNED, State.NUMBERED)
 
 def check_signing(office: Engine, settings: Settings, paper: int) -> None:
     edition = _unissued(office, paper)
-    if edition is None or not (later := _decisions_since(settings, edition)):
+    if edition is None:
+        return
+    check_requests(office, settings, paper, NOTES)
+    if not (later := _decisions_since(settings, edition)):
         return
     if edition.item:  # an appraisal states only its own item's votes
         account = whole_account_since(settings, office, edition.session, later[-1].digest.hex())

@@ -12,7 +12,7 @@ from hub.catalogue import text
 from hub.meeting.base import NotFound, UserError
 from hub.meeting.conditions import has_begun
 from hub.meeting.people import Role
-from hub.meeting.sitting.notes import RemoveNote, WriteNote
+from hub.meeting.sitting.notes import NOTE_TAKERS, RemoveNote, WriteNote
 from hub.meeting.state.host_state import Note, NoteKind
 from hub.web.rendering import may_see
 from hub.web.requests import PageRequest
@@ -31,6 +31,7 @@ from office.meetings.rules import GUEST_ROLES
 from office.official import texts
 from office.official.files import MAKERS
 from office.outgoing.operations import STANDING, State
+from office.paperwork.journal_queue import queued_update
 from office.paperwork.signers import edition_signers
 from office.paperwork.store import erase_texts
 from office.paperwork.submitting import typesetting
@@ -188,6 +189,7 @@ def show(request: PageRequest, refusal: UserError | None = None) -> Response:
         by_subject = {row["subject"]: row for row in connection.execute(given).mappings()}
         submitted = list(_submitted_drafts(request, connection, source))
         history = papers.editions_of(connection, paper)
+        update = draft.standing and queued_update(connection, draft.standing.id)
     locked = draft.locked
     lines = lines_of(edition) if edition and locked else draft.lines
     letterhead = draft.issuer.letterhead
@@ -200,6 +202,7 @@ def show(request: PageRequest, refusal: UserError | None = None) -> Response:
         locked=locked,
         issuing=load_issuing(request, edition.id) if edition and locked else None,
         submitted=submitted,
+        update=update,
         returned=history[-1].reason if history else "",
         lines=lines,
         target=source.target,
@@ -317,6 +320,8 @@ def _discard_upload(request: PageRequest, context: SessionContext, source: Sourc
 
 def _settle(request: PageRequest, context: SessionContext, source: Source) -> None:
     def work(tx: Change) -> bool:
+        if "ask" in request.form.values() and not context.roles & NOTE_TAKERS:
+            raise UserError("proceedings.may_not_ask")
         settle(tx, request, source.draft)
         return True
 
@@ -344,6 +349,9 @@ def _submit(request: PageRequest, context: SessionContext, source: Source) -> No
     def work(tx: Change) -> int:
         current = source.draft(tx.connection)
         require_unchanged(request, current.shown)
+        update = current.standing and queued_update(tx.connection, current.standing.id)
+        if update and not update.refusal:  # its new notes have no ids yet
+            raise UserError("proceedings.update_waits")
         return submit_draft(tx, current, files)
 
     with typesetting(office, settings, official, draft.series, make_file) as files:

@@ -11,6 +11,7 @@ from hub.meeting.kinds import ItemStage
 from hub.meeting.sitting.attendance import ABSENT
 from hub.meeting.sitting.names import fold
 from hub.meeting.state.host_state import Body, Host, Note, NoteKind, Threshold
+from hub.meeting.state.meeting import Meeting
 from hub.record.shapes import ItemRecord
 from office.kit.formats import format_days_off
 from office.meetings.rules import GUEST_ROLES
@@ -79,7 +80,7 @@ def upper_first(words: str) -> str:
     return words if words[1:2] in (")", ".") else words[:1].upper() + words[1:]
 
 
-def promiser(account: Account, note: Note) -> str:
+def promiser(account: Account | Meeting, note: Note) -> str:
     """Return who is bound by a promise: the named body, or else its speaker."""
     speaker = account.people.get(note.speaker)
     return note.assignee or (speaker.title or speaker.name if speaker else "")

@@ -75,7 +75,7 @@ UNTRIED = """
     document_recipient document_return edition_annulled_vote feedback_letter feedback_mail
     feedback_petition file_upload health_problem import_draft imported_appraiser kpi_entry
     kpi_target ledger_word legal_check library_import mailbox minutes_block minutes_customs
-    minutes_extract outgoing_code paperwork_withheld person_phone
+    minutes_extract outgoing_code paperwork_journal_update paperwork_withheld person_phone
     personnel_answer personnel_entry personnel_filing personnel_part petition_declined
     petition_question petition_verdict petition_wording phone_account phone_batch
     public_text questioning_plan questioning_proposal rendition_audit rendition_public_copy

@@ -18,6 +18,7 @@ from hub.meeting.base import SECOND
 from hub.settings import Settings
 from nghitruong.app.application import Application
 from nghitruong.app.members import _refresh_excuses
+from nghitruong.app.papers import load_updater
 from nghitruong.demo.axis import with_axis
 from office.admin.health.monitor import HealthMonitor
 from office.kit.jobs import queue
@@ -94,6 +95,7 @@ class Server:
         self._portal = stack.enter_context(closing(application(portal)))
         self._worker = Worker(self.office, self.settings, job_kinds().values())
         self._members, self._agendas = MemberRefresher(self.site), AgendaUpdater(self.site)
+        self._papers = load_updater(self.site)
         self._health, self._excused = HealthMonitor(self.site), {}
         with self.office.begin() as connection:
             queue.schedule(connection, job_kinds().values(), self.clock.now)
@@ -125,6 +127,7 @@ class Server:
         """Do what the hub and its worker would do by themselves at this moment."""
         self._members.run_once()
         _refresh_excuses(self.site, self._excused)
+        self._papers.run_once()
         self._agendas.poll()
         self._worker.run_due()
 

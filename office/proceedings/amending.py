@@ -1,0 +1,172 @@
+"""Writes the conclusions and promises that an issued paper asks for into the meeting's journal.
+
+The edition's duties say how each note is to read, since they are what was signed.
+"""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, NamedTuple
+
+import msgspec
+from msgspec.structs import replace
+from sqlalchemy import select
+
+from hub.meeting.base import UserError
+from hub.meeting.sitting.notes import RemoveNote, WriteNote
+from hub.meeting.state.host_state import Note, NoteKind
+from office.ledger.tables import FROM_HEARING, promises
+from office.paperwork.answers import NEW_TASK
+from office.paperwork.journal_updates import JournalRecord, Step
+from office.proceedings.corrections import lines_of, note_of
+from office.proceedings.drafts import subject_of
+from office.proceedings.tables import duties, editions
+from office.proceedings.wording import promiser
+from office.tasks import store
+from office.tasks.giving.sources import passages_of
+from office.tasks.review.marks import citation_of
+from office.tasks.tables import tasks
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator, Mapping
+
+    from sqlalchemy import Connection
+
+    from hub.meeting.base import Command
+    from hub.meeting.state.meeting import Meeting
+    from office.kit.changes import Change
+    from office.paperwork.answers import ChangeRequest
+    from office.paperwork.store import Edition
+
+
+class Terms(NamedTuple):
+    """What a paper prints of a note. All are empty for one that is removed."""
+
+    text: str = ""
+    assignee: str = ""
+    due: str = ""
+
+
+def by_note(requests: Mapping[str, ChangeRequest]) -> dict[str, dict[str, ChangeRequest]]:
+    """Group requests by the id of their note, and then by the name of its field."""
+    grouped: dict[str, dict[str, ChangeRequest]] = {}
+    for key, request in requests.items():
+        id, _, name = key.rpartition(":")
+        grouped.setdefault(id, {})[name] = request
+    return grouped
+
+
+def _signed_notes(connection: Connection, paper: int) -> dict[str, Note]:
+    rows = connection.execute(select(duties).filter_by(paper=paper).order_by(duties.c.id))
+    notes = (
+        Note(
+            id=note_of(row.subject),
+            kind=NoteKind.PROMISE if FROM_HEARING in row.subject else NoteKind.CONCLUSION,
+            text=row.text,
+            item=row.item,
+            assignee=row.assignee,
+            due=str(row.due or ""),
+        )
+        for row in rows
+    )
+    return {note.id: note for note in notes}
+
+
+def _terms(meeting: Meeting, note: Note | None) -> Terms:
+    if note is None:
+        return Terms()
+    assignee = promiser(meeting, note) if note.kind is NoteKind.PROMISE else note.assignee
+    return Terms(note.text, assignee, note.due)
+
+
+def _steps(
+    connection: Connection,
+    edition: Edition,
+    requests: Mapping[str, ChangeRequest],
+    meeting: Meeting,
+) -> Iterator[Step]:
+    signed = _signed_notes(connection, edition.id)
+    written = _written_ids(signed, meeting)
+    for id, asked in by_note(requests).items():
+        command: Command | None = None
+        if not id.startswith(NEW_TASK):
+            command = _change(meeting, meeting.notes.get(id), signed.get(id), asked)
+        elif (new := signed.get(id)) and id not in written:
+            command = WriteNote(kind=new.kind, item=new.item, **_terms(meeting, new)._asdict())
+        if command:
+            yield Step([*asked.values()][-1].by, command)
+
+
+def _change(
+    meeting: Meeting, note: Note | None, signed: Note | None, asked: Mapping[str, ChangeRequest]
+) -> Command | None:
+    """Return the command that makes a note read as signed, unless it was changed in another way."""
+    current, wanted = _terms(meeting, note), _terms(meeting, signed)
+    if current == wanted:
+        return None
+    if note is None:
+        raise UserError("paperwork.request_overtaken")
+    for name, now, value in zip(Terms._fields, current, wanted, strict=True):
+        if name in asked:
+            replace(asked[name], value=value).require_unchanged(now)
+        elif signed and now != value:
+            raise UserError("paperwork.request_overtaken")
+    if signed is None:
+        return RemoveNote(note=note.id, version=note.version)
+    return WriteNote(
+        text=wanted.text,
+        kind=note.kind,
+        item=note.item,
+        speaker=note.speaker,
+        assignee=wanted.assignee if "assignee" in asked else note.assignee,
+        due=wanted.due,
+        note=note.id,
+        version=note.version,
+    )
+
+
+def _written_ids(signed: Mapping[str, Note], meeting: Meeting) -> dict[str, str]:
+    """Return the journal's id for each new note that it has, also if a clerk typed it there."""
+    unsigned = [note for note in meeting.notes.values() if note.id not in signed]
+    ids: dict[str, str] = {}
+    for new in (note for note in signed.values() if note.id.startswith(NEW_TASK)):
+        for note in unsigned:
+            is_same = (note.kind, note.item) == (new.kind, new.item)
+            if is_same and _terms(meeting, note) == _terms(meeting, new):
+                ids[new.id] = note.id
+                unsigned.remove(note)
+                break
+    return ids
+
+
+def _take_ids(tx: Change, edition: Edition, meeting: Meeting) -> None:
+    """Put the journal's ids in the place of the provisional ones."""
+    assert edition.session
+    signed = _signed_notes(tx.connection, edition.id)
+    ids = _written_ids(signed, meeting)
+    for old, new in ids.items():
+        note = signed[old]
+        subjects = (subject_of(edition.session, one) for one in (note, replace(note, id=new)))
+        _rename_duty(tx, *subjects)
+    row = tx.connection.execute(select(editions).filter_by(paper=edition.id)).one()
+    lines = lines_of(row)
+    for old, new in ids.items():
+        lines = [
+            replace(line, key=line.key.replace(old, new), note=line.note.replace(old, new))
+            for line in lines
+        ]
+    own = editions.update().filter_by(paper=edition.id)
+    tx.connection.execute(own.values(lines=msgspec.to_builtins(lines)))
+
+
+def _rename_duty(tx: Change, old: str, new: str) -> None:
+    connection = tx.connection
+    connection.execute(duties.update().filter_by(subject=old).values(subject=new))
+    promise = promises.update().filter_by(id=old.removeprefix("promise:"))
+    if connection.execute(promise.values(id=new.removeprefix("promise:"))).rowcount:
+        tx.touch(promises)
+    for passage in passages_of(connection, new, None):
+        for task in connection.scalars(select(tasks.c.id).filter_by(subject=old)).all():
+            store.amend(tx, task, subject=new, **citation_of(passage))
+
+
+NOTES = JournalRecord("notes", _steps, ("NoteWritten", "NoteRemoved"), _take_ids)
