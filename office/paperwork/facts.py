@@ -72,7 +72,7 @@ def facts_in(line: RecordLine, tokens: Sequence[Token], quoted: Iterable[str]) -
     facts = list(_quotations([token.key for token in tokens], quoted))
     block, is_text = display_block(line.block), line.rule is Rule.TEXT
     if not isinstance(block, Paragraph):
-        return facts if is_text else [*facts, Fact(0, len(tokens), exact=True)]
+        return facts  # a table of the record is compared as a whole
     values = _values_in(line.text)
     if values is None and is_text:
         dates = (at for at, token in enumerate(tokens) if token.kind == "date")

@@ -8,6 +8,8 @@ from enum import IntEnum, auto
 from typing import TYPE_CHECKING
 
 from office.kit.tables.words import canonical_words
+from office.official.document import Table
+from office.official.inline_styles import display_block
 from office.paperwork.facts import Fact, RecordLine, Rule, facts_in
 from office.paperwork.tokens import NEGATIONS, find_run, keys_of, people_in, tokenize
 
@@ -21,6 +23,8 @@ _COUNTED = frozenset(
     canonical_words("tán thuận chống trắng lệ vắng mặt thông đạt trúng bác hủy thiếu đủ").split()
 )
 _LIST_WORDS = frozenset(canonical_words("và hoặc cùng").split())
+# Words that follow a name or a figure without being a part of it.
+_FILLERS = frozenset(canonical_words("đã sẽ đang vừa cũng xin trân kính là có được để nay").split())
 _ASSIGNING = re.compile(
     r"\b(giao|yêu cầu|đề nghị|phân công|kiến nghị|chủ trì|trách nhiệm|phải)\b", re.IGNORECASE
 )
@@ -75,7 +79,10 @@ def judge(lines: Sequence[RecordLine], written: str, quoted: Iterable[str]) -> S
         return Severity.VOTED if people_in(recorded) <= people_in(written) else Severity.FIXED
     if keys_of(recorded) == keys_of(written):
         return Severity.WORDING
-    if rule is Rule.TASK:
+    has_table = any(isinstance(display_block(line.block), Table) for line in lines)
+    if has_table and rule is Rule.COUNT:
+        return Severity.FIXED
+    if rule is Rule.TASK or (has_table and rule is Rule.RECORD):
         return Severity.CHANGED
     if rule is Rule.COUNT and not keeps_counts(recorded, written):
         return Severity.FIXED
@@ -177,6 +184,6 @@ class _Rewording:
             return Severity.WORDING
         negates = any(token.key in NEGATIONS for token in (*removed, *added))
         drops_figure = not self.is_text and any(token.kind == "number" for token in removed)
-        extends_fact = follows_fact and not removed and not self.is_text
+        extends_fact = follows_fact and not (removed or self.is_text or added[0].key in _FILLERS)
         is_unclear = negates or drops_figure or extends_fact or bool(novel)
         return Severity.UNCLEAR if is_unclear else Severity.WORDING

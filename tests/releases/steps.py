@@ -16,6 +16,7 @@ from office.questioning_plan import secrecy
 from tests.hub.web.guests import forms_of
 from tests.office.forms import filled
 from tests.office.kit.files.sending import patch
+from tests.office.paperwork import in_word
 from tests.office.record.minutes.desk import write
 from tests.office.registers.desk import OUT, pdf_of
 from tests.office.secretariat import read_pdf
@@ -149,13 +150,17 @@ def finish_in_word(office, kind, old, new, edit_more=None):
     form = html.fromstring(visitor.page).xpath(f"//form[@action='{action}'][.//*[@type='file']]")
     files, headers = {"file": ("van-ban.docx", content.getvalue())}, {"origin": visitor.origin}
     data = dict(form[0].form_values())
-    if form[0].xpath(".//*[@name='reason']"):
-        data["reason"] = "Hoàn thiện trong Word"
-    answer = visitor.browser.post(action, data=data, files=files, headers=headers)
-    if answer.is_success:  # the minutes ask which of the changes to take
-        visitor.page = answer.text
-        answer = visitor.fill_in(action, reason="Hoàn thiện trong Word")
-    assert answer.is_redirect, answer.status_code
+    visitor.page = visitor.browser.post(action, data=data, files=files, headers=headers).text
+    answer = in_word.take(visitor, page)
+    assert answer.is_redirect, visitor.refusal()
+    keep_words(visitor, page)
+
+
+def keep_words(visitor, page):
+    """Keep what was written wherever a paper's page asks, or else take the record's words."""
+    open_page(visitor, page)
+    if in_word.questions(visitor):
+        assert in_word.answer(visitor, page, "keep", "record", reason=in_word.REASON).is_redirect
 
 
 def submit(office, kind, **fields):

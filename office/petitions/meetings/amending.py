@@ -16,6 +16,7 @@ from office.paperwork.answers import take_requests
 from office.paperwork.corrections import first_subject
 from office.paperwork.drafts import RecordField
 from office.petitions.meetings import host_views, papers, store
+from office.petitions.meetings.rules import OPEN
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
@@ -49,7 +50,7 @@ def _fields_of(row: Row[Any]) -> tuple[RecordField, ...]:
         RecordField("hour", "meetings.hour", "time", row.hour, row.hour),
         RecordField("venue", "meetings.venue", "place", row.venue, row.venue or row.place),
     )
-    return tuple(replace(field, allowed=row.state in store.OPEN) for field in fields)
+    return tuple(replace(field, allowed=row.state in OPEN) for field in fields)
 
 
 def _columns(row: Row[Any], values: Mapping[str, str]) -> dict[str, Any]:

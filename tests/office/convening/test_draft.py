@@ -95,18 +95,19 @@ def upload(clerk, old, new):
     for node in file.element.body.xpath(".//w:t"):
         node.text = node.text.replace(old, new)
     page(clerk, PAPER)
-    clerk.follow(clerk.hand_in(f"{PAPER}/word", "giay.docx", saved(file)))
+    clerk.hand_in(f"{PAPER}/word", "giay.docx", saved(file))
+    clerk.follow(clerk.fill_in(f"{PAPER}/word"))
 
 
 def test_copies_follow_a_word_file_unless_it_changes_the_sessions_figures(office):
     clerk, own = opened(office), f"{NOTICE}/file?person=A4"
     upload(clerk, "Trân trọng", "Kính báo")
-    assert "Mọi số liệu của hồ sơ đều có" in clerk.text()
+    assert "cần xử lý" not in clerk.text()
     copy = words_of(clerk.browser.get(own).content)
     assert [copy.count(words) for words in ("Kính báo", "Báo cáo ngân sách")] == [1, 1]
     clerk.follow(clerk.send(f"{PAPER}/word", discard="1"))
     upload(clerk, "năm 20", "năm 19")
-    assert "số liệu khác với hồ sơ" in clerk.text()
+    assert "cần xử lý" in clerk.text()
     assert "năm 19" not in words_of(clerk.browser.get(own).content)
 
 

@@ -18,6 +18,7 @@ from tests.hub.auth.hall import THE_HUB
 from tests.office.letters.counter import PATH, WHY, WRITER, did, permit, receive
 from tests.office.letters.test_identity import written
 from tests.office.members.council import words_of
+from tests.office.paperwork.in_word import questions
 from tests.office.registers import desk
 from tests.office.registers.desk import fill, read
 
@@ -40,7 +41,8 @@ def upload(clerk, old, new, picture=None):
         paragraph.insert_paragraph_before().add_run().add_picture(picture)
     file.save(content := io.BytesIO())
     clerk.open(PAGE)
-    return clerk.hand_in(f"{PAGE}/word", "don.docx", content.getvalue())
+    clerk.hand_in(f"{PAGE}/word", "don.docx", content.getvalue())
+    return clerk.fill_in(f"{PAGE}/word")
 
 
 def traces(backoffice):
@@ -109,7 +111,7 @@ def test_a_word_file_is_compared_and_its_edits_are_sealed_with_the_letter(backof
     assert upload(clerk, "Tòa án", "Tòa án tỉnh", picture).status_code == 400
     assert "Tệp có hình ảnh" in clerk.text()
     clerk.follow(upload(clerk, "30/11/2026", "29/11/2026"))
-    assert clerk.page.count('<ul class="differences') == 1
+    assert [choices for _, choices in questions(clerk).values()] == [["record"]]
     clerk.follow(clerk.fill_in(f"{PAGE}/word", discard="1"))
     clerk.follow(upload(clerk, "Gửi Tòa án", "Y tá duy nhất của thôn gửi Tòa án"))
     assert printed(clerk).count(CALLED) == 2

@@ -6,7 +6,6 @@ import subprocess
 import docx
 from lxml import html
 
-
 REASON = "Hoàn thiện trong Word"
 
 

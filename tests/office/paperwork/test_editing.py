@@ -1,19 +1,28 @@
 """Title, recipients, signer and body of a paper are changed before it is signed."""
 
-import io
-
-import docx
 import pytest
 from msgspec.structs import replace
 
 from hub.catalogue import text
 from office.kit.derived_columns import derived_values
 from office.kit.rights.tables import unit
-from office.official.document import Signer
+from office.official.document import Official, Signer
+from office.official.files import official_docx
+from office.official.prose import blocks_of
 from office.outgoing.tables import signers
 from office.paperwork.drafts import FACTS_HERE
 from office.paperwork.recipients import named_bodies
+from office.paperwork.tables import texts
 from tests.hub.web.guests import forms_of
+from tests.office.paperwork.in_word import (
+    answer,
+    edited,
+    preview,
+    questions,
+    take,
+    upload,
+    without_marks,
+)
 from tests.office.paperwork.issuing import issue_paper, last_edition, submit_paper
 from tests.office.paperwork.test_corrections import begin
 from tests.office.paperwork.test_pages import PATH, SUBJECT
@@ -25,20 +34,7 @@ pytestmark = pytest.mark.slow
 
 
 def finished_in_word(clerk, path, changes):
-    file = docx.Document(io.BytesIO(clerk.open(f"{path}/file?as=docx").content))
-    for node in file.element.body.xpath(".//w:t"):
-        for old, new in changes.items():
-            node.text = node.text.replace(old, new)
-    file.save(content := io.BytesIO())
-    return content.getvalue()
-
-
-def upload(clerk, path, content):
-    sent = forms_of(clerk.open(path).text)[f"{path}/word"]
-    sent.pop("discard", None)
-    files = {"file": ("van-ban.docx", content)}
-    headers = {"origin": clerk.origin}
-    return clerk.browser.post(f"{path}/word", data=sent, files=files, headers=headers)
+    return edited(clerk.open(f"{path}/file?as=docx").content, changes)
 
 
 def test_title_and_recipients_are_edited_and_the_rest_follows_the_record(backoffice, record):
@@ -100,23 +96,113 @@ def derived(name):
     return derived_values(unit, {"name": name, "first_day": None})
 
 
-def test_a_word_file_becomes_the_paper_and_its_signer_sees_a_changed_figure(backoffice, record):
+def test_a_word_file_is_previewed_and_a_changed_figure_is_settled_before_signing(
+    backoffice, record
+):
     clerk = backoffice.clerk
     record.draft = replace(record.draft, recipients=("Sở Y tế",))
     changes = {"Có 3": "Có 4", "Đề nghị": "Yêu cầu", "Sở Y tế": "Sở Nội vụ", "lấy ý kiến": "họp"}
-    assert upload(clerk, PATH, finished_in_word(clerk, PATH, changes)).is_redirect
-    page = said(clerk, PATH)
-    assert "Hồ sơ: Có 3 phiếu tán thành Bản từ Word: Có 4 phiếu tán thành" in page
+    preview(clerk, PATH, finished_in_word(clerk, PATH, changes))
+    assert clerk.text().count(text("vi", "paperwork.will_be_asked")) == 1
+    assert backoffice.rows(texts, "upload") == []
+    clerk.follow(take(clerk, PATH))
+    [(question, choices)] = questions(clerk).values()
+    assert "Hồ sơ: Có 3 phiếu tán thành. Văn bản: Có 4 phiếu tán thành." in question
+    assert choices == ["record"]
+    clerk.fill_in(f"{PATH}/submit")
+    assert clerk.refusal() == text("vi", "paperwork.unsettled")
+
+    clerk.follow(answer(clerk, PATH, "record"))
     edition = submit_paper(backoffice, SUBJECT)
     assert (edition.title, edition.recipients) == ("kết quả họp", ("Sở Nội vụ", "Lưu: VT"))
-    assert "Yêu cầu <b>thực hiện" in read_pdf(clerk.open(f"{PATH}/file").content)
-    assert "Xem chỗ khác nhau" in said(clerk, PATH)
+    assert "Có 3 phiếu tán thành. Yêu cầu <b>thực hiện" in " ".join(
+        read_pdf(clerk.open(f"{PATH}/file").content).split()
+    )
+    assert text("vi", "paperwork.sign_reworded", count=3) in said(clerk, PATH)
 
-    clerk.fill_in(f"{PATH}/take-back")
-    upload(clerk, PATH, finished_in_word(clerk, PATH, {"Có 4": "Có 3"}))
-    assert "Mọi số liệu của hồ sơ đều có" in said(clerk, PATH)
+
+def test_the_page_says_the_words_are_the_same_only_while_they_are(backoffice, record):
+    clerk, same = backoffice.clerk, text("vi", "paperwork.same_words")
+    assert same not in upload(clerk, PATH, finished_in_word(clerk, PATH, {"Đề nghị": "Xin"}))
+    assert same in upload(clerk, PATH, finished_in_word(clerk, PATH, {"Xin": "Đề nghị"}))
+
+
+def test_lines_that_word_left_alone_follow_the_record(backoffice, record):
+    clerk = backoffice.clerk
+    upload(clerk, PATH, finished_in_word(clerk, PATH, {"Đề nghị": "Yêu cầu"}))
     record.draft = replace(record.draft, facts="Có 2 phiếu tán thành.")
-    assert "Hồ sơ: Có 2 phiếu tán thành" in said(clerk, PATH)
+    assert "Có 2 phiếu tán thành. Yêu cầu" in said(clerk, PATH)
+    assert questions(clerk) == {}
+
+
+def test_an_older_file_keeps_a_colleagues_edit_and_asks_about_a_clash(backoffice, record):
+    clerk = backoffice.clerk
+    record.draft = replace(record.draft, text="Mở đầu bằng lời chào.\nKết thúc ở đây.")
+    file = finished_in_word(clerk, PATH, {"Mở đầu": "Bắt đầu", "ở đây": "tại đây"})
+    clerk.open(f"{PATH}/text")
+    typed = "Mở đầu bằng lời chào.\nÝ của thư ký.\nKết thúc ở chỗ này."
+    clerk.fill_in(f"{PATH}/text", text=typed, title="Tên mới")
+    preview(clerk, PATH, file)
+    take(clerk, PATH)
+    assert clerk.refusal() == text("vi", "paperwork.clash_open")
+    clerk.follow(take(clerk, PATH, clashes="here"))
+    expected = (
+        "Tên mới Có 3 phiếu tán thành. Bắt đầu bằng lời chào. Ý của thư ký. Kết thúc ở chỗ này."
+    )
+    assert expected in clerk.text()
+
+
+def test_a_preview_that_the_paper_has_overtaken_stores_nothing(backoffice, record):
+    clerk = backoffice.clerk
+    preview(clerk, PATH, finished_in_word(clerk, PATH, {"Đề nghị": "Yêu cầu"}))
+    record.draft = replace(record.draft, text="Đề nghị làm ngay.")
+    take(clerk, PATH)
+    assert clerk.refusal() == text("vi", "paperwork.changed_since_preview")
+    assert backoffice.rows(texts, "upload") == []
+
+
+@pytest.mark.parametrize(("kind", "origin"), [("THÔNG BÁO", "another"), ("KẾ HOẠCH", "")])
+def test_another_papers_file_is_refused(backoffice, record, kind, origin):
+    signers = (Signer("chair", "CHỦ TỊCH", "Lê An"),)
+    other = Official(kind=kind, title="Khác", council="HĐND", blocks=blocks_of("Có 3 phiếu."))
+    preview(backoffice.clerk, PATH, official_docx(replace(other, origin=origin, signers=signers)))
+    assert backoffice.clerk.refusal() == text("vi", "paperwork.file_foreign")
+
+
+def test_a_file_without_marks_takes_nothing_unasked(backoffice, record):
+    clerk = backoffice.clerk
+    preview(clerk, PATH, without_marks(finished_in_word(clerk, PATH, {"Đề nghị": "Yêu cầu"})))
+    take(clerk, PATH)
+    assert clerk.refusal() == text("vi", "paperwork.none_ticked")
+    clerk.follow(take(clerk, PATH, all="1"))
+    assert "Yêu cầu" in clerk.text()
+
+
+def test_voted_words_need_a_reason_that_the_signer_sees_and_keep_their_person(backoffice, record):
+    clerk, voted = backoffice.clerk, "Điều 1. Cử ông Lê Văn Tài.\nĐiều 2. Hiệu lực từ 01/02/2027."
+    record.draft = replace(record.draft, text=voted, voted=voted)
+    clerk.open(f"{PATH}/text")
+    clerk.follow(
+        clerk.fill_in(f"{PATH}/text", text=voted.replace("Tài", "Tú").replace("/02", "/03"))
+    )
+    assert [choices for _, choices in questions(clerk).values()] == [["record"], ["record", "keep"]]
+    answer(clerk, PATH, "keep", "record")
+    assert clerk.refusal() == text("vi", "paperwork.reason_needed")
+    clerk.follow(answer(clerk, PATH, "keep", "record", reason="Ghi nhầm tháng"))
+    submit_paper(backoffice, SUBJECT)
+    page = said(clerk, PATH)
+    assert "Cử ông Lê Văn Tài. Điều 2. Hiệu lực từ 01/03/2027" in page
+    assert text("vi", "paperwork.sign_voted", reason="Ghi nhầm tháng") in page
+
+
+def test_a_kept_line_is_asked_about_again_once_it_changes(backoffice, record):
+    clerk = backoffice.clerk
+    for body in ("Sở Y tế", "Sở Nội vụ"):
+        clerk.open(f"{PATH}/text")
+        clerk.follow(clerk.fill_in(f"{PATH}/text", text=f"Giao {body} rà soát."))
+        assert len(questions(clerk)) == 1
+        clerk.follow(answer(clerk, PATH, "keep"))
+        assert questions(clerk) == {}
 
 
 def test_discarding_undoes_all_that_the_files_changed(backoffice, record):
@@ -134,9 +220,8 @@ def test_discarding_undoes_all_that_the_files_changed(backoffice, record):
 
 def test_a_file_that_is_no_word_file_changes_nothing(backoffice, record):
     clerk = backoffice.clerk
-    answer = upload(clerk, PATH, b"%PDF-1.4")
-    assert answer.status_code == 400
-    assert text("vi", "official.not_word") in answer.text
+    assert preview(clerk, PATH, b"%PDF-1.4").status_code == 400
+    assert clerk.refusal() == text("vi", "official.not_word")
     assert "Có 3 phiếu tán thành. Đề nghị" in said(clerk, PATH)
 
 

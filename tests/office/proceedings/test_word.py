@@ -1,8 +1,5 @@
 """A body's paper is finished in Word, and its recipients follow its conclusions."""
 
-import io
-
-import docx
 import pytest
 
 from office.documents.operations import mark_paper_item
@@ -10,10 +7,10 @@ from office.outgoing.recall import recall
 from office.outgoing.tables import outgoing
 from office.paperwork.tables import texts
 from tests.office.meetings.council import LEGAL, STANDING
+from tests.office.paperwork import in_word
 from tests.office.proceedings.test_papers import Clerk, path_of
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(120)]
-DIFFERS = "In 1 line of the Word version, figures differ"
 
 
 @pytest.fixture
@@ -23,37 +20,52 @@ def clerk(office):
 
 
 def upload(clerk, path, changes):
-    file = docx.Document(io.BytesIO(clerk.web.browser.get(f"{path}/file?docx").content))
-    for node in file.element.body.xpath(".//w:t"):
-        for old, new in changes.items():
-            node.text = node.text.replace(old, new)
-    file.save(content := io.BytesIO())
-    clerk.web.open(path)
-    clerk.web.follow(clerk.web.hand_in(f"{path}/word", "bien-ban.docx", content.getvalue()))
-    return clerk.web.text()
+    return in_word.upload(clerk.web, path, in_word.edited(download(clerk, path), changes))
 
 
-def test_minutes_are_finished_in_word_and_the_signer_sees_a_changed_count(clerk, office):
+def download(clerk, path):
+    return clerk.web.browser.get(f"{path}/file?docx").content
+
+
+def test_minutes_are_finished_in_word_but_keep_their_counts(clerk, office):
     number = clerk.council.held(LEGAL)
     path = path_of(number, "minutes")
     clerk.start()
-    clerk.web.open(path)
-    assert clerk.web.hand_in(f"{path}/word", "bien-ban.docx", b"no file of Word").is_client_error
+    assert in_word.preview(clerk.web, path, b"no file of Word").is_client_error
     title = office.meeting(number).session.name
     changes = {
         "(5/5)": "(4/5)",
         "Phòng họp 1": "Phòng họp 1, nhà khách",
         "Thành viên Ban": "Các ủy viên Ban",
     }
-    assert DIFFERS in upload(clerk, path, changes | {title: "Phiên họp bất thường"})
+    assert "cannot be changed" in upload(clerk, path, changes | {title: "Phiên họp bất thường"})
+    assert "still differs" in clerk.post(path, "submit")
+    clerk.web.follow(in_word.answer(clerk.web, path, "keep", "record"))
     assert clerk.post(path, "submit") == ""
     [paper] = clerk.rows(outgoing)
     assert paper.title == "Biên bản phiên họp bất thường"
     assert paper.recipients[0] == "Các ủy viên Ban Pháp chế"
-    assert "nhà khách" in clerk.read(path)
+    assert all(words in clerk.read(path) for words in ("nhà khách", "(5/5)"))
     clerk.web.open(path)
     assert f"{path}#differences" in clerk.web.page  # the note beside the signing steps
     assert f"{path}/word" not in clerk.web.page
+
+
+def test_a_task_that_is_typed_into_a_line_of_the_page_is_asked_about(clerk, office):
+    path = path_of(clerk.council.held(STANDING), "conclusions")
+    clerk.start()
+    assert clerk.post(path, "note", "new", text="Thống nhất kế hoạch") == ""
+    typed = "Giao Sở Xây dựng rà soát.\nXin thông báo để biết./."
+    assert clerk.post(path, "line", "conclusions_end", text=typed) == ""
+    assert "still differs" in clerk.post(path, "submit")
+    clerk.web.open(path)
+    work = [
+        choices for words, choices in in_word.questions(clerk.web).values() if "rà soát" in words
+    ]
+    assert work == [["record", "ask", "keep"]]
+    clerk.web.follow(in_word.answer(clerk.web, path, "record"))
+    assert "rà soát" not in clerk.web.text()
+    assert clerk.post(path, "submit") == ""
 
 
 def test_an_uploaded_notice_names_its_annulled_edition_and_goes_with_a_secret(clerk, office):
@@ -61,7 +73,7 @@ def test_an_uploaded_notice_names_its_annulled_edition_and_goes_with_a_secret(cl
     path = path_of(number, "conclusions")
     clerk.start()
     assert clerk.post(path, "note", "new", text="Đề nghị UBND xã Phú Trầm báo cáo lại") == ""
-    assert "Every figure" in upload(clerk, path, {"báo cáo lại": "báo cáo bằng văn bản"})
+    upload(clerk, path, {"biết, thực hiện": "biết và báo cáo bằng văn bản"})
     first = clerk.issue(path)
     assert "UBND xã Phú Trầm" in first.recipients
     with clerk.change() as tx:

@@ -132,7 +132,8 @@ def test_a_conclusion_becomes_tasks_and_is_followed_until_closed(shop):
     clerk.open(CONCLUSION)
     assert clerk.hand_in(f"{CONCLUSION}/word", "a.docx", b"no").status_code == 400
     word = Official(kind="KẾT LUẬN", title="Về thuốc", council="HĐND", blocks=blocks_of(CONCLUDED))
-    clerk.follow(clerk.hand_in(f"{CONCLUSION}/word", "a.docx", official_docx(word)))
+    clerk.hand_in(f"{CONCLUSION}/word", "a.docx", official_docx(word))
+    clerk.follow(clerk.fill_in(f"{CONCLUSION}/word", all="1"))
     assert clerk.open(f"{CONCLUSION}/file?as=docx").content.startswith(b"PK")
     assert CONCLUSION not in clerk.open("/office/search?q=thiếu+thuốc").text
     with shop.house.office.connect() as connection:

@@ -27,6 +27,7 @@ from office.privacy.redaction import Writer
 from tests.hub.auth.hall import CLERK
 from tests.nghitruong.cli.typed import asked, done, stopped
 from tests.office.official.papers import pages_of
+from tests.office.paperwork.in_word import answer
 from tests.office.paperwork.issuing import issue_paper
 from tests.office.petitions.evaluation.province import DAY, Province
 
@@ -185,7 +186,9 @@ def test_an_erasure_reaches_the_quotes_that_a_report_keeps(province, what):
     path = open_report(clerk)
     edited = docx_with(clerk.open(f"{path}/file?as=docx").content, "mục ván", "mục hết ván")
     clerk.open(path)
-    clerk.follow(clerk.hand_in(f"{path}/word", "bao-cao.docx", edited))
+    clerk.hand_in(f"{path}/word", "bao-cao.docx", edited)
+    clerk.follow(clerk.fill_in(f"{path}/word"))
+    clerk.follow(answer(clerk, path, "keep", "record"))
     issue_paper(house, subject_at(path))
     clerk.open(path)
     clerk.follow(clerk.fill_in(f"{path}/correct"))

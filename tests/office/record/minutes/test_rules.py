@@ -9,9 +9,13 @@ from hub.catalogue import LANGUAGES
 from hub.meeting.base import UserError
 from office.kit.changes import change
 from office.official.document import Paragraph, Picture, Style, Table
-from office.official.files import official_docx, read_blocks
+from office.official.files import official_docx
+from office.official.word.round_trip import returned_in
+from office.paperwork.file_changes import body_changes
+from office.paperwork.word import Taken
 from office.record.drafting import DraftLine, Wording
 from office.record.minutes import margin_notes, operations, paper, word
+from office.record.minutes.handouts import record_export
 from office.record.minutes.queries import minutes_of
 from office.record.minutes.rules import (
     Entry,
@@ -76,42 +80,54 @@ def minutes(office_db, account):
         return minutes_of(connection, account, "vi")
 
 
-def taken_back(office_db, account, blocks):
+def changes_in(connection, target, returned):
+    official = target.load(connection)
+    return body_changes(official.blocks, target.prepare(connection, returned))
+
+
+def taken_back(office_db, account, returned):
+    """Take what a file's preview proposes, and return how many changes that is."""
+    target = word.MinutesTarget(account, "vi", reason="Word")
     with change(office_db, THE_HUB, 1) as tx:
-        now = minutes_of(tx.connection, account, "vi")
-        changes = word.changes_in(tx.connection, account, word.paragraphs_in(blocks))
-        offered, _ = word.proposals(changes, now.entries, account.secret)
-        operations.keep(
-            tx, now, word.selected_changes(offered, set(map(str, range(len(offered))))), "Word"
-        )
-    return len(offered)
+        own = [it for it in changes_in(tx.connection, target, returned) if it.source != "here"]
+        target.store(tx, Taken(own, [], "", ""))
+    return len(own)
 
 
-def test_whatever_is_done_in_word_comes_back_once(office_db, account):
+@pytest.mark.parametrize("has_origin", [True, False])
+def test_whatever_is_done_in_word_comes_back_once(office_db, account, has_origin):
     before = minutes(office_db, account)
-    out = word.record_export(
-        office_db, account, paper.official_of(before, before.entries, "", 0), 0
-    )
-    blocks = read_blocks(official_docx(out))
-    assert taken_back(office_db, account, blocks) == 0
-    blocks.insert(9, blocks.pop(2))
-    blocks[4:5] = [Paragraph("Gõ lại"), Paragraph("Đề mục", Style.HEADING), Paragraph("Thêm")]
-    blocks[12] = replace(blocks[12], bold=(blocks[12].text[:3],))
-    blocks[14:16] = [Table(("A", "B"), (("1", "2"),)), Picture(b"", "")]
-    del blocks[-2]
-    assert taken_back(office_db, account, blocks)
+    out = record_export(office_db, account, paper.official_of(before, before.entries, "", 0), 0)
+    returned = returned_in(official_docx(out if has_origin else replace(out, origin="")))
+    assert taken_back(office_db, account, returned) == 0
+    blocks = returned.blocks
+    free = [at for at, line in enumerate(lines_of(before.entries)) if not line.figures]
+    blocks[free[14]], blocks[free[15]] = Table(("A", "B"), (("1", "2"),)), Picture(b"", "")
+    blocks[free[12]] = replace(blocks[free[12]], bold=(blocks[free[12]].text[:3],))
+    del blocks[free[-2]]
+    typed = [Paragraph("Gõ lại"), Paragraph("Đề mục", Style.HEADING), Paragraph("Thêm")]
+    blocks[free[9] : free[9] + 1] = typed
+    blocks.insert(free[7], blocks.pop(free[2]))
+    assert taken_back(office_db, account, returned)
     after = lines_of(minutes(office_db, account).entries)
     assert [normalize_paragraph(one.paragraph) for one in after] == list(
         map(normalize_paragraph, word.paragraphs_in(blocks))
     )
-    assert taken_back(office_db, account, blocks) == 0
+    assert taken_back(office_db, account, returned) == 0
+
+
+def test_a_count_from_the_journal_cannot_be_changed_or_left_out(office_db, account):
+    now = minutes(office_db, account)
+    entry = next(one for one in now.entries if one.line.figures and one.line.bold)
+    for words in ("", f"{entry.line.text} 3 phiếu.", f"Không {entry.line.text}"):
+        wish = operations.Wish(entry.line.key, Paragraph(words), entry.seen)
+        with change(office_db, THE_HUB, 1) as tx, pytest.raises(UserError, match="counts_fixed"):
+            operations.keep(tx, now, [wish], "r")
 
 
 def test_a_new_line_stays_in_place_when_the_one_above_is_taken_back(office_db, account):
-    first = word.Wish("hand:1", Paragraph("Một"), after="opening")
-    second = word.Wish("hand:2", Paragraph("Hai"), after="hand:1")
-    offered = [word.Proposal(one, "", clash=False) for one in (first, second)]
-    assert [one.after for one in word.selected_changes(offered, {"1"})] == ["opening"]
+    first = operations.Wish("hand:1", Paragraph("Một"), after="opening")
+    second = operations.Wish("hand:2", Paragraph("Hai"), after="hand:1")
     with change(office_db, THE_HUB, 1) as tx:
         operations.keep(tx, minutes_of(tx.connection, account, "vi"), [first, second], "r")
         now = minutes_of(tx.connection, account, "vi")

@@ -29,6 +29,7 @@ from office.registers.books import OUT
 from tests.hub.auth.hall import THE_HUB
 from tests.hub.web.guests import forms_of
 from tests.office.members.council import council, words_of
+from tests.office.paperwork.in_word import take
 from tests.office.record.minutes.desk import (
     BEHIND_DOORS,
     CLOSED,
@@ -120,18 +121,20 @@ def through_word(secretary):
     page(secretary, WORD)
     secretary.hand_in(WORD, "a.docx", file)
     assert "không có thay đổi nào" in secretary.text()
+    page(secretary, WORD)
     assert secretary.hand_in(WORD, "a.docx", b"text").status_code == 400
     secretary.follow(write(secretary, "venue", "Địa điểm: Số 4."))
     page(secretary, WORD)
     secretary.hand_in(WORD, "a.docx", in_word(in_word(file, "Số 3", "Số 5"), "vỗ tay", "đứng dậy"))
     assert "2 thay đổi trong tệp" in secretary.text()
-    assert "cũng đã thay đổi" in secretary.text()
-    assert secretary.fill_in(WORD).status_code == 400
-    secretary.follow(secretary.fill_in(WORD, reason="Chủ tọa sửa"))
+    assert "Cả hai bên đều sửa" in secretary.text()
+    assert take(secretary, MINUTES, "here", reason="").status_code == 400
+    secretary.follow(take(secretary, MINUTES, "here"))
     assert all(words in secretary.text() for words in ("đứng dậy", "Số 4"))
     page(secretary, WORD)
     secretary.hand_in(WORD, "a.docx", in_word(file, "vỗ tay", "vỗ tay to"))
-    secretary.follow(secretary.fill_in(WORD, reason="Chủ tọa sửa", take="0"))
+    secretary.follow(take(secretary, MINUTES, "file"))
+    assert all(words in secretary.text() for words in ("vỗ tay to", "Số 4"))
 
 
 def test_minutes_are_locked_returned_issued_corrected_and_carried_on(office, papers, capsys):
@@ -243,7 +246,7 @@ def test_closed_sittings_and_secrets_stay_out(office, papers, capsys):
     assert len(office.audited(AuditAction.EXPORTED)) == 2
     page(secretary, WORD)
     secretary.hand_in(WORD, "a.docx", file)
-    assert "không phải bản DOCX tải về từ biên bản này" in secretary.refusal()
+    assert "của một văn bản khác" in secretary.refusal()
     with papers.change() as tx:
         enqueue(tx.connection, minutes.EDIT, {"session": 1})
     until_worked(papers)

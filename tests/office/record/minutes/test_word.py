@@ -11,14 +11,16 @@ from lxml import etree
 from msgspec.structs import replace
 from PIL import Image
 
+from hub.meeting.base import UserError
 from office.kit.changes import change
 from office.kit.fingerprints import fingerprint_of
-from office.official.document import Paragraph
+from office.official.document import Paragraph, ReturnedBody
 from office.official.files import official_docx, official_pdf
 from office.official.pictures import compact
 from office.official.word.round_trip import returned_in
 from office.record.archive.akoma import debate_xml
 from office.record.minutes import paper, secrecy, word
+from office.record.minutes.handouts import record_export
 from office.record.minutes.rules import lines_of, mark, normalize_paragraph
 from tests.hub.auth.hall import THE_HUB
 from tests.hub.record.records import everything
@@ -27,7 +29,7 @@ from tests.office.official.papers import pages_of, png, preflight
 from tests.office.official.test_word import saved
 from tests.office.record.accounts import account_of
 from tests.office.record.minutes.desk import MINUTES, MORNING, WORD, page, secretary_of
-from tests.office.record.minutes.test_rules import minutes, taken_back
+from tests.office.record.minutes.test_rules import changes_in, minutes, taken_back
 
 pytestmark = pytest.mark.timeout(240)
 
@@ -71,22 +73,22 @@ def official(office_db, account):
 
 
 def handed_out(office_db, account):
-    return official_docx(word.record_export(office_db, account, official(office_db, account), 0))
+    return official_docx(record_export(office_db, account, official(office_db, account), 0))
 
 
 def take(office_db, account, content):
-    return taken_back(office_db, account, returned_in(content).blocks)
+    return taken_back(office_db, account, returned_in(content))
 
 
 @pytest.mark.both_databases
 def test_what_was_added_goes_out_again_and_comes_back_the_same(office_db, account):
     back = returned_in(enriched(handed_out(office_db, account)))
-    assert (back.lost, taken_back(office_db, account, back.blocks)) == (["colours"], 4)
+    assert (back.lost, taken_back(office_db, account, back)) == (["colours"], 4)
     again = returned_in(handed_out(office_db, account))
     assert [*map(normalize_paragraph, word.paragraphs_in(again.blocks))] == [
         *map(normalize_paragraph, word.paragraphs_in(back.blocks))
     ]
-    assert (again.lost, taken_back(office_db, account, again.blocks)) == ([], 0)
+    assert (again.lost, taken_back(office_db, account, again)) == ([], 0)
     lines = lines_of(minutes(office_db, account).entries)
     line, table, picture, _ = (one for one in lines if one.key.startswith("hand:"))
     assert line.runs[:2] == (("Ghi chú: ghi ", ""), ("ghi", "i"))
@@ -109,15 +111,18 @@ def test_a_secret_takes_its_tables_and_pictures_with_it(office_db, account):
     assert [(one.runs, one.inset) for one in left] == [([], None)] * 4
 
 
-def test_a_file_without_its_keys_is_matched_by_its_text(office_db, account):
+def test_a_file_without_its_keys_is_known_by_its_text_and_assumes_nothing(office_db, account):
     blocks = [replace(one, key="") for one in returned_in(handed_out(office_db, account)).blocks]
-    entries = minutes(office_db, account).entries
     blocks[1:2] = [Paragraph("Dòng mới"), replace(blocks[1], text=f"{blocks[1].text} Thêm.")]
+    target = word.MinutesTarget(account, "vi")
     with office_db.connect() as connection:
-        new, changed = (one for one, _ in word.changes_in(connection, account, blocks, entries))
-        assert (new.after, changed.key) == (entries[0].line.key, entries[1].line.key)
-        with pytest.raises(word.UserError):
-            word.changes_in(connection, account, blocks[:3], entries)
+        found = changes_in(connection, target, ReturnedBody(blocks, []))
+        assert [(one.at, one.old is None, one.source) for one in found] == [
+            (1, True, "unknown"),
+            (1, False, "unknown"),
+        ]
+        with pytest.raises(UserError, match="file_foreign"):
+            changes_in(connection, target, ReturnedBody(blocks[:3], []))
 
 
 def test_files_of_an_earlier_version_keep_their_marks():
@@ -152,7 +157,7 @@ def test_a_way_through_open_document_changes_nothing(office_db, account, tmp_pat
         command = [*office, "--convert-to", kind, name]
         subprocess.run(command, cwd=tmp_path, check=True, capture_output=True, timeout=200)
     back = returned_in((tmp_path / "a.docx").read_bytes())
-    assert (back.lost, taken_back(office_db, account, back.blocks)) == ([], 0)
+    assert (back.lost, taken_back(office_db, account, back)) == ([], 0)
 
 
 @pytest.mark.long

@@ -1,8 +1,5 @@
 """A resolution is finished in Word, and corrected by a letter once it is issued."""
 
-from io import BytesIO
-
-import docx
 import pytest
 
 from hub.meeting.base import UserError
@@ -12,9 +9,10 @@ from office.outgoing import operations
 from office.paperwork.drafts import paper_path
 from office.paperwork.store import last_editions
 from office.record.resolutions.text.extraction import extract_draft
-from office.record.resolutions.text.final_text import Edit, revise_draft
+from office.record.resolutions.text.final_text import Edit, net_changes, revise_draft
 from office.record.resolutions.text.pieces import Piece, parse_blocks
-from office.record.resolutions.text.word_edits import edits_from
+from office.record.resolutions.text.word_edits import edits_from, require_same_people
+from tests.office.paperwork import in_word
 from tests.office.record.resolutions import council
 from tests.office.record.resolutions.council import page_of, settled, sheet
 from tests.office.record.resolutions.test_certifying import SIGNING, printed
@@ -73,7 +71,6 @@ def test_the_edits_give_the_uploaded_text_and_name_its_changed_figures(text, fig
         (parse_blocks(f"{TEXT}\nThông qua ngày 06 tháng 12./."), "line_fixed"),
         (parse_blocks(TEXT), "line_fixed"),
         ([*parse_blocks(TEXT), Picture(b"", "Bản đồ"), CLAUSE.block], "line_fixed"),
-        (parse_blocks(council.SHORT), "file_foreign"),
     ],
 )
 def test_what_no_edit_can_hold_is_refused(blocks, refusal):
@@ -84,21 +81,45 @@ def test_what_no_edit_can_hold_is_refused(blocks, refusal):
 def upload(visitor, item, changes, reason="Sửa lỗi đánh máy"):
     """Download the DOCX, replace words in it, and upload it. Return why it was refused."""
     settled(visitor, page := page_of(item))
-    file = docx.Document(BytesIO(visitor.browser.get(f"{page}/preview?as=docx").content))
-    for node in file.element.body.xpath(".//w:t"):
-        for old, new in changes.items():
-            node.text = node.text.replace(old, new)
-    file.save(content := BytesIO())
-    answer = visitor.hand_in(f"{page}/word", "nq.docx", content.getvalue(), reason=reason)
-    return "" if answer.is_redirect else visitor.refusal()
+    file = in_word.edited(visitor.browser.get(f"{page}/preview?as=docx").content, changes)
+    in_word.preview(visitor, page, file)
+    shown = visitor.text()
+    return (
+        "" if in_word.take(visitor, page, reason=reason).is_redirect else shown + visitor.refusal()
+    )
+
+
+def test_a_person_who_was_voted_on_stays():
+    voted = "Điều 1. Miễn nhiệm ông Lê Văn Tài.\nĐiều 2. Ông Lê Văn Tài bàn giao ở đường Lê Văn Sỹ."
+    require_same_people(voted, voted.replace("Miễn", "Cho miễn").replace("Lê Văn Sỹ", "Lê Lợi"))
+    for written in (voted.replace("Tài", "Tú"), voted.replace("Tài", "Tú", 1), "Điều 1. Bỏ."):
+        with pytest.raises(UserError, match="person_fixed"):
+            require_same_people(voted, written)
+
+
+def test_edits_that_cancel_out_are_no_change():
+    steps = (("a 1", "a 2"), ("b 5", "b 6\nc"), ("a 2", "a 1"), ("b 6", "b 5"))
+    edits = [
+        Edit(number=1, key="k", was=was, text=now, reason="", by="", at=0) for was, now in steps
+    ]
+    assert net_changes(edits) == [("b 5", "b 5\nc")]
+
+
+@pytest.mark.slow
+def test_an_older_file_keeps_an_edit_that_was_made_on_the_page(office, papers, secretary):
+    settled(secretary, page := page_of("aid"))
+    file = secretary.browser.get(f"{page}/preview?as=docx").content
+    assert not upload(secretary, "aid", {"15 ngày": "45 ngày"})
+    in_word.upload(secretary, page, in_word.edited(file, {"Hộ gia đình": "Hộ dân"}))
+    assert all(words in sheet(secretary, "aid") for words in ("45 ngày", "Hộ dân"))
 
 
 @pytest.mark.slow
 def test_changes_in_word_become_edits_that_the_signer_sees(office, papers, secretary):
     before = sheet(secretary, "aid")
-    assert "changes no word" in upload(secretary, "aid", {})
+    assert "makes no new change" in upload(secretary, "aid", {})
     assert upload(secretary, "aid", {"15 ngày": "45 ngày"}, reason=" ")
-    assert "cannot be changed in Word" in upload(secretary, "aid", {"thứ 31": "thứ 32"})
+    assert "come from the journal" in upload(secretary, "aid", {"thứ 31": "thứ 32"})
     assert sheet(secretary, "aid") == before
 
     changes = {"15 ngày": "45 ngày", "Hộ gia đình": "Hộ dân", "Lưu: VT": "Lưu: VT, TH"}
