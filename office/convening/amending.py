@@ -167,7 +167,7 @@ def why_unsendable(connection: Connection, notice: Paper, language: str) -> str:
     edition = notice.edition
     if edition is None or edition.session is None:
         return ""
-    if edition.state in UNISSUED and notice.review.requests:
+    if edition.state in UNISSUED and (notice.review.requests or notice.review.overtaken):
         return text(language, "convening.awaits_issue")
     update = queued_update(connection, edition.id)
     return update.describe(language) if update else ""

@@ -79,7 +79,9 @@ def queued_updates(connection: Connection, *where: ColumnElement[bool]) -> list[
         .order_by(journal_updates.c.paper)
     )
     return [
-        QueuedUpdate(row.paper, row.kind, row.session, row.notation, row.link, _refusal(row.refusal))
+        QueuedUpdate(
+            row.paper, row.kind, row.session, row.notation, row.link, _refusal(row.refusal)
+        )
         for row in connection.execute(query)
     ]
 

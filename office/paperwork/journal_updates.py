@@ -18,7 +18,6 @@ from hub.auth import accounts
 from hub.auth.audit import ActingUser
 from hub.clock import localtime, machine_time
 from hub.meeting.base import Command, CommandContext, UserError
-from hub.meeting.people import Role
 from hub.meeting.sitting.schedule import Schedule
 from hub.record.sketch import sketch_in
 from hub.web.users import OPEN_SECONDS
@@ -35,6 +34,7 @@ if TYPE_CHECKING:
 
     from sqlalchemy import Connection, Engine
 
+    from hub.meeting.people import Role
     from hub.meeting.state.meeting import Meeting
     from hub.settings import Settings
     from hub.web.users import Site
@@ -147,7 +147,9 @@ class JournalUpdater:
             return
         try:
             self._send(update, edition, requests, requesters)
-            self._finish(update, edition, next((one.by for one in requests.values()), edition.owner))
+            self._finish(
+                update, edition, next((one.by for one in requests.values()), edition.owner)
+            )
         except UserError as error:
             if error.reason not in (*TRANSIENT, "nothing_changed"):
                 self._store_refusal(update.paper, error)

@@ -6,7 +6,17 @@ from office.kit.rights.groups import LEADERS, OFFICE
 from office.kit.slice import Page, Slice
 from office.official.inline_styles import cells_of
 from office.outgoing.operations import CORRECTION
-from office.paperwork import corrections, drawing, edit_views, journal_queue, review, secrecy, store, views, word
+from office.paperwork import (
+    corrections,
+    drawing,
+    edit_views,
+    journal_queue,
+    review,
+    secrecy,
+    store,
+    views,
+    word,
+)
 from office.paperwork.drafts import PATH, paper_path
 
 ONE = f"{PATH}/{{kind}}/{{key}}"

@@ -1,0 +1,176 @@
+"""A notice asks for another venue or opening, and the session and its letters follow its issue."""
+
+from datetime import date
+
+import pytest
+
+from hub.auth.service import Door
+from office.convening.tables import issues
+from office.official.texts import dated
+from office.outgoing import operations
+from office.paperwork.store import get_edition
+from office.paperwork.tables import journal_updates
+from tests.days import day_ahead
+from tests.office.convening.test_views import NOTICE, OWN, opened, page
+from tests.office.documents.papers import papers_in
+from tests.office.members.council import enclosed, give_addresses, invitation_in, words_of
+from tests.office.paperwork.in_word import answer, edited, upload
+from tests.office.proceedings.test_papers import wait_for
+from tests.office.secretariat import ONE, read_pdf
+
+pytestmark = [pytest.mark.slow, pytest.mark.timeout(240)]
+
+PAPER = "/office/papers/convening/1"
+OLD, NEW = "Số 1, Trầm Hương", "Nhà khách Hoa Sen"
+OUTDATED = "đã thay đổi sau khi"
+
+
+def spoken(days):
+    return dated(date.fromisoformat(day_ahead(days)))
+
+
+def ask(clerk, changes, path=PAPER, **values):
+    upload(clerk, path, edited(clerk.browser.get(f"{path}/file?as=docx").content, changes))
+    return answer(clerk, path, "ask", "record", **values)
+
+
+def submit(clerk, path=PAPER):
+    page(clerk, path)
+    clerk.follow(clerk.fill_in(f"{path}/submit", other_signer="Lý Minh Đạt"))
+
+
+def take_number(clerk, id):
+    return clerk.send(f"/office/outgoing/{id}/do/number")
+
+
+def file_scan(office, id):
+    with papers_in(office.hub.data) as papers, papers.change() as tx:
+        operations.issue_scan(tx, id, get_edition(tx.connection, id).pdf)
+
+
+def issue(office, clerk, id, path=PAPER):
+    submit(clerk, path)
+    clerk.follow(take_number(clerk, id))
+    file_scan(office, id)
+    wait_for(lambda: not rows(office, journal_updates))
+
+
+def rows(office, table):
+    with office.tables() as engine, engine.connect() as connection:
+        return connection.execute(table.select()).all()
+
+
+def send(clerk):
+    page(clerk, NOTICE)
+    return clerk.send(NOTICE)
+
+
+def set_venue(clerk, venue):
+    page(clerk, f"{ONE}/details")
+    clerk.follow(clerk.fill_in(f"{ONE}/details", venue=venue))
+
+
+def timetable(office):
+    return [(one.starts, one.ends) for one in office.meeting().sittings.values()]
+
+
+def test_mail_calendar_page_and_attachment_follow_a_notice_and_its_correction(office, postbox):
+    clerk = opened(office, **postbox.settings)
+    delegate = office.visitor("A5", Door.SEAT)
+    with papers_in(office.hub.data) as papers:
+        give_addresses(papers.office, "A5")
+
+    def check_letters(path, venue, former, hour, days):
+        assert OUTDATED not in page(clerk, path) + page(clerk, NOTICE)
+        signed = " ".join(read_pdf(clerk.browser.get(f"{path}/file").content, "-raw").split())
+        clerk.follow(send(clerk))
+        mail = postbox.take(1)["A5"]
+        opening = f"{hour.replace(':', ' giờ ')} {spoken(days)}"
+        letter, copy = mail.get_body().get_content(), words_of(enclosed(mail, ".docx"))
+        for words in (signed, letter, copy, page(delegate, OWN)):
+            assert (venue in words, former in words, opening in words) == (True, False, True)
+        event = invitation_in(mail)
+        assert (event["LOCATION"], event["DTSTART"]) == (venue, f"{day_ahead(days)[5:]} {hour}")
+
+    before = office.meeting()
+    assert ask(clerk, {OLD: NEW, "lúc 08 giờ 00": "lúc 07 giờ 30"}).status_code == 303
+    copy = words_of(clerk.browser.get(f"{NOTICE}/file?person=A4").content)
+    assert (OLD in copy, NEW in copy, "07 giờ 30" in copy) == (True, False, False)
+    submit(clerk)
+    assert send(clerk).status_code == 400
+    assert "chỉ có hiệu lực khi ban hành" in clerk.refusal()
+    assert NEW not in words_of(clerk.browser.get(f"{NOTICE}/file?person=A4").content)
+    page(clerk, PAPER)
+    clerk.follow(clerk.send(f"{PAPER}/take-back", seen="1"))
+    assert (office.meeting(), rows(office, journal_updates)) == (before, [])
+
+    issue(office, clerk, 2)
+    day = day_ahead(25)
+    assert timetable(office) == [(f"{day}T07:30", f"{day}T11:30"), (f"{day}T14:00", f"{day}T17:00")]
+    check_letters(PAPER, NEW, OLD, "07:30", 25)
+
+    page(clerk, PAPER)
+    correction = clerk.follow(clerk.send(f"{PAPER}/correct"))
+    changes = {NEW: "Hội trường Lớn", f"30 {spoken(25)}": f"30 {spoken(27)}"}
+    assert ask(clerk, changes, correction).status_code == 303
+    assert office.meeting().session.venue == NEW
+    issue(office, clerk, 3, correction)
+    day = day_ahead(27)
+    assert timetable(office) == [(f"{day}T07:30", f"{day}T11:30"), (f"{day}T14:00", f"{day}T17:00")]
+    check_letters(correction, "Hội trường Lớn", NEW, "07:30", 27)
+
+
+def test_a_venue_that_was_changed_meanwhile_stops_the_number_and_the_letters(office):
+    clerk = opened(office)
+    ask(clerk, {OLD: NEW})
+    submit(clerk)
+    set_venue(clerk, "Hội trường Lớn")
+    page(clerk, PAPER)
+    assert take_number(clerk, 1).status_code == 400
+    assert "hồ sơ vừa đổi khác đi" in clerk.text()
+    set_venue(clerk, OLD)
+    page(clerk, PAPER)
+    clerk.follow(take_number(clerk, 1))
+    set_venue(clerk, "Hội trường Lớn")  # while the scan is awaited
+    assert send(clerk).status_code == 400
+    file_scan(office, 1)
+    wait_for(lambda: rows(office, journal_updates)[0].refusal)
+    assert office.meeting().session.venue == "Hội trường Lớn"
+
+    def check_pages(words):
+        for path in (PAPER, NOTICE, "/office"):
+            assert words in page(clerk, path), path
+        assert send(clerk).status_code == 400
+        assert words in clerk.refusal()
+        assert rows(office, issues) == []
+
+    check_pages("Trước đó đã có người sửa hồ sơ khác đi")
+    with office.tables() as engine, engine.begin() as connection:  # as before the hub's first try
+        connection.execute(journal_updates.update().values(refusal=""))
+    check_pages("đang chờ ghi vào hồ sơ")
+    set_venue(clerk, OLD)
+    wait_for(lambda: not rows(office, journal_updates))
+    assert office.meeting().session.venue == NEW
+    assert send(clerk).status_code == 303
+
+
+def test_values_that_the_session_cannot_take_are_refused_at_once(office):
+    clerk = opened(office)
+    ask(clerk, {"lúc 08 giờ 00": "lúc 12 giờ 00"})
+    assert "kết thúc" in clerk.refusal().lower()
+    answer(clerk, PAPER, "ask", hour="15:00")
+    assert "một buổi họp khác sẽ diễn ra trước" in clerk.refusal()
+    answer(clerk, PAPER, "ask", hour="08:00", day=f"{date.fromisoformat(day_ahead(-3)):%d/%m/%Y}")
+    assert "không thể trước ngày ký" in clerk.refusal()
+
+
+def test_a_notice_that_only_takes_a_number_does_not_make_its_drafts_requests(office):
+    clerk = opened(office)
+    ask(clerk, {OLD: NEW})
+    page(clerk, NOTICE)
+    clerk.follow(clerk.send(f"{NOTICE}/number"))
+    clerk.follow(take_number(clerk, 1))
+    assert rows(office, journal_updates) == []
+    assert send(clerk).status_code == 303
+    assert NEW not in str(rows(office, issues)[0].summons)
+    assert office.meeting().session.venue == OLD
