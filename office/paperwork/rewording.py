@@ -157,7 +157,8 @@ class _Rewording:
         """Judge the replacement of the tokens from `a` to `b`, which touches a fact."""
         adds_specific = any(token.is_specific for token in added)
         if self.is_text:  # a proposed text may leave a fact out, but not give another
-            is_inside = fact.start <= a and b <= fact.end and bool(added)
+            is_inside = bool(added) and fact.start <= a and b <= fact.end
+            is_inside &= b - a < fact.end - fact.start
             is_other = fact.exact and (adds_specific or is_inside)
             return Severity.CHANGED if is_other else Severity.UNCLEAR
         # A name's second word is mostly in lower case: "Sở Tài chính".

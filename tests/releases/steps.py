@@ -153,14 +153,7 @@ def finish_in_word(office, kind, old, new, edit_more=None):
     visitor.page = visitor.browser.post(action, data=data, files=files, headers=headers).text
     answer = in_word.take(visitor, page)
     assert answer.is_redirect, visitor.refusal()
-    keep_words(visitor, page)
-
-
-def keep_words(visitor, page):
-    """Keep what was written wherever a paper's page asks, or else take the record's words."""
-    open_page(visitor, page)
-    if in_word.questions(visitor):
-        assert in_word.answer(visitor, page, "keep", "record", reason=in_word.REASON).is_redirect
+    in_word.keep_words(visitor, page)
 
 
 def submit(office, kind, **fields):

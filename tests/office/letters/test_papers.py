@@ -18,7 +18,7 @@ from tests.hub.auth.hall import THE_HUB
 from tests.office.letters.counter import PATH, WHY, WRITER, did, permit, receive
 from tests.office.letters.test_identity import written
 from tests.office.members.council import words_of
-from tests.office.paperwork.in_word import questions
+from tests.office.paperwork.in_word import answer, keep_words, questions
 from tests.office.registers import desk
 from tests.office.registers.desk import fill, read
 
@@ -70,6 +70,9 @@ def test_a_paper_is_edited_numbered_and_corrected(backoffice):
     assert backoffice.rows(outgoing, "title", "signer", "recipients") == [entry]
     clerk.open(f"{PAGE}/text")
     stale = clerk.page
+    desk.do(clerk, 1, "number")  # the new text leaves out the deadline
+    assert backoffice.rows(outgoing, "notation") == [("",)]
+    keep_words(clerk, PAGE)
     desk.do(clerk, 1, "number")
     clerk.page = stale
     assert clerk.fill_in(f"{PAGE}/text", text="Muộn.").status_code == 400
@@ -77,6 +80,7 @@ def test_a_paper_is_edited_numbered_and_corrected(backoffice):
     clerk.open(PAGE)
     clerk.follow(clerk.fill_in(f"{PAGE}/correct"))
     clerk.follow(fill(clerk, "/office/papers/letter-step/2/text", text="Đề nghị trả lời sớm."))
+    keep_words(clerk, "/office/papers/letter-step/2")
     desk.do(clerk, 2, "number")
     for said in ("02/PC-HĐND", "01/PC-HĐND", "trả lời sớm", "Kính gửi: Sở Y tế"):
         assert said in printed(clerk, 2)
@@ -168,3 +172,27 @@ def test_only_a_step_with_a_paper_has_a_page(backoffice, key):
     did(clerk, 1, "transfer", body="Sở Y tế", **SIGNED)
     did(clerk, 1, "answer", text="Đã cấp.")
     assert clerk.open(f"/office/papers/letter-step/{key}").status_code == 404
+
+
+def test_a_title_before_the_writers_name_keeps_her_address(backoffice):
+    clerk = backoffice.clerk
+    receive(clerk)
+    did(clerk, 1, "transfer", body="Sở Y tế", **SIGNED)
+    clerk.follow(upload(clerk, f"của {WRITER['name']}", f"của bà {WRITER['name']}"))
+    assert f"của bà {CALLED}" in printed(clerk)
+    assert (questions(clerk), traces(backoffice)) == ({}, [])
+
+
+def test_a_transfer_goes_to_another_body_only_when_its_slip_is_issued(backoffice):
+    clerk = backoffice.clerk
+    receive(clerk)
+    did(clerk, 1, "transfer", body="Sở Y tế", **SIGNED)
+    clerk.follow(upload(clerk, "Kính gửi: Sở Y tế", "Kính gửi: Sở Nội vụ"))
+    clerk.follow(answer(clerk, PAGE, "ask", "record"))
+    assert questions(clerk) == {}
+    assert "Sở Y tế" not in printed(clerk)
+    assert backoffice.rows(letters, "body") == [("Sở Y tế",)]
+    desk.do(clerk, 1, "number")
+    assert backoffice.rows(letters, "body") == [("Sở Nội vụ",)]
+    assert backoffice.rows(outgoing, "recipients")[0][0][0] == "Sở Nội vụ"
+    assert "chuyển đơn đến Sở Nội vụ" in printed(clerk)

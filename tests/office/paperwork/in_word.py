@@ -85,7 +85,7 @@ def questions(visitor):
     found = {}
     for box in html.fromstring(visitor.page).xpath("//form[@id='settle']//fieldset[.//input]"):
         radios = box.xpath(".//input[@type='radio']")
-        text = " ".join(box.text_content().split())
+        text = " ".join(" ".join(part.text_content() for part in box).split())
         found[radios[0].name.removeprefix("answer:")] = text, [it.get("value") for it in radios]
     return found
 
@@ -104,3 +104,10 @@ def answer(visitor, page, *choices, **values):
     data |= {name: values[key] for name in data if (key := name.rpartition(":")[2]) in values}
     headers = {"origin": visitor.origin}
     return visitor._keep(visitor.browser.post(form.action, data=data, headers=headers))
+
+
+def keep_words(visitor, page):
+    """Keep what was written wherever a paper's page asks, or else take the record's words."""
+    visitor.open(page)
+    if questions(visitor):
+        visitor.follow(answer(visitor, page, "keep", "record", reason=REASON))

@@ -8,6 +8,7 @@ from office.outgoing.series import next_number
 from office.paperwork.drafts import paper_path
 from office.paperwork.store import last_editions
 from tests.hub.auth.hall import CLERK
+from tests.office.paperwork.in_word import keep_words
 
 
 def last_edition(house, subject):
@@ -20,6 +21,7 @@ def submit_paper(house, subject, visitor=None):
     visitor, path = visitor or house.clerk, paper_path(subject)
     assert visitor.open(path).status_code == 200
     typed = {} if '<select id="signer"' in visitor.page else {"signer": "Hồ Văn Ký"}
+    keep_words(visitor, path)
     assert visitor.fill_in(f"{path}/submit", **typed).status_code == 303, visitor.refusal()
     return last_edition(house, subject)
 

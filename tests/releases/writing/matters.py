@@ -25,6 +25,7 @@ from office.tasks.tables import tasks as task_table
 from office.written_questions import operations as questions
 from office.written_questions.rules import Question, Ruling
 from tests.office.legal_review import samples
+from tests.office.paperwork.in_word import keep_words
 from tests.office.record.archive.issued import DRAFT
 from tests.releases.writing import signing
 from tests.releases.writing.sessions import (
@@ -59,7 +60,7 @@ def prepare(office):
 
 def submit_worded(office, path):
     """Submit a paper of `office.paperwork` to its first proposed signer, or to a typed one."""
-    office.clerk.open(path)
+    keep_words(office.clerk, path)
     typed = {} if '<select id="signer"' in office.clerk.page else {"signer": "Hồ Văn Ký"}
     office.send(path, f"{path}/submit", **typed)
 

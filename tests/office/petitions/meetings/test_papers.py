@@ -2,6 +2,8 @@
 
 import pytest
 
+from office.petitions.tables import meetings
+from tests.office.paperwork.in_word import answer, edited, upload
 from tests.office.paperwork.issuing import issue_paper
 from tests.office.petitions.meetings.planning import ONE, add_communes, plan
 from tests.office.secretariat import read_pdf
@@ -27,3 +29,19 @@ def test_a_moved_meetings_copy_has_no_number_until_it_is_corrected(backoffice):
     clerk.follow(clerk.send(f"{PAPER}/correct"))
     issue_paper(backoffice, "correction:1")
     assert all(words in copy() for words in ("02/GM-HĐND", "mời số 01/GM-HĐND", "Thôn 7", "Có xe"))
+
+
+@pytest.mark.slow
+def test_a_venue_that_was_changed_in_word_moves_the_meeting_at_issue(backoffice):
+    add_communes(backoffice.office)
+    plan(clerk := backoffice.clerk, day="10/12/2026", venue="Thôn 3")
+    file = clerk.open(f"{PAPER}/file?as=docx").content
+    upload(clerk, PAPER, edited(file, {"Thôn 3": "Nhà văn hóa thôn 7"}))
+    clerk.follow(answer(clerk, PAPER, "ask"))
+    assert "Địa điểm: Thôn 3 → Nhà văn hóa thôn 7" in clerk.text()
+    assert backoffice.rows(meetings, "venue") == [("Thôn 3",)]
+    assert "Thôn 3" in read_pdf(clerk.open(f"{ONE}/files/giay-moi.pdf").content)
+    issue_paper(backoffice, "voter-meeting:1")
+    assert backoffice.rows(meetings, "venue") == [("Nhà văn hóa thôn 7",)]
+    copy = " ".join(read_pdf(clerk.open(f"{ONE}/files/giay-moi.pdf").content).split())
+    assert all(words in copy for words in ("01/GM-HĐND", "Nhà văn hóa thôn 7"))

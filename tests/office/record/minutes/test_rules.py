@@ -102,12 +102,12 @@ def test_whatever_is_done_in_word_comes_back_once(office_db, account, has_origin
     assert taken_back(office_db, account, returned) == 0
     blocks = returned.blocks
     free = [at for at, line in enumerate(lines_of(before.entries)) if not line.figures]
-    blocks[free[14]], blocks[free[15]] = Table(("A", "B"), (("1", "2"),)), Picture(b"", "")
-    blocks[free[12]] = replace(blocks[free[12]], bold=(blocks[free[12]].text[:3],))
+    blocks[free[-3]], blocks[free[-4]] = Table(("A", "B"), (("1", "2"),)), Picture(b"", "")
+    blocks[free[-5]] = replace(blocks[free[-5]], bold=(blocks[free[-5]].text[:3],))
     del blocks[free[-2]]
     typed = [Paragraph("Gõ lại"), Paragraph("Đề mục", Style.HEADING), Paragraph("Thêm")]
-    blocks[free[9] : free[9] + 1] = typed
-    blocks.insert(free[7], blocks.pop(free[2]))
+    blocks[free[5] : free[5] + 1] = typed
+    blocks.insert(free[4], blocks.pop(free[2]))
     assert taken_back(office_db, account, returned)
     after = lines_of(minutes(office_db, account).entries)
     assert [normalize_paragraph(one.paragraph) for one in after] == list(

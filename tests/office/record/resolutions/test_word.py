@@ -111,7 +111,9 @@ def test_an_older_file_keeps_an_edit_that_was_made_on_the_page(office, papers, s
     file = secretary.browser.get(f"{page}/preview?as=docx").content
     assert not upload(secretary, "aid", {"15 ngày": "45 ngày"})
     in_word.upload(secretary, page, in_word.edited(file, {"Hộ gia đình": "Hộ dân"}))
-    assert all(words in sheet(secretary, "aid") for words in ("45 ngày", "Hộ dân"))
+    assert all(
+        words in " ".join(sheet(secretary, "aid").values()) for words in ("45 ngày", "Hộ dân")
+    )
 
 
 @pytest.mark.slow
