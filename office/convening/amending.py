@@ -15,7 +15,6 @@ from office.convening.queries import SUBJECT
 from office.convening.rules import events_of
 from office.official.marks import plain_text
 from office.official.texts import dated
-from office.outgoing.operations import UNISSUED
 from office.paperwork.corrections import first_subject
 from office.paperwork.drafts import RecordField, say
 from office.paperwork.journal_queue import queue_update, queued_update
@@ -157,17 +156,13 @@ def check_signing(office: Engine, settings: Settings, paper: int) -> None:
 
 def issued(tx: Change, paper: Row[Any]) -> None:
     mail.take_number(tx, paper)
-    # A notice that only took its number has no session, and none of its draft's words.
     if paper.session and _is_notice(tx.connection, paper.subject):
         queue_update(tx, paper, SESSION.name)
 
 
 def why_unsendable(connection: Connection, notice: Paper, language: str) -> str:
-    """Say why no letter may go out: it would tell other values than the signed notice."""
-    edition = notice.edition
-    if edition is None or edition.session is None:
-        return ""
-    if edition.state in UNISSUED and (notice.review.requests or notice.review.overtaken):
+    """Say why a notice must not go out: its letters would tell other values than its paper."""
+    if notice.stored.answers and (notice.review.requests or notice.review.overtaken):
         return text(language, "convening.awaits_issue")
-    update = queued_update(connection, edition.id)
+    update = queued_update(connection, notice.edition.id) if notice.edition else None
     return update.describe(language) if update else ""

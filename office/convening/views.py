@@ -97,9 +97,7 @@ def send(request: PageRequest) -> Response:
             context = get_session(request)
         with change(request.site.office, request.acting_user, request.now) as tx:
             summons = _required(tx.connection, request, context)
-            notice = paper_of(tx.connection, context.number, summons)
-            if reason := why_unsendable(tx.connection, notice, request.user.language):
-                raise UserError("convening.not_sent_yet", reason=reason)
+            _require_sendable(tx.connection, request, context, summons)
             require_unchanged(request, summons)
             if summons.last_day < today:
                 raise UserError("convening.over")
@@ -120,6 +118,7 @@ def register(request: PageRequest) -> Response:
     try:
         with change(request.site.office, request.acting_user, request.now) as tx:
             summons = _required(tx.connection, request, context)
+            _require_sendable(tx.connection, request, context, summons)
             registration.refuse_blanks(request.user.language, summons.blanks)
             proposed = queries.load_details(tx.connection, context.number, context.meeting)
             mail.keep_details(tx, context.number, proposed)
@@ -264,6 +263,14 @@ def _required(connection: Connection, request: PageRequest, context: SessionCont
     if summons is None:
         raise UserError("convening.unready")
     return summons
+
+
+def _require_sendable(
+    connection: Connection, request: PageRequest, context: SessionContext, summons: Summons
+) -> None:
+    notice = paper_of(connection, context.number, summons)
+    if why := why_unsendable(connection, notice, request.user.language):
+        raise UserError("convening.not_sent_yet", why=why)
 
 
 def _before_sending(

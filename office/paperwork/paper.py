@@ -216,11 +216,11 @@ class Paper:
         An outdated edition gives way to a draft, and so does one whose changes of the record have
         not been made yet. That draft keeps only the edits that agree with the record.
         """
-        is_current = not (self.outdated or self.withheld or self.recorded)
+        is_current = not (self.outdated or self.withheld or self.recorded or self.only_entered)
         if self.locked and is_current:
             return self
         stored = self.stored
-        if self.locked and not self.recorded:
+        if self.locked and not (self.recorded or self.only_entered):
             stored = msgspec.structs.replace(stored, upload="")
         now = replace(self, draft=self.recorded or self.draft, recorded=None, stored=stored)
         now = replace(now, edition=None) if self.locked else now

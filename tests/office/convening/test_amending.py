@@ -164,13 +164,22 @@ def test_values_that_the_session_cannot_take_are_refused_at_once(office):
     assert "không thể trước ngày ký" in clerk.refusal()
 
 
-def test_a_notice_that_only_takes_a_number_does_not_make_its_drafts_requests(office):
+def test_a_notice_that_is_never_submitted_goes_out_only_with_the_sessions_venue(office):
     clerk = opened(office)
+    page(clerk, NOTICE)
+    shown_before = clerk.page
     ask(clerk, {OLD: NEW})
+    for action in (NOTICE, f"{NOTICE}/number"):
+        clerk.page = shown_before
+        assert clerk.send(action).status_code == 400
+        assert "chỉ có hiệu lực khi ban hành" in clerk.refusal()
+    page(clerk, PAPER)
+    clerk.follow(clerk.send(f"{PAPER}/settle", withdraw="venue"))
+    content = clerk.browser.get(f"{PAPER}/file?as=docx").content
+    upload(clerk, PAPER, edited(content, {OLD: NEW}))  # and the question is left open
     page(clerk, NOTICE)
     clerk.follow(clerk.send(f"{NOTICE}/number"))
     clerk.follow(take_number(clerk, 1))
-    assert rows(office, journal_updates) == []
     assert send(clerk).status_code == 303
     assert NEW not in str(rows(office, issues)[0].summons)
     assert office.meeting().session.venue == OLD
