@@ -7,23 +7,26 @@ from collections import Counter
 from dataclasses import dataclass
 from difflib import SequenceMatcher
 from functools import cached_property
+from itertools import zip_longest
 from typing import TYPE_CHECKING
 
 from msgspec import Struct
 
 from office.kit.fingerprints import fingerprint_of
+from office.official.addressees import addressees_in
 from office.official.document import Block, Paragraph, Picture
 from office.official.inline_styles import display_block
 from office.official.marks import format_mark, plain_text
 from office.paperwork.facts import RecordLine, Rule, facts_in
 from office.paperwork.pairing import between, likeness, similar_pairs
 from office.paperwork.rewording import Severity, gives_work, judge, tells_of_a_count
-from office.paperwork.tokens import find_run, keys_of, people_in, tokenize
+from office.paperwork.tokens import NUMBERING, find_run, keys_of, people_in, tokenize
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterator, Sequence
 
 LEAST_ALIKE = 0.3  # for one line to count as another's new wording
+BARELY_ALIKE = 0.12  # for that, where no better line is near
 SECOND_VERSION = 0.5  # for a new line to seem to repeat one of the record
 _PLACE = re.compile(r"(?i)địa điểm|hội trường|phòng họp|trụ sở")
 
@@ -91,7 +94,10 @@ class Comparison:
         missing = (one for one in self.differences if one.part == "recipients" and one.id in ids)
         added = (name for name in proposed if name not in former)
         names = dict.fromkeys((*added, *(one.recorded for one in missing), *written))
-        return [name for name in names if name in proposed or name not in former]
+        # "Như trên" made recipients of the addressees, and so they go with a restored salutation.
+        undone = (Paragraph(one.written) for one in self.differences if one.id in ids)
+        gone = {*former, *(name for line in undone for name in addressees_in(line))}
+        return [name for name in names if name in proposed or name not in gone]
 
     @cached_property
     def _quoted(self) -> list[str]:
@@ -120,6 +126,9 @@ class Comparison:
             if all(find_run(other, keys) is None for other in listed):
                 severity = Severity.CHANGED if self._is_bound(name) else Severity.WORDING
                 yield Difference(severity, name, "", "recipients")
+        for name in written:
+            if name not in proposed and not name.startswith("Lưu"):
+                yield Difference(Severity.WORDING, "", name, "recipients")
 
     def _is_bound(self, name: str) -> bool:
         keys = keys_of(name)
@@ -176,11 +185,7 @@ class Comparison:
                 _absorb(groups[number - 1], loose_old, loose_new, old, new, 0)
             if number < len(groups):
                 _absorb(groups[number], loose_old, loose_new, old, new, -1)
-            if len(loose_old) == len(loose_new):  # each was typed over
-                result += [_Group([a], [b], 0) for a, b in zip(loose_old, loose_new, strict=True)]
-            else:
-                result += [_Group([a], [], 0) for a in loose_old]
-                result += [_Group([], [b], 0) for b in loose_new]
+            result += _typed_over(loose_old, loose_new, old, new)
             result += groups[number : number + 1]
         placed = []
         for group in reversed(result):
@@ -219,6 +224,10 @@ class Comparison:
             return Severity.VOTED
         if gives_work(written):
             return Severity.WORK
+        neighbours = self.record[max(0, gap.start - 1) : gap.stop + 1]
+        in_list = any(it.rule is not Rule.TEXT and _is_list_item(it.text) for it in neighbours)
+        if in_list and _is_list_item(written):
+            return Severity.UNCLEAR
         tokens = tokenize(written)
         words = {token.key for token in tokens}
         is_appointment = _PLACE.search(written) or any(t.kind in ("date", "time") for t in tokens)
@@ -231,6 +240,23 @@ class Comparison:
             if repeats or (line.rule is Rule.COUNT and tells_of_a_count(written)):
                 return Severity.UNCLEAR
         return Severity.WORDING
+
+
+def _typed_over(
+    loose_old: list[int], loose_new: list[int], old: Sequence[set[str]], new: Sequence[set[str]]
+) -> Iterator[_Group]:
+    """Group the lines that are hardly alike: by any shared word, and then by their places."""
+    pairs = similar_pairs([old[a] for a in loose_old], [new[b] for b in loose_new], BARELY_ALIKE)
+    for (olds, news), pair in zip_longest(between(pairs, len(loose_old), len(loose_new)), pairs):
+        if len(olds) == len(news):
+            yield from (
+                _Group([loose_old[a]], [loose_new[b]], 0) for a, b in zip(olds, news, strict=True)
+            )
+        else:
+            yield from (_Group([loose_old[a]], [], 0) for a in olds)
+            yield from (_Group([], [loose_new[b]], 0) for b in news)
+        if pair:
+            yield _Group([loose_old[pair[0]]], [loose_new[pair[1]]], 0)
 
 
 def _absorb(
@@ -263,6 +289,10 @@ def _comparable(block: Block) -> str:
     if isinstance(display_block(block), Picture):
         return format_mark(block)
     return plain_text(block).removesuffix("./.").rstrip(".;,")
+
+
+def _is_list_item(line: str) -> bool:
+    return bool(NUMBERING.match(line)) and not line.isupper()
 
 
 def _specifics(line: str) -> set[str]:

@@ -82,7 +82,7 @@ def facts_in(line: RecordLine, tokens: Sequence[Token], quoted: Iterable[str]) -
     for name, start, end in values:
         inside = [at for at, token in enumerate(tokens) if token.start < end and token.end > start]
         exact = name not in _PROSE and len(inside) <= _LONGEST_VALUE
-        if inside and (exact or not is_text):
+        if inside and not (is_text and name in _PROSE):
             facts.append(Fact(inside[0], inside[-1] + 1, exact))
     return facts
 

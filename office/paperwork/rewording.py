@@ -25,6 +25,7 @@ _COUNTED = frozenset(
 _LIST_WORDS = frozenset(canonical_words("và hoặc cùng").split())
 # Words that follow a name or a figure without being a part of it.
 _FILLERS = frozenset(canonical_words("đã sẽ đang vừa cũng xin trân kính là có được để nay").split())
+_TITLES = frozenset(map(canonical_words, ("ông", "bà", "ông bà", "đồng chí")))
 _ASSIGNING = re.compile(
     r"\b(giao|yêu cầu|đề nghị|phân công|kiến nghị|chủ trì|trách nhiệm|phải)\b", re.IGNORECASE
 )
@@ -132,7 +133,7 @@ class _Rewording:
         is_reordered = self._keeps_all_facts()
         matcher = SequenceMatcher(None, self.old_keys, self.new_keys, len(self.old) > 2000)
         for how, a, b, c, d in matcher.get_opcodes():
-            if how == "equal":
+            if how == "equal" or (how == "insert" and " ".join(self.new_keys[c:d]) in _TITLES):
                 continue
             touched = [fact for fact in self.facts if fact.start < b and a < fact.end]
             if touched and is_reordered:

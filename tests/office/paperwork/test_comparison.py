@@ -115,7 +115,21 @@ def test_a_moved_line_is_one_question_and_goes_back():
 
 def test_a_body_that_gets_work_stays_among_the_recipients():
     lists = ("Sở Y tế", "Báo Hương Giang"), ("Sở Nội vụ",)
-    assert severities(TASK, Rule.TASK, TASK, recipients=lists) == ["CHANGED", "WORDING"]
+    assert severities(TASK, Rule.TASK, TASK, recipients=lists) == ["CHANGED", *["WORDING"] * 2]
+
+
+def test_the_recipient_that_a_changed_salutation_made_goes_with_it():
+    lists = ("Sở Y tế",), ("Sở Nội vụ", "Báo Hương Giang")
+    comparison = compared("Kính gửi: Sở Y tế", Rule.RECORD, "Kính gửi: Sở Nội vụ", recipients=lists)
+    ids = {one.id for one in comparison.differences if one.severity.name == "CHANGED"}
+    assert comparison.restored_recipients(ids, lists[0]) == ["Sở Y tế", "Báo Hương Giang"]
+
+
+def test_an_entry_that_is_replaced_or_added_in_a_list_is_asked_about():
+    listed = "- Sở Tài chính\n- Sở Y tế"
+    assert severities(listed, Rule.RECORD, f"{listed}\n- Hội Đông y") == ["UNCLEAR"]
+    written = "- Sở Tài chính\n- Sở Hàng hải\nMong hồi âm"
+    assert severities(listed, Rule.RECORD, written) == ["CHANGED", "WORDING"]
 
 
 @pytest.mark.parametrize(

@@ -118,7 +118,7 @@ def test_a_word_file_is_previewed_and_a_changed_figure_is_settled_before_signing
     assert "Có 3 phiếu tán thành. Yêu cầu <b>thực hiện" in " ".join(
         read_pdf(clerk.open(f"{PATH}/file").content).split()
     )
-    assert text("vi", "paperwork.sign_reworded", count=3) in said(clerk, PATH)
+    assert text("vi", "paperwork.sign_reworded", count=4) in said(clerk, PATH)
 
 
 def test_the_page_says_the_words_are_the_same_only_while_they_are(backoffice, record):

@@ -126,7 +126,7 @@ def test_random_edits_on_both_sides_are_all_kept_or_clash(seed):
     assert added_here <= set(words), "nothing that was done here goes without a choice"
     untouched = [one for one in base if one.text not in touched_here | touched_in_file]
     assert [one for one in merged if one in base and one.text not in asked] == untouched
-    if not touched_here & touched_in_file and not touched_here:
+    if not touched_here:
         assert not asked
 
 
@@ -167,7 +167,8 @@ def test_tracked_changes_are_named_and_a_deleted_footnote_is_no_loss():
 
 
 def test_all_caps_are_read_as_they_show():
-    runs = '<w:r><w:t xml:space="preserve">Gửi </w:t></w:r><w:r><w:rPr><w:caps/></w:rPr><w:t>ubnd xã</w:t></w:r>'
+    runs = '<w:r><w:t xml:space="preserve">Gửi </w:t></w:r>'
+    runs += "<w:r><w:rPr><w:caps/></w:rPr><w:t>ubnd xã</w:t></w:r>"
     assert returned_in(add_xml(f"<w:p>{runs}</w:p>")).blocks[5].text == "Gửi UBND XÃ"
 
 
@@ -182,7 +183,8 @@ def test_words_own_subtitle_in_the_body_leaves_the_title(line):
 
 def test_a_border_that_is_a_hair_off_makes_no_column():
     def cell(words, span):
-        return f'<w:tc><w:tcPr><w:gridSpan w:val="{span}"/></w:tcPr><w:p><w:r><w:t>{words}</w:t></w:r></w:p></w:tc>'
+        settings = f'<w:tcPr><w:gridSpan w:val="{span}"/></w:tcPr>'
+        return f"<w:tc>{settings}<w:p><w:r><w:t>{words}</w:t></w:r></w:p></w:tc>"
 
     grid = "".join(f'<w:gridCol w:w="{width}"/>' for width in (6000, 15, 3000))
     rows = ((("Mục", 1), ("Số tiền", 2)), (("Cầu", 2), ("7.950", 1)), (("Đường", 1), ("120", 2)))
