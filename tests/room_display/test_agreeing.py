@@ -31,6 +31,7 @@ from hub.meeting.votes.vote_end import CloseVote
 from hub.meeting.votes.vote_results import DeclareResult
 from hub.meeting.votes.vote_start import OpenVote, PrepareVote
 from tests.browsing import ROOT, pictured
+from tests.chair_console.page import unfold_hall
 from tests.pace import PATIENCE, PATIENCE_MS
 from tests.room_display.conftest import shows
 from tests.room_display.council import CHAIR, CLERK, SECRETARY, SITTING, TITLES, council, ids
@@ -76,6 +77,7 @@ async def screens(chamber: Chamber) -> Screens:
         )
         await page.goto(f"{url}/{path}")
         pages.append(page)
+    await unfold_hall(pages[0])
     return Screens(pages[0], pages[1], await chamber.wall())
 
 
