@@ -93,7 +93,7 @@ async def test_a_session_without_documents_offers_only_the_search(hall: Hall) ->
     await tablet.page.locator(".top .menu > button").click()
     await tablet.page.get_by_role("menuitem", name="Cài đặt").wait_for()
     assert await tablet.page.locator("[class*='rd-']:not(.rd-of-item:empty)").count() == 0
-    assert await tablet.page.get_by_role("menuitem", name="Tài liệu", exact=True).count() == 0
+    assert await tablet.key("Tài liệu").count() == 0
     assert await tablet.page.locator(".top").get_by_text("Tìm tài liệu").count() == 1
 
 
