@@ -48,6 +48,7 @@ pytestmark = [
 ]
 HOME, ROOM = f"person/{cast.FIGURE_AT_HOME}", f"room/{cast.FIGURES_ROOM}"
 ALL = {HOME, ROOM, "room/hall"}
+DELEGATE_IN_ROOM = "HG084"
 Links = dict[str, str]
 FRAMES = """Math.max(0, ...[...document.querySelectorAll("video")]
   .filter((one) => one.videoWidth === 960 && one.checkVisibility())
@@ -126,7 +127,7 @@ async def test_the_wall_shows_and_plays_them_at_once_after_a_break_and_in_the_ne
     links: Links,
 ) -> None:
     async with a_machine() as machine, desk_of(links["chair"]) as desk:
-        await desk.ask(GiveFloor(request=desk.parts["floor"]["order"][1]))
+        await desk.ask(GiveFloorTo(person=cast.FIGURE_AT_HOME))
         wall = await visit(machine, links["wall"], (1920, 1080))
         await wall.wait_for_url("**/display*")
         await moves(wall)
@@ -136,7 +137,7 @@ async def test_the_wall_shows_and_plays_them_at_once_after_a_break_and_in_the_ne
         await picture(wall, "demo-wall")
         await desk.ask(SuspendSitting(sitting="B5"))
         await desk.ask(ResumeSitting(sitting="B5"))
-        await desk.ask(GiveFloor(request=desk.parts["floor"]["order"][1]))
+        await desk.ask(GiveFloorTo(person=DELEGATE_IN_ROOM))
         await hall_hears(desk, ROOM)
         await next_sitting(desk)
         await desk.ask(GiveFloorTo(person=cast.FIGURE_AT_HOME))
@@ -155,7 +156,7 @@ async def test_a_visitor_far_away_sees_and_hears_the_speaker_and_then_the_hall(
     links: Links, role: str
 ) -> None:
     async with a_machine(camera=True) as machine, desk_of(links["chair"]) as desk:
-        await desk.ask(GiveFloor(request=desk.parts["floor"]["order"][1]))
+        await desk.ask(GiveFloorTo(person=cast.FIGURE_AT_HOME))
         page = await visit(machine, links[role])
         await page.click("form[action='/in'] button")
         if role == "observer":
