@@ -163,6 +163,12 @@ class MissingDevices:
             address=address,
         )
 
+    def forget_tablets(self, people: Iterable[str], address: str) -> None:
+        """Stop expecting these people's tablets, if they were last seen at this address."""
+        for place in (DeviceKey("tablet", person) for person in people):
+            if place in self._missing and self._missing[place].address == address:
+                del self._missing[place]
+
     def inherit(self, devices: Iterable[Device], at: int) -> None:
         """Mark as missing the screens of a hub that last reported at `at`."""
         for device in devices:

@@ -300,6 +300,11 @@ class HybridMeeting:
             for participant in self._participants.values():
                 participant.follow()
 
+    @property
+    def recording_state(self) -> say.RecordingState:
+        """Whether the sitting is being recorded, as the desk is told."""
+        return self._indicator.state(self._passing[1].recorded if self._passing else None)
+
     def _link(self) -> say.Link:
         sending = {
             party_key_of(connection) for connection in self._connected if connection.endswith(SENDS)
@@ -320,7 +325,7 @@ class HybridMeeting:
             connected=tuple(sorted(sending)),
             waiting=tuple(sorted(waiting)),
             settled=self._in_force >= self._changed,
-            recording=self._indicator.state(self._passing[1].recorded if self._passing else None),
+            recording=self.recording_state,
             frozen=tuple(sorted(party_key_of(tracks.connection) for tracks in frozen)),
             sound_only=tuple(sorted(party_key_of(tracks.connection) for tracks in sound_only)),
             listening=tuple(sorted(present - sending)),

@@ -142,6 +142,10 @@ class Monitor:
         for place, address in screens.items():
             missing.mark_missing(place, address, self.hub, self._app.clock.now())
 
+    def forget_tablets(self, number: int, people: set[str], address: str) -> None:
+        """Stop expecting tablets that were closed on purpose."""
+        self._losses.missing[number].forget_tablets(people, address)
+
     def looks(self) -> dict[str, list[Sample]]:
         """Return the samples of each hub that reported in the last ten minutes."""
         now = self._app.clock.now()

@@ -32,6 +32,7 @@ from nghitruong.demo.phone import with_phone
 from nghitruong.demo.signing_plugin import with_signing_plugin
 from nghitruong.demo.sso import link_clerk, with_provider
 from nghitruong.demo.story import Story, demonstration_plan, shift_dates
+from nghitruong.demo.web.arrival import Arrival
 from nghitruong.demo.web.pages import DemoPages, start_address
 from nghitruong.demo.zalo import with_zalo
 from nghitruong.demo.zalo_account import connect_simulated_zalo
@@ -94,7 +95,7 @@ def _run(settings: Settings, portal: list[socket], arguments: Namespace) -> int:
     connect_simulated_zalo(app.site)
     ways, ordered = issue_links(app, meeting), simulation_orders(app, meeting)
     app.clocks.on_change = partial(print_clock_problem, file=sys.stderr if arguments.json else None)
-    app.demo_routes = DemoPages(ways).routes()
+    app.demo_routes = DemoPages(ways, Arrival(app, ways)).routes()
     log = arguments.data / LOG
 
     def announce() -> None:

@@ -27,7 +27,10 @@ export function Hour({ now }: Pick<SceneProps, "now">): JSX.Element {
 
 export function Mark({ picture }: Pick<SceneProps, "picture">): JSX.Element | null {
   if (picture.session?.mark === undefined) return null;
-  return <span class="w-mark">{say(`hall.mark_${picture.session.mark}`)}</span>;
+  const label = say(`hall.mark_${picture.session.mark}`);
+  // Under `nghitruong demo` the wall leads back to the start page; the desk's preview of it does not.
+  const { start, screen } = document.body.dataset;
+  return start && screen === "hall" ? <a class="w-mark" href={start} target="_top">{label}</a> : <span class="w-mark">{label}</span>;
 }
 
 /** The council's own emblem belongs where the mark of the house stands, once it has one. */

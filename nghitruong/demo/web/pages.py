@@ -1,7 +1,9 @@
 """The start page, the three screens side by side, and the ways into roles and tasks."""
 
+from collections.abc import Callable
 from contextlib import suppress
 from functools import cache, partial
+from http import HTTPStatus
 from threading import Lock
 from urllib.parse import urlencode, urlsplit
 
@@ -24,12 +26,14 @@ from hub.web.links import qr_data_uri
 from hub.web.rendering import create_environment, render_to_string, with_cookies
 from hub.web.requests import Endpoint, PageRequest, build_request, get_endpoint, post_endpoint
 from nghitruong.demo.links import DemoLinks, current_links
+from nghitruong.demo.web.arrival import Arrival
 from nghitruong.demo.web.debate import Debate
 from nghitruong.demo.web.guided_vote import GuidedVote, Step
 from nghitruong.demo.web.tasks import TASKS, preparation
 from office.kit.rendering import static_url
 
-START, VOTE = "/demo", "/demo/vote"
+START, VOTE, OPENING = "/demo", "/demo/vote", "/demo/opening"
+AWAITED = {"desk": "/desk", "tablet": "/tablet", "vote": VOTE}  # what the opening page leads to
 COOKIE_SECONDS = 30 * 24 * 3600
 MAIN_ROLES = ("chair", "delegate", "display", "secretary", "clerk", "home")
 OFFICE_ROLES = ("clerk", "committee", "official", "commune", "administrator")
@@ -59,7 +63,8 @@ def start_address(auth: AuthService) -> str:
 class DemoPages:
     """Whoever gets to these pages can sign in as anybody, so a network needs the token."""
 
-    def __init__(self, ways: DemoLinks) -> None:
+    def __init__(self, ways: DemoLinks, arrival: Arrival) -> None:
+        self._arrival = arrival
         self._ways = ways
         self._links = {way.role: way.sign_in for way in reversed(ways.people)}  # each role's first
         self._links["display"] = ways.displays[0].url
@@ -67,22 +72,42 @@ class DemoPages:
 
     def routes(self) -> list[Route]:
         pages = [
-            ("GET", START, self._start),
-            ("POST", f"{START}/roles/{{role}}", self._enter_role),
-            ("POST", f"{START}/tasks/{{task}}", self._enter_task),
-            ("GET", f"{START}/tasks/{{task}}", _open_task),
-            ("POST", VOTE, self._start_vote),
-            ("GET", VOTE, self._screens),
-            ("POST", f"{VOTE}/step", self._step),
+            ("GET", START, get_endpoint(self._start)),
+            ("GET", f"{OPENING}/{{screen}}", get_endpoint(self._opening)),
+            ("POST", f"{START}/roles/{{role}}", self._card(self._enter_role)),
+            ("POST", f"{START}/tasks/{{task}}", self._card(self._enter_task)),
+            ("GET", f"{START}/tasks/{{task}}", get_endpoint(_open_task)),
+            ("POST", VOTE, self._card(self._start_vote)),
+            ("GET", VOTE, get_endpoint(self._screens)),
+            ("POST", f"{VOTE}/step", post_endpoint(self._step)),
         ]
-        return [
-            Route(
-                path,
-                _with_token((get_endpoint if method == "GET" else post_endpoint)(page)),
-                methods=[method],
-            )
-            for method, path, page in pages
-        ]
+        return [Route(path, _with_token(page), methods=[method]) for method, path, page in pages]
+
+    def _card(self, handler: Callable[[PageRequest], Response]) -> Endpoint:
+        """Return a card's endpoint. Whoever takes a card has left the seat that they had."""
+        endpoint = post_endpoint(handler)
+
+        async def take(request: Request) -> Response:
+            response = await endpoint(request)
+            if response.status_code == HTTPStatus.SEE_OTHER:
+                self._arrival.leave_seats(build_request(request).user.address)
+            return response
+
+        return take
+
+    def _lead_to(self, request: PageRequest, path: str) -> Response:
+        """Redirect to a screen, by way of the opening page while the hall is not ready."""
+        screen = next((name for name, awaited in AWAITED.items() if awaited == path), None)
+        waits = screen and self._arrival.must_wait(for_draft=screen == "tablet")
+        return request.redirect(f"{OPENING}/{screen}" if waits else path)
+
+    def _opening(self, request: PageRequest) -> Response:
+        screen = request.path["screen"]
+        if screen not in AWAITED:
+            return _not_found(request)
+        if self._arrival.must_wait(for_draft=screen == "tablet"):
+            return _show(request, "opening", 202, percent=self._arrival.percent_waited())
+        return request.redirect(AWAITED[screen])
 
     def _start(self, request: PageRequest) -> Response:
         settings = request.site.auth.settings
@@ -125,7 +150,9 @@ class DemoPages:
             request.user.roles
         ):  # or the tablet would stay the delegate's
             users.clear_session_cookie(request.site, request.user, Door.SEAT)
-        return request.redirect("/office" if role in OFFICE_ROLES else desks.home_path(request))
+        return self._lead_to(
+            request, "/office" if role in OFFICE_ROLES else desks.home_path(request)
+        )
 
     def _enter_task(self, request: PageRequest) -> Response:
         name = request.path["task"]
@@ -147,7 +174,7 @@ class DemoPages:
         except UserError as error:
             over = error.reason in NEEDS_FRESH_START
             return _show(request, "no_vote", 409, refusal=error, over=over)
-        return request.redirect(VOTE)
+        return self._lead_to(request, VOTE)
 
     def _screens(self, request: PageRequest) -> Response:
         """Sign in at every load: another card may have replaced the cookies since the last."""

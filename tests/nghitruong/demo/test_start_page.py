@@ -18,13 +18,14 @@ from tests.hub.served import PatientScreen
 from tests.nghitruong.cli.running import running
 from tests.pace import PATIENCE_MS
 from tests.ports import free_port
+from tests.servers import wait_until
 
 pytestmark = [pytest.mark.no_cover, pytest.mark.timeout(120)]
 
 PAGES = [
-    (min(route.methods), route.path.format(role="chair", task="answer"))
+    (min(route.methods), route.path.format(role="chair", task="answer", screen="desk"))
     for route in DemoPages(
-        DemoLinks(url="", people=[], displays=[DisplayLink(name="", url="")], portal="")
+        DemoLinks(url="", people=[], displays=[DisplayLink(name="", url="")], portal=""), None
     ).routes()
 ]
 
@@ -36,7 +37,10 @@ def demo(tmp_path_factory, bundled):
     where = "--host", "127.0.0.2", "--port", str(free_port())
     with running("demo", "--data", data, *where, NGHITRUONG_LANGUAGE="vi") as served:
         address = next(line.strip() for line in iter(served.line, "") if "http" in line)
-        yield SimpleNamespace(address=address, origin=address.partition("/demo")[0])
+        origin = address.partition("/demo")[0]
+        opening = address.replace("/demo?", "/demo/opening/tablet?")
+        wait_until(lambda: httpx.get(opening, timeout=60, trust_env=False).is_redirect, 90)
+        yield SimpleNamespace(address=address, origin=origin)
         assert served.stop() == (0, "")
 
 
@@ -102,6 +106,36 @@ async def test_after_a_trial_the_chair_meets_a_running_clock_and_no_warning(demo
 
 
 @pytest.mark.slow
+async def test_the_walls_badge_leads_back_to_the_start_page(demo, browser):
+    page = await visitor(browser)
+    await page.goto(demo.address)
+    await page.locator("[formaction='/demo/roles/display']").click()
+    await page.get_by_role("link", name="Dùng thử").last.click()
+    await page.wait_for_url("**/demo")
+
+
+@pytest.mark.slow
+async def test_a_closed_tablet_is_lost_until_its_visitor_takes_another_role(demo, browser):
+    page = await visitor(browser)
+
+    async def take(role):
+        await page.goto(demo.address)
+        await page.locator(f"[formaction='/demo/roles/{role}']").click()
+        await page.locator(".edge").wait_for()
+
+    lost = page.locator(".legend li", has_text="Mất kết nối máy")
+    await take("chair")
+    await take("delegate")
+    await page.goto(f"{demo.origin}/desk")
+    await lost.wait_for()
+    await take("chair")
+    await page.locator(".hallplan .plan").wait_for()
+    time = await page.locator(".stage .drum .dt b").inner_text()
+    await expect(page.locator(".stage .drum .dt b")).not_to_have_text(time, timeout=PATIENCE_MS)
+    await expect(lost).to_have_count(0, timeout=PATIENCE_MS)
+
+
+@pytest.mark.slow
 async def test_each_task_card_leads_to_a_task_that_can_be_finished(demo, browser):
     page = await visitor(browser)
 
@@ -156,6 +190,7 @@ def test_on_a_network_every_page_needs_the_token(demo, client):
         assert method == "GET" or client.post(path).status_code == 400  # no form token
     for path in ("/demo/roles/nobody", "/demo/tasks/nothing"):
         assert client.post(path, data=form).status_code == 404
+    assert client.get("/demo/opening/nowhere").status_code == 404
 
 
 @pytest.mark.parametrize(
