@@ -3,6 +3,7 @@ import { createHash } from "node:crypto";
 import { copyFileSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { basename, dirname, join, relative, sep } from "node:path";
+import { brotliCompressSync, constants } from "node:zlib";
 import { build, type BuildOptions, type Metafile } from "esbuild";
 import project from "../package.json" with { type: "json" };
 import { olderStyles } from "./browsers/older-styles.ts";
@@ -74,7 +75,14 @@ async function tablet(): Promise<Screen> {
   const reflow = await bundle("delegate_ui", { entryPoints: { reflow: "delegate_ui/src/documents/reflow/main.ts" }, inject: [] });
   const REFLOW_SCRIPT = JSON.stringify(`/static/delegate_ui/${named(reflow, ".js", "reflow")}`);
   const pages = await bundle("delegate_ui", { define: { REFLOW_SCRIPT }, charset: "utf8", plugins: [olderStyles, sharedKeys] });
-  return { ...pages, files: [...pages.files, ...reflow.files] };
+  const first = pages.files.filter(({ path }) => /^main-\w+\.(js|css)$/u.test(basename(path)));
+  return { ...pages, files: [...pages.files, ...reflow.files, ...first.map(withBrotli)] };
+}
+
+/** A copy that the hub sends to browsers that accept Brotli. Python's own library has only gzip. */
+function withBrotli({ path, contents }: Screen["files"][number]): Screen["files"][number] {
+  const params = { [constants.BROTLI_PARAM_QUALITY]: 10 };
+  return { path: `${path}.br`, contents: brotliCompressSync(contents, { params }) };
 }
 
 /** The pages /verify and /check, and their worker. Both hold verify.mjs without its command line. The demonstration's script shares their folder. */
@@ -112,8 +120,8 @@ function named(screen: Screen, ending: string, entry = "main"): string | null {
 function digest(screens: Screen[]): string {
   const hash = createHash("sha256");
   const files = screens.flatMap(({ files }) => files);
-  // A source map names the place it was made in; the code does not.
-  for (const { path, contents } of files.filter(({ path }) => !path.endsWith(".map"))) {
+  // A source map names the place it was made in, and a compressed copy depends on Node's version.
+  for (const { path, contents } of files.filter(({ path }) => !/\.(map|br)$/u.test(path))) {
     hash.update(relative(ROOT, path)).update("\0").update(contents);
   }
   return hash.digest("hex").slice(0, 16);

@@ -21,7 +21,12 @@ if TYPE_CHECKING:
     from starlette.types import Scope
 
 CACHE_FOREVER = "public, max-age=31536000, immutable"
-_ACCEPTS_GZIP = re.compile(r"gzip(?!\s*;\s*q=0(?!\.\d*[1-9]))")
+_NOT_REFUSED = r"(?!\s*;\s*q=0(?!\.\d*[1-9]))"
+
+
+def accepts_encoding(header: str, encoding: str) -> bool:
+    """Return whether an `Accept-Encoding` header allows an encoding."""
+    return re.search(rf"\b{encoding}\b{_NOT_REFUSED}", header) is not None
 
 
 @cache
@@ -59,15 +64,21 @@ class CachedFiles(StaticFiles):
             return response
         response.headers["Vary"] = "Accept-Encoding"
         asked = Headers(scope=scope)
-        if "range" in asked or not _ACCEPTS_GZIP.search(asked.get("accept-encoding", "")):
+        accepted = asked.get("accept-encoding", "")
+        if "range" in asked or not accepts_encoding(accepted, "gzip"):
             return response
-        etag = response.headers["etag"]
+        etag, brotli = response.headers["etag"], accepts_encoding(accepted, "br")
         async with self._compressing:  # a whole hall asks at once
-            content = await run_in_threadpool(_compressed, str(response.path), etag)
+            encoding, content = await run_in_threadpool(
+                _compressed, str(response.path), etag, brotli
+            )
         kept = {name: response.headers[name] for name in ("cache-control", "content-type", "vary")}
-        return Response(content, headers=kept | {"content-encoding": "gzip", "etag": f"W/{etag}"})
+        return Response(content, headers=kept | {"content-encoding": encoding, "etag": f"W/{etag}"})
 
 
 @lru_cache(maxsize=160)
-def _compressed(file: str, _version: str) -> bytes:
-    return gzip.compress(Path(file).read_bytes(), 6, mtime=0)
+def _compressed(file: str, _version: str, brotli: bool) -> tuple[str, bytes]:
+    """Return an encoding and the file in it. Brotli is there only if the build has made it."""
+    if brotli and (built := Path(f"{file}.br")).is_file():
+        return "br", built.read_bytes()
+    return "gzip", gzip.compress(Path(file).read_bytes(), 6, mtime=0)
