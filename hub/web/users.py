@@ -138,6 +138,7 @@ class User(Struct, kw_only=True):
     own_posts: Callable[[], tuple[Post, ...]] = tuple  # with a PIN too, for the user's own work
     name: str = ""
     host: str = ""  # the Host header
+    encodings: str = ""  # the Accept-Encoding header
     copies: str = ""  # the cookie with the key to offline documents
     next_path: str = ""  # the path to return to after sign-in; untrusted
     workspace: str = ""  # the body for which this browser last worked in the office; untrusted
@@ -522,6 +523,7 @@ def anonymous_user(site: Site, connection: HTTPConnection) -> User:
     user = User(
         path=connection.url.path,
         host=connection.headers.get("host", ""),
+        encodings=connection.headers.get("accept-encoding", ""),
         device=cookies.get(cookie_name(site, "device"), ""),
         address=connection.client.host if connection.client else "",
         agent=connection.headers.get("user-agent", ""),

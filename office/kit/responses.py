@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import gzip
 from functools import wraps
 from hashlib import sha256
 from typing import TYPE_CHECKING
@@ -12,6 +13,7 @@ from starlette.responses import FileResponse, Response
 from hub.meeting.base import UserError
 from hub.web.rendering import error_message
 from hub.web.requests import error_status
+from hub.web.static_files import accepts_encoding
 from office.kit.jobs import Retry
 from office.kit.rendering import STATIC
 
@@ -25,6 +27,19 @@ def json_response(value: object, status: int = 200) -> Response:
     body = msgspec.json.encode(value)
     headers = {"etag": f'"{sha256(body).hexdigest()[:32]}"'}
     return Response(body, status, headers, media_type="application/json")
+
+
+def compressed_json(request: PageRequest, value: object) -> Response:
+    """Return JSON, compressed if the browser accepts that. It must hold no token: lengths leak."""
+    plain = json_response(value)
+    if not accepts_encoding(request.user.encodings, "gzip"):
+        return plain
+    headers = {
+        "content-encoding": "gzip",
+        "etag": f"W/{plain.headers['etag']}",
+        "vary": "Accept-Encoding",
+    }
+    return Response(gzip.compress(plain.body, 6, mtime=0), 200, headers, plain.media_type)
 
 
 def json_errors(handler: Handler) -> Handler:

@@ -2,6 +2,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { setImmediate as settled } from "node:timers/promises";
+import { signal } from "@preact/signals";
+import { readAhead } from "../../delegate_ui/src/documents/ahead.ts";
 import { isSentence, runsOf, snippetOf, soughtOn, tokensOf } from "../../delegate_ui/src/documents/matching.ts";
 import { type Hand, createReader } from "../../delegate_ui/src/documents/reader.ts";
 import { KEPT, keepingRecent } from "../../delegate_ui/src/documents/recent.ts";
@@ -129,4 +131,25 @@ test("a sentence ranks the pages on the device by its rarer pairs, and never by 
   assert.deepEqual(hits.map(({ page, close }) => [page, close]), [[3, true], [4, false], [1, false], [5, false]]);
   assert.deepEqual(hits[0]?.snippet[1], ["Hộ thuê đất", true]);
   assert.deepEqual(["học phí", '"hộ thuê đất cũng được"', "hộ thuê đất được gì"].map(isSentence), [false, false, true]);
+});
+
+test("the open page has the line to itself, behind the small answers that the reader is drawn from", async (context) => {
+  context.mock.timers.enable({ apis: ["setTimeout"] });
+  const asked: string[] = [];
+  const plain = shelved();
+  let arrive = (_: Blob): void => undefined;
+  const reader = await reading(shelved({
+    version: (id) => { asked.push("version"); return plain.version(id); },
+    words: async (_, page) => { asked.push(`words ${page}`); return []; },
+    picture: (_, page) => { asked.push(`picture ${page}`); return new Promise((resolve) => { arrive = resolve; }); },
+  }));
+  const later = async (): Promise<void> => { await settled(); context.mock.timers.tick(1000); await settled(); };
+  reader.online.value = true;
+  readAhead(reader, signal(undefined));
+  await later();
+  await later();
+  assert.deepEqual(asked, ["version", "words 2", "picture 2"]);
+  arrive(new Blob());
+  await later();
+  assert.deepEqual(asked.slice(3), ["picture 3", "words 3"]);
 });

@@ -45,6 +45,9 @@ export function readAhead(reader: Reader, item: ReadonlySignal<string | undefine
   });
   effect(() => {
     const version = reader.version.value;
-    return may.value && version ? fetchInTurn(reader.source, pagesAround(version.id, reader.page.value, version.pages.length)) : undefined;
+    if (!may.value || !version) return undefined;
+    // The page on the screen comes first, so that the others don't share the line with it.
+    const page = reader.page.value;
+    return fetchInTurn(reader.source, [{ version: version.id, page, after: 0 }, ...pagesAround(version.id, page, version.pages.length)]);
   });
 }

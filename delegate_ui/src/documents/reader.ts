@@ -174,8 +174,6 @@ function load(reader: Reader, id: number | undefined, loaded: Signal<Version | u
   if (id === undefined) return undefined;
   reader.loss.value = undefined;
   let wanted = true;
-  // The page is asked for at once, which saves a round trip. Whoever draws it tells of a failure.
-  if (loaded.peek()?.id !== id) reader.source.picture(id, reader.page.peek()).catch(() => undefined);
   reader.source.version(id).then(
     (version) => { if (wanted) loaded.value = version; },
     (error) => {
@@ -183,6 +181,9 @@ function load(reader: Reader, id: number | undefined, loaded: Signal<Version | u
       else if (wanted) reader.failed.value = true;
     },
   );
+  // The page is asked for at once, which saves a round trip, and its picture last, so that the reader is
+  // drawn while that is under way. Whoever draws the page tells of a failure.
+  if (loaded.peek()?.id !== id) void Promise.allSettled([reader.source.words(id, reader.page.peek()), reader.source.picture(id, reader.page.peek())]);
   return () => { wanted = false; };
 }
 

@@ -1,4 +1,4 @@
-"""Encodes a page for tablets: 16 greys without loss for plain print, lossy WebP for the rest."""
+"""Encodes a page for tablets: 8 greys without loss for plain print, lossy WebP for the rest."""
 
 from __future__ import annotations
 
@@ -8,7 +8,8 @@ from PIL import Image, ImageChops
 
 SHORT_SIDE, LONG_SIDE = 1280, 2048  # enough to read; more only makes the first page slower
 THUMBNAIL = (200, 283)
-_GREYS = [round(grey / 17) * 17 for grey in range(256)]
+SHADES = (0, 48, 96, 140, 180, 214, 238, 255)  # closer near white, where tables are shaded
+_GREYS = [min(SHADES, key=lambda shade: abs(shade - grey)) for grey in range(256)]
 
 
 def scale_for(width: float, height: float) -> float:
@@ -39,7 +40,7 @@ def encoded(picture: Image.Image, has_images: bool) -> bytes:
         picture.save(content, "WEBP", quality=75, method=2)
     else:
         greys = picture.convert("L").point(_GREYS)
-        greys.save(content, "WEBP", lossless=True, quality=20, method=2)
+        greys.save(content, "WEBP", lossless=True, quality=50, method=4)
     return content.getvalue()
 
 

@@ -21,7 +21,7 @@ from office.documents.shelf.lists import describe_document, shelf_of, withdrawal
 from office.documents.tables import openings, pages, versions
 from office.kit.files.content import send_file
 from office.kit.formats import parse_id
-from office.kit.responses import json_errors, json_response
+from office.kit.responses import compressed_json, json_errors, json_response
 from office.kit.shortcuts import or_404
 
 if TYPE_CHECKING:
@@ -64,7 +64,7 @@ def version(request: PageRequest) -> Response:
         if grid := grids.get(page["number"]):
             page["tiles"] = grid
     facts = {"id": row.id, "number": row.number, "document": describe_document(row)}
-    return json_response({**facts, "pages": result, "outline": row.outline})
+    return compressed_json(request, {**facts, "pages": result, "outline": row.outline})
 
 
 @json_errors
@@ -97,7 +97,7 @@ def tile(request: PageRequest) -> Response:
 
 @json_errors
 def words(request: PageRequest) -> Response:
-    return json_response(_page(request, "paragraphs"))
+    return compressed_json(request, _page(request, "paragraphs"))
 
 
 @json_errors

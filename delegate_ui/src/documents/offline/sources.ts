@@ -23,18 +23,21 @@ type Pages = Omit<Source, "shelf" | "opened">;
 function keptOr(other: Pages): Pages {
   const from = (version: number) => (listed.peek().has(version) ? vault.peek() : undefined);
   const json = <T>(version: number, name: string) => from(version)?.json<T>(`${version}/${name}`).catch(() => undefined);
-  const picture = async (version: number, name: string): Promise<Blob | undefined> => {
-    const bytes = await from(version)?.read(`${version}/${name}`).catch(() => undefined);
-    return bytes && new Blob([bytes], { type: "image/webp" });
-  };
+  const picture = (version: number, name: string) =>
+    from(version)?.read(`${version}/${name}`).then((bytes) => bytes && new Blob([bytes], { type: "image/webp" }), () => undefined);
   return {
-    version: async (id) => (await json<Version>(id, "version")) ?? other.version(id),
-    changes: async (id) => (await json<Change[]>(id, "changes")) ?? other.changes(id),
-    words: async (id, page) => (await json<Paragraph[]>(id, `${page}/words`)) ?? other.words(id, page),
-    picture: async (id, page) => (await picture(id, `${page}/picture`)) ?? other.picture(id, page),
-    thumbnail: async (id, page) => (await picture(id, `${page}/thumbnail`)) ?? other.thumbnail(id, page),
-    tile: async (id, page, name) => (await picture(id, `${page}/tiles/${name}`)) ?? other.tile(id, page, name),
+    version: (id) => orElse(json<Version>(id, "version"), () => other.version(id)),
+    changes: (id) => orElse<readonly Change[]>(json(id, "changes"), () => other.changes(id)),
+    words: (id, page) => orElse<readonly Paragraph[]>(json(id, `${page}/words`), () => other.words(id, page)),
+    picture: (id, page) => orElse(picture(id, `${page}/picture`), () => other.picture(id, page)),
+    thumbnail: (id, page) => orElse(picture(id, `${page}/thumbnail`), () => other.thumbnail(id, page)),
+    tile: (id, page, name) => orElse(picture(id, `${page}/tiles/${name}`), () => other.tile(id, page, name)),
   };
+}
+
+/** Without a copy the request leaves at once. After an `await` it would wait for the screen to be drawn. */
+function orElse<T>(kept: Promise<T | undefined> | undefined, ask: () => Promise<T>): Promise<T> {
+  return kept ? kept.then((value) => value ?? ask()) : ask();
 }
 
 /** For the hub to hear of later. */

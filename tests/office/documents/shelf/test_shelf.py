@@ -102,3 +102,15 @@ def test_a_draft_another_groups_a_withdrawn_version_and_a_guess_all_look_like_no
     assert (listed(delegate, "?session=7"), listed(guest, "?session=7")) == ([earlier], [])
     assert statuses(office.visitor("O1", Door.SEAT), second) == {403}
     assert statuses(office.stranger(), second) == {303}
+
+
+def test_a_version_and_its_words_are_compressed_but_not_the_shelf_with_its_token(
+    office: Secretariat, papers: Papers
+) -> None:
+    at = f"/shelf/versions/{papers.add()}"
+    browser = office.opens().visitor("A5", Door.SEAT).browser
+    for path, encoding in ((at, "gzip"), (f"{at}/pages/1/words", "gzip"), ("/shelf", None)):
+        usual, plain = browser.get(path), browser.get(path, headers={"accept-encoding": "identity"})
+        assert usual.headers.get("content-encoding") == encoding
+        assert "content-encoding" not in plain.headers
+        assert encoding is None or usual.json() == plain.json()
