@@ -42,7 +42,10 @@ async def faults_of(
     for size in sizes:
         label = f"{phase}-{size.width}x{size.height}"
         await page.set_viewport_size({"width": size.width, "height": size.height})
-        budget = ON_PHONE if size == PHONE else ON_TABLET
+        on_phone = (
+            ON_PHONE._replace(least_content=0.75) if phase.startswith("reading") else ON_PHONE
+        )
+        budget = on_phone if size == PHONE else ON_TABLET
         found = [*await over_budget(page, budget), *await layout_faults(page)]
         rows = await page.locator(".rd-tools, .page > .edge").evaluate_all(ROWS)
         if one_row and size != PHONE and rows > 1:
@@ -75,7 +78,7 @@ async def test_the_page_keeps_its_share_while_the_sitting_goes_on(
         faults += await faults_with_doubled_text(page, f"reading-{language}")
         await hall.ask(AskFor(person=HA), SECRETARY)
         await page.locator(".edge .big").wait_for(state="attached")
-        faults += await faults_of(page, f"queued-{language}")
+        faults += await faults_of(page, f"queued-{language}", one_row=True)
         faults += await faults_with_doubled_text(page, f"queued-{language}")
         await hall.ask(GiveFloorTo(person=HA))
         await page.locator(".edge .drum").wait_for()
