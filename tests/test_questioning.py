@@ -46,6 +46,7 @@ from tests.delegate_ui.sitting import (
     council,
 )
 from tests.delegate_ui.test_look import looked_over
+from tests.menus import choose
 from tests.pace import PATIENCE_MS
 
 if TYPE_CHECKING:
@@ -319,9 +320,8 @@ async def test_questioning_fits_every_screen(
     name = f"{size[0]}-{theme}-{language}"
     tablet = await hall.tablet(HA, size=size, theme=theme, language=language)
     await looked_over_at(tablet, f"tablet-{name}")
-    await tablet.page.locator(".top .menu > button").click()
     forms = "Phiếu chất vấn" if language == "vi" else "Question forms"
-    await tablet.page.get_by_role("menuitem", name=forms).click()
+    await choose(tablet.page, forms)
     await looked_over_at(tablet, f"tablet-questions-{name}")
     desk = await hall.desk(theme=theme, language=language)
     await sound_at(desk, f"desk-{theme}-{language}")

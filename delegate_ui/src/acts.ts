@@ -1,18 +1,19 @@
 /** What a person may do beside the one thing that is due: the list behind ⋯, shorter or longer by who they are. */
 
 import { text } from "../../hub/client/catalogue.ts";
-import type { MenuAct } from "../../hub/client/parts/Menu.tsx";
+import { type MenuAct, grouped } from "../../hub/client/parts/Menu.tsx";
+import { chooseLanguage, language } from "../../hub/client/theme.ts";
 import { sayBox } from "./box/words.ts";
 import { documentActs } from "./documents/acts.ts";
 import { isAsker } from "./my-questions.ts";
 import { callOf, messagesOf } from "./notices.ts";
-import { ownPageActs } from "./own-pages.ts";
+import { MEETINGS, ownPageActs } from "./own-pages.ts";
 import { attends, microphoneOf } from "./standing.ts";
 import type { Tablet } from "./tablet.ts";
 import { say } from "./words.ts";
 
 export function otherActs(tablet: Tablet): readonly MenuAct[] {
-  return [...ownPageActs(tablet), ...speaking(tablet), ...documentActs(tablet), ...looking(tablet), ...calling(tablet), ...leaving(tablet)];
+  return [...ownPageActs(tablet), ...speaking(tablet), ...documentActs(tablet), ...looking(tablet), ...calling(tablet), ...account(tablet), ...leaving(tablet)];
 }
 
 function speaking(tablet: Tablet): readonly MenuAct[] {
@@ -55,22 +56,39 @@ export function openMicrophone(tablet: Tablet): void {
 
 function looking({ live, view, booth }: Tablet): readonly MenuAct[] {
   const { plan, votes, versions, own, questioning, elections } = live.parts;
-  const look = (is: "questions" | "elections" | "seats" | "votes" | "versions" | "notices" | "manual" | "settings" | "site" | "keys", label: string, icon: NonNullable<MenuAct["icon"]>): MenuAct =>
+  const look = (is: "questions" | "elections" | "seats" | "votes" | "versions" | "notices" | "manual" | "site" | "keys", label: string, icon: NonNullable<MenuAct["icon"]>): MenuAct =>
     ({ id: is, label, icon, onAct: () => { view.value = { is }; } });
   const acts: MenuAct[] = [];
   if (own.value?.roles.includes("room_operator")) acts.push(look("site", say("tablet.afar.room_roll"), "people"));
   if (booth.value?.keeper.duty.value) acts.push(look("keys", sayBox("booth.keys"), "lock"));
   const questions = Object.keys(own.value?.questions ?? {}).length;
   const asks = live.allowed("AskInWriting") && isAsker(own.value) && Object.keys(questioning.value?.holders ?? {}).length > 0;
-  if (asks || questions > 0) acts.push(look("questions", questions > 0 ? say("tablet.questions_count", { count: questions }) : say("tablet.questions"), "page"));
-  if ((elections.value?.order.length ?? 0) > 0) acts.push(look("elections", say("tablet.elections"), "people"));
-  if (Object.keys(plan.value?.seats ?? {}).length > 0) acts.push(look("seats", say("tablet.seats"), "people"));
-  if ((votes.value?.order.length ?? 0) > 0) acts.push(look("votes", say("tablet.votes"), "vote"));
   const decided = versions.value;
-  if (decided && decided.order.length + decided.proposals_order.length > 0) acts.push(look("versions", say("tablet.versions"), "page"));
+  if ((votes.value?.order.length ?? 0) > 0) acts.push(look("votes", say("tablet.votes"), "vote"));
+  acts.push(
+    ...grouped(say("tablet.menu_questions"), [
+      (asks || questions > 0) && look("questions", questions > 0 ? say("tablet.questions_count", { count: questions }) : say("tablet.questions"), "page"),
+      (elections.value?.order.length ?? 0) > 0 && look("elections", say("tablet.elections"), "people"),
+    ]),
+    ...grouped(say("tablet.menu_seats"), [
+      Object.keys(plan.value?.seats ?? {}).length > 0 && look("seats", say("tablet.seats"), "people"),
+      decided && decided.order.length + decided.proposals_order.length > 0 && look("versions", say("tablet.versions"), "page"),
+    ]),
+  );
   const count = messagesOf(own.value).length;
   if (count > 0) acts.push(look("notices", say("tablet.notices_count", { count }), "bell"));
-  return [...acts, look("manual", text("words.manual"), "help"), look("settings", say("tablet.settings"), "screen")];
+  return [...acts, look("manual", text("words.manual"), "help")];
+}
+
+/** The other language is named in its own words, for whoever cannot read this one. */
+function account({ view }: Tablet): readonly MenuAct[] {
+  const english = language.value === "en";
+  return grouped(say("tablet.menu_account"), [
+    { id: "settings", label: say("tablet.settings"), icon: "sliders", onAct: () => { view.value = { is: "settings" }; } },
+    { id: "language", label: english ? "Tiếng Việt" : "English", icon: "debate", onAct: () => chooseLanguage(english ? "vi" : "en") },
+    { id: "meetings", label: say("tablet.choose_meeting"), icon: "page", onAct: () => location.assign(MEETINGS) },
+    { id: "account", label: say("tablet.account"), icon: "lock", onAct: () => location.assign("/account") },
+  ]);
 }
 
 /** Calls, takes the call back, or says that somebody is on the way. */

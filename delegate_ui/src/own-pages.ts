@@ -15,9 +15,8 @@ function homeLabel(): string {
 
 export function ownPageActs(tablet: Tablet): readonly MenuAct[] {
   const own: MenuAct = { id: "own-pages", label: homeLabel(), icon: "page", onAct: () => location.assign(OWN_PAGES) };
-  const choose: MenuAct = { id: "meetings", label: say("tablet.choose_meeting"), icon: "page", onAct: () => location.assign(MEETINGS) };
   const { parts, welcome, allowed } = tablet.live;
   const desk: MenuAct = { id: "desk", label: say("tablet.to_desk"), icon: "screen", onAct: () => location.assign(`/desk?session=${welcome.value?.session}`) };
   const leads = parts.session.value?.host && (allowed("WriteNote") || allowed("TakePresiding"));
-  return [...leads ? [desk] : [], ...isDelegate(tablet) ? [own] : [], choose];
+  return [...leads ? [desk] : [], ...isDelegate(tablet) ? [own] : []];
 }

@@ -27,6 +27,7 @@ from tests.delegate_ui.sitting import (
     council,
 )
 from tests.delegate_ui.wire import Wire
+from tests.menus import choose
 from tests.pace import PATIENCE_MS
 
 if TYPE_CHECKING:
@@ -192,8 +193,7 @@ class Tablet:
 
     async def other(self, words: str) -> None:
         """Take something from the list behind ⋯."""
-        await self.page.locator(".top .menu > button").click()
-        await self.page.get_by_role("menuitem", name=words).first.click()
+        await choose(self.page, words)
 
 
 @pytest_asyncio.fixture(loop_scope="session")

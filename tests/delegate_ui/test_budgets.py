@@ -52,6 +52,7 @@ from tests.media.engines.test_browsers import a_tone
 from tests.media.pages import talking_browser
 from tests.media.screens.test_afar import Screens
 from tests.media.through_hub import a_hall, reached
+from tests.menus import choose
 from tests.office.documents.papers import TEXT, papers_in
 from tests.test_layout import QUESTIONING, TITLE, plan
 
@@ -213,9 +214,8 @@ async def questioning(walk: Walk) -> None:
 
 async def electing(walk: Walk) -> None:
     await walk.ask(CLERK, replace(PLANNED, title=TITLE))
-    await walk.hall.locator(".top .menu > button").click()
     label = "Bầu cử" if walk.language == "vi" else "Elections"
-    await walk.hall.get_by_role("menuitem", name=label).click()
+    await choose(walk.hall, label)
     await walk.look("election", hall=".el")
     await walk.hall.locator(".post .head button").last.click()
     await walk.look("nominating", hall="#find")

@@ -50,7 +50,9 @@ export function plugDraftCheck(reader: Reader): void {
   });
   reader.plug({
     act: () =>
-      draft.value === undefined ? undefined : { id: PANEL, icon: "page", label: say("reader.check"), onAct: open },
+      draft.value === undefined
+        ? undefined
+        : { id: PANEL, icon: "page", label: say("reader.check"), group: say("reader.menu_versions"), onAct: open },
     view: () => panel.value === PANEL && draft.value && <DraftCheck reader={reader} version={draft.value} />,
     putAway: close,
   });

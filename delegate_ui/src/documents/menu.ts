@@ -1,7 +1,7 @@
 /** What an open document adds to the list behind ⋯. */
 
 import { say } from "../../../hub/client/documents/words.ts";
-import type { MenuAct } from "../../../hub/client/parts/Menu.tsx";
+import { type MenuAct, grouped } from "../../../hub/client/parts/Menu.tsx";
 import { chooseTheme, theme } from "../../../hub/client/theme.ts";
 import { abreast, isReflowed, mayReflow, phone, showLargeText, sideBySide, wide } from "./layout.ts";
 import type { Reader } from "./reader.ts";
@@ -15,12 +15,13 @@ export function readerActs(reader: Reader): MenuAct[] {
       id: "contents",
       icon: "agenda",
       label: say("reader.contents"),
+      group: say("reader.menu_documents"),
       onAct: () => toggleContents(reader),
     },
     ...reader.plugins.value.map((plugin) => plugin.act?.()),
     { id: "aloud", icon: "loudspeaker", label: say("reader.aloud"), onAct: toolsOf(reader).aloud.begin },
     ...viewActs(reader),
-    ...versionActs(reader),
+    ...grouped(say("reader.menu_versions"), versionActs(reader)),
   ];
   return acts.filter((act): act is MenuAct => Boolean(act));
 }
@@ -38,12 +39,14 @@ function viewActs(reader: Reader): (MenuAct | false)[] {
     !reflowed &&
       wide.value && {
         id: "pages",
+        group: say("reader.menu_view"),
         icon: "grid",
         label: say(two ? "reader.one_page" : "reader.two_pages"),
         onAct: layPages,
       },
     {
       id: "night",
+      group: say("reader.menu_view"),
       icon: "night",
       label: say(night ? "reader.day" : "reader.night"),
       onAct: () => chooseTheme(night ? "light" : "dark"),

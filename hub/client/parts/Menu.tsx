@@ -14,6 +14,8 @@ export interface MenuAct {
   label: string;
   icon?: IconName;
   danger?: boolean;
+  /** The label of its group. Two or more entries of a group stand behind one line, at the place of the first. */
+  group?: string;
   /** Why it can't be done now. */
   off?: string | undefined;
   onAct: () => void;
@@ -85,6 +87,8 @@ interface ActsProps {
 
 function Acts({ acts, id, label, note, root, close }: ActsProps): JSX.Element {
   const list = useRef<HTMLDivElement>(null);
+  const [{ opened, left }, enter] = useState<{ opened?: string; left?: string }>({});
+  const shown = (): HTMLElement[] => [...(list.current?.querySelectorAll<HTMLElement>("[role=menuitem]:not([hidden])") ?? [])];
   useLayoutEffect(() => {
     const key = root.current?.querySelector("button")?.getBoundingClientRect();
     const menu = list.current;
@@ -93,44 +97,73 @@ function Acts({ acts, id, label, note, root, close }: ActsProps): JSX.Element {
     const at = beside(key, menu.getBoundingClientRect(), { width: innerWidth, height: innerHeight });
     menu.style.left = `${at.left}px`;
     menu.style.top = `${at.top}px`;
-    menu.querySelector<HTMLElement>("[role=menuitem]")?.focus();
-  }, []);
+    const items = shown();
+    (items.find((item) => item.hasAttribute("aria-haspopup") && item.textContent === left) ?? items[opened ? 1 : 0] ?? items[0])?.focus();
+  }, [opened]);
   const onKeyDown = (event: KeyboardEvent): void => {
     event.stopPropagation();
+    if (opened && (event.key === "Escape" || event.key === "ArrowLeft")) {
+      event.preventDefault();
+      enter({ left: opened });
+      return;
+    }
     if (event.key === "Escape" || event.key === "Tab") {
       event.preventDefault();
       close(true);
       return;
     }
-    const items = [...(list.current?.querySelectorAll<HTMLElement>("[role=menuitem]") ?? [])];
+    const items = shown();
     const to = step(event.key, items.findIndex((item) => item === document.activeElement), items.length);
     if (to === null) return;
     event.preventDefault();
     items[to]?.focus();
   };
   const ordered = [...acts.filter((act) => !act.danger), ...acts.filter((act) => act.danger)];
+  const members = (group: string): MenuAct[] => ordered.filter((act) => act.group === group);
+  const groupOf = ({ group }: MenuAct): string | undefined => (group && (group === opened || members(group).length > 1) ? group : undefined);
   return (
-    <div class="acts" id={id} role="menu" aria-label={label} aria-describedby={note ? `${id}-note` : undefined} ref={list} onKeyDown={onKeyDown}>
-      {ordered.map((act) => (
-        <button
-          key={act.id}
-          type="button"
-          role="menuitem"
-          tabIndex={-1}
-          class={`key plain${act.danger ? " danger" : ""}${act.off !== undefined ? " off" : ""}`}
-          aria-disabled={act.off !== undefined ? true : undefined}
-          onClick={() => {
-            if (act.off !== undefined) return;
-            // The focus is back on the key before the act opens a dialog, so that it can return there.
-            close(true);
-            act.onAct();
-          }}
-        >
-          {act.icon && <Icon name={act.icon} />}
-          <span>{act.label}{act.off !== undefined && <small>{act.off}</small>}</span>
-        </button>
-      ))}
-      {note && <div class="menu-note" id={`${id}-note`}>{note}</div>}
+    <div class="acts" id={id} role="menu" aria-label={opened ?? label} aria-describedby={note ? `${id}-note` : undefined} ref={list} onKeyDown={onKeyDown}>
+      {opened && <button type="button" role="menuitem" tabIndex={-1} class="key plain menu-back" onClick={() => enter({ left: opened })}><Icon name="back" /><span>{opened}</span></button>}
+      {ordered.flatMap((act) => {
+        const group = groupOf(act);
+        return [
+          group && members(group)[0] === act && (
+            <button key={group} type="button" role="menuitem" tabIndex={-1} class="key plain" aria-haspopup="menu" hidden={opened !== undefined} onClick={() => enter({ opened: group })}>
+              {act.icon && <Icon name={act.icon} />}<span>{group}</span><Icon name="next" />
+            </button>
+          ),
+          <Entry key={act.id} act={act} group={group} hidden={group !== opened} close={close} />,
+        ];
+      })}
+      {note && <div class="menu-note" id={`${id}-note`} hidden={opened !== undefined}>{note}</div>}
     </div>
   );
+}
+
+function Entry({ act, group, hidden, close }: { act: MenuAct; group: string | undefined; hidden: boolean; close: ActsProps["close"] }): JSX.Element {
+  return (
+    <button
+      type="button"
+      role="menuitem"
+      tabIndex={-1}
+      hidden={hidden}
+      data-group={group}
+      class={`key plain${act.danger ? " danger" : ""}${act.off !== undefined ? " off" : ""}`}
+      aria-disabled={act.off !== undefined ? true : undefined}
+      onClick={() => {
+        if (act.off !== undefined) return;
+        // The focus is back on the key before the act opens a dialog, so that it can return there.
+        close(true);
+        act.onAct();
+      }}
+    >
+      {act.icon && <Icon name={act.icon} />}
+      <span>{act.label}{act.off !== undefined && <small>{act.off}</small>}</span>
+    </button>
+  );
+}
+
+/** Puts entries into one group. */
+export function grouped(group: string, acts: readonly (MenuAct | false | undefined)[]): MenuAct[] {
+  return acts.flatMap((act) => (act ? [{ ...act, group }] : []));
 }
