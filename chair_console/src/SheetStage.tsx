@@ -1,14 +1,10 @@
 /** A personnel ballot in the middle of the desk: who stands on it, how many have voted, and every person's figures. */
 
 import type { JSX } from "preact";
-import { text } from "../../hub/client/catalogue.ts";
-import { Key } from "../../hub/client/parts/Key.tsx";
 import { SheetTable } from "../../hub/client/parts/SheetTable.tsx";
 import type { SheetLineShape, SheetShape, VotePart } from "../../hub/client/protocol.ts";
 import { groupsOf } from "../../hub/client/sheet-groups.ts";
 import { kindWord, postWord, sayBallot } from "../../hub/client/sheet-words.ts";
-import { explainSheet } from "../../hub/client/why-outcome.ts";
-import type { Desk } from "./desk.ts";
 import { type Facts, nameOf } from "./facts.ts";
 
 /** In place of what passes it: what kind of ballot it is, and how many stand on it. */
@@ -46,16 +42,14 @@ function Named({ line }: { line: SheetLineShape | undefined }): JSX.Element {
   return <li><b class="serif">{line?.name}</b>{line?.posts !== "" && <small>{line?.posts}</small>}</li>;
 }
 
-export function SheetFigures({ desk, vote }: { desk: Desk; vote: VotePart }): JSX.Element | null {
+export function SheetFigures({ vote }: { vote: VotePart }): JSX.Element | null {
   const { sheet, sheet_result: result } = vote;
   if (sheet === undefined || result === undefined) return null;
   const provisional = vote.stage !== "declared";
-  const why = provisional ? undefined : explainSheet(sheet, result);
   return (
     <div class="sheet-scroll" tabIndex={0} role="region" aria-label={sayBallot("ballots.result")}>
       {provisional && <p class="sub">{sayBallot("ballots.counted_desk")}</p>}
       <SheetTable sheet={sheet} result={result} unreached={vote.unreached} provisional={provisional} />
-      {why && <Key look="plain" class="asks" onPress={() => desk.tellWhy(why)}>{text("words.why")}</Key>}
     </div>
   );
 }

@@ -218,8 +218,8 @@ function Counted({ desk, f, vote, children }: VoteProps & { children?: Component
 
 /** Closed and not declared: figures, who else sees them, and no verdict. */
 function Closed(props: VoteProps): JSX.Element {
-  const { desk, f, vote } = props;
-  if (vote.sheet_result) return <SheetFigures desk={desk} vote={vote} />;
+  const { f, vote } = props;
+  if (vote.sheet_result) return <SheetFigures vote={vote} />;
   if (byPeople(vote)) return <Counted {...props}><p class="sub">{say("desk.clerk_enters")}</p></Counted>;
   if (vote.tally === undefined) return <div class="quiet"><p class="sub" aria-live="polite">{vote.verifiable ? ballotWords(vote) : say("desk.counting_then")}</p></div>;
   const how = vote.closed_by === "clock" ? say("desk.closed_by_clock") : say("desk.closed_by_hand");
@@ -235,9 +235,9 @@ function Closed(props: VoteProps): JSX.Element {
   );
 }
 
-function Declared({ desk, vote }: VoteProps): JSX.Element {
+function Declared({ vote }: VoteProps): JSX.Element {
   const { result, tally } = vote;
-  if (vote.sheet_result) return <SheetFigures desk={desk} vote={vote} />;
+  if (vote.sheet_result) return <SheetFigures vote={vote} />;
   if (result === undefined || tally === undefined) return <div class="quiet"><p class="sub">{say("desk.declared")}</p></div>;
   return <DeclaredResult vote={vote} result={result} counts={countsOf(vote, tally)} />;
 }

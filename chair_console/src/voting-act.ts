@@ -193,7 +193,7 @@ function declaring(f: Facts, vote: VotePart): NextAct {
   const counts: Phrase = tally
     ? ["desk.for_needed", { count: tally.in_favour, needed: vote.needed }]
     : ["desk.closed"];
-  const act: NextAct = { mode: "now", act: `declare:${vote.id}`, icon: "call", label: ["words.declare"], reason: counts, small: DUE, bold: whoSees(f, vote), does };
+  const act: NextAct = { mode: "now", act: `declare:${vote.id}`, icon: "call", label: ["words.declare"], reason: counts, small: tally ? ["desk.closed"] : DUE, bold: whoSees(f, vote), does };
   const count = vote.halt?.excluded;
   return count === undefined ? repeatByHands(f, vote) ?? act : { ...act, mode: "allowed", small: ["desk.halt_decisive"], bold: ["desk.halt_excluded", { count }] };
 }

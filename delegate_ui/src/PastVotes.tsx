@@ -92,7 +92,7 @@ export function PastVote({ tablet, id }: { tablet: Tablet; id: string }): JSX.El
           </div>
           {past.sheet && past.sheet_result && stands(past) ? <SheetTable sheet={past.sheet} result={past.sheet_result} unreached={past.unreached} /> : <End past={past} />}
           <Mine tablet={tablet} past={past} />
-          <WhyFold why={stands(past) ? explainOutcome(past) : undefined} />
+          <WhyFold why={stands(past) && !past.sheet_result ? explainOutcome(past) : undefined} />
           {past.tally && <Counts past={past} tally={past.tally} />}
           <Receipt tablet={tablet} vote={id} />
           {past.result && <p class="l k">{text("words.journal_digest", { digest: digest(past.result.digest) })}</p>}

@@ -97,12 +97,12 @@ export function of(part: number, whole: number): string {
   return `${part}/${whole}`;
 }
 
-/** Share of the whole with two decimals, half up, in integers: `71,76 %`. */
+/** Share of the whole with two decimals, half up, in integers: `71,76 %`, or `71.76%` in English. */
 export function percent(part: number, whole: number, language: Language = "vi"): string {
   if (whole <= 0) return "–";
   const hundredths = Math.floor((part * 20_000 + whole) / (2 * whole));
   const decimals = two(hundredths % 100);
-  return `${Math.floor(hundredths / 100)}${DECIMAL[language]}${decimals}${NO_BREAK}%`;
+  return `${Math.floor(hundredths / 100)}${DECIMAL[language]}${decimals}${language === "vi" ? NO_BREAK : ""}%`;
 }
 
 /** The first eight digits of the journal's head digest, in two groups: `7f3a 91c2`. */

@@ -1,10 +1,12 @@
 /** What this screen has been shown, part by part; a part with nothing to show is undefined. */
 
 import { type ReadonlySignal, batch, signal } from "@preact/signals";
+import { forRecord, text } from "./catalogue.ts";
 import { digest } from "./digests.ts";
+import { HOME } from "./media/party.ts";
 import { type Json, isObject, merge } from "./merge.ts";
 import { toldApart } from "./names.ts";
-import type { PartName, Parts, Patch, PeoplePart, Presence, Snapshot } from "./protocol.ts";
+import type { PartName, Parts, Patch, PeoplePart, Presence, SessionPart, Snapshot } from "./protocol.ts";
 import { PART_NAMES } from "./protocol.ts";
 
 /** A part and the journal's number it stands at. */
@@ -42,8 +44,17 @@ export interface Store {
   takePresence(frame: Presence): void;
 }
 
+/** The hub names the room of those at home in Vietnamese. A screen calls it in its own language, which may change. */
+function withHomeTranslated(session: SessionPart): SessionPart {
+  const home = session.rooms?.[HOME];
+  const name = (): string => text("words.at_home");
+  if (home?.name !== forRecord(name)) return session;
+  return { ...session, rooms: { ...session.rooms, [HOME]: { ...home, get name() { return name(); } } } };
+}
+
 function shown(name: PartName, part: Json): unknown {
   if (Object.keys(part).length === 0) return undefined;
+  if (name === "session") return withHomeTranslated(part as unknown as SessionPart);
   return name === "people" ? toldApart(part as unknown as PeoplePart) : part;
 }
 

@@ -36,7 +36,7 @@ def page(request: PortalRequest) -> Response:
 
     def share(part: int, whole: int) -> str:
         written = as_percent(percent(part, whole))
-        return written if request.language == "vi" else written.replace(",", ".")
+        return written if request.language == "vi" else "".join(written.replace(",", ".").split())
 
     return show_session(
         request,

@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING
 
 import pytest
 from msgspec.structs import replace
+from playwright.async_api import expect
 
 from hub.meeting.agenda.agenda import StartItem
 from hub.meeting.kinds import AttendanceKind, Form, ItemKind
@@ -20,13 +21,18 @@ from hub.meeting.speaking.floor import EndSpeech, GiveFloor, GiveFloorTo
 from hub.meeting.speaking.registration import OpenRegistration
 from hub.meeting.speaking.speakers import AskFor
 from hub.meeting.state.meeting import Item
+from hub.meeting.verifiable.key_ceremony import BeginSealing
 from hub.meeting.votes.vote_end import CloseVote
 from hub.meeting.votes.vote_results import AnnulVote, DeclareResult
 from hub.meeting.votes.vote_start import OpenVote, PrepareVote
 from tests.browsing import pictured
 from tests.budgets import DESKS, Budget, measure, over_budget
+from tests.chair_console import test_groups
+from tests.chair_console.box.hall import a_council, a_hall
 from tests.chair_console.chamber import ARTEFACTS, DISCUSSED, OPENED, PRESENT, present
 from tests.chair_console.test_room import LONGEST_TITLE
+from tests.delegate_ui import test_elections as elections
+from tests.delegate_ui.boxing import close_vote, open_vote, with_election
 from tests.delegate_ui.sitting import (
     CHAIR,
     CLERK,
@@ -42,22 +48,24 @@ from tests.delegate_ui.sitting import (
     council,
     name_of,
 )
-from tests.delegate_ui.test_elections import PLANNED
 from tests.delegate_ui.test_sheet import persons
+from tests.hub.verifiable.council import MEMBERS
 from tests.layout import Size, layout_faults
 
 if TYPE_CHECKING:
-    from playwright.async_api import Page
+    from playwright.async_api import Browser, Page
 
     from hub.meeting.sitting.session import Plan
     from nghitruong.demo.screen import SocketScreen
     from tests.chair_console.chamber import Chamber
+    from tests.hub.served import Hub
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(240)]
 
 SIZES = (Size(1024, 768), *reversed(DESKS))
 # Only the controls outside the lists count, since a list has one in each line.
 BUDGET = Budget(bars=".top, .edge", most_bars=0.2, most_controls=21)
+LISTED = ".agenda .go, .side .rows :is(button, a), .roster li :is(button, input), .members .key"
 LEAST_LINES = 7
 QUESTIONING = "32"
 TITLE = f"Thông qua dự thảo {LONGEST_TITLE}"
@@ -88,11 +96,11 @@ def plan() -> Plan:
     return replace(made, items=tuple(items))
 
 
-class Walk:
-    """The chair's desk in one sitting, and the faults found on it so far."""
+class Watched:
+    """A desk, and the faults found on it so far."""
 
-    def __init__(self, chamber: Chamber, page: Page, chair: SocketScreen, language: str) -> None:
-        self.chamber, self.page, self.chair, self.language = chamber, page, chair, language
+    def __init__(self, page: Page, language: str, least_lines: int = LEAST_LINES) -> None:
+        self.page, self.language, self.least_lines = page, language, least_lines
         self.faults: list[str] = []
 
     async def look(self, phase: str, selector: str) -> None:
@@ -104,16 +112,24 @@ class Walk:
             await pictured(self.page, ARTEFACTS / f"budgets/{self.language}-{phase}-{size}.png")
 
     async def _faults(self, size: Size) -> list[str]:
-        listed = self.page.locator(".agenda .go, .side .rows :is(button, a)")
+        listed = self.page.locator(LISTED)
         await measure(self.page, BUDGET)  # waits for the layout
         allowed = BUDGET.most_controls + await listed.evaluate_all(IN_SIGHT)
         faults = await over_budget(self.page, BUDGET._replace(most_controls=allowed))
         lines = await self.page.locator(".agenda .ag").evaluate_all(IN_SIGHT)
-        if lines < LEAST_LINES:
+        if lines < self.least_lines:
             faults.append(f"{lines} agenda lines")
         if await self.page.locator(".drum:visible").evaluate_all(CROSSES_RING):
             faults.append("the clock's digits cross its ring")
         return faults + (await layout_faults(self.page) if size in DESKS else [])
+
+
+class Walk(Watched):
+    """The chair's desk in one sitting."""
+
+    def __init__(self, chamber: Chamber, page: Page, chair: SocketScreen, language: str) -> None:
+        super().__init__(page, language)
+        self.chamber, self.chair = chamber, chair
 
     async def open_vote(self, prepared: PrepareVote | PrepareRating, name: str) -> str:
         vote = str((await self.chair.ask(prepared))["number"])
@@ -170,7 +186,7 @@ async def voting(walk: Walk) -> None:
     await walk.declare(await walk.open_vote(named, "vote"), "vote")
     paper = await walk.open_vote(PrepareVote(title="Miễn nhiệm", form=Form.PAPER), "paper")
     await walk.chair.ask(AnnulVote(vote=paper, reason="Phiếu in sai"))
-    await walk.chamber.ask(CLERK, PLANNED)
+    await walk.chamber.ask(CLERK, elections.PLANNED)
     await walk.chair.ask(DecidePrivacy(sitting=SITTING, closed=True, reason="Nhân sự"))
     rating = PrepareRating(title="Lấy phiếu tín nhiệm", persons=persons(4), form=Form.SECRET)
     await walk.declare(await walk.open_vote(rating, "secret"), "secret")
@@ -187,3 +203,59 @@ async def test_every_phase_keeps_its_budget(chamber: Chamber, language: str, the
     for phase in (debating, questioning, voting):
         await phase(walk)
     assert not walk.faults, "\n".join(walk.faults)
+
+
+async def test_group_discussion_keeps_the_budget(chamber: Chamber) -> None:
+    await chamber.open(present(*PRESENT), OPENED, plan=test_groups.planned())
+    group = Watched(await test_groups.desk_of(chamber, test_groups.LEADS, "to1"), "vi")
+    await group.look("group-planned", ".quiet")
+    async with chamber.hub.screen(test_groups.LEADS, "desk", room="to1") as leader:
+        await leader.ask(StartItem(room="to1", item="g"))
+        await leader.ask(OpenRegistration(room="to1"))
+        await leader.ask(GiveFloorTo(room="to1", person=test_groups.SPEAKS))
+    await group.look("group-speech", ".stage .drum")
+    hall = Watched(await chamber.desk(language="en"), "en")
+    await hall.look("groups", ".agenda .ag")
+    assert not group.faults + hall.faults, "\n".join(group.faults + hall.faults)
+
+
+async def test_nominating_keeps_the_budget(chamber: Chamber) -> None:
+    await chamber.open(*elections.LISTED, plan=elections.plan())
+    desk = Watched(await chamber.desk(language="en"), "en")
+    await desk.look("nominating", ".stage")
+    assert not desk.faults, "\n".join(desk.faults)
+
+
+async def test_a_verifiable_election_keeps_the_budget(hub: Hub, browser: Browser) -> None:
+    async with a_hall(with_election(a_council(hub, 16).enrolled()), browser) as hall:
+        room, desk = hall.room, Watched(hall.desk, "vi", least_lines=4)  # all that it has
+        await desk.look("election-prepared", ".edge .gold:has-text('Niêm phong hòm phiếu')")
+        await room.desk.ask(BeginSealing())
+        await desk.look("election-sealing", ".desk:has-text('Đang chờ')")
+        await room.seal(MEMBERS)
+        await open_vote(room)
+        await desk.look("election-open", ".stage.open")
+        await room.cast(["yyx"])
+        await close_vote(room)
+        await desk.look("election-counting", ".desk:has-text('mở hòm')")
+        await room.turn(MEMBERS[:2])
+        await desk.look("election-closed", ".sheet-table")
+        await room.desk.ask(DeclareResult(vote=room.council.vote_id))
+        await desk.look("election-result", ".sheet-table .out")
+    assert not desk.faults, "\n".join(desk.faults)
+
+
+async def test_closing_the_session_is_no_neighbour_of_break(chamber: Chamber) -> None:
+    await chamber.open(present(*PRESENT), OPENED)
+    page = await chamber.desk()
+    await page.locator(".edge .menu > button").click()
+    await page.locator(".others .group").first.click()
+    for size in (*SIZES, Size(1366, 625)):
+        await page.set_viewport_size({"width": size.width, "height": size.height})
+        await pictured(page, ARTEFACTS / f"budgets/other-acts-{size}.png")
+        closing = await page.locator(".others .last button").bounding_box()
+        pause = await page.locator(".edge .rest").bounding_box()
+        assert closing
+        assert pause
+        assert pause["y"] - closing["y"] - closing["height"] >= 2 * closing["height"], size
+        await expect(page.locator(".others input")).to_be_in_viewport(ratio=1)

@@ -66,6 +66,8 @@ async def test_thirty_are_rated_and_every_person_s_figures_are_declared(chamber:
     figures = await page.locator(".sheet-table tbody tr").nth(29).locator(".ct b").all_inner_texts()
     assert figures == ["0", "0", "6"]
     await sound(page, "personnel-declared")
+    await page.locator(".sheet-table").get_by_text("Vì sao?").click()
+    await page.get_by_text("Mã đối chiếu").wait_for()
     await sound(await chamber.desk(theme="dark", size=LARGE, language="en"), "personnel-dark-en")
 
 

@@ -51,6 +51,10 @@ async def test_an_annulled_vote_on_another_matter_is_named_under_the_item(hall):
         notice = wall.locator(".layer:last-child .w-by").first
         await hall.ask(AnnulVote(vote=await hall.vote(), reason="Bấm nhầm"))
         await notice.get_by_text("Biểu quyết vừa rồi đã được hủy").wait_for()
+        await wall.locator(".layer").nth(1).wait_for(state="detached")
+        await pictured(wall, PICTURES / "annulled-display.png")
+        size = "(one) => parseFloat(getComputedStyle(one).fontSize)"
+        assert await notice.locator("b").evaluate(size) >= await wall.locator("h1").evaluate(size)
         aside = PrepareVote(title=ASIDE, item=RESOLUTION, about=Subject(kind=SubjectKind.PROCEDURE))
         vote = str((await hall.ask(aside))["number"])
         for step in (OpenVote, CloseVote, DeclareResult):

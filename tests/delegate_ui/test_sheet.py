@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from typing import TYPE_CHECKING
 
 import pytest
@@ -107,6 +108,8 @@ async def test_the_declared_result_is_told_person_by_person(hall: Hall) -> None:
     await table.first.wait_for()
     assert await table.nth(0).locator(".ct b").all_inner_texts() == ["1", "0", "0"]
     assert await table.nth(2).locator(".ct b").all_inner_texts() == ["0", "0", "1"]
+    await tablet.page.get_by_text("Vì sao?").click()
+    await tablet.page.get_by_text(re.compile(r"Mã đối chiếu\W+\w{4}\s\w{4}")).wait_for()
 
 
 async def test_a_reload_loses_no_mark_and_the_close_leaves_none(hall: Hall) -> None:

@@ -14,6 +14,7 @@ from hub.meeting.votes.hands import ConfirmCount, EnterHands
 from hub.meeting.votes.vote_end import CloseVote, ContinueVote
 from hub.meeting.votes.vote_results import AnnulVote, DeclareResult
 from hub.meeting.votes.vote_start import OpenVote, PrepareVote
+from tests.browsing import ROOT, pictured
 from tests.delegate_ui.conftest import LANDSCAPE, OPENED, OTHERS, PORTRAIT, present
 from tests.delegate_ui.sitting import (
     CHAIR,
@@ -127,6 +128,16 @@ async def test_the_result_is_told_with_my_own_choice_until_the_next_item(hall: H
     await tablet.page.get_by_text("Vì sao?").click()
     await tablet.page.get_by_text("Mã đối chiếu").wait_for()
     await tablet.page.get_by_text("Cần 43 trên 85, được 1.").wait_for()
+    await tablet.page.set_viewport_size({"width": 390, "height": 844})
+    await pictured(tablet.page, ROOT / "artefacts/tablet/result-phone.png")
+    marks = [await mark.bounding_box() for mark in await tablet.page.locator("dt .mk").all()]
+    labels = [await one.bounding_box() for one in await tablet.page.locator(".res dt").all()]
+    for mark, label in zip(marks, labels, strict=True):  # each mark is centred above its words
+        assert mark["y"] == marks[0]["y"]
+        assert mark["x"] + mark["width"] / 2 == pytest.approx(
+            label["x"] + label["width"] / 2, abs=1
+        )
+    await tablet.page.set_viewport_size({"width": 1180, "height": 820})
     await hall.ask(StartItem(item="47"))
     await tablet.page.get_by_role("heading", name="nội dung thứ 47").wait_for()
     await tablet.other("Kết quả các lần biểu quyết")

@@ -140,6 +140,7 @@ async def test_the_wall_says_who_is_elected_and_for_what_post(chamber: Chamber) 
     rows = wall.locator(".layer:only-child .w-of-election .w-row:not(.w-heads)")
     await rows.nth(5).wait_for()
     said = [" ".join(row.split()) for row in await rows.all_inner_texts()]
+    assert "Mã đối chiếu" not in await wall.locator(".layer").inner_text()
     assert said[0] == CHIEF
     assert said[1].endswith("Trúng cử")
     assert said[2] == DEPUTY

@@ -19,12 +19,24 @@ export function ChoiceCounts({ counts, provisional = false }: { counts: Counts; 
         <div class={choice} key={choice}>
           <dt>
             <ChoiceMark choice={choice} filled />
-            {text(`words.${choice}`)}
+            <Label words={text(`words.${choice}`)} />
           </dt>
           <dd>{counts[choice]}</dd>
         </div>
       ))}
     </dl>
+  );
+}
+
+/** A line breaks after "Không", not inside "tán thành". */
+function Label({ words }: { words: string }): JSX.Element {
+  const [first, ...rest] = words.split(" ");
+  return (
+    <span>
+      {first}
+      {rest.length > 0 && " "}
+      <span class="whole-word">{rest.join(" ")}</span>
+    </span>
   );
 }
 

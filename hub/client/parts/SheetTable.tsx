@@ -3,11 +3,14 @@
 import type { JSX } from "preact";
 import { text } from "../catalogue.ts";
 import { share } from "../figures.ts";
+import { digest } from "../format.ts";
 import type { LineResultShape, SheetLineShape, SheetResultShape, SheetShape, VotePart } from "../protocol.ts";
 import { isLost, markWord, outcomeShort, outcomeWord, limitBase, sayBallot } from "../sheet-words.ts";
 import { language } from "../theme.ts";
+import { explainSheet } from "../why-outcome.ts";
 import { unreachedRows } from "./bars.ts";
 import { SheetMark, markColour } from "./SheetMark.tsx";
+import { WhyFold } from "./Why.tsx";
 
 export interface SheetTableProps {
   sheet: SheetShape;
@@ -42,8 +45,16 @@ export function SheetTable({ sheet, result, unreached, provisional }: SheetTable
         {sayBallot("ballots.shares_of", { base: sayBallot(`ballots.base.${sheet.base}`), of: result.of })}
         {sheet.kind !== "election" && <>{" · "}{sayBallot(`ballots.follows_${limitBase(result).base}`, { total: limitBase(result).total })}</>}
       </p>
+      {!provisional && <Why sheet={sheet} result={result} />}
     </div>
   );
+}
+
+/** The rule and the check code. A result without limits has only the code. */
+function Why({ sheet, result }: Pick<SheetTableProps, "sheet" | "result">): JSX.Element {
+  const why = explainSheet(sheet, result);
+  const code = text("words.journal_digest", { digest: digest(result.digest ?? "") });
+  return <WhyFold why={why ?? { fact: code }} whole>{why && <p>{code}</p>}</WhyFold>;
 }
 
 function Papers({ result, unreached }: Pick<SheetTableProps, "result" | "unreached">): JSX.Element {

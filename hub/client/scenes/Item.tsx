@@ -38,11 +38,11 @@ interface AnnulledProps { question: string | undefined; under: string | undefine
 /** Unless it names another question, the notice is read as being about the title above it. */
 function Annulled({ question, under }: AnnulledProps): JSX.Element {
   if (question === undefined || question === under) {
-    return <p class="w-by"><b class="w-gilt">{say("hall.annulled")}</b></p>;
+    return <p class="w-by w-annulled"><b>{say("hall.annulled")}</b></p>;
   }
   return (
-    <p class="w-by w-short-line w-annulled">
-      <b class="w-gilt">{say("hall.annulled_question")}</b> “{unbroken(question)}”
+    <p class="w-by w-annulled">
+      <b>{say("hall.annulled_question")}</b> <span class="w-short-line">“{unbroken(question)}”</span>
     </p>
   );
 }

@@ -3,7 +3,6 @@
 import type { JSX } from "preact";
 import { text } from "../catalogue.ts";
 import { issuedIn, numberOf, presenceAt, share, voteClock } from "../figures.ts";
-import { digest } from "../format.ts";
 import { matterOf } from "../matter.ts";
 import { DrumClock } from "../parts/DrumClock.tsx";
 import { SheetMark } from "../parts/SheetMark.tsx";
@@ -143,7 +142,6 @@ function Foot({ sheet, result, page }: { sheet: SheetShape; result: SheetResultS
     <footer class="w-sheet-foot">
       <span>{sayBallot("ballots.shares_of", { base: sayBallot(`ballots.base.${sheet.base}`), of: result.of })}</span>
       <PageOf page={page} />
-      <span class="w-digest">{text("words.journal_digest", { digest: digest(result.digest ?? "") })}</span>
     </footer>
   );
 }

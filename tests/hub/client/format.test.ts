@@ -53,7 +53,7 @@ test("where the hub's time was not the hour, the hour is told", (t) => {
 test("shares keep two decimals, half up, with a decimal comma and a no-break space", () => {
   assert.equal(percent(61, 85), "71,76\u00a0%");
   assert.equal(percent(61, 80), "76,25\u00a0%");
-  assert.equal(percent(1, 3, "en"), "33.33\u00a0%");
+  assert.equal(percent(1, 3, "en"), "33.33%");
   assert.equal(percent(2, 3), "66,67\u00a0%");
   assert.equal(percent(85, 85), "100,00\u00a0%");
   assert.equal(percent(0, 85), "0,00\u00a0%");

@@ -5,6 +5,7 @@ import { test } from "node:test";
 import { effect } from "@preact/signals";
 import type { PartName, Patch, Snapshot } from "../../../hub/client/protocol.ts";
 import { createStore, fit } from "../../../hub/client/store.ts";
+import { language } from "../../../hub/client/theme.ts";
 
 const snapshot = (number: number, parts: object): Snapshot => ({ say: "snapshot", number, parts });
 const patch = (part: PartName, after: number, upto: number, change: unknown): Patch =>
@@ -95,4 +96,14 @@ test("who is connected is replaced as it comes", () => {
   store.takePresence({ say: "presence", screens: { a: { person: "A1", kind: "tablet", link: "live", since: 1 } } });
   store.takePresence({ say: "presence", screens: {} });
   assert.deepEqual(store.presence.value, {});
+});
+
+test("the room of those at home is named in the screen's language, and no other room is", () => {
+  const store = createStore();
+  store.takeSnapshot(snapshot(1, { session: { rooms: { home: { name: "Tại nhà" }, hall: { name: "Hội trường" } } } }));
+  const names = (): string[] => Object.values(store.parts.session.value?.rooms ?? {}).map(({ name }) => name);
+  language.value = "en";
+  assert.deepEqual(names(), ["At home", "Hội trường"]);
+  language.value = "vi";
+  assert.deepEqual(names(), ["Tại nhà", "Hội trường"]);
 });

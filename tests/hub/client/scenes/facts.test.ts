@@ -63,7 +63,7 @@ test("counts are there only where the hub tells them", () => {
 
 test("a share is the hub's own figure", () => {
   assert.equal(share(7176, "vi"), "71,76\u00a0%");
-  assert.equal(share(10_000, "en"), "100.00\u00a0%");
+  assert.equal(share(10_000, "en"), "100.00%");
   assert.equal(share(5, "vi"), "0,05\u00a0%");
 });
 

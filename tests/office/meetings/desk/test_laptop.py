@@ -15,6 +15,7 @@ from hub.meeting.state.host_state import MeetingPurpose
 from office.meetings.rules import Guest
 from tests.chair_console import laptop
 from tests.chair_console.page import gold, press_gold, sound
+from tests.chair_console.test_budgets import Watched
 from tests.delegate_ui.wire import Wire
 from tests.hub.meeting.sentences import CHAIR, CLERK
 from tests.office.documents.papers import papers_in
@@ -112,6 +113,22 @@ async def test_a_head_holds_a_committee_meeting_alone(office: Secretariat, room:
     ]
     await laptop.to_papers(page)
     await page.locator("#papers").get_by_role("link", name="Biên bản").wait_for()
+
+
+@pytest.mark.timeout(240)
+async def test_a_bodys_desk_keeps_the_budget(room: Room) -> None:
+    number = room.council.planned(LEGAL, guests=GUESTS, agenda=AGENDA[:1])
+    await room.start()
+    page = await room.enter("A10", number)
+    desk = Watched(page, "vi", least_lines=1)
+    await desk.look("body-planned", ".edge .gold")
+    await laptop.open_meeting(page)
+    await laptop.follow_gold(page, "start:")
+    await press_gold(page, "Mời thành viên thảo luận")
+    await desk.look("body-discussion", ".notes textarea")
+    await laptop.vote_by_hands(page)
+    await desk.look("body-result", ".vd")
+    assert not desk.faults, "\n".join(desk.faults)
 
 
 async def test_a_hearing_records_a_promise(room: Room) -> None:
