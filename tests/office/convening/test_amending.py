@@ -5,12 +5,14 @@ from datetime import date
 import pytest
 
 from hub.auth.service import Door
+from hub.meeting.sitting.session_changes import CorrectSession, CorrectSitting
 from office.convening.tables import issues
 from office.official.texts import dated
 from office.outgoing import operations
 from office.paperwork.store import get_edition
 from office.paperwork.tables import journal_updates
 from tests.days import day_ahead
+from tests.hub.meeting.sentences import CLERK
 from tests.office.convening.test_views import NOTICE, OWN, opened, page
 from tests.office.documents.papers import papers_in
 from tests.office.members.council import enclosed, give_addresses, invitation_in, words_of
@@ -152,6 +154,27 @@ def test_a_venue_that_was_changed_meanwhile_stops_the_number_and_the_letters(off
     wait_for(lambda: not rows(office, journal_updates))
     assert office.meeting().session.venue == NEW
     assert send(clerk).status_code == 303
+
+
+def test_the_sessions_own_days_and_its_sittings_names_move_with_the_opening(office):
+    first, second, third = (date.fromisoformat(day_ahead(days)) for days in (25, 26, 27))
+    afternoon = {"title": f"Chiều {second:%d/%m}", "starts": f"{second}T14:00", "ends": str(second)}
+    clerk = opened(
+        office,
+        (CLERK, CorrectSession(details={"starts": str(first), "ends": str(second)})),
+        (CLERK, CorrectSitting(sitting="B2", details=afternoon)),
+    )
+    assert ask(clerk, {f"00 {spoken(25)}": f"00 {spoken(26)}"}).status_code == 303
+    issue(office, clerk, 1)
+    meeting = office.meeting()
+    assert (meeting.session.starts, meeting.session.ends) == (str(second), str(third))
+    assert timetable(office) == [
+        (f"{second}T08:00", f"{second}T11:30"),
+        (f"{third}T14:00", str(third)),
+    ]
+    assert meeting.sittings["B2"].title == f"Chiều {third:%d/%m}"
+    words = page(clerk, PAPER)
+    assert (f"bế mạc {spoken(27)}" in words, OUTDATED in words) == (True, False)
 
 
 def test_values_that_the_session_cannot_take_are_refused_at_once(office):

@@ -222,6 +222,15 @@ def test_signing_is_refused_when_the_note_or_the_requesters_rights_have_changed(
         check_signing(clerk)
 
 
+def test_a_deputy_who_may_not_write_notes_cannot_ask_for_it(clerk, office):
+    _, path = held(clerk)
+    deputy = office.visitor("A2")
+    upload(deputy, path, edited(deputy.browser.get(f"{path}/file?docx").content, {"300": "900"}))
+    answer(deputy, path, "ask")
+    assert "Only the chair, the secretary or a clerk" in deputy.refusal()
+    assert answer(deputy, path, "record").status_code == 303
+
+
 def test_a_change_that_the_journal_refuses_is_shown_until_the_record_agrees(clerk, office):
     number, path = held(clerk)
     ask(clerk, path, replacing("300 triệu", "900 triệu"))
