@@ -16,7 +16,8 @@ from office.kit.changes import change
 from office.kit.derived_columns import empty_text_values
 from office.kit.rights.bodies import Body
 from office.outgoing.series import TYPE_CODES
-from office.paperwork.store import store_text
+from office.paperwork.store import rewritten_blocks, store_text
+from office.paperwork.word_body import encode_body
 from office.petitions.directory import Directory
 from office.supervision import conclusion, hooks, store
 from office.supervision.dossier import WITH_FACTS, dossier_of
@@ -43,6 +44,8 @@ def add_demo_supervisions(site: Site) -> None:
             result = _add(tx, site, directory, entry)
             for kind, days in entry.get("issued", {}).items():
                 _issue(tx, result, Kind(kind), entry, today + days * DAY)
+            if typed_over := entry.get("plan_in_word"):
+                _edit_plan(tx, result, today, *typed_over)
             _answer(tx, result, entry)
             for line in entry.get("tasks", ()):
                 _give(tx, result, Body(**directory.body(line[0])), *line[1:])
@@ -80,6 +83,14 @@ def _issue(tx: Change, id: int, kind: Kind, payload: dict[str, Any], day: date) 
         store_text(tx.connection, paper_subject(id, kind), text="\n".join(lines))
     hooks.fix(tx, dossier_of(tx.connection, store.read(tx.connection, id), day), kind, None)
     hooks.note_issue(tx, id, kind, f"{10 + 3 * id}/{TYPE_CODES[kind]}-ĐGS", day, CLERK.actor)
+
+
+def _edit_plan(tx: Change, id: int, today: date, old: str, new: str) -> None:
+    """Store a version from Word that names another body, so that the plan's page asks about it."""
+    dossier = dossier_of(tx.connection, store.read(tx.connection, id), today)
+    plan = dossier.paper(tx.connection, Kind.PLAN)
+    body = list(rewritten_blocks(plan.body, lambda words: words.replace(old, new)))
+    store_text(tx.connection, plan.subject, upload=encode_body(body, plan.proposed))
 
 
 def _answer(tx: Change, id: int, payload: dict[str, Any]) -> None:
