@@ -10,18 +10,20 @@ from hub.catalogue import LANGUAGES, text
 from hub.meeting.people import Role
 from office.convening import queries
 from office.convening.mail import keep_details
-from office.convening.paper import agenda_rows, usual_text
+from office.convening.paper import agenda_rows, full_rows, usual_text
 from office.convening.placeholders import AGENDA, fill, format_placeholder, values_of
 from office.convening.registration import ADDRESSEES
-from office.convening.rules import Wording, post_of
-from office.kit.formats import parse_id
+from office.convening.rules import COLUMN_WIDTHS, Wording, post_of
+from office.kit.formats import format_weekday, parse_id
+from office.kit.rendering import hours
 from office.kit.roles import ORGANIZERS, ORGANIZERS_AND_CHAIR
 from office.official.addressees import SALUTATION, addressees_in
-from office.official.document import Paragraph, Table
+from office.official.document import Cell, Paragraph, Table
 from office.official.prose import blocks_of, words_of
 from office.outgoing.series import COUNCIL, SUMMONS
 from office.outgoing.tables import outgoing
 from office.paperwork import store
+from office.paperwork.corrections import replacement_note
 from office.paperwork.drafts import FACTS_HERE, Draft, say
 from office.paperwork.paper import paper_in_force
 from office.paperwork.secrecy import withhold_paper
@@ -33,7 +35,7 @@ if TYPE_CHECKING:
     from sqlalchemy import Connection
 
     from hub.web.requests import PageRequest
-    from office.convening.rules import Summons
+    from office.convening.rules import Event, Summons
     from office.kit.changes import Change
     from office.official.document import Block
     from office.paperwork.paper import Paper
@@ -73,14 +75,14 @@ def _draft_of(session: int, summons: Summons) -> Draft:
     values = values_of(summons, LANGUAGES[0], None)
     said = ["".join(fill(sentence, values)) for sentence in usual_text(LANGUAGES[0])[1:]]
     sentences = "\n".join((*said, summons.details.note, say("convening.paper_programme")))
-    heads, *rows = agenda_rows(LANGUAGES[0], summons, {})
-    cells = tuple(tuple(row) if row[1:] else ("", row[0], "") for row in rows)
+    opening = blocks_of(sentences)
     return Draft(
         type=SUMMONS,
         title=summons.session,
         issuer=COUNCIL,
         signed_for=("standing",),
-        facts=(*blocks_of(sentences), Table(tuple(heads), cells, (0.1, 0.6, 0.3))),
+        facts=(*opening, _programme(summons)),
+        same_facts=words_of((*opening, _former_programme(summons))),
         text="\n".join((f"{SALUTATION} {ADDRESSEES}", FACTS_HERE, say("convening.paper_closing"))),
         recipients=(ADDRESSEES,),
         session=session,
@@ -88,6 +90,34 @@ def _draft_of(session: int, summons: Summons) -> Draft:
         may_edit=False,
         lacks="convening.no_venue" if "venue" in summons.blanks else "",
     )
+
+
+def _programme(summons: Summons) -> Table:
+    """Return the table of items. A sitting's heading is bold, and stands above their titles."""
+    heads, *lines = agenda_rows(LANGUAGES[0], summons, {})
+    column = heads.index(say("convening.head_what"))
+    span = len(heads) - column
+    rows, cells = [], []
+    for number, line in enumerate(lines, 1):
+        if line[1:]:
+            rows.append(tuple(line))
+        else:
+            rows.append((*[""] * column, line[0], *[""] * (span - 1)))
+            cells.append(Cell(number, column, span, 1, ((line[0], "b"),)))
+    return Table(tuple(heads), tuple(rows), COLUMN_WIDTHS[len(heads)], tuple(cells))
+
+
+def _former_programme(summons: Summons) -> Table:
+    """Return the table as 0.4.0 worded it, so that its notices are still compared to the record."""
+
+    def heading(language: str, event: Event | None) -> str:
+        if event is None:
+            return text(language, "convening.undated")
+        parts = format_weekday(language, event.day, 0), hours(event.starts, event.ends), event.title
+        return " · ".join(filter(None, parts))
+
+    heads, *rows = full_rows(LANGUAGES[0], summons, {}, heading)
+    return Table(tuple(heads), tuple(tuple(row) if row[1:] else ("", row[0], "") for row in rows))
 
 
 def paper_of(connection: Connection, session: int, summons: Summons) -> Paper:
@@ -118,7 +148,11 @@ def as_edited(connection: Connection, session: int, summons: Summons) -> Summons
 def _wording(paper: Paper, summons: Summons) -> Wording:
     """Return a paper's words with placeholders for what differs between the delegates."""
     agenda = Paragraph(format_placeholder(LANGUAGES[0], AGENDA))
-    body = [block for block in paper.official.blocks if not addressees_in(block)]
+    blocks = paper.official.blocks
+    if paper.locked and paper.stored.submitted_facts == paper.draft.same_facts:
+        # 0.4.0 named a replaced notice last. Other words would count as a change to be sent.
+        blocks = (*paper.body, *replacement_note(paper.replaces, paper.body))
+    body = [block for block in blocks if not addressees_in(block)]
     words = words_of(agenda if _is_programme(block, summons) else block for block in body)
     others = (name for name in paper.recipients if name != ADDRESSEES)
     return Wording(paper.title, f"{say('convening.paper_to')}\n{words}", tuple(others))
@@ -129,7 +163,7 @@ def _is_programme(block: Block, summons: Summons) -> bool:
         return False
     words = words_of([block])
     has_items = any(line.title and line.title in words for line in summons.lines)
-    return has_items or block.heads[-1:] == (say("convening.head_who"),)
+    return has_items or say("convening.head_what") in block.heads
 
 
 def withhold(tx: Change, session: int, items: Collection[str]) -> None:

@@ -19,13 +19,13 @@ from office.official.files import official_docx
 from office.official.prose import blocks_of
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable, Sequence
+    from collections.abc import Callable, Iterable, Sequence
 
     from sqlalchemy import Row
 
     from hub.settings import Settings
     from office.convening.queries import Papers
-    from office.convening.rules import Summons
+    from office.convening.rules import Event, Summons
     from office.convening.word_file import Copy
     from office.members.rules import Delegate
 
@@ -136,12 +136,23 @@ def usual_template(language: str, wording: Wording | None = None) -> bytes:
 
 
 def agenda_rows(language: str, summons: Summons, papers: Papers) -> list[Sequence[str]]:
+    """Return the programme's heads and rows, without a column that no item fills."""
+    rows = full_rows(language, summons, papers, event_heading)
+    items = [row for row in rows[1:] if row[1:]]
+    kept = [at for at in range(3) if at == 1 or any(row[at] for row in items)]
+    return [[row[at] for at in kept] if row[1:] else row for row in rows]
+
+
+def full_rows(
+    language: str, summons: Summons, papers: Papers, heading: Callable[[str, Event | None], str]
+) -> list[Sequence[str]]:
+    """Return the heads, and each item's number, title and presenter. A sitting has one cell."""
     t = partial(text, language)
     rows: list[Sequence[str]] = [
         [t(f"convening.head_{value}") for value in ("item", "what", "who")]
     ]
     for event, lines in summons.by_event():
-        rows.append([event_heading(language, event)])
+        rows.append([heading(language, event)])
         for line in lines:
             what = _listed(line.title, papers.get(line.item, ()))
             rows.append(

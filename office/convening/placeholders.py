@@ -2,12 +2,11 @@
 
 import re
 from collections.abc import Mapping
-from functools import cache
+from datetime import date
+from functools import cache, partial
 
 from hub.catalogue import LANGUAGES, text
 from office.convening.rules import Event, Summons
-from office.kit.formats import format_weekday
-from office.kit.rendering import hours
 from office.kit.tables.words import normalize_text
 from office.members.rules import Delegate
 from office.official.document import DOTS
@@ -26,6 +25,7 @@ _BEFORE_HOUR = re.compile(
     re.I,
 )
 _HOUR = re.compile(r"\d+(:| giờ)", re.I)
+_LAST_DAY = re.compile(r"(?:ngày )?\b(?P<day>\d\d?)/(?P<month>\d\d?)(?:/\d{4})?$", re.I)
 
 
 def format_placeholder(language: str, name: str) -> str:
@@ -78,10 +78,7 @@ def _before_day(before_hour: str) -> str:
 
 def values_of(summons: Summons, language: str, to: Delegate | None) -> dict[str, str]:
     """Return what fills a notice; dots where a pen must go on."""
-    details, first = summons.details, summons.events[0]
-    opening = dated(first.day, language)
-    if hour := first.starts[11:16]:
-        opening = text(language, "convening.at_hour", hour=hour[:2], minute=hour[3:], day=opening)
+    details = summons.details
     typed = {name: getattr(details, name) or DOTS for name in ("number", "place", "signer")}
     return typed | {
         "name": to.name if to else format_placeholder(language, "name"),
@@ -89,7 +86,7 @@ def values_of(summons: Summons, language: str, to: Delegate | None) -> dict[str,
         "council": summons.council,
         "session": summons.session,
         "venue": summons.venue or DOTS,
-        "opening": opening,
+        "opening": _moment(language, summons.events[0].starts),
         "closing": dated(summons.last_day, language),
         "answer_by": dated(details.answer_by, language),
         "day": dated(details.day, language),
@@ -98,8 +95,41 @@ def values_of(summons: Summons, language: str, to: Delegate | None) -> dict[str,
     }
 
 
+def _moment(language: str, iso: str) -> str:
+    """Return a day in words, after its hour if it has one."""
+    day = dated(date.fromisoformat(iso[:10]), language)
+    if hour := iso[11:16]:
+        return text(language, "convening.at_hour", hour=hour[:2], minute=hour[3:], day=day)
+    return day
+
+
 def event_heading(language: str, event: Event | None) -> str:
+    """Return `Phiên khai mạc: Thứ Ba, ngày 23 tháng 02 năm 2027, từ 08 giờ 00`."""
     if event is None:
         return text(language, "convening.undated")
-    parts = format_weekday(language, event.day, 0), hours(event.starts, event.ends), event.title
-    return " · ".join(filter(None, parts))
+    title, when = _without_day(event), _when(language, event)
+    return text(language, "convening.sitting_named", title=title, when=when) if title else when
+
+
+def _when(language: str, event: Event) -> str:
+    t = partial(text, language)
+    if event.ends[:10] > event.starts[:10]:
+        first, last = _moment(language, event.starts), _moment(language, event.ends)
+        return t("convening.sitting_days", first=first, last=last)
+    starts, ends = (
+        iso[11:] and t("convening.hour", hour=iso[11:13], minute=iso[14:16])
+        for iso in (event.starts, event.ends)
+    )
+    form = "day" if not starts else "hours" if ends else "from"
+    weekday, day = t(f"dates.weekday_{event.day.isoweekday()}"), dated(event.day, language)
+    return t(f"convening.sitting_{form}", weekday=weekday, day=day, starts=starts, ends=ends)
+
+
+def _without_day(event: Event) -> str:
+    """Return a sitting's title without its own date. One that is only a date says nothing."""
+    found = _LAST_DAY.search(event.title)
+    if found is None:
+        return event.title
+    rest = event.title[: found.start()].rstrip(" ,:-–")
+    is_own = (int(found["day"]), int(found["month"])) == (event.day.day, event.day.month)
+    return rest if is_own or not rest else event.title

@@ -13,6 +13,9 @@ from hub.meeting.people import Person
 from hub.meeting.state.meeting import Meeting
 from office.documents.rules import item_behind_closed_doors
 
+# The programme's columns in millimetres, by how many it has: number, item and presenter.
+COLUMN_WIDTHS = {1: (165,), 2: (15, 150), 3: (15, 100, 50)}
+
 
 class AgendaLine(Struct, frozen=True, kw_only=True):
     """An agenda item under the number that the hall's screens give it."""

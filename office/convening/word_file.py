@@ -27,6 +27,7 @@ from office.convening.placeholders import (
     name_in,
     placeholders_by_label,
 )
+from office.convening.rules import COLUMN_WIDTHS
 from office.documents.rendering.cleaning.archive import Archive
 from office.documents.rendering.cleaning.docx import HiddenStyles, remove_hidden
 from office.kit.fonts import clean_for_print
@@ -47,7 +48,6 @@ if TYPE_CHECKING:
 UNPACKED_LIMIT = 20 << 20
 MAX_PROPERTY = 255  # characters
 EXCERPT = 4  # paragraphs
-WIDTHS = (15, 100, 50)  # millimetres: number, item with its documents, presenter
 TRACKED = tuple(map(qn, ("w:ins", "w:del", "w:moveFrom", "w:moveTo", "w:commentReference")))
 GAPS = {qn("w:br"): "\n", qn("w:tab"): " "}
 AFTER_NUMBERING = ("w:cols", "w:formProt", "w:vAlign", "w:noEndnote", "w:titlePg", "w:docGrid")
@@ -235,9 +235,10 @@ def _write(piece: Element, text: str) -> None:
 
 def _table(document: Document, rows: Sequence[Sequence[str]]) -> Element:
     """Return the agenda with borders of its own: a council's template may have no table style."""
-    table = document.add_table(0, len(WIDTHS))
+    widths = COLUMN_WIDTHS[len(rows[0])]
+    table = document.add_table(0, len(widths))
     table.autofit = False
-    for column, width in zip(table.columns, WIDTHS, strict=True):
+    for column, width in zip(table.columns, widths, strict=True):
         column.width = Mm(width)
     borders = OxmlElement("w:tblBorders")
     for side in SIDES:
@@ -254,7 +255,7 @@ def _add_row(row: _Row, texts: Sequence[str], *, bold: bool) -> None:
     if len(texts) == 1:
         for cell in cells[1:]:
             row._tr.remove(cell._tc)
-        cells[0]._tc.grid_span, cells[0].width = len(WIDTHS), Mm(sum(WIDTHS))
+        cells[0]._tc.grid_span, cells[0].width = len(cells), Mm(sum(COLUMN_WIDTHS[len(cells)]))
     for cell, text in zip(cells, texts, strict=False):
         paragraph = cell.paragraphs[0]
         look = paragraph.paragraph_format

@@ -77,7 +77,7 @@ def _draft(
     is_addressed = shown.protected and first.act in TO_WRITER
     return Draft(
         type=papers.SERIES[first.act],
-        title=papers.title_of(first.act, row["code"]),
+        title=papers.proposed_title(first, row["code"]),
         issuer=own_issuer(),
         facts=facts,
         text=words,

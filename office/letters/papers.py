@@ -40,6 +40,7 @@ _WITH_PAPERS = select(
     outgoing.c.day.label("dated"),
     outgoing.c.state.label("paper_state"),
     outgoing.c.subject.label("paper_subject"),
+    outgoing.c.title.label("paper_title"),
 ).outerjoin(outgoing)
 
 
@@ -51,10 +52,19 @@ def title_of(action: str, code: str) -> str:
     return say(f"letters.paper_title_{action}", code=code)
 
 
+def proposed_title(step: SimpleNamespace, code: str) -> str:
+    """Return the title of a step's paper. A slip that 0.4.0 entered keeps the one it had."""
+    former = say("letters.paper_former_title", code=code)
+    return former if step.paper_title == former else title_of(step.act, code)
+
+
 def recipients_of(action: str, code: str, body: str) -> tuple[str, ...]:
-    to = (body,) if action in TO_BODY else ()
-    told = action in TO_WRITER or action == Act.TRANSFER
-    return (*to, *((unnamed_writer(code),) if told else ()), say("paperwork.kept_by"))
+    names = [body] if action in TO_BODY else []
+    if action in TO_WRITER:
+        names.append(unnamed_writer(code))
+    elif action == Act.TRANSFER:
+        names.append(say("letters.paper_copy_to_writer"))
+    return (*names, say("paperwork.kept_by"))
 
 
 def unnamed_writer(code: str) -> str:

@@ -77,7 +77,8 @@ def proposed_lines(
 ) -> set[str]:
     """Return the lines that nobody typed into a paper. A mask in one would give a name away."""
     first, code = papers.first_of(course, step), letter["code"]
-    words = [papers.title_of(first.act, code), *papers.recipients_of(first.act, code, first.body)]
+    words = [papers.proposed_title(first, code), papers.unnamed_writer(code)]
+    words += papers.recipients_of(first.act, code, first.body)
     for protected in (True, False):
         words += papers.words_for(letter, course, step, named=not protected, protected=protected)
     return {line.rstrip("./") for line in "\n".join(words).splitlines()}

@@ -5,6 +5,7 @@ The matter keeps resting on the first paper, so no module's hook sees a correcti
 
 from __future__ import annotations
 
+import re
 from typing import TYPE_CHECKING
 
 from msgspec.structs import asdict, replace
@@ -37,6 +38,10 @@ CORRECTED = (
     select(outgoing.c.id)
     .where(outgoing.c.state == State.ISSUED, store.REPLACED_BY.is_not(None))
     .correlate(None)
+)
+_CLOSING = re.compile(
+    r"(?i)(xin )?(trân trọng|chân thành cảm ơn|trên đây là)\b"
+    r"|[^.]*\btrân trọng (báo cáo|thông báo|cảm ơn|kính trình)[./ ]*$"
 )
 
 
@@ -111,3 +116,15 @@ def replacement_note(old: Edition | None, blocks: Sequence[Block]) -> tuple[Bloc
     kind = say(f"outgoing.type_{kind_of(old.series)}")
     sentence = say("paperwork.replaces", kind=kind, number=old.notation, day=dated(old.day))
     return (Paragraph(sentence),)
+
+
+def with_replacement_note(old: Edition | None, blocks: Sequence[Block]) -> tuple[Block, ...]:
+    """Return a body with the sentence that names a replaced paper, before its closing formulas."""
+    at = len(blocks)
+    while at and _is_closing(blocks[at - 1]):
+        at -= 1
+    return (*blocks[:at], *replacement_note(old, blocks), *blocks[at:])
+
+
+def _is_closing(block: Block) -> bool:
+    return isinstance(block, Paragraph) and bool(_CLOSING.match(block.text))

@@ -137,7 +137,7 @@ class Paper:
             title=without_type(self.title, say(f"outgoing.type_{type}")),
             council=self.issuer.letterhead,
             place=self.issuer.place,
-            blocks=(*blocks, *corrections.replacement_note(self.replaces, blocks)),
+            blocks=corrections.with_replacement_note(self.replaces, blocks),
             recipients=self.recipients,
             annexes=() if self.locked and self.draft.snapshot else self.draft.annexes,
             number=settled.notation if settled else "",

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import date
 from typing import TYPE_CHECKING, Any
 
@@ -14,11 +14,14 @@ from hub.catalogue import text
 from office.deadlines.calculator import Deadlines
 from office.kit.tables.cells import format_value
 from office.official.document import Annex
-from office.paperwork.drafts import Draft, Settled, own_issuer, say
+from office.paperwork.drafts import Draft, Settled, say
 from office.paperwork.paper import build_paper
+from office.paperwork.store import stored_text, with_corrections
 from office.supervision import store
+from office.supervision.issuers import OWN_SERIES, paper_issuer
 from office.supervision.permissions import PATH, delegation_of
 from office.supervision.rules import DELEGATE, Kind, paper_subject
+from office.supervision.year.store import programme_citation
 
 if TYPE_CHECKING:
     from office.paperwork.paper import Paper
@@ -29,6 +32,7 @@ OF_A_TEAM = (
     "as_head",
     "paper_bodies",
     "paper_time",
+    "plan_bodies",
     "rank_head",
     "recipients",
     "usual_notice",
@@ -92,7 +96,7 @@ class Dossier(Struct, frozen=True):
 
     def draft(self, connection: Connection, kind: Kind) -> Draft:
         """Return a paper's draft as a reader gets it."""
-        facts, same_facts = self._wordings(connection) if kind in WITH_FACTS else ("", "")
+        facts, same_facts = self._wordings(connection, kind) if kind in WITH_FACTS else ("", "")
         annexes = []
         if kind is Kind.NOTICE:
             outline = self.paper(connection, Kind.OUTLINE)
@@ -100,7 +104,7 @@ class Dossier(Struct, frozen=True):
         return Draft(
             type=kind.value,
             title=say(f"supervision.heading_{kind}", title=topic_of(self.row["title"])),
-            issuer=own_issuer(),
+            issuer=paper_issuer(connection, self.row, self.papers.get(issued_as(kind))),
             facts=facts,
             same_facts=same_facts,
             text=self.say(f"usual_{kind}"),
@@ -122,30 +126,64 @@ class Dossier(Struct, frozen=True):
             return Settled(self.papers[kind].fixed, paper.notation, paper.day)
         return None
 
-    def _wordings(self, connection: Connection) -> tuple[str, str]:
-        """Return the facts, and how they read before the notice's issue turned days into a date."""
+    def _wordings(self, connection: Connection, kind: Kind) -> tuple[str, str]:
+        """Return a paper's facts, and another wording of them in which it may have been signed."""
+        deadlines = self._deadlines(connection)
+        # 0.4.0 worded a plan like a notice.
+        wordings = [self._facts(self._notice_opening(), by) for by in deadlines]
+        former = wordings[0]
+        if kind is Kind.PLAN:
+            opening = list(self._plan_opening(connection))
+            wordings[:0] = [self._facts(opening, by) for by in deadlines]
+        subjects = reversed(with_corrections(connection, [self.subject(kind)]))
+        submitted = (stored_text(connection, subject).submitted_facts for subject in subjects)
+        return wordings[0], next((facts for facts in submitted if facts in wordings), former)
+
+    def _deadlines(self, connection: Connection) -> list[str]:
+        """Return when bodies report, and how that read before the notice's issue made it a date."""
         notice, due = self.papers.get(Kind.NOTICE), self.row["answers_due"]
         issued = notice.day if notice else None
         usual = Deadlines(connection).due("supervision_answer", issued or self.today)
         key = "paper_by_working_days" if usual.rule.working else "paper_by_days"
-        in_days = "\n".join(filter(None, self._facts(self.say(key, count=usual.rule.days))))
+        in_days = self.say(key, count=usual.rule.days)
         if due is None:
-            return in_days, ""
-        by_day = self._facts(self.say("paper_by_day", day=format_value(due)))
-        return "\n".join(filter(None, by_day)), in_days if due == usual.day else ""
+            return [in_days]
+        by_day = self.say("paper_by_day", day=format_value(due))
+        return [by_day, in_days] if due == usual.day else [by_day]
 
-    def _facts(self, answer_by: str) -> Iterator[str]:
+    def _basis(self) -> str:
+        basis = self.row["basis"]
+        return say("supervision.paper_basis", basis=basis.rstrip(".;,")) if basis else ""
+
+    def _notice_opening(self) -> Iterator[str]:
         row, topic = self.row, topic_of(self.row["title"])
-        yield row["basis"] and say("supervision.paper_basis", basis=row["basis"].rstrip(".;,"))
+        yield self._basis()
         yield say("supervision.paper_subject", by=overseer_of("vi", row), title=topic)
         yield _scope_line(row["scope"])
         yield self.say("paper_bodies", bodies="; ".join(self.bodies))
+
+    def _plan_opening(self, connection: Connection) -> Iterator[str]:
+        row, topic = self.row, topic_of(self.row["title"])
+        yield say("year.paper_basis")
+        if programme := programme_citation(connection, row["id"]):
+            yield say("year.paper_cited", paper=programme)
+        yield self._basis()
+        opening = "plan_opening" if row["kind"] in (*OWN_SERIES, DELEGATE) else "plan_opening_team"
+        yield self.say(opening, by=overseer_of("vi", row), title=topic)
+        yield say("supervision.plan_purpose")
+        yield say("supervision.plan_subject", title=topic)
+        yield _scope_line(row["scope"])
+        yield self.say("plan_bodies", bodies="; ".join(self.bodies))
+
+    def _facts(self, opening: Iterable[str], answer_by: str) -> str:
+        lines = list(opening)
         for at, person in enumerate(self.people, 1):
             who = ", ".join(filter(None, (person["name"], person["title"])))
             rank = self.say(f"rank_{person['rank']}")
-            yield f"{at}. {who}: {rank}."
-        first, last = format_value(row["first_day"]), format_value(row["last_day"])
-        yield self.say("paper_time", first=first, last=last, by=answer_by)
+            lines.append(f"{at}. {who}: {rank}.")
+        first, last = format_value(self.row["first_day"]), format_value(self.row["last_day"])
+        lines.append(self.say("paper_time", first=first, last=last, by=answer_by))
+        return "\n".join(filter(None, lines))
 
 
 def issued_as(kind: Kind) -> Kind:

@@ -11,7 +11,7 @@ from hub.catalogue import text
 from office.kit.formats import parse_id
 from office.kit.rights import actor_of, permitted
 from office.official.document import Signer
-from office.paperwork.drafts import own_leaders, paper_path
+from office.paperwork.drafts import own_issuer, own_leaders, paper_path
 from office.paperwork.leaders import leader_names
 from office.supervision import hooks, store
 from office.supervision.dossier import dossier_of
@@ -45,8 +45,10 @@ def load_draft(request: PageRequest, key: str) -> Draft | None:
         dossier = dossier_of(connection, row, request.today)
         if not (dossier.is_issued(kind) or holds(connection, id, worked_on_by(actor))):
             return None
-        signers, signed_for = tuple(_heads(request, dossier)), (own_leaders(),)
-        draft = replace(dossier.draft(connection, kind), signers=signers, signed_for=signed_for)
+        draft = dossier.draft(connection, kind)
+        if draft.issuer == own_issuer():  # else the heads of the committee or group sign for it
+            signers = tuple(_heads(request, dossier))
+            draft = replace(draft, signers=signers, signed_for=(own_leaders(),))
         if row["closed_on"] or not holds(connection, id, managed_by(actor)):
             return draft
         notes = tuple(_notes(connection, request, dossier, kind))

@@ -16,11 +16,12 @@ from office.kit.formats import parse_id
 from office.kit.rendering import render
 from office.kit.rights import actor_of
 from office.official.files import official_pdf
-from office.outgoing.series import check_typed_number, own_series
+from office.outgoing.series import check_typed_number, series_of
 from office.paperwork.drafts import paper_path, say
 from office.supervision import hooks, store
 from office.supervision.dossier import dossier_of
 from office.supervision.forms import IssuedForm
+from office.supervision.issuers import usual_issuer
 from office.supervision.permissions import get_supervision, managed_by
 from office.supervision.rules import Kind, paper_subject
 from office.tasks.doing.drafts import get_reports
@@ -67,8 +68,9 @@ def record(request: PageRequest) -> Response:
 
     def save(tx: Change) -> bool | None:
         dossier = _get_ready_dossier(tx.connection, request, kind)
+        series = series_of(usual_issuer(dossier.row), kind)
         try:
-            check_typed_number(tx.connection, own_series(kind), form.notation.data, form.day.data)
+            check_typed_number(tx.connection, series, form.notation.data, form.day.data)
         except UserError as error:
             form.notation.errors = [text(form.language, error.reason, **error.values)]
             return None

@@ -10,8 +10,9 @@ from office.centre.permissions import READ
 from office.kit.download import make_file
 from office.kit.formats import parse_id
 from office.kit.rights.groups import OFFICE
+from office.official.prose import words_of
 from office.outgoing import series
-from office.paperwork.drafts import Draft
+from office.paperwork.drafts import FACTS_HERE, Draft
 
 KIND = "centre-report"
 
@@ -24,11 +25,13 @@ def load_report(request: PageRequest, key: str) -> Draft | None:
         return None
     frozen = snapshot.decode_report(stored)
     official = paper.official_of(frozen, make_file(paper.chart_of, frozen))
+    opening, *facts = official.blocks
     return Draft(
         type="report",
         title=official.title,
         issuer=series.COUNCIL,
-        facts=official.blocks,
+        facts=tuple(facts),
+        text=f"{words_of([opening])}\n{FACTS_HERE}",
         annexes=official.annexes,
         recipients=official.recipients,
         signed_for=(series.OFFICE, "standing"),

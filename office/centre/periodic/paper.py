@@ -104,6 +104,8 @@ def _table(frozen: Frozen, whole: Count) -> Table:
 
 def _body(frozen: Frozen, chart: bytes) -> Iterator[Block]:
     whole = sum_of([line.count for line in frozen.lines])
+    opening = "periodic.opening_where" if frozen.where else "periodic.opening"
+    yield Paragraph(_say(opening, period=frozen.named, where=frozen.where))
     yield _part(1, "results", _results(frozen, whole))
     yield _table(frozen, whole)
     if whole.due:

@@ -13,7 +13,11 @@ from office.kit.search.sources import joined
 from office.official.document import Annex, Block, Official, Paragraph, Picture, Signer, Style
 from office.official.files import MAKERS
 from office.official.texts import dated
+from office.outgoing.issuers import get_issuer
 from office.petitions.meetings.papers import sender_of
+from office.supervision import store
+from office.supervision.issuers import OWN_SERIES, paper_issuer
+from office.supervision.rules import Kind
 from office.supervision.visits import notes
 from office.supervision.visits.rules import State, sites_in
 
@@ -91,7 +95,7 @@ def _paper(site: Site, row: Row[Any], kind: str, draft: str, **parts: Any) -> Of
     return Official(
         kind=kind.upper(),
         title=text(language, "visits.paper_title", place=row.place, subject=row.title),
-        council=sender.council,
+        council=_letterhead(site, row.supervision),
         day=row.day.isoformat(),
         mark=joined(sender.mark, off),
         made_at=site.now(),
@@ -99,6 +103,15 @@ def _paper(site: Site, row: Row[Any], kind: str, draft: str, **parts: Any) -> Of
         numbered=False,
         **parts,
     )
+
+
+def _letterhead(site: Site, supervision: int) -> str:
+    """Return the committee's or group's if the supervision's notice has it, else the council's."""
+    with site.office.connect() as connection:
+        notice = store.papers_of(connection, supervision).get(Kind.NOTICE)
+        key = paper_issuer(connection, store.read(connection, supervision), notice)
+        issuer = get_issuer(connection, key, site.council())
+    return issuer.letterhead if issuer.kind in OWN_SERIES else issuer.council
 
 
 def _opening(site: Site, row: Row[Any]) -> Iterator[Paragraph]:

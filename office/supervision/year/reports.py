@@ -14,7 +14,7 @@ from office.outgoing.operations import State as PaperState
 from office.outgoing.operations import active_edition
 from office.outgoing.series import OFFICE
 from office.paperwork.drafts import Draft, say
-from office.paperwork.store import last_editions
+from office.paperwork.store import StoredText, last_editions, stored_text
 from office.supervision.dossier import overseer_of
 from office.supervision.permissions import delegation_of
 from office.supervision.rules import COUNCIL, DELEGATE, STANDING_COMMITTEE, Kind, conclusion_subject
@@ -30,20 +30,32 @@ from office.tasks.store import COUNTED
 from office.tasks.tables import tasks
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator
+    from collections.abc import Iterable, Iterator, Sequence
 
     from sqlalchemy import Connection
 
     from hub.web.requests import PageRequest
     from office.supervision.year.store import Programme
 
+MOST_NAMED = 3  # people in a cell of a table
+
 
 class Record:
     """One body's work, as lines of a paper. What happened after a period is left out of it."""
 
-    def __init__(self, connection: Connection, request: PageRequest, programme: Programme) -> None:
+    def __init__(
+        self,
+        connection: Connection,
+        request: PageRequest,
+        programme: Programme,
+        *,
+        all_names: bool = False,
+    ) -> None:
         self._connection, self._request, self._programme = connection, request, programme
-        self._body = programme.body
+        self._body, self._all_names = programme.body, all_names
+
+    def of_period(self, month: int) -> Iterator[str]:
+        return self.of_month(month) if month else self.of_year()
 
     def of_month(self, month: int) -> Iterator[str]:
         this, following = (month_of(self._programme.year, month + at) for at in (0, 1))
@@ -134,7 +146,8 @@ class Record:
         query = select(supervisions).where(*own).order_by(*supervisions.c["first_day", "id"])
         for row in self._connection.execute(query).mappings().all():
             team = [member["name"] for member in delegation_of(self._connection, row["id"])]
-            people = ", ".join(team[row["kind"] == DELEGATE :])
+            is_alone = row["kind"] == DELEGATE
+            people = self._people(team[is_alone:], has_head=not is_alone)
             yield (
                 row["title"],
                 span(row["first_day"], row["last_day"]),
@@ -142,6 +155,14 @@ class Record:
                 "; ".join(body["body"] for body in bodies_of(self._connection, row["id"])),
                 self._progress(row["id"], period),
             )
+
+    def _people(self, names: Sequence[str], *, has_head: bool = True) -> str:
+        """Name a few people. Of more, give their number and the head, who comes first."""
+        if self._all_names or len(names) <= MOST_NAMED:
+            return ", ".join(names)
+        if has_head:
+            return say("year.paper_team", head=names[0], count=len(names) - 1)
+        return say("year.paper_companions", count=len(names))
 
     def _visits(self, period: Period) -> Iterator[tuple[str, ...]]:
         query = (
@@ -151,7 +172,7 @@ class Record:
             .where(visits.c.day.between(*period), visits.c.state != VisitState.CANCELLED)
         )
         for row in self._connection.execute(query.order_by(visits.c.day, visits.c.id)).all():
-            going = ", ".join(person["name"] for person in row.going)
+            going = self._people([person["name"] for person in row.going])
             yield format_value(row.day), row.place, row.title, going
 
     def _recommendations(self, period: Period) -> Iterator[tuple[object, ...]]:
@@ -199,11 +220,17 @@ def report_paper(request: PageRequest, key: str) -> Draft | None:
             return None
         programme, month = found
         keeps = programme.kept_by(actor_of(request))
-        if not (keeps or _is_issued(connection, programme.subject("supervision_report", month))):
+        subject = programme.subject("supervision_report", month)
+        if not (keeps or _is_issued(connection, subject)):
             return None
-        record = Record(connection, request, programme)
-        lines = list(record.of_month(month) if month else record.of_year())
+        lines = list(Record(connection, request, programme).of_period(month))
+        # 0.4.0 had no opening and named everybody. Its reports are still compared to the record.
+        former = Record(connection, request, programme, all_names=True).of_period(month)
+        former_lines = list(former) if stored_text(connection, subject) != StoredText() else []
     body = programme.body
+    to = [say("year.paper_to_standing")] if body.unit else []
+    values = {"by": body.name("vi"), "month": month, "year": programme.year}
+    opening = say("year.opening_month" if month else "year.opening_year", **values)
     by = body.name("vi") if body.unit else say("year.paper_everybody")
     heading = "year.heading_month" if month else "year.heading_year"
     recipients = "year.recipients_committee" if body.unit else "year.recipients"
@@ -211,8 +238,9 @@ def report_paper(request: PageRequest, key: str) -> Draft | None:
         type="report",
         title=say(heading, month=month, year=programme.year, by=by),
         issuer=body.issuer,
-        facts="\n".join([say("year.paper_to_standing"), *lines] if body.unit else lines),
-        text=say("year.usual_month" if month else "year.usual_year"),
+        facts="\n".join([*to, opening, *lines]),
+        same_facts="\n".join([*to, *former_lines]) if former_lines else "",
+        text=say("year.usual_month" if month else "year.usual_year", **values),
         recipients=tuple(say(recipients).splitlines()),
         parent=parent_of(request, programme),
         may_edit=keeps,

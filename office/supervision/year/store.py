@@ -136,6 +136,15 @@ def load_programmes(connection: Connection, year: int) -> dict[str, Programme]:
     }
 
 
+def programme_citation(connection: Connection, supervision: int) -> str:
+    """Return the paper that put a supervision into a programme, in Vietnamese, if one did."""
+    query = select(proposals).filter_by(supervision=supervision).order_by(proposals.c.id)
+    row = connection.execute(query).first()
+    if row is None or row.round is None:
+        return ""
+    return load_programmes(connection, row.year)[row.programme].citation("vi", row.round)
+
+
 def find_programme(connection: Connection, year: str, key: str) -> Programme | None:
     number = parse_id(year)
     return load_programmes(connection, number).get(key) if number in YEARS else None

@@ -64,7 +64,7 @@ def test_a_paper_is_edited_numbered_and_corrected(backoffice):
     for said in ("mời bà Kiều Thị Xuyến", "Thanh tra tỉnh", "Lê Văn An", CALLED):
         assert said in printed(clerk)
     recipients = ["Sở Y tế", "Thanh tra tỉnh", "[…]", "Lưu: VT"]
-    entry = ("Chuyển đơn số 1/2026", "Lê Văn An", recipients)
+    entry = ("Phiếu chuyển đơn của công dân (đơn số 1/2026)", "Lê Văn An", recipients)
     assert backoffice.rows(outgoing, "title", "signer", "recipients") == [entry]
     clerk.open(f"{PAGE}/text")
     stale = clerk.page
@@ -85,6 +85,19 @@ def test_a_paper_is_edited_numbered_and_corrected(backoffice):
     with backoffice.office.connect() as connection:
         assert connection.execute(outgoing.select().where(IN_THE_OPEN)).all() == []
     assert backoffice.rows(outgoing, "pdf", "docx") == [(None, None)] * 2
+    assert traces(backoffice) == []
+
+
+def test_a_transfer_slip_says_its_type_once_and_is_copied_to_the_sender(backoffice):
+    receive(clerk := backoffice.clerk)
+    did(clerk, 1, "transfer", body="Sở Y tế", **SIGNED)
+    words = printed(clerk)
+    assert "Đơn của công dân (đơn số 1/2026)" in words
+    assert "- Người gửi đơn (để biết);" in words
+    assert words.casefold().count("phiếu chuyển") == 1
+    clerk.follow(upload(clerk, "xem xét", "sớm xem xét"))
+    names = ["Sở Y tế", "Người gửi đơn (để biết)", "Lưu: VT"]
+    assert backoffice.rows(outgoing, "recipients") == [(names,)]
     assert traces(backoffice) == []
 
 

@@ -35,6 +35,17 @@ def corrected(house):
         return set(connection.scalars(CORRECTED))
 
 
+@pytest.mark.parametrize(
+    "closing", ["Trân trọng", "Văn phòng trân trọng báo cáo", "Trên đây là kết quả.\nTrân trọng"]
+)
+def test_the_replaced_paper_is_named_before_the_closing_formula(backoffice, record, closing):
+    record.draft = replace(record.draft, text=f"Văn phòng trân trọng đề nghị trả lời.\n{closing}.")
+    issue_paper(backoffice, SUBJECT)
+    words = printed(backoffice, begin(backoffice, SUBJECT))
+    assert "đề nghị trả lời. Thông báo này thay thế" in words
+    assert f"năm 2026. {' '.join(closing.split())}./." in words
+
+
 @pytest.mark.both_databases
 def test_a_correction_keeps_the_edits_follows_the_record_and_names_the_paper(backoffice, record):
     clerk, submitted = backoffice.clerk, []

@@ -1,0 +1,37 @@
+"""Says on whose letterhead, and in whose series, a supervision's paper goes out."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any
+
+from office.kit.tables.words import normalize_text
+from office.outgoing.series import body_of, codes_of
+from office.paperwork.drafts import own_issuer
+from office.paperwork.store import get_edition
+from office.supervision.store import is_locked
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping
+
+    from sqlalchemy import Connection
+
+    from office.supervision.store import PaperRecord
+
+OWN_SERIES = ("committee", "group")
+
+
+def usual_issuer(row: Mapping[Any, Any]) -> str:
+    """Return the issuer of a new paper. A committee or a delegate group issues its own."""
+    is_own = row["kind"] in OWN_SERIES and row["unit"]
+    return f"{row['kind']}:{row['unit']}" if is_own else own_issuer()
+
+
+def paper_issuer(connection: Connection, row: Mapping[Any, Any], paper: PaperRecord | None) -> str:
+    """Return the issuer of a paper. One that is submitted or numbered stays in its series."""
+    usual = usual_issuer(row)
+    if paper is None or not is_locked(paper):
+        return usual
+    if paper.outgoing and (edition := get_edition(connection, paper.outgoing)):
+        return body_of(edition.series)
+    code = normalize_text(codes_of(connection)[usual])
+    return usual if normalize_text(paper.notation).endswith(code) else own_issuer()
