@@ -108,7 +108,9 @@ def event_heading(language: str, event: Event | None) -> str:
     if event is None:
         return text(language, "convening.undated")
     title, when = _without_day(event), _when(language, event)
-    return text(language, "convening.sitting_named", title=title, when=when) if title else when
+    if not title or when.casefold().startswith(f"{title.casefold()},"):  # it is the weekday
+        return when
+    return text(language, "convening.sitting_named", title=title, when=when)
 
 
 def _when(language: str, event: Event) -> str:
