@@ -33,7 +33,7 @@ def test_a_waiting_paper_is_outdated_by_other_facts_but_not_by_its_wording(kind,
     own = texts.c.subject == row.subject
     with office.change() as tx:
         facts = tx.connection.scalar(select(texts.c.submitted_facts).where(own))
-        other = facts.replace("2027", "2028")
+        other = f"{facts}\nMột việc khác."
         tx.connection.execute(texts.update().where(own).values(submitted_facts=other))
     assert OUTDATED in office.read(page)
 
