@@ -121,7 +121,7 @@ def _read_only_draft(
 
     draft = Draft(
         type=papers.SERIES[first.act],
-        title=papers.title_of(first.act, row["code"]),
+        title=papers.proposed_title(first, row["code"]),
         issuer=own_issuer(),
         facts=facts,
         text=words,
