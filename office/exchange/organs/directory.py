@@ -9,7 +9,9 @@ from typing import TYPE_CHECKING, Any
 from sqlalchemy import select
 
 from office.exchange.organs.tables import organs
+from office.kit.council.profile import current_profile
 from office.kit.tables.words import normalize_text
+from office.official.texts import territory_of
 
 if TYPE_CHECKING:
     from datetime import date
@@ -20,6 +22,8 @@ SHORT = {"uy ban nhan dan": "ubnd", "hoi dong nhan dan": "hdnd", "mat tran to qu
 PURPOSE = re.compile(r"\((?:để|đ/|b/c|báo cáo)[^)]*\)", re.IGNORECASE)
 WITH_CODE = re.compile(r"(.+) \(([0-9A-Z.]+)\)")
 MOST_WORDS = 12
+# Every territory has these bodies, so a line without a territory means the council's own.
+LOCAL_BODY = re.compile(r"(ubnd|uy ban mttq)(?: viet nam)?(?: (.+))?")
 
 
 class Directory:
@@ -54,10 +58,11 @@ class Directory:
         """Return names by identifier. A name that two bodies bear means neither of them."""
         if (coded := WITH_CODE.fullmatch(line)) and self.name_of(coded[2]) == coded[1]:
             return self._heirs([self._coded[coded[2]]])
-        named = self._heirs(self._named[_key(line)])
+        key = self._key_of(line)
+        named = self._heirs(self._named[key])
         if len(named) > 1:
             named = {code: name for code, name in named.items() if name == line}
-        return named if len(named) == 1 else self._heirs(self._grouped[_key(line)])
+        return named if len(named) == 1 else self._heirs(self._grouped[key])
 
     def line_for(self, code: str) -> str:
         """Return a line that means this body and none of its namesakes."""
@@ -78,7 +83,7 @@ class Directory:
 
     def inherits(self, code: str, line: str) -> bool:
         """Say that the line names one other body, which this one has succeeded."""
-        rows, own = self._named[_key(line)] or self._grouped[_key(line)], self.codes_of(code)
+        rows, own = self._bearing(self._key_of(line)), self.codes_of(code)
         if len(rows) != 1 or rows[0].code in own:
             return False
         row, passed = self._coded.get(rows[0].successor_code), set()
@@ -86,6 +91,15 @@ class Directory:
             passed.add(row.id)
             row = self._coded.get(row.successor_code)
         return bool(row and row.code in own)
+
+    def _key_of(self, line: str) -> str:
+        """Return a line's key. If no body has it, try the fuller names that mean just one."""
+        key = _key(line)
+        fuller = (name for name in _own_names(key) if len(self._heirs(self._bearing(name))) == 1)
+        return key if self._bearing(key) else next(fuller, key)
+
+    def _bearing(self, key: str) -> list[Row[Any]]:
+        return self._named[key] or self._grouped[key]
 
     def _heirs(self, rows: list[Row[Any]]) -> dict[str, str]:
         return {heir.code: heir.name for heir in map(self._heir, rows) if heir}
@@ -112,6 +126,16 @@ def search_text(name: str) -> str:
     """Return the words without diacritics, with "UBND" and the like both short and in full."""
     key = _key(name)
     return " ".join(["", key, *(whole for whole, short in SHORT.items() if short in key)])
+
+
+def _own_names(key: str) -> list[str]:
+    """Return what "UBND", "UBND tỉnh" or "UBND cùng cấp" is called in the council's territory."""
+    profile = current_profile()
+    level = _key(profile.level_word)
+    if not (match := LOCAL_BODY.fullmatch(key)) or match[2] not in (None, level, "cung cap"):
+        return []
+    places = filter(None, (_key(territory_of(profile.name)), level))
+    return [f"{match[1]}{country} {place}" for place in places for country in ("", " viet nam")]
 
 
 def _key(name: str) -> str:
