@@ -11,12 +11,15 @@ from hub.meeting.kinds import Stage
 from office.convening import mail, queries
 from office.convening.answer_views import keep_reply
 from office.convening.paper import FILE_NAME, ingredients, notice_docx
+from office.convening.signed import SIGNED_NAME, signed_file
 from office.convening.tables import issues
 from office.convening.views import notice_context
 from office.documents.access import reader_of
 from office.kit.download import download, make_file
+from office.kit.files.content import send_file
 from office.kit.formats import parse_id
 from office.kit.rendering import render
+from office.kit.shortcuts import or_404
 
 if TYPE_CHECKING:
     from sqlalchemy import Connection
@@ -38,9 +41,11 @@ def notice(request: PageRequest, error: UserError | None = None) -> Response:
         issue = _get_user_issue(connection, request)
         papers = queries.papers_for(connection, reader_of(request), issue.session)
         reply = queries.replies_of(connection, issue.session).get(request.session.person)
+        is_signed = signed_file(connection, issue) is not None
     values: dict[str, Any] = notice_context(request, issue.summons, papers) | {
         "issue": issue,
         "reply": reply,
+        "is_signed": is_signed,
     }
     values |= {"over": issue.summons.last_day < request.today, "typed": request.form.get("reason")}
     values |= {"excusing": error or "absent" in request.query, "begun": has_begun(request, issue)}
@@ -64,6 +69,12 @@ def as_file(request: PageRequest) -> Response:
     to, settings = issue.delegate(request.session.person), request.site.auth.settings
     result = make_file(notice_docx, *ingredients(settings, issue.summons, to, papers))
     return download(request, result, FILE_NAME)
+
+
+def signed(request: PageRequest) -> Response:
+    with request.site.office.connect() as connection:
+        digest = or_404(signed_file(connection, _get_user_issue(connection, request)))
+    return send_file(request, digest, SIGNED_NAME, inline=True)
 
 
 def calendar(request: PageRequest) -> Response:

@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING, Any
 
 from msgspec import Struct, to_builtins
 from msgspec.structs import asdict, replace
+from sqlalchemy import select
 
 from db.engine import write
 from hub.catalogue import text
@@ -19,12 +20,16 @@ from office.convening.paper import FILE_NAME, ingredients, notice_docx
 from office.convening.placeholders import values_of
 from office.convening.queries import Issue
 from office.convening.rules import Summons, cancelled_by
+from office.convening.signed import SIGNED_NAME, signed_file
 from office.convening.tables import issues, notices
+from office.kit.files.content import read_stored_file
+from office.kit.files.tables import files
 from office.kit.jobs import Job, JobKind, Outcome, enqueue
 from office.kit.notices.mail import get_mailbox, receiving_mailbox
 from office.kit.notices.sender import Enclosure, mail_job, send_all
 from office.members.mail import REMINDER, Letter, Mailing, letter_job, mail, reminder_of, way_in
 from office.members.rules import Delegate, reminder_due
+from office.outgoing.series import SUMMONS
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
@@ -35,6 +40,8 @@ if TYPE_CHECKING:
     from office.kit.changes import Change
 
 CALENDAR_NAME = "lich-ky-hop.ics"
+SIGNED = "signed"  # begins the occasion of a letter that brings only the signed notice
+MOST_ENCLOSED_BYTES = 10 * 2**20  # mail servers refuse much more
 
 
 class CancelArgs(Struct, frozen=True):
@@ -51,6 +58,22 @@ class TrialArgs(Struct, frozen=True):
 
 def keep_details(tx: Change, session: int, details: Mapping[str, object]) -> None:
     tx.update_or_insert(notices, {"session": session}, **details)
+
+
+def on_issued(tx: Change, paper: Row[Any]) -> None:
+    take_number(tx, paper)
+    if paper.kind == SUMMONS and paper.session:
+        _send_signed(tx, paper)
+
+
+def _send_signed(tx: Change, paper: Row[Any]) -> None:
+    """Mail a notice that went out with its number, but before it had its scan or seal."""
+    issue, today = queries.issue_of(tx.connection, paper.session), localtime(tx.now).date()
+    if issue and issue.summons.details.number == paper.notation and today <= issue.summons.last_day:
+        letters = mailing(issue)
+        told = letters.recipients(tx.connection)
+        to = [delegate for delegate in issue.roster if delegate.id in told]
+        letters.post(tx.connection, f"{SIGNED} {paper.id}", to, today)
 
 
 def take_number(tx: Change, paper: Row[Any]) -> None:
@@ -146,6 +169,9 @@ def _compose(job: Job, row: Row[Any], language: str) -> Letter | None:
     to = issue.delegate(row.person)
     if to and box and row.occasion == issue.occasion:
         return _notice(job, issue, to, language, box.address)
+    if to and row.occasion.startswith(SIGNED):
+        signed, letter = _signed(job, issue), _worded(job.settings, issue, to, language, SIGNED)
+        return None if signed is None else letter._replace(files=signed)
     if to and row.occasion.startswith(REMINDER) and not answered:
         return _worded(job.settings, issue, to, language, "reminder")
     return None
@@ -180,12 +206,24 @@ def _notice(job: Job, issue: Issue, to: Delegate | None, language: str, address:
         reader = queries.as_delegate(to.id if to else "")
         papers = queries.papers_for(connection, reader, issue.session)
     notice = notice_docx(*ingredients(job.settings, issue.summons, to, papers))
-    files = (
+    enclosed = (
+        *(_signed(job, issue) or ()),
         Enclosure(FILE_NAME, MEDIA_TYPES["docx"], notice),
         _invitation(job.settings, issue, address),
     )
     kind = "changed" if issue.sequence else "first"
-    return _worded(job.settings, issue, to, language, kind)._replace(files=files)
+    return _worded(job.settings, issue, to, language, kind)._replace(files=enclosed)
+
+
+def _signed(job: Job, issue: Issue) -> list[Enclosure] | None:
+    """Return the signed notice, or None without one. A large scan is only on the page."""
+    with job.office.connect() as connection:
+        if not (digest := signed_file(connection, issue)):
+            return None
+        size = connection.execute(select(files.c.size).filter_by(digest=digest)).scalar_one()
+    if size > MOST_ENCLOSED_BYTES:
+        return []
+    return [Enclosure(SIGNED_NAME, MEDIA_TYPES["pdf"], read_stored_file(job.settings, digest))]
 
 
 def _worded(

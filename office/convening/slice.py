@@ -49,6 +49,7 @@ SLICE = Slice(
             OWN, DELEGATES, get=delegate_views.notice, post=delegate_views.answer, doors=SEAT_DOOR
         ),
         Page(f"{OWN}/file", DELEGATES, get=delegate_views.as_file, doors=SEAT_DOOR),
+        Page(f"{OWN}/signed", DELEGATES, get=delegate_views.signed, doors=SEAT_DOOR),
         Page(f"{OWN}/calendar", DELEGATES, get=delegate_views.calendar, doors=SEAT_DOOR),
     ],
     entries=[
@@ -79,5 +80,5 @@ SLICE = Slice(
     paper_page=views.paper_page,
     manual="convening",
     before_signing=registration.check_numbering,
-    issued=mail.take_number,
+    issued=mail.on_issued,
 )

@@ -15,12 +15,13 @@ from tests.office.convening.notices import saved, template
 from tests.office.convening.test_views import NOTICE, TEMPLATE, opened, page
 from tests.office.documents.papers import papers_in
 from tests.office.forms import filled
-from tests.office.members.council import SECRET, words_of
+from tests.office.members.council import SECRET, enclosed, give_addresses, words_of
 from tests.office.secretariat import read_pdf
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(90)]
 
 PAPER = "/office/papers/convening/1"
+SIGNED = "/my/convening/1/signed"
 
 
 def add_text(clerk, words):
@@ -29,9 +30,17 @@ def add_text(clerk, words):
 
 
 def issue(office, clerk, path, id):
+    number(clerk, path, id)
+    scan(office, id)
+
+
+def number(clerk, path, id):
     page(clerk, path)
     clerk.follow(clerk.fill_in(f"{path}/submit", other_signer="Lý Minh Đạt"))
     clerk.follow(clerk.send(f"/office/outgoing/{id}/do/number"))
+
+
+def scan(office, id):
     with papers_in(office.hub.data) as papers, papers.change() as tx:
         operations.issue_scan(tx, id, get_edition(tx.connection, id).pdf)
 
@@ -115,12 +124,15 @@ def test_a_signed_notice_is_withheld_when_its_item_becomes_a_secret(office):
     add_text(clerk, "Trọng tâm là Báo cáo ngân sách.")
     issue(office, clerk, PAPER, 1)
     send(clerk)
+    delegate = office.visitor("A5", Door.SEAT)
+    assert delegate.browser.get(SIGNED).status_code == 200
     item = next(id for id, it in office.meeting().items.items() if it.title == "Báo cáo ngân sách")
     page(clerk, marking := f"{item_path(1, item)}/paper")
     clerk.follow(clerk.fill_in(marking, act="mark"))
     assert clerk.open("/office/signing/1/pdf").status_code == 404
     assert "Báo cáo ngân sách" not in page(clerk, PAPER) + page(clerk, NOTICE)
-    copy = office.visitor("A5", Door.SEAT).browser.get("/my/convening/1/file")
+    assert delegate.browser.get(SIGNED).status_code == 404
+    copy = delegate.browser.get("/my/convening/1/file")
     assert "Báo cáo ngân sách" not in words_of(copy.content)
 
 
@@ -132,3 +144,44 @@ def test_a_notice_that_waits_only_for_a_number_is_taken_back_and_submitted(offic
     issue(office, clerk, PAPER, 2)
     page(clerk, NOTICE)
     assert clerk.send(f"{NOTICE}/number").status_code == 400
+
+
+def test_delegates_get_the_signed_file_that_agrees_with_their_notice(office, postbox):
+    clerk = opened(office, **postbox.settings)
+    with papers_in(office.hub.data) as papers:
+        give_addresses(papers.office, "A5")
+    delegate = office.visitor("A5", Door.SEAT)
+
+    def on_page():
+        """Return the file that the delegate's page offers, if any."""
+        is_offered = "Xem bản đã ký" in page(delegate, "/my/convening/1")
+        answer = delegate.browser.get(SIGNED)
+        assert answer.status_code == (200 if is_offered else 404)
+        return answer.content if is_offered else None
+
+    def mailed():
+        mail = postbox.take(1)["A5"]
+        names = [part.get_filename() for part in mail.iter_attachments()]
+        return enclosed(mail, ".pdf") if "giay-trieu-tap-da-ky.pdf" in names else None
+
+    number(clerk, PAPER, 1)
+    send(clerk)
+    assert (mailed(), on_page()) == (None, None)
+    scan(office, 1)
+    first = clerk.browser.get("/office/signing/1/pdf").content
+    assert (mailed(), on_page()) == (first, first)
+
+    page(clerk, f"{NOTICE}/details")
+    clerk.follow(clerk.fill_in(f"{NOTICE}/details", note="Có xe đưa đón"))
+    assert on_page() == first
+    send(clerk)
+    assert (mailed(), on_page()) == (None, None)
+
+    page(clerk, PAPER)
+    issue(office, clerk, clerk.follow(clerk.send(f"{PAPER}/correct")), 2)
+    send(clerk)
+    second = clerk.browser.get("/office/signing/2/pdf").content
+    assert (mailed(), on_page()) == (second, second)
+    page(clerk, annul := "/office/outgoing/2/annul")
+    clerk.fill_in(annul, reason="Nhầm")
+    assert on_page() is None

@@ -1,0 +1,27 @@
+"""Finds the signed notice that delegates may have."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from office.outgoing.operations import State
+
+if TYPE_CHECKING:
+    from sqlalchemy import Connection
+
+    from office.convening.queries import Issue
+
+SIGNED_NAME = "giay-trieu-tap-da-ky.pdf"
+
+
+def signed_file(connection: Connection, issue: Issue) -> str | None:
+    """Return the digest of the issued PDF in force, unless it says other things than `issue`."""
+    from office.convening.draft import paper_of  # avoids an import cycle
+
+    paper = paper_of(connection, issue.session, issue.summons)
+    edition = paper.edition
+    if edition is None or edition.state != State.ISSUED or paper.withheld or paper.outdated:
+        return None
+    # An earlier release's words cannot be compared, so they may name what is hidden by now.
+    hides = any(line.secret for line in issue.summons.lines)
+    return None if hides and paper.stored.submitted_facts != paper.facts else edition.pdf
