@@ -39,6 +39,7 @@ from office.exchange.status import recipient_label
 from office.exchange.tables import HELD_BACK, copies, listed, outbox
 from office.kit.council.profile import current_profile
 from office.kit.files.tables import attachments
+from office.outgoing.errata import is_needless_erratum
 from office.outgoing.operations import State
 from office.outgoing.queries import IN_THE_OPEN, ON_SECRET_ITEM
 from office.outgoing.recipients import Delivery, deliveries_of
@@ -76,6 +77,8 @@ class Plan(Struct):
 
 
 def hindrance(connection: Connection, paper: Row[Any]) -> UserError | None:
+    if is_needless_erratum(connection, paper.id):
+        return UserError("outgoing.erratum_needless")
     unissued = None if paper.state == State.ISSUED else UserError("exchange.not_issued")
     return _secrecy(connection, paper) or unissued
 

@@ -189,13 +189,14 @@ class DeliveryStatus(Struct):
     recalled: str = ""
     replaced: str = ""
     replaced_by: int | None = None
+    needless: str = ""  # why it is not sent any more; the register sets it
     marks: dict[int, RecipientStatus] = {}  # by the id of a recipient in the register
     heirs: dict[int, str] = {}  # by the same id: the successor that got the paper instead
     called: dict[str, str] = {}  # display names, by a body's identifier
 
     @property
     def withdrawn(self) -> str:
-        return "; ".join(filter(None, (self.recalled, self.replaced)))
+        return "; ".join(filter(None, (self.recalled, self.replaced, self.needless)))
 
 
 class DeliveryChannel(NamedTuple):

@@ -20,6 +20,7 @@ from office.kit.jobs import Job, JobKind, enqueue
 from office.kit.jobs.args import PaperArgs
 from office.kit.notices.inbox import has_notice, notify
 from office.kit.notices.readers import able_to_sign_in
+from office.outgoing.errata import NEEDLESS_ERRATA
 from office.outgoing.operations import State
 from office.outgoing.own_people import OwnPeople
 from office.outgoing.queries import IN_THE_OPEN, ON_SECRET_ITEM, known, not_withheld
@@ -56,6 +57,7 @@ def may_follow(connection: Connection, paper: int) -> bool:
     """Return whether a paper may go to its recipients without the clerk sending it."""
     query = select(outgoing.c.subject).filter_by(id=paper).where(*not_withheld())
     query = query.where(outgoing.c.pdf.is_not(None), IN_THE_OPEN, ~ON_SECRET_ITEM)
+    query = query.where(outgoing.c.id.not_in(NEEDLESS_ERRATA))
     own = outgoing.c.kind.not_in(KEPT_KINDS) & ~outgoing.c.series.startswith(f"{DELEGATION}/")
     if (subject := connection.scalar(query.where(own))) is None:
         return False

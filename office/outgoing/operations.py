@@ -28,7 +28,7 @@ from office.outgoing.series import (
 from office.outgoing.tables import outgoing, signers
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping
+    from collections.abc import Mapping, Sequence
     from datetime import date
 
     from sqlalchemy import Connection, Engine, Row
@@ -46,7 +46,7 @@ class State(StrEnum):
     ISSUED = auto()
     RETURNED = auto()
     ANNULLED = auto()  # its number stays taken
-    NUMBERED = auto()  # signed in ink and numbered; it waits for its scan
+    NUMBERED = auto()  # it waits for its scan, or unless `by_hand` for its seal
     ENTERED = auto()  # typed into the register, not submitted; it waits for its number
 
 
@@ -54,6 +54,7 @@ STANDING = (State.SIGNING, State.SIGNED, State.NUMBERED, State.ISSUED)
 UNISSUED = (State.SIGNING, State.SIGNED, State.ENTERED, State.NUMBERED)
 IN_BOOK = (State.NUMBERED, State.ISSUED, State.ANNULLED)
 TURN = "signing.notice_turn"
+VOID = "signing.notice_void"
 CORRECTION = "correction"  # `correction:12` is the subject of the paper that replaces row 12
 
 
@@ -63,9 +64,24 @@ def active_edition(connection: Connection, subject: str) -> Row[Any] | None:
     return connection.execute(query).first()
 
 
-def next_signer(connection: Connection, paper: int) -> Row[Any] | None:
+def awaits_seal(row: Row[Any]) -> bool:
+    """Return whether everybody has signed a paper digitally, and it is not issued yet."""
+    return bool(row.state == State.SIGNED or (row.state == State.NUMBERED and not row.by_hand))
+
+
+def waiting_signers(connection: Connection, paper: int) -> Sequence[Row[Any]]:
     waiting = select(signers).filter_by(outgoing=paper, signed_at=None).order_by(signers.c.id)
-    return connection.execute(waiting).first()
+    return connection.execute(waiting).all()
+
+
+def next_signer(connection: Connection, paper: int) -> Row[Any] | None:
+    return next(iter(waiting_signers(connection, paper)), None)
+
+
+def signed_by(connection: Connection, paper: int) -> set[str]:
+    """Return the accounts of those who have signed a paper digitally."""
+    query = select(signers.c.person).filter_by(outgoing=paper)
+    return set(connection.scalars(query.where(signers.c.signed_at.is_not(None)))) - {""}
 
 
 def enter(tx: Change, values: Mapping[str, Any], owner: str) -> int:
@@ -98,10 +114,22 @@ def signing_notes(request: PageRequest, paper: int) -> list[SigningNote]:
 
 def add_signature(tx: Change, paper: int, field: str, before: str, after: str) -> None:
     """Replace the PDF `before` by `after`, which the next signer has signed."""
-    row, signer = _in_state(tx, paper, State.SIGNING), next_signer(tx.connection, paper)
-    if row.pdf != before or signer is None or signer.field != field:
+    _in_state(tx, paper, State.SIGNING)
+    add_signatures(tx, paper, [field], before, after)
+
+
+def add_signatures(tx: Change, paper: int, fields: Sequence[str], before: str, after: str) -> None:
+    """The same for the next signers. All those of a numbered paper must have signed."""
+    row = _in_state(tx, paper, State.SIGNING, State.NUMBERED)
+    waiting, is_numbered = waiting_signers(tx.connection, paper), row.state == State.NUMBERED
+    due = waiting if is_numbered else waiting[: len(fields)]
+    if row.pdf != before or [signer.field for signer in due] != list(fields):
         raise UserError("outgoing.moved_on")
-    tx.update(signers, signer.id, signed_at=tx.now)
+    for signer in due:
+        tx.update(signers, signer.id, signed_at=tx.now)
+    if is_numbered:
+        tx.update(outgoing, paper, pdf=after, by_hand=False)
+        return
     state = State.SIGNING if next_signer(tx.connection, paper) else State.SIGNED
     tx.update(outgoing, paper, pdf=after, state=state)
     notify_next_signer(tx, paper, title_of(row.series, row.title))
@@ -123,10 +151,16 @@ def _end_turn(tx: Change, paper: int) -> None:
 
 
 def give_back(tx: Change, paper: int, reason: str) -> None:
+    """Stop a paper that has no number yet, and tell whoever has signed it."""
     _in_state(tx, paper, State.SIGNING, State.SIGNED, State.ENTERED)
     tx.update(outgoing, paper, state=State.RETURNED, reason=_needed(reason))
     _end_turn(tx, paper)
     withdrawn = _in_state(tx, paper, State.RETURNED)
+    # Its page gives the reason, unless a state secret has taken its file.
+    link = f"/office/signing/{paper}" if withdrawn.pdf else "/office"
+    title = title_of(withdrawn.series, withdrawn.title)
+    for person in sorted(signed_by(tx.connection, paper) - {tx.by.actor}):
+        notify(tx.connection, person, VOID, tx.now, link=link, title=title)
     for entry in slices():
         if entry.withdrawn:
             call_in_workspace(workspace_of(withdrawn.series), entry.withdrawn, tx, withdrawn)
@@ -134,6 +168,9 @@ def give_back(tx: Change, paper: int, reason: str) -> None:
 
 def issue(tx: Change, paper: int, allotment: Allotment, sealed: str | None) -> None:
     """Take the number that the PDF `sealed` shows, unless another office was quicker."""
+    if allotment.taken_as:
+        _issue(tx, _in_state(tx, paper, State.NUMBERED), pdf=sealed)
+        return
     row = _in_state(tx, paper, State.SIGNED, State.ENTERED)
     _issue(tx, row, pdf=sealed, **_taken(tx, row, allotment))
 
@@ -146,7 +183,7 @@ def number_on_paper(tx: Change, paper: int, allotment: Allotment) -> None:
 
 
 def issue_scan(tx: Change, paper: int, scan: str) -> None:
-    _issue(tx, _in_state(tx, paper, State.NUMBERED), pdf=scan)
+    _issue(tx, _in_state(tx, paper, State.NUMBERED), pdf=scan, by_hand=True)
 
 
 def issue_as_written(tx: Change, paper: int, notation: str, day: date) -> None:

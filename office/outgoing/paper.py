@@ -95,7 +95,7 @@ def _number(tx: Change, request: PageRequest, row: Row[Any]) -> None:
 
 
 def _scan(tx: Change, request: PageRequest, row: Row[Any]) -> None:
-    issue_attached(tx, row.id, row.notation)
+    issue_attached(tx, request.site.auth.settings, row.id, row.notation)
     send_as_ticked(tx, request.site.auth.settings, row.id, read_ticks(request))
 
 

@@ -17,6 +17,7 @@ from office.kit.rights.groups import DELEGATION_STAFF
 from office.kit.search.sources import Hit, joined
 from office.kit.tables.cells import format_value
 from office.kit.tables.words import normalize_text
+from office.outgoing.errata import NEEDLESS_ERRATA
 from office.outgoing.operations import CORRECTION, IN_BOOK, STANDING, State
 from office.outgoing.recipients import Delivery, addressees, deliveries_of
 from office.outgoing.series import DELEGATION, LETTER, kind_of
@@ -140,6 +141,9 @@ def lines_of(
     corrected = {paper for query in corrected_papers() for paper in connection.scalars(query)}
     for paper in statuses.keys() & corrected:
         statuses[paper].replaced = statuses[paper].replaced or text(language, "outgoing.superseded")
+    if any(row["kind"] == LETTER for row in rows):
+        for paper in statuses.keys() & set(connection.scalars(NEEDLESS_ERRATA)):
+            statuses[paper].needless = text(language, "outgoing.erratum_needless")
     return [
         _withheld(row, language)
         if row["id"] in withheld

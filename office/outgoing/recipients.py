@@ -14,6 +14,7 @@ from office.kit.formats import parse_list
 from office.kit.registry import corrected_papers, delivery_channel
 from office.kit.tables.cells import format_value, tidy
 from office.kit.tables.words import normalize_text
+from office.outgoing.errata import NEEDLESS_ERRATA
 from office.outgoing.tables import deliveries, outgoing
 
 if TYPE_CHECKING:
@@ -90,7 +91,7 @@ def with_delivery(state: Delivery) -> ColumnElement[bool]:
     """Say of a paper that it stands and has a recipient in this state."""
     having = select(deliveries.c.outgoing).filter_by(state=state)
     condition = (outgoing.c.state == "issued") & outgoing.c.id.in_(having)
-    for corrected in corrected_papers():
+    for corrected in (*corrected_papers(), NEEDLESS_ERRATA):
         condition &= outgoing.c.id.not_in(corrected)
     if channel := delivery_channel():
         condition &= outgoing.c.id.not_in(channel.withdrawn)

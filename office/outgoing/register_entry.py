@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
+from contextlib import suppress
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from sqlalchemy import select
 
+from hub.meeting.base import UserError
 from hub.web.rendering import may_see
 from office.kit.lists import ListColumn
 from office.kit.register.history import format_history
@@ -26,6 +28,7 @@ from office.outgoing.queries import (
     lines_of,
 )
 from office.outgoing.recipients import Delivery
+from office.outgoing.scans import is_typeset
 from office.outgoing.sending import Routes, find_routes
 from office.outgoing.series import clock_doubt, next_number
 from office.outgoing.tables import outgoing
@@ -37,17 +40,16 @@ if TYPE_CHECKING:
 
     from sqlalchemy import Row
 
-    from hub.meeting.base import UserError
     from hub.web.requests import PageRequest
     from office.kit.changes import Revision
-    from office.kit.files.attachments import AttachmentPanel
+    from office.kit.files.attachments import AnyRow, AttachmentPanel
     from office.kit.hooks import DeliveryChannel
     from office.kit.slice import SigningNote
     from office.outgoing.queries import Line
     from office.outgoing.series import Allotment
 
 NAMED_STEPS = (State.SIGNED, State.NUMBERED, State.ISSUED, State.RETURNED, State.ANNULLED)
-NEW_FILE = {State.SIGNING: "signed", State.ISSUED: "rescanned"}
+NEW_FILE = {State.SIGNING: "signed", State.NUMBERED: "signed", State.ISSUED: "rescanned"}
 HISTORY_COLUMNS = (
     ListColumn("state", "registers.state", {state: f"outgoing.state_{state}" for state in State}),
     ListColumn("reason", "registers.reason"),
@@ -68,6 +70,7 @@ class OtherPaper(NamedTuple):
     files: AttachmentPanel
     notes: list[SigningNote]
     routes: Routes | None
+    held: AnyRow | None
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -80,6 +83,7 @@ class RegisterEntry:
     sending: Mapping[str, Any] | None  # the value for the channel's macros
     in_ink: bool  # it waits for this user to print and number it
     routes: Routes | None  # while it waits for this user to upload its scan
+    held: AnyRow | None  # the attached PDF with which it can then be issued
     others: list[OtherPaper]
     next_number: Allotment | None
     unused_series: dict[str, str]
@@ -100,7 +104,8 @@ class RegisterEntry:
 
     @property
     def may_send(self) -> bool:
-        return self.files.may_change and self.row.state == State.ISSUED
+        stands = self.row.state == State.ISSUED and not self.line["standing"].needless
+        return self.files.may_change and stands
 
     @property
     def has_scan(self) -> bool:
@@ -127,7 +132,7 @@ def load_entry(
         return None
     files, channel, today = FILES.panel(request, row), delivery_channel(), request.today
     in_ink = files.may_change and needs_ink(request, row)
-    by_hand = in_ink or (files.may_change and row.by_hand)
+    by_hand = in_ink or (files.may_change and (row.by_hand or row.state == State.NUMBERED))
     others = _others(request, row) if by_hand else []
     routes = _routes(request, row) if by_hand else None
     unnumbered = row.state in (State.SIGNING, State.SIGNED, State.ENTERED)
@@ -145,6 +150,7 @@ def load_entry(
             sending=channel.load(connection, request, row) if channel else None,
             in_ink=in_ink,
             routes=routes,
+            held=_held(request, row, files),
             others=others,
             next_number=next_number(connection, row.series, today, row.drafter)
             if unnumbered
@@ -161,20 +167,32 @@ def load_entry(
 def _others(request: PageRequest, paper: Row[Any]) -> list[OtherPaper]:
     with request.site.office.connect() as connection:
         rows = at_same_step(connection, request, paper)
+    panels = ((row, FILES.panel(request, row)) for row in rows)
     return [
         OtherPaper(
             row,
             heading_of(row.series, row.title),
-            FILES.panel(request, row),
+            files,
             signing_notes(request, row.id),
             _routes(request, row),
+            _held(request, row, files),
         )
-        for row in rows
+        for row, files in panels
     ]
 
 
 def _routes(request: PageRequest, paper: Row[Any]) -> Routes | None:
     return find_routes(request, paper) if paper.state == State.NUMBERED else None
+
+
+def _held(request: PageRequest, paper: Row[Any], files: AttachmentPanel) -> AnyRow | None:
+    if paper.state != State.NUMBERED or any(job.busy for job in files.jobs):
+        return None
+    last = next((file for file in reversed(files.files) if file.type == "pdf"), None)
+    with suppress(UserError):  # a lost file must not block the page
+        if last and not is_typeset(request.site.auth.settings, last.file, last.size):
+            return last
+    return None
 
 
 def _history_verb(step: Revision) -> str:

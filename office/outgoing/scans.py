@@ -1,9 +1,13 @@
-"""Issues a paper that was signed in ink with its scan, and replaces a wrong scan."""
+"""Issues a paper that was signed in ink with its scan, and replaces a wrong scan.
+
+An upload that is the paper's own PDF with digital signatures goes to the hook `signed_upload`.
+"""
 
 from __future__ import annotations
 
 from enum import StrEnum, auto
-from typing import TYPE_CHECKING
+from functools import lru_cache
+from typing import IO, TYPE_CHECKING
 
 from sqlalchemy import select
 
@@ -20,9 +24,10 @@ from office.kit.files.attachments import attach_upload
 from office.kit.files.content import read_stored_file
 from office.kit.files.tables import attachments, files
 from office.kit.files.upload_jobs import upload_job
-from office.kit.jobs import Job, JobKind, enqueue
+from office.kit.jobs import Job, JobKind, Outcome, enqueue
 from office.kit.jobs.args import PaperArgs
 from office.kit.jobs.queue import queue_time
+from office.kit.registry import slices
 from office.official.files import is_own_pdf
 from office.outgoing.operations import State, issue_scan
 from office.outgoing.queries import ON_SECRET_ITEM, not_withheld
@@ -36,6 +41,11 @@ if TYPE_CHECKING:
     from hub.settings import Settings
     from office.kit.changes import Change
     from office.kit.files.upload_jobs import ReceivedFile
+    from office.kit.files.uploads import UploadRow
+
+UNSEALED = (State.SIGNING, State.SIGNED, State.NUMBERED)
+MOST_OWN_BYTES = 64 * 2**20  # a larger PDF is a scan, and is not read into memory
+ENCLOSURE = "outgoing.signed_other"  # another signed paper may go with this one
 
 
 class Purpose(StrEnum):
@@ -45,18 +55,58 @@ class Purpose(StrEnum):
     REPLACE = auto()
 
 
-def issue_attached(tx: Change, paper: int, notation: str) -> None:
+def is_typeset(settings: Settings, digest: str, size: int) -> bool:
+    """Return whether we made a stored PDF, whose number and date are then blank."""
+    return size <= MOST_OWN_BYTES and _is_typeset(settings, digest)
+
+
+@lru_cache(maxsize=64)
+def _is_typeset(settings: Settings, digest: str) -> bool:
+    return is_own_pdf(read_stored_file(settings, digest))
+
+
+def issue_attached(tx: Change, settings: Settings, paper: int, notation: str) -> None:
     """Issue a numbered paper with the PDF that was attached last."""
-    pdfs = select(attachments.c.file).join(files).where(_attached_to(paper), files.c.type == "pdf")
-    if not (scan := tx.connection.scalar(pdfs.order_by(attachments.c.id.desc()).limit(1))):
+    pdfs = select(files).join(attachments).where(_attached_to(paper), files.c.type == "pdf")
+    if not (scan := tx.connection.execute(pdfs.order_by(attachments.c.id.desc())).first()):
         raise UserError("outgoing.scan_needed", number=notation)
-    issue_scan(tx, paper, scan)
+    if is_typeset(settings, scan.digest, scan.size):
+        raise UserError("outgoing.scan_unsigned")
+    issue_scan(tx, paper, scan.digest)
+
+
+def _screen(job: Job, upload: UploadRow, whole: IO[bytes], type: str) -> object:
+    """Return the step that takes a signed file's signatures, or why a file is only attached."""
+    finding = screen_scan(job, upload, whole, type)
+    own = select(outgoing).filter_by(id=upload.args["id"]).where(~ON_SECRET_ITEM, *not_withheld())
+    waiting = own.where(outgoing.c.state.in_(UNSEALED), outgoing.c.pdf.is_not(None))
+    with job.office.connect() as connection:
+        paper = connection.execute(waiting).first()
+    hook = next((entry.signed_upload for entry in slices() if entry.signed_upload), None)
+    if not (paper and hook and type == "pdf" and upload.size <= MOST_OWN_BYTES):
+        return finding
+    whole.seek(0)
+    if b"/ByteRange" not in (pdf := whole.read()):
+        return finding
+    try:
+        return hook(job, paper, pdf) or finding
+    except UserError as error:
+        if error.reason == "signing.upload_other" and paper.state != State.NUMBERED:
+            return UserError(ENCLOSURE)
+        raise
+
+
+def _keep(tx: Change, file: ReceivedFile) -> Outcome:
+    outcome: Outcome = file.finding(tx) if callable(file.finding) else attach_upload(tx, file)
+    return outcome
 
 
 def _use_upload(tx: Change, settings: Settings, file: ReceivedFile) -> None:
     """Issue the paper with an upload, or replace its scan. A refused file stays attached."""
     purpose = file.args.get("purpose")
-    if purpose not in tuple(Purpose):
+    if isinstance(file.finding, UserError) and file.finding.reason == ENCLOSURE:
+        raise file.finding
+    if purpose not in tuple(Purpose) or callable(file.finding):
         return
     own = select(outgoing).filter_by(id=file.args["id"]).where(~ON_SECRET_ITEM, *not_withheld())
     if (paper := tx.connection.execute(own).first()) is None:
@@ -65,7 +115,7 @@ def _use_upload(tx: Change, settings: Settings, file: ReceivedFile) -> None:
         raise UserError("outgoing.scan_not_pdf")
     if paper.pdf == file.digest and paper.state == State.ISSUED:
         return
-    if paper.pdf == file.digest or is_own_pdf(read_stored_file(settings, file.digest)):
+    if paper.pdf == file.digest or is_typeset(settings, file.digest, file.size):
         raise UserError("outgoing.scan_unsigned")
     same = select(outgoing.c.notation).filter_by(pdf=file.digest, state=State.ISSUED)
     # Two scans that were mixed up can be replaced in either order.
@@ -123,5 +173,5 @@ def _attached_to(paper: int) -> ColumnElement[bool]:
     return own & attachments.c.removed_at.is_(None)
 
 
-RECEIVE = upload_job("outgoing.attach", attach_upload, screen_scan, then=_use_upload)
+RECEIVE = upload_job("outgoing.attach", _keep, _screen, then=_use_upload)
 FILE_SCAN = JobKind("outgoing.filing_scan", _file_scan, args=PaperArgs, quiet=True)

@@ -87,9 +87,12 @@ class Allotment(Struct, frozen=True):
     day: date
     code: str = USUAL_CODES[COUNCIL]  # of the issuing body
     drafter: str = ""
+    taken_as: str = ""  # the notation, if the paper got its number before its seal
 
     @property
     def notation(self) -> str:
+        if self.taken_as:
+            return self.taken_as
         type = type_of(self.series)
         year = f"{self.day.year}/" if type == NORMATIVE else ""
         signs = (self.code, self.drafter) if type == LETTER else (TYPE_CODES[type], self.code)

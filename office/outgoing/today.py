@@ -29,7 +29,7 @@ def today(request: PageRequest) -> Iterator[Todo]:
         return
     chores = {
         "number": outgoing.c.state == State.ENTERED,
-        "scan": outgoing.c.state == State.NUMBERED,
+        "scan": (outgoing.c.state == State.NUMBERED) & outgoing.c.by_hand,
         "send": with_delivery(Delivery.UNSENT),
         "refused": with_delivery(Delivery.REFUSED),
     }

@@ -148,7 +148,8 @@ def extract_signers(export: Export, signed: Collection[str], language: str) -> P
 def meeting_signers(export: Export, chair: str, host: Host, *, minutes: bool) -> Places:
     """Return the signers of a paper of a body's meeting: whoever presided, or one of its heads.
 
-    A secretary signs the minutes first. In the other papers, a head signs for the body.
+    A secretary signs the minutes first. A head signs for the body, except minutes that name them
+    as presiding.
     """
     names = {person.id: person.name for person in export.people}
     heads = host.bodies[0].heads
@@ -157,7 +158,7 @@ def meeting_signers(export: Export, chair: str, host: Host, *, minutes: bool) ->
 
     def signer(field: str, person: str) -> Signer:
         name = names.get(person, person)
-        if minutes or person not in heads:
+        if field == "secretary" or person not in heads or (minutes and person == chair):
             return Signer(field, say(f"proceedings.text_capacity_{field}"), name, person)
         return issuer.signer(name, person, deputy=person != heads[0])
 

@@ -19,7 +19,7 @@ SLICE = Slice(
         Page(f"{ONE}/word", READERS, post=edit_views.upload, file=True),
         Page(f"{ONE}/recipients", READERS, post=edit_views.add_recipients),
         Page(f"{ONE}/submit", READERS, post=views.submit),
-        Page(f"{ONE}/take-back", READERS, post=views.take_back),
+        Page(f"{ONE}/take-back", READERS, views.take_back, views.take_back),
         Page(f"{ONE}/correct", READERS, post=views.correct),
     ],
     jobs=[secrecy.ERASE],

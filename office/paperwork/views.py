@@ -9,6 +9,7 @@ from msgspec.structs import replace
 
 from hub.catalogue import text
 from hub.meeting.base import NotFound, UserError
+from hub.web.typed_text import within
 from office.kit.acts import is_resubmission, run_idempotent
 from office.kit.council.workspace import call_in_workspace
 from office.kit.download import download, make_file
@@ -29,6 +30,7 @@ from office.paperwork.recipients import named_bodies
 from office.paperwork.signer_choice import choose_signer, former_choice, read_choice
 from office.paperwork.signers import signers_of
 from office.registers.books import paper_mark
+from office.signing.access import REASON, ask_reason
 from office.signing.issuing import load_issuing
 
 if TYPE_CHECKING:
@@ -163,14 +165,26 @@ def _check_unchanged(request: PageRequest, paper: Paper) -> None:
 
 
 def take_back(request: PageRequest) -> Response:
+    """Ask for the reason, and take the paper back. A form may leave the reason out."""
     paper = get_paper(request, to_edit=True)
+    if not request.form:
+        if not (paper.edition and paper.edition.state in store.UNNUMBERED):
+            return request.redirect(paper.path)
+        return ask_reason(request, paper.title, paper.path, takes_back=True, seen=paper.edition.id)
+    try:
+        reason = within(request.form.get("reason", ""), REASON).strip()
+    except UserError as error:
+        seen = request.form.get("seen", "")
+        return ask_reason(
+            request, paper.title, paper.path, takes_back=True, seen=seen, refusal=error
+        )
     filed = _filed_text(request, paper)
 
     def work(tx: Change) -> int:
         edition = store.last_editions(tx.connection, [paper.subject]).get(paper.subject)
         if edition is None or request.form.get("seen") != str(edition.id):
             raise UserError("outgoing.moved_on")
-        give_back(tx, edition.id, say("paperwork.why_taken_back"))
+        give_back(tx, edition.id, reason or say("paperwork.why_taken_back"))
         if filed:
             store.store_text(tx.connection, paper.subject, text=filed)
         return edition.id

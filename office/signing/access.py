@@ -25,6 +25,7 @@ if TYPE_CHECKING:
     from hub.web.requests import PageRequest
 
 Answer = dict[str, object]
+REASON = 1000  # characters
 
 # Signing's other errors concern the key or a service, so the next paper would fail too.
 PAPER_ERRORS = (
@@ -33,6 +34,7 @@ PAPER_ERRORS = (
     "signing.upload_changed",
     "signing.upload_damaged",
     "signing.upload_other",
+    "signing.upload_reserved",
     "signing.plugin_number_taken",
 )
 
@@ -46,6 +48,21 @@ def signing_of(request: PageRequest) -> Signing:
 def page(request: PageRequest, template: str, **values: object) -> Response:
     values["notes_on"] = partial(signing_notes, request)
     return render(request, f"signing/{template}.html", minute=format_timestamp, **values)
+
+
+def ask_reason(
+    request: PageRequest,
+    title: str,
+    path: str,
+    *,
+    takes_back: bool,
+    seen: object = "",
+    refusal: UserError | None = None,
+) -> Response:
+    """Ask why the paper at `path` is returned, or taken back by those who wrote it."""
+    values = {"about": title, "origin": path, "takes_back": takes_back, "seen": seen}
+    typed = request.form.get("reason", "")
+    return page(request, "return", typed=typed, longest=REASON, refusal=refusal, **values)
 
 
 def page_with_token(request: PageRequest, template: str, **values: object) -> Response:

@@ -148,7 +148,8 @@ def _afterwards(request: PageRequest) -> str:
 
 def _numbers(request: PageRequest, waiting: list[Paper]) -> dict[str, str]:
     """Return the first free number of each series in which a paper waits."""
-    series = dict.fromkeys(paper.row.series for paper in waiting if paper.may_issue)
+    unnumbered = (paper for paper in waiting if paper.may_issue and not paper.row.number)
+    series = dict.fromkeys(paper.row.series for paper in unnumbered)
     with request.site.office.connect() as connection:
         day = localtime(request.now).date()
         return {entry: next_number(connection, entry, day).notation for entry in series}

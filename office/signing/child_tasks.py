@@ -10,6 +10,7 @@ from hub.settings import Settings
 from office.signing.stamps import Holder, SigningCertificate, Stamp
 
 if TYPE_CHECKING:
+    from office.official.document import Signer
     from office.signing.keys.port import Key
 
 
@@ -26,6 +27,14 @@ class AddedSignatures(Struct, frozen=True):
 
     appended: bytes
     chain: tuple[bytes, ...]
+
+
+class OutsideSignatures(Struct, frozen=True):
+    """What a paper's signers have `appended` in another program, with a certificate for each."""
+
+    appended: bytes = b""
+    certificates: tuple[SigningCertificate, ...] = ()
+    left_out: tuple[str, ...] = ()  # the names in the signatures that followed theirs
 
 
 class Occasion(Struct, frozen=True):
@@ -70,6 +79,18 @@ def added_signatures(
     from office.signing.pdf import additions
 
     return additions.verify(original, pdf, stamps, occasion)
+
+
+def outside_signatures(
+    original: bytes, pdf: bytes, waiting: list[Signer], settings: Settings
+) -> OutsideSignatures | None:
+    """Verify a signed file. Return None if it is none of our papers, such as a sealed scan."""
+    from office.official.files import is_own_pdf
+    from office.signing.pdf import additions
+
+    if not (is_own_pdf(pdf) or additions.has_reserved_fields(pdf)):
+        return None
+    return additions.verify_outside(original, pdf, waiting, settings)
 
 
 def first_half(

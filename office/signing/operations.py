@@ -73,7 +73,7 @@ class Signing:
         """Return the next step of a paper, if it is still the edition that was shown."""
         with self.office.connect() as connection:
             row = connection.execute(select(outgoing).filter_by(id=paper, pdf=pdf)).first()
-            if row is not None and row.state == operations.State.SIGNED:
+            if row is not None and operations.awaits_seal(row):
                 return self._issuing(connection, row)
             signer = operations.next_signer(connection, paper)
             if row is None or row.state != operations.State.SIGNING or signer is None:
@@ -82,7 +82,10 @@ class Signing:
         return Task(paper, pdf, (Stamp(signer.field, Look.PERSON, picture=picture),))
 
     def _issuing(self, connection: Connection, row: Row[Any]) -> Task:
-        allotment = next_number(connection, row.series, localtime(self.now).date(), row.drafter)
+        if row.number:
+            allotment = Allotment(row.series, row.number, row.day, taken_as=row.notation)
+        else:
+            allotment = next_number(connection, row.series, localtime(self.now).date(), row.drafter)
         stamps = issuing_stamps(allotment, self.picture(connection, seal_key(body_of(row.series))))
         return Task(row.id, row.pdf, stamps, allotment)
 
@@ -97,7 +100,7 @@ class Signing:
                 else:
                     operations.add_signature(tx, task.paper, task.stamps[0].field, task.pdf, digest)
                 if presented:
-                    record(tx, presented, confirmed=True)
+                    record(tx, self.by.actor, presented, confirmed=True)
         except UserError as error:
             # It is validly signed, but bears another paper's number or was recalled meanwhile.
             discard(self.office, self.settings, [digest])

@@ -18,7 +18,7 @@ from office.outgoing.issuers import (
     get_issuer,
     seal_of,
 )
-from office.outgoing.operations import State
+from office.outgoing.operations import State, awaits_seal
 from office.outgoing.queries import not_withheld, of_other_workspace
 from office.outgoing.series import COUNCIL, body_of, title_of
 from office.outgoing.tables import outgoing, signers
@@ -36,7 +36,9 @@ PATH = "/office/signing"
 ISSUERS = frozenset({Role.CLERK})
 SIGNERS = ISSUERS | {Role.SECRETARY, Role.PRESIDING, Role.PRESIDIUM}
 MOST = 200
-ON_THEIR_WAY = outgoing.c.state.in_((State.SIGNING, State.SIGNED))
+ON_THEIR_WAY = outgoing.c.state.in_((State.SIGNING, State.SIGNED)) | (
+    (outgoing.c.state == State.NUMBERED) & ~outgoing.c.by_hand
+)
 
 
 class Paper(Struct, frozen=True):
@@ -69,7 +71,7 @@ class Paper(Struct, frozen=True):
     @property
     def signatures(self) -> int:
         """How many its next step takes: a person's, or number, date and seal."""
-        return 3 if self.row.state == State.SIGNED else 1
+        return 3 if awaits_seal(self.row) else 1
 
     @property
     def may_see(self) -> bool:
@@ -83,12 +85,17 @@ class Paper(Struct, frozen=True):
 
     @property
     def may_issue(self) -> bool:
-        return self.row.state == State.SIGNED and bool(self.roles & ISSUERS)
+        return awaits_seal(self.row) and bool(self.roles & ISSUERS)
+
+    @property
+    def is_own(self) -> bool:
+        """Whether the visitor has submitted it."""
+        return bool(self.row.owner == self.person)
 
     @property
     def may_return(self) -> bool:
         """Whoever has it in hand may; so may whoever sent it, or a clerk, if a signer is away."""
-        keeps = self.row.owner == self.person or bool(self.roles & ISSUERS)
+        keeps = self.is_own or bool(self.roles & ISSUERS)
         return self.may_sign or (keeps and self.row.state in (State.SIGNING, State.SIGNED))
 
 
@@ -127,15 +134,15 @@ def _with_rights(
             row,
             [entry for entry in named if entry.outgoing == row.id],
             request.session.person,
-            roles.get(row.session, standing) | (here & ISSUERS if _awaits_seal(row) else set()),
+            roles.get(row.session, standing) | (here & ISSUERS if _any_clerk_seals(row) else set()),
         )
         for row in rows
     ]
 
 
-def _awaits_seal(row: Row[Any]) -> bool:
+def _any_clerk_seals(row: Row[Any]) -> bool:
     """Only clerks hold the seal, so they also issue the papers of a body that they do not serve."""
-    return bool(row.state == State.SIGNED and row.subject.startswith("proceedings:"))
+    return awaits_seal(row) and bool(row.subject.startswith("proceedings:"))
 
 
 def on_their_way(request: PageRequest) -> list[Paper]:

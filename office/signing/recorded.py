@@ -6,9 +6,10 @@ from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import or_, select
 
-from hub.auth import accounts
+from db.accounts import account
 from hub.meeting.base import UserError
 from office.kit.changes import change
+from office.kit.database.live import read_live
 from office.kit.processes import apart
 from office.signing.child_tasks import Occasion, presented_by
 from office.signing.stamps import SigningCertificate
@@ -17,8 +18,9 @@ from office.signing.tables import certificates
 if TYPE_CHECKING:
     from collections.abc import Sequence
 
-    from sqlalchemy import Connection, Row
+    from sqlalchemy import Connection, Engine, Row
 
+    from hub.settings import Settings
     from hub.web.requests import PageRequest
     from office.kit.changes import Change
     from office.signing.keys.port import Key
@@ -34,26 +36,39 @@ def authorized_certificate(
         apart(SigningCertificate | None, presented_by, key, occasion) if paper.may_sign else None
     )
     if presented:
-        _admit(request, occasion.holder, presented)
+        office, person = request.site.office, request.session.person
+        if doubt := find_doubt(office, occasion.settings, person, occasion.holder, presented):
+            with change(office, request.acting_user, request.now) as tx:
+                record(tx, person, presented, confirmed=False)
+            raise doubt
     return presented
 
 
-def _admit(request: PageRequest, holder: Holder, presented: SigningCertificate) -> None:
-    """Leave a doubtful one for the clerk to confirm, and refuse it."""
-    person = request.session.person
-    with request.site.office.connect() as connection:
+def find_doubt(
+    office: Engine, settings: Settings, person: str, holder: Holder, presented: SigningCertificate
+) -> UserError | None:
+    """Return why the clerk must confirm a certificate before it counts as this person's."""
+    with office.connect() as connection:
         existing = _confirmed(connection, person, presented)
     if any((row.person, row.key) == (person, presented.key) for row in existing):
-        return
-    if doubt := _doubt(request, holder, presented, existing):
-        with change(request.site.office, request.acting_user, request.now) as tx:
-            record(tx, presented, confirmed=False)
-        raise doubt
+        return None
+    if other := next((row for row in existing if row.key == presented.key), None):
+        return UserError("signing.certificate_taken", serial=presented.serial, account=other.person)
+    if existing:
+        return UserError(
+            "signing.certificate_other", serial=presented.serial, known=existing[0].serial
+        )
+    others = select(account.c.name).where(account.c.person != person, ~account.c.closed)
+    with read_live(settings) as connection:
+        has_namesake = any(map(holder.is_named, connection.scalars(others).all()))
+    if has_namesake:
+        return UserError("signing.certificate_namesake", serial=presented.serial, name=holder.name)
+    return None
 
 
-def record(tx: Change, presented: SigningCertificate, *, confirmed: bool) -> None:
-    """Write down that the actor has presented a certificate, or has signed with it."""
-    own = {"person": tx.by.actor, "key": presented.key}
+def record(tx: Change, person: str, presented: SigningCertificate, *, confirmed: bool) -> None:
+    """Write down that a person has presented a certificate, or has signed with it."""
+    own = {"person": person, "key": presented.key}
     facts = {value: getattr(presented, value) for value in ("name", "issuer", "serial", "until")}
     row = tx.connection.execute(select(certificates).filter_by(**own)).first()
     if row is None:
@@ -68,25 +83,3 @@ def _confirmed(
     concerning = or_(certificates.c.person == person, certificates.c.key == presented.key)
     query = select(certificates).where(concerning, certificates.c.confirmed)
     return connection.execute(query.order_by(certificates.c.id.desc())).all()
-
-
-def _doubt(
-    request: PageRequest,
-    holder: Holder,
-    presented: SigningCertificate,
-    existing: Sequence[Row[Any]],
-) -> UserError | None:
-    if other := next((row for row in existing if row.key == presented.key), None):
-        return UserError("signing.certificate_taken", serial=presented.serial, account=other.person)
-    if existing:
-        return UserError(
-            "signing.certificate_other", serial=presented.serial, known=existing[0].serial
-        )
-    others = (
-        account
-        for account in accounts.list_accounts(request.site.auth)
-        if account.person != request.session.person
-    )
-    if any(holder.is_named(account.name) for account in others if not account.closed):
-        return UserError("signing.certificate_namesake", serial=presented.serial, name=holder.name)
-    return None

@@ -9,7 +9,7 @@ from office.kit.slice import Area, Entry, Page, Slice
 from office.outgoing.recipients import MOST_RECIPIENTS
 from office.registers.books import OUT, WAITING
 from office.registers.permissions import KEEP, OVERSEE
-from office.signing import actions, certificate_views, paper_views, pictures, views
+from office.signing import actions, certificate_views, outside, paper_views, pictures, views
 from office.signing.checklist import checklist
 from office.signing.connections import REMOTE, TIME
 from office.signing.papers import ISSUERS, PATH, SIGNERS
@@ -95,4 +95,5 @@ SLICE = Slice(
     today=today,
     checklist=checklist,
     manual="signing",
+    signed_upload=outside.check_upload,
 )

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from functools import partial
 from typing import TYPE_CHECKING
 
 from sqlalchemy import select
@@ -15,14 +16,14 @@ from office.kit.files.content import hash_chunks, send_file
 from office.kit.notices import notify
 from office.kit.processes import apart
 from office.outgoing.lists import waiting_context
-from office.outgoing.operations import State, give_back
+from office.outgoing.operations import State, give_back, signed_by
 from office.outgoing.recipients import Delivery, with_delivery
 from office.outgoing.series import title_of
 from office.outgoing.tables import outgoing
 from office.outgoing.today import waiting
 from office.registers.books import OUT, WAITING
 from office.registers.permissions import OVERSEE
-from office.signing.access import page, signing_of
+from office.signing.access import REASON, ask_reason, page, signing_of
 from office.signing.issuing import signable
 from office.signing.mobile.views import phone_status
 from office.signing.papers import ISSUERS, ON_THEIR_WAY, SIGNERS, paper_of
@@ -37,7 +38,6 @@ if TYPE_CHECKING:
     from office.signing.papers import Paper
 
 RECENT = 20
-REASON = 1000
 
 
 def every(request: PageRequest) -> Response:
@@ -94,12 +94,13 @@ def send_back(request: PageRequest) -> Response:
     paper, reason = paper_of(request, request.path["id"]), request.form.get("reason", "")
     if not paper.may_return:
         raise UserError("signing.not_your_turn", title=paper.title)
+    ask = partial(ask_reason, request, paper.title, paper.path, takes_back=paper.is_own)
     if not request.form:
-        return page(request, "return", paper=paper, typed="", longest=REASON)
+        return ask()
     try:
         with change(request.site.office, request.acting_user, request.now) as tx:
             give_back(tx, paper.row.id, within(reason, REASON))
-            if paper.row.owner != paper.person:
+            if paper.row.owner not in {paper.person, *signed_by(tx.connection, paper.row.id)}:
                 notify(
                     tx.connection,
                     paper.row.owner,
@@ -109,7 +110,7 @@ def send_back(request: PageRequest) -> Response:
                     title=paper.title,
                 )
     except UserError as error:
-        return page(request, "return", paper=paper, typed=reason, longest=REASON, refusal=error)
+        return ask(refusal=error)
     return request.redirect(paper.path)
 
 

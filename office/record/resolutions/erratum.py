@@ -11,6 +11,7 @@ from hub.catalogue import text
 from office.kit.formats import parse_id
 from office.official.document import DOTS
 from office.official.texts import dated, lower_first, territory_of
+from office.outgoing.errata import ERRATUM
 from office.outgoing.operations import State
 from office.outgoing.series import LETTER
 from office.outgoing.tables import outgoing
@@ -24,8 +25,6 @@ if TYPE_CHECKING:
     from sqlalchemy import Connection
 
     from hub.web.requests import PageRequest
-
-ERRATUM = "erratum"  # `erratum:12` corrects edition 12
 
 
 class Erratum(Struct, frozen=True):

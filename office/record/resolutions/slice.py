@@ -2,6 +2,7 @@
 
 from office.kit.hooks import Section, Slot
 from office.kit.slice import Area, Entry, Page, Period, Slice
+from office.outgoing.errata import ERRATUM
 from office.record.resolutions import actions, erratum, issued_views, source_views, sync, views
 from office.record.resolutions.checklist import checklist
 from office.record.resolutions.secrecy import forget_items, forget_secrets
@@ -32,7 +33,7 @@ SLICE = Slice(
     ],
     jobs=[sync.WATCH, sync.FOLLOW, sync.READ, SUBMIT, FILE],
     sections=[Section(Slot.RESOLUTION, "resolutions/erratum.html", "section", erratum.section)],
-    papers={erratum.ERRATUM: erratum.load_erratum},
+    papers={ERRATUM: erratum.load_erratum},
     paper_page=views.paper_page,
     today=today,
     checklist=checklist,

@@ -201,13 +201,13 @@ class Run:
             digest=sha256(half.attributes).digest(),
             restarts=restarts,
         )
-        if task.allotment:
+        if task.allotment and not task.allotment.taken_as:
             numbers[task.allotment.series] = task.allotment.number
         return len(task.stamps) - progress.step
 
     def _numbered(self, task: Task, numbers: dict[str, int]) -> Task:
         """Give a paper the number that will be next once those before it are issued."""
-        if (first := task.allotment) is None:
+        if (first := task.allotment) is None or first.taken_as:
             return task
         with self.job.office.connect() as connection:
             if doubt := clock_doubt(connection, first.series, first.day):

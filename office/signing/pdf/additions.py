@@ -3,24 +3,28 @@
 from __future__ import annotations
 
 from io import BytesIO
+from itertools import groupby
 from typing import TYPE_CHECKING, Any
 
 from pyhanko.pdf_utils.reader import PdfFileReader
 from pyhanko.sign.fields import MDPPerm, enumerate_sig_fields
 
 from hub.meeting.base import UserError
-from office.signing.child_tasks import AddedSignatures
-from office.signing.pdf.certificates import MAX_CHAIN, require_fit
+from office.official.document import DATE_FIELD, NUMBER_FIELD, SEAL_FIELD
+from office.signing.child_tasks import AddedSignatures, OutsideSignatures
+from office.signing.pdf.certificates import MAX_CHAIN, name_in, presented, require_fit
 from office.signing.pdf.inspection import examine
 from office.signing.pdf.pades import with_proofs
 from office.signing.pdf.revisions import Revisions
-from office.signing.pdf.structure import area_of, widgets_of
+from office.signing.pdf.structure import annotations_of, area_of, overlaps, pages_in, widgets_of
 from office.signing.report import DAMAGE
-from office.signing.stamps import Look
+from office.signing.stamps import Holder, Look
 
 if TYPE_CHECKING:
-    from collections.abc import Sequence
+    from collections.abc import Collection, Sequence
 
+    from hub.settings import Settings
+    from office.official.document import Signer
     from office.signing.child_tasks import Occasion
     from office.signing.stamps import Stamp
 
@@ -31,6 +35,65 @@ def verify(
     original: bytes, pdf: bytes, stamps: Sequence[Stamp], occasion: Occasion
 ) -> AddedSignatures:
     """Refuse unless `pdf` is `original` with nothing added but the holder's valid signatures."""
+    added = _valid_additions(original, pdf, {stamp.field for stamp in stamps}, occasion.settings)
+    if stamps[0].look is Look.PERSON:
+        _require_unlocked(added)
+    elif not any(map(_is_visible, added)):
+        raise UserError("signing.upload_invisible")
+    chain = _fit_chain(added[0], occasion.holder, occasion.settings)
+    if any(entry.signer_cert.dump() != chain[0].dump() for entry in added):
+        raise UserError("signing.upload_several")
+    complete = with_proofs(pdf, added[-1].pkcs7_content, chain, occasion.settings)
+    return AddedSignatures(complete[len(original) :], tuple(entry.dump() for entry in chain))
+
+
+def verify_outside(
+    original: bytes, pdf: bytes, waiting: Sequence[Signer], settings: Settings
+) -> OutsideSignatures:
+    """Refuse unless `pdf` is `original` plus valid signatures that begin with the next signer's.
+
+    Whatever follows the signers, such as a seal, is cut off: our seal must cover number and date.
+    """
+    if not pdf.startswith(original):
+        is_ours = _identifier(pdf) == _identifier(original)
+        raise UserError("signing.upload_resaved" if is_ours else "signing.upload_other")
+    if pdf == original and not waiting:
+        return OutsideSignatures()
+    allowed = {SEAL_FIELD, *(signer.field for signer in waiting)}
+    added = _valid_additions(original, pdf, allowed, settings)
+    by_key = [list(own) for _, own in groupby(added, lambda entry: entry.signer_cert.dump())]
+    chains: list[list[Any]] = []
+    for signer, own in zip(waiting, by_key, strict=False):
+        if chains and not Holder(signer.name).is_named(_name_of(own[0])):
+            break
+        chains.append(_fit_chain(own[0], Holder(signer.name), settings))
+        _require_unlocked(own)
+        _require_own_place(own, allowed - {signer.field})
+    kept, left_out = by_key[: len(chains)], by_key[len(chains) :]
+    if left_out:
+        pdf = pdf[: _end_of(kept[-1][-1])] if kept else original
+    for own, chain in zip(kept, chains, strict=True):
+        pdf = with_proofs(pdf, own[-1].pkcs7_content, chain, settings)
+    return OutsideSignatures(
+        appended=pdf[len(original) :],
+        certificates=tuple(presented(chain[0]) for chain in chains),
+        left_out=tuple(_name_of(own[0]) for own in left_out),
+    )
+
+
+def has_reserved_fields(pdf: bytes) -> bool:
+    """Whether it has our fields for number and date, which outlast most ways of saving anew."""
+    try:
+        fields = enumerate_sig_fields(PdfFileReader(BytesIO(pdf), strict=False))
+        return {NUMBER_FIELD, DATE_FIELD} <= {str(name) for name, _, _ in fields}
+    except Exception:  # a parser that is fed any file raises anything
+        return False
+
+
+def _valid_additions(
+    original: bytes, pdf: bytes, allowed: Collection[str], settings: Settings
+) -> list[Any]:
+    """Return the new signatures, the oldest first. Of our fields they may fill the `allowed`."""
     if not pdf or pdf == original:
         raise UserError("signing.upload_unsigned")
     if not pdf.startswith(original):
@@ -38,43 +101,60 @@ def verify(
     if len(pdf) - len(original) > MAX_ADDED_BYTES:
         raise UserError("signing.upload_changed")
     try:
-        added = _new_signatures(original, pdf, stamps)
-        _require_valid(pdf, occasion)
+        added = _new_signatures(original, pdf, allowed)
+        _require_valid(pdf, settings)
     except UserError:
         raise
-    except Exception:  # a parser that is fed any file raises anything
+    except Exception:  # as above
         raise UserError("signing.upload_damaged") from None
-    chain = [added[0].signer_cert, *added[0].other_embedded_certs[:MAX_CHAIN]]
-    require_fit(chain, occasion.holder, occasion.settings)
-    if any(entry.signer_cert.dump() != chain[0].dump() for entry in added):
-        raise UserError("signing.upload_several")
-    complete = with_proofs(pdf, added[-1].pkcs7_content, chain, occasion.settings)
-    return AddedSignatures(complete[len(original) :], tuple(entry.dump() for entry in chain))
+    return added
 
 
-def _new_signatures(original: bytes, pdf: bytes, stamps: Sequence[Stamp]) -> list[Any]:
+def _new_signatures(original: bytes, pdf: bytes, allowed: Collection[str]) -> list[Any]:
     before = PdfFileReader(BytesIO(original), strict=False)
     after = PdfFileReader(BytesIO(pdf), strict=False)
     count = before.total_revisions
     # The same first bytes prove nothing if the appended part is a document of its own.
     if _revision_offsets(after)[:count] != _revision_offsets(before):
         raise UserError("signing.upload_other")
-    reserved = _empty_fields(before) - {stamp.field for stamp in stamps}
-    if not Revisions(after, pdf).only_signed_after(count - 1) or reserved - _empty_fields(after):
-        raise UserError("signing.upload_changed")
     added = [entry for entry in after.embedded_regular_signatures if entry.signed_revision >= count]
+    if not added and b"/ByteRange" in pdf[len(original) :]:  # a signature that the form lacks
+        raise UserError("signing.upload_damaged")
+    if not Revisions(after, pdf).only_signed_after(count - 1):
+        raise UserError("signing.upload_changed")
+    if _empty_fields(before).difference(allowed, _empty_fields(after)):
+        raise UserError("signing.upload_reserved")
     if not added:
         raise UserError("signing.upload_unsigned")
-    if stamps[0].look is Look.PERSON:
-        if any(entry.docmdp_level is MDPPerm.NO_CHANGES or entry.fieldmdp for entry in added):
-            raise UserError("signing.upload_locked")
-    elif not any(map(_is_visible, added)):
-        raise UserError("signing.upload_invisible")
-    return added
+    return sorted(added, key=lambda entry: entry.signed_revision)
 
 
-def _require_valid(pdf: bytes, occasion: Occasion) -> None:
-    report = examine(pdf, occasion.settings)
+def _fit_chain(signature: Any, holder: Holder, settings: Settings) -> list[Any]:
+    chain = [signature.signer_cert, *signature.other_embedded_certs[:MAX_CHAIN]]
+    require_fit(chain, holder, settings)
+    return chain
+
+
+def _require_unlocked(signatures: Sequence[Any]) -> None:
+    if any(entry.docmdp_level is MDPPerm.NO_CHANGES or entry.fieldmdp for entry in signatures):
+        raise UserError("signing.upload_locked")
+
+
+def _require_own_place(signatures: Sequence[Any], others: Collection[str]) -> None:
+    """Refuse a signature in one of the `others` fields, or where number or date will stand."""
+    if any(entry.field_name in others for entry in signatures):
+        raise UserError("signing.upload_reserved")
+    own = {widget.container_ref for entry in signatures for widget in widgets_of(entry.sig_field)}
+    for page in pages_in(signatures[0].reader.root["/Pages"]):
+        widgets = annotations_of(page)
+        drawn = [widget for widget in widgets if widget.container_ref in own]
+        reserved = [widget for widget in widgets if widget.get("/T") in (NUMBER_FIELD, DATE_FIELD)]
+        if any(overlaps(widget, place) for widget in drawn for place in reserved):
+            raise UserError("signing.upload_reserved")
+
+
+def _require_valid(pdf: bytes, settings: Settings) -> None:
+    report = examine(pdf, settings)
     if not report.signatures or any(entry.since in DAMAGE for entry in report.signatures):
         raise UserError("signing.upload_damaged")
     if not report.unchanged:
@@ -93,3 +173,20 @@ def _empty_fields(reader: Any) -> set[str]:
 
 def _is_visible(signature: Any) -> bool:
     return any(area_of(widget, "/Rect") for widget in widgets_of(signature.sig_field))
+
+
+def _end_of(signature: Any) -> int:
+    """Return the length that the file had when this signature was complete."""
+    return int(signature.byte_range[2] + signature.byte_range[3])
+
+
+def _name_of(signature: Any) -> str:
+    return name_in(signature.signer_cert.subject)
+
+
+def _identifier(pdf: bytes) -> bytes:
+    """Return the half of /ID that programs keep when they change a file, or b"" without one."""
+    try:
+        return bytes(PdfFileReader(BytesIO(pdf), strict=False).document_id[0])
+    except Exception:  # as above
+        return b""

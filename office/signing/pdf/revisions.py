@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from pyhanko.pdf_utils.generic import IndirectObject
+from pyhanko.pdf_utils.generic import ArrayObject, IndirectObject
 from pyhanko.sign.diff_analysis import (
     DEFAULT_DIFF_POLICY,
     CatalogModificationRule,
@@ -163,6 +163,8 @@ def _difference(reader: Any, revision: int) -> DiffResult | None:
         if _misuses_object_numbers(old, new) or _replaces_through_signature(old, new):
             return None
         _copy_inherited_size(old, new)
+        _inline_output_intents(old)
+        _inline_output_intents(new)
         return (POLICY if _fields(old, filled=True) else FIRST_POLICY).apply(old, new)
     except SuspiciousModification:
         return None
@@ -178,6 +180,13 @@ def _copy_inherited_size(old: Any, new: Any) -> None:
 
 def _inherited_size(node: Any) -> Any:
     return node.raw_get("/MediaBox") if "/MediaBox" in node else _inherited_size(node["/Parent"])
+
+
+def _inline_output_intents(revision: Any) -> None:
+    """PDFBox makes each an object of its own. Put them back, so that values are compared."""
+    intents = revision.root.get("/OutputIntents")
+    if isinstance(intents, ArrayObject):
+        revision.root["/OutputIntents"] = ArrayObject(entry.get_object() for entry in intents)
 
 
 def _misuses_object_numbers(old: Any, new: Any) -> bool:

@@ -33,8 +33,22 @@ def page_area(page: Any) -> float:
 def area_of(owner: Any, key: str) -> float:
     if key not in owner:
         return 0
-    left, bottom, right, top = (float(entry.get_object()) for entry in owner[key])
-    return abs((right - left) * (top - bottom))
+    left, bottom, right, top = _box(owner, key)
+    return (right - left) * (top - bottom)
+
+
+def overlaps(first: Any, second: Any) -> bool:
+    """Whether two widgets of one page share some area."""
+    if not (area_of(first, "/Rect") and area_of(second, "/Rect")):
+        return False
+    left, bottom, right, top = zip(_box(first, "/Rect"), _box(second, "/Rect"), strict=True)
+    return max(left) < min(right) and max(bottom) < min(top)
+
+
+def _box(owner: Any, key: str) -> tuple[float, float, float, float]:
+    """Return left, bottom, right and top. A file may give any two opposite corners."""
+    x1, y1, x2, y2 = (float(entry.get_object()) for entry in owner[key])
+    return min(x1, x2), min(y1, y2), max(x1, x2), max(y1, y2)
 
 
 def annotations_of(page: Any) -> list[Any]:

@@ -3,15 +3,20 @@
 import pytest
 from msgspec.structs import replace
 
-from office.official.document import Paragraph, Style
+from hub.auth.audit import ActingUser
+from office.kit.changes import change
+from office.kit.notices.tables import notice
+from office.official.document import Paragraph, Signer, Style
 from office.outgoing.issuers import Issuer
+from office.outgoing.operations import add_signature
 from office.paperwork import drafts
 from office.paperwork.paper import Paper
 from office.paperwork.store import StoredText
 from office.tasks.operations import NewTask
 from office.tasks.requests import request_origin, request_work
 from tests.hub.auth.hall import SON
-from tests.office.paperwork.issuing import annul_paper, issue_paper, last_edition
+from tests.hub.web.guests import forms_of
+from tests.office.paperwork.issuing import annul_paper, issue_paper, last_edition, submit_paper
 from tests.office.secretariat import read_pdf
 from tests.office.supervision.test_pages import said
 from tests.office.tasks.workshop import Workshop
@@ -112,3 +117,23 @@ def test_a_body_reads_the_paper_that_asks_it_while_that_stands(backoffice, recor
     assert "Có 2 phiếu" in read_pdf(official.open(f"/office/work/{task}/paper").content)
     annul_paper(backoffice, SUBJECT)
     assert official.open(f"/office/work/{task}/paper").status_code == 404
+
+
+@pytest.mark.parametrize("reason", ["Sai ngày họp", None])
+def test_taking_back_a_signed_paper_asks_why_and_tells_its_signer(backoffice, record, reason):
+    clerk, path = backoffice.clerk, f"{PATH}/take-back"
+    record.draft = replace(record.draft, signers=(Signer("chair", "CHỦ TỊCH", "Hồ Sơn", SON),))
+    paper = submit_paper(backoffice, SUBJECT)
+    with change(backoffice.office, ActingUser(SON, ""), backoffice.now) as tx:
+        add_signature(tx, paper.id, "chair", paper.pdf, paper.pdf)
+    clerk.open(PATH)
+    assert f'href="{path}"' in clerk.page
+    clerk.open(path)
+    assert clerk.fill_in(path, reason="x" * 1001).status_code == 400
+    form = forms_of(clerk.page)[path]
+    sent = {"token": form["token"], "seen": form["seen"]} | ({"reason": reason} if reason else {})
+    assert clerk.browser.post(path, data=sent).status_code == 303
+    assert last_edition(backoffice, SUBJECT).reason == (reason or "Người soạn rút về để sửa.")
+    told = (SON, "signing.notice_void", f"/office/signing/{paper.id}")
+    assert backoffice.rows(notice, "person", "key", "link")[-1] == told
+    assert clerk.open(path).headers["location"] == PATH

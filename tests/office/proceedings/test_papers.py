@@ -146,6 +146,17 @@ def test_minutes_are_edited_then_locked_and_stay_within_the_body(clerk, office):
 
 
 @slow
+def test_only_who_presided_signs_the_minutes_as_presiding(clerk):
+    usual, other = (path_of(clerk.council.held(STANDING), "minutes") for _ in range(2))
+    clerk.start()
+    clerk.issue(usual)
+    assert clerk.rows(signers)[-1].capacity == "CHỦ TRÌ"
+    clerk.issue(other, chair="A2")
+    assert clerk.rows(signers)[-1].capacity.endswith("KT. CHỦ TỊCH\nPHÓ CHỦ TỊCH")
+    assert "CHỦ TRÌ" not in clerk.read(other)
+
+
+@slow
 @pytest.mark.timeout(120)
 def test_a_conclusion_is_one_task_that_follows_its_notice_and_leads_the_agenda(clerk, office):
     council = clerk.council

@@ -1,5 +1,6 @@
 """The secretary signs for a test, the chair with a USB token, and the clerk issues on a phone."""
 
+from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 import pytest
@@ -8,8 +9,9 @@ from hub.auth.service import Door
 from hub.meeting.kinds import Mark
 from tests.browsing import faults, pictured_now
 from tests.hub.meeting.sentences import plan
-from tests.office.signing.papers import CHAIR, SECRETARY, submitted
+from tests.office.signing.papers import CHAIR, SECRETARY, submitted, unsigned
 from tests.office.signing.softhsm import PIN, plugged_in
+from tests.office.signing.test_outside import signed_by
 from tests.pace import PATIENCE_MS
 
 pytestmark = [pytest.mark.timeout(240), pytest.mark.long]
@@ -81,3 +83,48 @@ def test_a_paper_goes_through_three_hands(office, chromium, authority, tmp_path)
         enter(page, office, "A1")
         sign_with_token(page, token)
         issue_on_a_phone(page, office)
+
+
+def upload(page, pdf: bytes) -> None:
+    file = {"name": "đã ký.pdf", "mimeType": "application/pdf", "buffer": pdf}
+    page.locator(".upload input[type=file]").first.set_input_files(file)
+
+
+def test_the_page_follows_a_file_that_was_signed_elsewhere(office, chromium, authority):
+    office.hub.environment["NGHITRUONG_SIGNING_ROOTS_AT"] = str(authority.roots)
+    with office.opens(plan(mark=Mark.DEMONSTRATION)).tables() as engine:
+        for _ in range(2):
+            submitted(engine, office.hub.doors.settings, CHAIR)
+    with ThreadPoolExecutor() as thread:  # Playwright's event loop runs in this one
+        wrong = thread.submit(signed_by, authority, unsigned(CHAIR), "secretary").result()
+        signed = thread.submit(signed_by, authority, unsigned(CHAIR), "chair", "seal").result()
+    size = {"width": 1366, "height": 768}
+    with chromium.new_context(base_url=office.hub.url, viewport=size) as context:
+        context.set_default_timeout(PATIENCE_MS)
+        enter(page := context.new_page(), office, "C1")
+        page.goto("/office/outgoing/1")
+        upload(page, wrong)
+        page.get_by_text("Văn bản cần chứng thư số của").wait_for()
+        look_at(page, "outside-refused")
+        upload(page, signed)
+        page.get_by_text("Đã ký, chờ văn thư cấp số").wait_for()
+
+        page.goto("/office/outgoing/2")
+        page.get_by_text("Ký tay trên giấy").click()
+        page.get_by_role("button", name="Cấp số cho bản giấy").click()
+        page.get_by_text("Tải bản quét lên là văn bản được ban hành").wait_for()
+        upload(page, signed)
+        seal = page.get_by_role("link", name="Đóng dấu và ban hành")
+        seal.wait_for()
+        look_at(page, "outside-numbered")
+        seal.click()
+        look_at(page, "outside-ask")
+        page.get_by_role("button", name="ban hành").click()
+        page.get_by_role("link", name="Kiểm tra chữ ký số").wait_for()
+        page.get_by_text("Số 01/BB-HĐND", exact=True).wait_for()
+        look_at(page, "outside-issued")
+
+        enter(page, office, "S1")
+        page.goto("/office/signing/1")
+        page.get_by_role("link", name="Rút về để sửa").click()
+        look_at(page, "take-back")

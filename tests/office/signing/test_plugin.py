@@ -95,7 +95,9 @@ def test_only_signatures_may_be_added(chair, authority, trusting):
             signed + b"more",
             signed.replace(b"(Signature1)", b"(Signature9)"),
             government.sign(fifth, "b", box=(0, 170, 595, 340)),
-            by_person(pdf, replace(CHAIR, field="seal"), authority.key("chair"), trusting),
+        ],
+        "reserved": [
+            by_person(pdf, replace(CHAIR, field="seal"), authority.key("chair"), trusting)
         ],
         "damaged": [government.sign(pdf, "a", raw=lambda _: bytes(256))],
         "locked": [chair.add_signature(pdf, "", "x", docmdp_permissions=MDPPerm.NO_CHANGES)],

@@ -154,6 +154,26 @@ def test_a_paper_is_returned_with_a_reason_by_whoever_has_it(bureau):
     assert (bureau.row(paper).state, notices(bureau)[-1]) == ("returned", ("S1", "returned"))
 
 
+@pytest.mark.slow
+@only_once
+def test_its_author_takes_minutes_back_and_the_other_signer_is_told(bureau, authority):
+    paper = bureau.submit(SECRETARY, CHAIR)
+    with change(bureau.office, ActingUser("C1", ""), 1) as tx:
+        tx.update(outgoing, paper, owner=SECRETARY.person)
+    with_file(bureau.secretary, SIGN, authority.file("secretary"))
+    bureau.chair.open(page := f"/office/signing/{paper}")
+    assert "Trả lại thư ký" in bureau.chair.text()
+    with_file(bureau.chair, SIGN, authority.file("chair"))
+    before, secretary = len(notices(bureau)), bureau.secretary
+    for path in (page, f"{page}/return"):
+        secretary.open(path)
+        assert ("Rút về để sửa" in secretary.text(), "Trả lại" in secretary.text()) == (True, False)
+    secretary.follow(secretary.send(path, reason="Thiếu một ý kiến"))
+    assert notices(bureau)[before:] == [(HA, "void")]
+    bureau.chair.open(page)
+    assert "Thiếu một ý kiến" in bureau.chair.text()
+
+
 @pytest.mark.both_databases
 def test_papers_of_other_sessions_and_state_secrets_stay_hidden(bureau, withdraw_slices):
     bureau.house.roles[HA] = frozenset({Role.PRESIDIUM})

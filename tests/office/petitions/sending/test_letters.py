@@ -25,7 +25,7 @@ from tests.office.forms import filled
 from tests.office.kit.files.sending import patch, post
 from tests.office.paperwork.issuing import submit_paper
 from tests.office.petitions.sending.desk import ROADS
-from tests.office.registers.desk import clerk_on
+from tests.office.registers.desk import clerk_on, pdf_of
 
 WORDING = f"{PATH}/wording"
 
@@ -66,7 +66,7 @@ def test_a_clerk_sends_by_a_letter_signed_in_ink(desk) -> None:
     paper, left = desk.submit(first), desk.add("Hết thuốc.")
     entry = f"/office/outgoing/{paper}"
     clerk.fill_in(f"{entry}/do/number")
-    scan = clerk.open(f"{PATH}/{paper}/file/pdf").content
+    scan = pdf_of("Bản quét")
     upload = post(clerk, f"{entry}/files", name="quet.pdf", size=len(scan), modified="1")
     patch(clerk, upload.headers["location"], 0, scan)
     house.work()

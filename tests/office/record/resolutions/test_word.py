@@ -4,11 +4,16 @@ from io import BytesIO
 
 import docx
 import pytest
+from sqlalchemy import select
 
 from hub.meeting.base import UserError
 from office.documents.dossiers.paths import item_path
+from office.exchange.operations import hindrance
 from office.official.document import Paragraph, Picture
 from office.outgoing import operations
+from office.outgoing.in_accounts import may_follow
+from office.outgoing.recipients import Delivery, with_delivery
+from office.outgoing.tables import outgoing
 from office.paperwork.drafts import paper_path
 from office.paperwork.store import last_editions
 from office.record.resolutions.text.extraction import extract_draft
@@ -177,3 +182,24 @@ def test_annulling_a_resolution_takes_back_its_waiting_correction(papers, secret
         operations.annul(tx, paper.id, "Ghi sai")
     assert edition_of(papers, subject).state == "returned"
     assert "/submit" not in secretary.open(paper_path(subject)).text
+
+
+@pytest.mark.slow
+def test_the_letter_of_an_annulled_resolution_is_no_longer_sent(office, papers, secretary):
+    paper, subject = issue_roads(papers, secretary)
+    letter = submit_erratum(papers, secretary, subject)
+    letter = signed_and_issued(papers.office, papers.settings, letter.id)
+    clerk = office.visitor("C1")
+
+    def offers() -> list[bool]:
+        clerk.open(paper_path(subject))
+        with papers.office.connect() as connection:
+            owed = connection.scalars(select(outgoing.c.id).where(with_delivery(Delivery.UNSENT)))
+            ways = [letter.id in owed.all(), may_follow(connection, letter.id)]
+            return [*ways, not hindrance(connection, letter), 'value="sent"' in clerk.page]
+
+    assert offers() == [True] * 4
+    with papers.change() as tx:
+        operations.annul(tx, paper.id, "Ghi sai")
+    assert offers() == [False] * 4
+    assert "No longer sent: the document that it corrects was annulled" in clerk.text()
