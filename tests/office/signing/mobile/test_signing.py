@@ -12,7 +12,7 @@ from office.admin.connections import declared_connections
 from office.kit.changes import change
 from office.kit.notices.tables import notice
 from office.kit.stored_settings.store import current_settings, read_rows, save
-from office.outgoing.operations import give_back, issue
+from office.outgoing.operations import add_signatures, give_back, issue, number_on_paper
 from office.outgoing.series import next_number
 from office.signing.mobile.store import PATH
 from office.signing.mobile.tables import accounts, batches, items
@@ -114,6 +114,20 @@ def test_numbers_have_no_gap_when_the_plan_changes(phone, bureau, service):
     assert [bureau.row(paper).number for paper in (other, first, returned, last)] == [1, 2, None, 3]
     assert service.sizes == [3, 3, 3, 3, 1, 1, 1]
     assert check_pdf(bureau.pdf(last), bureau.settings).verdict == "valid"
+
+
+@only_once
+def test_a_paper_that_has_its_number_keeps_it_in_a_batch(phone, bureau):
+    numbered, other = bureau.submit(), bureau.submit()
+    with change(bureau.office, THE_HUB, bureau.house.now) as tx:
+        first = next_number(tx.connection, "minutes", localtime(tx.now).date())
+        number_on_paper(tx, numbered, first)
+        add_signatures(tx, numbered, [], *[bureau.row(numbered).pdf] * 2)
+    phone.start(ISSUE)
+    for _ in range(3):
+        phone.confirm()
+    rows = map(bureau.row, (numbered, other))
+    assert [(row.state, row.number) for row in rows] == [("issued", 1), ("issued", 2)]
 
 
 @only_once
