@@ -155,7 +155,7 @@ def check_signing(office: Engine, settings: Settings, paper: int) -> None:
 
 
 def issued(tx: Change, paper: Row[Any]) -> None:
-    mail.take_number(tx, paper)
+    mail.on_issued(tx, paper)
     if paper.session and _is_notice(tx.connection, paper.subject):
         queue_update(tx, paper, SESSION.name)
 

@@ -68,8 +68,10 @@ class Comparison:
     titles: tuple[str, str] = ("", "")  # the record's and the written one
     recipients: tuple[Sequence[str], Sequence[str]] = ((), ())  # likewise
     quoted: Sequence[str] = ()
+    binding: Sequence[str] = ()  # likewise, and somebody is held to them: a body, a deadline
     names_appointment: bool = False  # a second day, hour or place would mislead its readers
     asks_about_work: bool = True  # False if tasks are made from the issued words themselves
+    recommends: bool = False  # as a report does, whose "đề nghị" gives nobody work
     tasks_stay: bool = False  # the record is issued words, whose tasks do not follow a correction
     unchanged: Sequence[RecordLine] = ()  # printed too, but not in `body`
 
@@ -101,7 +103,11 @@ class Comparison:
 
     @cached_property
     def _quoted(self) -> list[str]:
-        return [*self.quoted, *(name for name in self.recipients[0] if len(keys_of(name)) > 1)]
+        return [
+            *self.quoted,
+            *self.binding,
+            *(name for name in self.recipients[0] if len(keys_of(name)) > 1),
+        ]
 
     def _in_title(self) -> Iterator[Difference]:
         recorded, written = self.titles
@@ -136,7 +142,7 @@ class Comparison:
             tokens = tokenize(line.text)
             at = find_run([token.key for token in tokens], keys)
             if at is not None and line.rule is not Rule.COUNT:
-                facts = facts_in(line, tokens, self.quoted)
+                facts = facts_in(line, tokens, (*self.quoted, *self.binding))
                 if line.rule is Rule.TASK or any(f.start <= at < f.end for f in facts):
                     return True
         return False
@@ -172,13 +178,13 @@ class Comparison:
         blocks = (line.block,) if start == end else ()
         return Difference(severity, line.text, line.text, "body", True, start, end, blocks)
 
-    def _groups(self, recorded: list[int], written: list[int], end: int) -> Iterator[_Group]:
+    def _groups(self, recorded: list[int], written: list[int], end: int) -> list[_Group]:
         """Group a changed stretch by its words. A line may have been split, or two joined."""
         old = [set(keys_of(self.record[at].text)) for at in recorded]
         new = [set(keys_of(plain_text(self.body[at]))) for at in written]
         pairs = similar_pairs(old, new, LEAST_ALIKE)
         groups = [_Group([a], [b], 0) for a, b in pairs]
-        result = []
+        result: list[_Group] = []
         for number, (olds, news) in enumerate(between(pairs, len(old), len(new))):
             loose_old, loose_new = list(olds), list(news)
             if number:
@@ -192,7 +198,7 @@ class Comparison:
             places = sorted(written[b] for b in group.written)
             end = places[0] if places else end
             placed.append(_Group(sorted(recorded[a] for a in group.recorded), places, end))
-        return reversed(placed)
+        return placed[::-1]
 
     def _judged(self, group: _Group, gap: range) -> Difference:
         lines = [self.record[at] for at in group.recorded]
@@ -201,12 +207,8 @@ class Comparison:
         written = "\n".join(map(plain_text, blocks))
         if not lines:
             severity = self._judge_added(written, gap)
-        elif isinstance(display_block(lines[0].block), Picture) and lines[0].rule is not Rule.TEXT:
-            severity = Severity.CHANGED
         else:
-            severity = judge(lines, " ".join(map(plain_text, blocks)), self._quoted)
-            if severity < Severity.WORK and gives_work(written) and not gives_work(recorded):
-                severity = Severity.WORK
+            severity = self._judge_changed(lines, " ".join(map(plain_text, blocks)))
         if severity is Severity.VOTED and people_in(written) - self._people_voted_on:
             severity = Severity.FIXED if self._people_voted_on else severity
         if self.tasks_stay:
@@ -218,11 +220,32 @@ class Comparison:
         restored = tuple(line.block for line in lines)
         return Difference(severity, recorded, written, start=group.start, end=end, blocks=restored)
 
+    def _judge_changed(self, lines: Sequence[RecordLine], written: str) -> Severity:
+        recorded, is_text = " ".join(line.text for line in lines), lines[0].rule is Rule.TEXT
+        if isinstance(display_block(lines[0].block), Picture) and not is_text:
+            return Severity.CHANGED
+        severity = judge(lines, written, self._quoted)
+        if severity > Severity.WORK:
+            return severity
+        is_work = gives_work(written, recommends=self.recommends)
+        if is_work and (severity is Severity.WORK or not gives_work(recorded)):
+            return Severity.WORK
+        if is_text and len(lines) == 1 and self._is_only_dropped(recorded, written):
+            return Severity.WORDING
+        return min(severity, Severity.UNCLEAR)
+
+    def _is_only_dropped(self, recorded: str, written: str) -> bool:
+        """Whether a proposed line gave way to words that name nothing else, and binds nobody."""
+        keys = keys_of(recorded)
+        is_binding = any(find_run(keys, keys_of(words)) is not None for words in self.binding)
+        is_rewritten = likeness(set(keys), set(keys_of(written))) < LEAST_ALIKE
+        return is_rewritten and not is_binding and _specifics(written) <= _specifics(recorded)
+
     def _judge_added(self, written: str, gap: range) -> Severity:
         """Judge a line that stands for none of the record. `gap` are the record's lines there."""
         if any(line.rule is Rule.VOTED for line in self.record[max(0, gap.start - 1) : gap.stop]):
             return Severity.VOTED
-        if gives_work(written):
+        if gives_work(written, recommends=self.recommends):
             return Severity.WORK
         neighbours = self.record[max(0, gap.start - 1) : gap.stop + 1]
         in_list = any(it.rule is not Rule.TEXT and _is_list_item(it.text) for it in neighbours)

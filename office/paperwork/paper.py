@@ -28,7 +28,7 @@ from office.paperwork.facts import RecordLine, Rule
 from office.paperwork.review import Review
 from office.paperwork.secrecy import is_withheld
 from office.paperwork.word import origin_name
-from office.paperwork.word_body import current_body, decode_body
+from office.paperwork.word_body import current_body, decode_body, follow_record
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
@@ -147,9 +147,12 @@ class Paper:
         """Its blocks, without the sentence that names a replaced paper."""
         if self.upload is None:
             return self._worded(*self._words())
-        return tuple(
-            self.upload.blocks if self.locked else current_body(self.upload, self.proposed)
-        )
+        if self.locked and not self.only_entered:
+            return tuple(self.upload.blocks)
+        if self.upload.origin is None and self.draft.same_facts:  # perhaps an earlier release's
+            former = self._worded(self.draft.same_facts, self._proposed_text)
+            return tuple(follow_record(self.upload.blocks, former, self.proposed))
+        return tuple(current_body(self.upload, self.proposed))
 
     @cached_property
     def review(self) -> Review:
@@ -178,9 +181,11 @@ class Paper:
                 draft.recipients,
                 self.recipients if self.stored.recipients else draft.recipients,
             ),
-            quoted=(*draft.quoted, *(field.words for field in draft.fields)),
+            quoted=draft.quoted,
+            binding=tuple(field.words for field in draft.fields),
             names_appointment=any(field.type in ("time", "place") for field in draft.fields),
             asks_about_work=not draft.text_gives_tasks,
+            recommends=draft.type in ("report", "submission"),
             unchanged=() if self.upload else [line for line in lines if line.rule is not Rule.TEXT],
         )
 
@@ -222,12 +227,11 @@ class Paper:
         stored = self.stored
         if self.locked and not (self.recorded or self.only_entered):
             stored = msgspec.structs.replace(stored, upload="")
-        now = replace(self, draft=self.recorded or self.draft, recorded=None, stored=stored)
-        now = replace(now, edition=None) if self.locked else now
+        draft, edition = self.recorded or self.draft, None if self.locked else self.edition
+        now = replace(self, draft=draft, recorded=None, stored=stored, edition=edition)
         if now.review.questions:
-            unedited = msgspec.structs.replace(stored, upload="", text="", title="")
-            return replace(now, stored=unedited)
-        return now
+            now = replace(now, stored=msgspec.structs.replace(stored, upload="", text="", title=""))
+        return replace(now, edition=self.edition) if self.only_entered else now
 
     def _words(self) -> tuple[str, str]:
         """Return facts and text: as they were submitted, or else as they are now."""

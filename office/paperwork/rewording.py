@@ -11,7 +11,7 @@ from office.kit.tables.words import canonical_words
 from office.official.document import Table
 from office.official.inline_styles import display_block
 from office.paperwork.facts import Fact, RecordLine, Rule, facts_in
-from office.paperwork.tokens import NEGATIONS, find_run, keys_of, people_in, tokenize
+from office.paperwork.tokens import BLANK, NEGATIONS, find_run, keys_of, people_in, tokenize
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Iterator, Sequence
@@ -47,11 +47,13 @@ class Severity(IntEnum):
     FIXED = auto()  # the record's words
 
 
-def gives_work(line: str) -> bool:
-    """Whether a line seems to tell a body or a person to do something."""
-    return bool(
-        _OPENS_WITH_TASK.search(line) or (_ASSIGNING.search(line) and _ASSIGNEE.search(line))
-    )
+def gives_work(line: str, *, recommends: bool = False) -> bool:
+    """Whether a line seems to tell a body or a person to do something.
+
+    In a paper that `recommends`, only an outright assignment counts.
+    """
+    asks = not recommends and _ASSIGNING.search(line) and _ASSIGNEE.search(line)
+    return bool(asks or _OPENS_WITH_TASK.search(line))
 
 
 def keeps_counts(recorded: str, written: str) -> bool:
@@ -135,6 +137,8 @@ class _Rewording:
         for how, a, b, c, d in matcher.get_opcodes():
             if how == "equal" or (how == "insert" and " ".join(self.new_keys[c:d]) in _TITLES):
                 continue
+            if BLANK in self.old_keys[a:b] and all(f.end <= a or b <= f.start for f in self.facts):
+                continue  # it was left to be filled in
             touched = [fact for fact in self.facts if fact.start < b and a < fact.end]
             if touched and is_reordered:
                 yield Severity.UNCLEAR

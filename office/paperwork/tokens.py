@@ -3,13 +3,14 @@
 from __future__ import annotations
 
 import re
+from itertools import takewhile
 from typing import TYPE_CHECKING, NamedTuple
 
 from hub.auth.vietnamese_words import FAMILY_NAMES
 from office.kit.tables.words import canonical_words, normalize_text
 
 if TYPE_CHECKING:
-    from collections.abc import Sequence
+    from collections.abc import Iterator, Sequence
 
 NUMBERING = re.compile(r"(?:[-–+•]\s*|(?:\d{1,2}(?:\.\d{1,2})*[.)]|[IVX]+[.)]|[a-zđ]\))\s+)")
 _TOKEN = re.compile(
@@ -21,10 +22,11 @@ _TOKEN = re.compile(
     | (?P<ubnd>(?:ủy|uỷ)\s+ban\s+nhân\s+dân)
     | (?P<hđnd>hội\s+đồng\s+nhân\s+dân)
     | (?P<word>\w+)
-    | (?P<sign>[%|\n])
+    | (?P<sign>[%|\n]|(?<!\[)…+|\.{6,})
     """,
     re.VERBOSE | re.IGNORECASE,
 )
+BLANK = "…"
 _LEADING_ZEROS = re.compile(r"(?<![\d.,])0+(?=\d)")
 _BODY_WORDS = frozenset(canonical_words("sở ban phòng cục ubnd hđnd").split())
 _HONORIFICS = frozenset(canonical_words("ông bà chí").split())
@@ -63,7 +65,7 @@ def _key_and_kind(match: re.Match[str], opens_sentence: bool) -> tuple[str, str]
     if match["number"]:
         return _LEADING_ZEROS.sub("", match[0]), "number"
     if match["sign"]:
-        return match[0], "sign"
+        return BLANK if match[0][0] in "…." else match[0], "sign"
     if not match["word"]:
         return str(match.lastgroup), "name"
     key = canonical_words(match[0]) or match[0]
@@ -89,20 +91,17 @@ def people_in(text: str, *, addressed: bool = False) -> set[str]:
     Unless they must be `addressed` so, three such words that begin with a family name count too.
     A place or a street may then be among them.
     """
-    people = set()
-    for match in re.finditer(r"\w+(?:[^\S\n]+\w+)*", text):
-        name: list[str] = []
-        before, is_addressed = "", False
-        for word in (*match[0].split(), ""):
-            key = canonical_words(word)
-            if not name:
-                is_addressed = before in _HONORIFICS
-            begins = is_addressed or (not addressed and normalize_text(word) in FAMILY_NAMES)
-            if word.istitle() and (name or (begins and key not in _HONORIFICS)):
-                name.append(key)
-            else:
-                if len(name) >= (2 if is_addressed else 3):
-                    people.add(" ".join(name))
-                name = []
-            before = key
-    return people
+    phrases = re.findall(r"\w+(?:[^\S\n]+\w+)*", text)
+    return {name for phrase in phrases for name in _names_in(phrase.split(), addressed)}
+
+
+def _names_in(words: list[str], addressed: bool) -> Iterator[str]:
+    at = 0
+    while at < len(words):
+        name = list(takewhile(str.istitle, words[at:]))
+        has_title = at > 0 and canonical_words(words[at - 1]) in _HONORIFICS
+        has_family = not addressed and normalize_text(words[at]) in FAMILY_NAMES
+        is_name = len(name) >= 2 if has_title else has_family and len(name) >= 3
+        if is_name:
+            yield canonical_words(" ".join(name))
+        at += len(name) if is_name else 1

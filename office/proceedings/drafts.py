@@ -160,7 +160,7 @@ class Draft:
             body=self.body,
             titles=(self._record[0].text, self._written[0].text),
             recipients=(self.proposed_recipients, self.recipients),
-            asks_about_work=self.paper.kind is not Kind.APPRAISAL,  # which only recommends
+            recommends=self.paper.kind is Kind.APPRAISAL,
         )
         finder = self._first_body_in if self.paper.kind in BINDING else None
         return Review(comparison, self.answers, self.recorded_fields, fields, finder)

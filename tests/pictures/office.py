@@ -56,6 +56,7 @@ PICTURES = {
     "supervision": Picture("/office/supervision"),
     "tasks": Picture("/office/tasks/board?all=1"),
     "voter-meetings": Picture("/office/voter-meetings"),
+    "word": Picture("/office/papers/supervision/5:plan"),
     "signing": Picture("{sign}", CHAIR),
     "doing-tasks": Picture("/office/work", OFFICIAL.person, "/office/work"),
     "feedback-answering": Picture("/office/cases", OFFICIAL.person, "/office/cases"),

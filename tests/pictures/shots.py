@@ -119,6 +119,7 @@ SCENES = {
             "supervision",
             "tasks",
             "voter-meetings",
+            "word",
         ),
     ),
     "special": Scene(

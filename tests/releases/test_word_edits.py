@@ -38,8 +38,7 @@ FACTS = (
 )
 FALSE = "2041|Hàng hải|741/"
 TASK = "Giao Sở Khí tượng rà soát lại toàn bộ."
-# A task may be written freely here: tasks are made from the issued words, or it only recommends.
-FREE_TASKS = ("supervision/conclusion", "proceedings/appraisal")
+FREE_TASKS = ("supervision/conclusion",)  # its tasks are made from the issued words
 # These take any edit but one of a count, with a reason that stands beside it for the signer.
 WITH_REASON = ("minutes", "resolution/plain", "resolution/normative", "resolution/closed")
 

@@ -11,7 +11,6 @@ from office.official.addressees import recipient_lines
 from office.official.document import Origin, Paragraph, Picture
 from office.official.inline_styles import display_block, runs_of
 from office.official.marks import format_mark, letters_mark, text_mark
-from office.official.pictures import compact
 from office.official.word import styles
 
 if TYPE_CHECKING:
@@ -70,4 +69,8 @@ def _part_marks(paragraphs: Iterable[tuple[str, str]]) -> dict[str, str]:
 def _as_read_back(block: Block) -> Block:
     """The reader stores a picture anew, with other bytes."""
     shown = display_block(block)
-    return replace(shown, png=compact(shown.png) or b"") if isinstance(shown, Picture) else block
+    if not isinstance(shown, Picture):
+        return block
+    from office.official.pictures import compact  # a text alone needs no decoder for photos
+
+    return replace(shown, png=compact(shown.png) or b"")

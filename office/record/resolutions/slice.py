@@ -2,6 +2,7 @@
 
 from office.kit.hooks import Section, Slot
 from office.kit.slice import Area, Entry, Page, Period, Slice
+from office.outgoing.errata import ERRATUM
 from office.paperwork.word import MOST_FIELDS
 from office.record.resolutions import (
     actions,
@@ -41,7 +42,7 @@ SLICE = Slice(
     ],
     jobs=[sync.WATCH, sync.FOLLOW, sync.READ, SUBMIT, FILE],
     sections=[Section(Slot.RESOLUTION, "resolutions/erratum.html", "section", erratum.section)],
-    papers={erratum.ERRATUM: erratum.load_erratum},
+    papers={ERRATUM: erratum.load_erratum},
     paper_page=views.paper_page,
     today=today,
     checklist=checklist,

@@ -57,6 +57,9 @@ def severities(*sides, **more):
         (TRANSFER, Rule.TEXT, "Y tế", "Nội vụ", "CHANGED"),
         (TRANSFER, Rule.TEXT, "04/02", "14/02", "CHANGED"),
         (TRANSFER, Rule.TEXT, "chậm nhất ngày 04/02/2027", "sớm", "UNCLEAR"),
+        (TRANSFER, Rule.TEXT, TRANSFER, "Mong sớm hồi âm.", "WORDING"),
+        (TRANSFER, Rule.TEXT, TRANSFER, "Mong hồi âm trước 09/09/2027.", "CHANGED"),
+        (f"{VENUE} Lúc …….", Rule.TEXT, "……", "8 giờ ngày 09/09/2027", "WORDING"),
         (TASK, Rule.TASK, "các trạm", "một số trạm", "CHANGED"),
         (TASK, Rule.TASK, "- Rà", "1. Rà", "WORDING"),
         (COUNT, Rule.COUNT, "Tán thành: 5", "Tán thành: 6", "FIXED"),
@@ -151,3 +154,12 @@ def test_the_released_check_still_refuses_another_figure():
     require_figures(COUNT, paper(f"Mở đầu.\n{COUNT.replace('Tổng số', 'Số')}"))
     with pytest.raises(UserError, match="figure_fixed"):
         require_figures(COUNT, paper(COUNT.replace("5", "6")))
+
+
+def test_a_report_may_recommend_but_not_assign():
+    for line, severity in (("Đề nghị Sở Y tế rà soát.", "WORDING"), ("Giao Sở Y tế.", "WORK")):
+        assert severities(VENUE, Rule.RECORD, f"{VENUE}\n{line}", recommends=True) == [severity]
+
+
+def test_a_deadline_that_binds_is_not_dropped_unasked():
+    assert severities(TRANSFER, Rule.TEXT, "Mong hồi âm.", binding=["04/02/2027"]) == ["UNCLEAR"]

@@ -68,7 +68,7 @@ def test_a_tie_is_decided_by_the_chair_and_becomes_a_resolution(bodies):
     page = "/office/papers/written_resolution/1"
     upload(clerk, page, finished_in_word(clerk, page, {"2/4": "4/4"}))
     clerk.open(page)
-    assert "đã biểu quyết không được sửa" in clerk.fill_in(f"{page}/submit").text
+    assert "người được biểu quyết thì không sửa được" in clerk.fill_in(f"{page}/submit").text
     notice = said(clerk, "/office/papers/written_result/1")
     for paper in (resolution, notice):
         assert "Nơi nhận HĐND xã Tân Phú UBND tỉnh Các thành viên" in paper

@@ -1,5 +1,6 @@
 """From the growing draft to issued minutes and their correction, through a real hub."""
 
+import getpass
 import io
 from datetime import timedelta
 
@@ -159,7 +160,7 @@ def test_minutes_are_locked_returned_issued_corrected_and_carried_on(office, pap
     out = office.hub.data / "out"
     assert main(["minutes", "1", "--data", str(office.hub.data), "--out", str(out)]) == 0
     assert {"bien-ban.pdf", "bien-ban-dinh-chinh-1.docx"} < {one.name for one in out.iterdir()}
-    assert office.audited(AuditAction.EXPORTED) == [("hub", "session 1")]
+    assert office.audited(AuditAction.EXPORTED) == [(f"shell:{getpass.getuser()}", "session 1")]
     assert "bien-ban.docx" in capsys.readouterr().out
 
 
