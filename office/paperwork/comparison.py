@@ -19,7 +19,7 @@ from office.official.inline_styles import display_block
 from office.official.marks import format_mark, plain_text
 from office.paperwork.facts import RecordLine, Rule, facts_in
 from office.paperwork.pairing import between, likeness, similar_pairs
-from office.paperwork.rewording import Severity, gives_work, judge, tells_of_a_count
+from office.paperwork.rewording import Severity, gives_work, judge, kinds_named, tells_of_a_count
 from office.paperwork.tokens import NUMBERING, find_run, keys_of, people_in, tokenize
 
 if TYPE_CHECKING:
@@ -113,13 +113,12 @@ class Comparison:
         recorded, written = self.titles
         if keys_of(recorded) == keys_of(written):
             return
-        lines = [RecordLine(Paragraph(recorded), Rule.TEXT)]
-        severity = judge(lines, written, self._quoted)
-        if people_in(recorded) & self._people_voted_on - people_in(written):
-            severity = Severity.FIXED if people_in(written) else severity
-        elif _specifics(recorded) - _specifics(written) and _specifics(written) - _specifics(
-            recorded
-        ):
+        severity = self._judge_changed([RecordLine(Paragraph(recorded), Rule.TEXT)], written)
+        was, now = _specifics(recorded), _specifics(written)
+        strangers = people_in(written) - people_in(recorded) - self._people_voted_on
+        if self._people_voted_on and strangers:
+            severity = Severity.FIXED
+        elif was - now and now - was and not self._is_only_dropped(recorded, written):
             severity = max(severity, Severity.UNCLEAR)
         yield Difference(severity, recorded, written, "title")
 
@@ -224,22 +223,25 @@ class Comparison:
         recorded, is_text = " ".join(line.text for line in lines), lines[0].rule is Rule.TEXT
         if isinstance(display_block(lines[0].block), Picture) and not is_text:
             return Severity.CHANGED
-        severity = judge(lines, written, self._quoted)
+        if is_text and len(lines) == 1 and self._is_only_dropped(recorded, written):
+            severity = Severity.UNCLEAR if self._is_binding(recorded) else Severity.WORDING
+        else:
+            severity = judge(lines, written, self._quoted)
         if severity > Severity.WORK:
             return severity
         is_work = gives_work(written, recommends=self.recommends)
         if is_work and (severity is Severity.WORK or not gives_work(recorded)):
             return Severity.WORK
-        if is_text and len(lines) == 1 and self._is_only_dropped(recorded, written):
-            return Severity.WORDING
         return min(severity, Severity.UNCLEAR)
 
     def _is_only_dropped(self, recorded: str, written: str) -> bool:
-        """Whether a proposed line gave way to words that name nothing else, and binds nobody."""
+        """Whether a proposed line gave way to other words, which name no such thing as it did."""
+        is_rewritten = likeness(set(keys_of(recorded)), set(keys_of(written))) < LEAST_ALIKE
+        return is_rewritten and not kinds_named(recorded) & kinds_named(written)
+
+    def _is_binding(self, recorded: str) -> bool:
         keys = keys_of(recorded)
-        is_binding = any(find_run(keys, keys_of(words)) is not None for words in self.binding)
-        is_rewritten = likeness(set(keys), set(keys_of(written))) < LEAST_ALIKE
-        return is_rewritten and not is_binding and _specifics(written) <= _specifics(recorded)
+        return any(find_run(keys, keys_of(words)) is not None for words in self.binding)
 
     def _judge_added(self, written: str, gap: range) -> Severity:
         """Judge a line that stands for none of the record. `gap` are the record's lines there."""

@@ -25,7 +25,13 @@ _COUNTED = frozenset(
 _LIST_WORDS = frozenset(canonical_words("và hoặc cùng").split())
 # Words that follow a name or a figure without being a part of it.
 _FILLERS = frozenset(canonical_words("đã sẽ đang vừa cũng xin trân kính là có được để nay").split())
-_TITLES = frozenset(map(canonical_words, ("ông", "bà", "ông bà", "đồng chí")))
+# Words before a name that leave it the same person or body.
+_TITLES = frozenset(
+    map(
+        canonical_words,
+        ["ông", "bà", "ông bà", "đồng chí", "quý", "giám đốc", "chủ tịch", "lãnh đạo"],
+    )
+)
 _ASSIGNING = re.compile(
     r"\b(giao|yêu cầu|đề nghị|phân công|kiến nghị|chủ trì|trách nhiệm|phải)\b", re.IGNORECASE
 )
@@ -54,6 +60,13 @@ def gives_work(line: str, *, recommends: bool = False) -> bool:
     """
     asks = not recommends and _ASSIGNING.search(line) and _ASSIGNEE.search(line)
     return bool(asks or _OPENS_WITH_TASK.search(line))
+
+
+def kinds_named(line: str) -> set[str]:
+    """Return what a line names: some of date, time, number, body and person."""
+    kinds = {token.kind for token in tokenize(line)} & {"date", "time", "number"}
+    found = {"body": _ASSIGNEE.search(line), "person": people_in(line)}
+    return kinds | {kind for kind, is_named in found.items() if is_named}
 
 
 def keeps_counts(recorded: str, written: str) -> bool:
@@ -137,7 +150,7 @@ class _Rewording:
         for how, a, b, c, d in matcher.get_opcodes():
             if how == "equal" or (how == "insert" and " ".join(self.new_keys[c:d]) in _TITLES):
                 continue
-            if BLANK in self.old_keys[a:b] and all(f.end <= a or b <= f.start for f in self.facts):
+            if set(self.old_keys[a:b]) == {BLANK}:
                 continue  # it was left to be filled in
             touched = [fact for fact in self.facts if fact.start < b and a < fact.end]
             if touched and is_reordered:

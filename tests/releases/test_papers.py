@@ -9,6 +9,7 @@ import pytest
 from nghitruong.__main__ import main
 from office.outgoing.operations import State
 from office.paperwork.drafts import paper_path
+from tests.office.paperwork.in_word import keep_words
 from tests.releases.serving import served
 from tests.releases.test_opening import (
     assert_rows_survive,
@@ -125,6 +126,7 @@ def test_a_paper_that_is_taken_back_keeps_what_people_wrote(kind, words, tmp_pat
         office.send(page, f"{page}/take-back")
         assert words in office.read(f"{page}/text")
         assert "Hồ sơ đã thay đổi" not in office.read(page)
+        keep_words(office.clerk, page)  # a release may have worded a line otherwise
         office.send(page, f"{page}/submit")
         assert office.paper(signing.newest_paper(office)).subject == paper["subject"]
         assert office.paper(signing.newest_paper(office)).state == State.SIGNING

@@ -163,3 +163,16 @@ def test_a_report_may_recommend_but_not_assign():
 
 def test_a_deadline_that_binds_is_not_dropped_unasked():
     assert severities(TRANSFER, Rule.TEXT, "Mong hồi âm.", binding=["04/02/2027"]) == ["UNCLEAR"]
+
+
+@pytest.mark.parametrize(
+    ("title", "severity"),
+    [
+        ("Phê chuẩn ông Lê Văn Tú", "FIXED"),
+        ("Phê chuẩn ông Lê Văn Tài làm Phó Trưởng ban", "WORDING"),
+        ("Về công tác cán bộ", "WORDING"),
+    ],
+)
+def test_a_title_names_no_other_person_than_was_voted_on(title, severity):
+    titles = "Phê chuẩn ông Lê Văn Tài", title
+    assert severities(ARTICLES, Rule.VOTED, ARTICLES, titles=titles) == [severity]
