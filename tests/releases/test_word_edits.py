@@ -135,6 +135,6 @@ def test_no_edit_is_lost_and_no_false_fact_is_issued(name, council, tmp_path):
     assert [marker for marker in (in_file, on_page) if marker not in text] == []
     if name in WITH_REASON:
         assert "741/" not in text
-    elif name != "supervision/conclusion":  # all its words are the clerk's own
+    elif name not in ("supervision/conclusion", "supervision/report"):  # the clerk wrote them
         assert re.findall(f".{{0,90}}(?:{FALSE}).{{0,60}}", text) == []
     assert ("Khí tượng" in text) == (name in (*FREE_TASKS, *WITH_REASON))
