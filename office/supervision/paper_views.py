@@ -17,6 +17,7 @@ from office.kit.rendering import render
 from office.kit.rights import actor_of
 from office.official.files import official_pdf
 from office.outgoing.series import check_typed_number, series_of
+from office.paperwork.answers import decode_answers
 from office.paperwork.drafts import paper_path, say
 from office.supervision import hooks, store
 from office.supervision.dossier import dossier_of
@@ -59,6 +60,11 @@ def _get_ready_dossier(connection: Connection, request: PageRequest, kind: Kind)
         raise UserError("paperwork.locked")
     if reason := dossier.lacks(kind):
         raise UserError(reason)
+    # A paper that is issued elsewhere is never submitted, and cannot change the record.
+    paper = dossier.paper(connection, kind)
+    paper.review.require_settled()
+    if decode_answers(paper.stored.answers).requests:
+        raise UserError("supervision.asks_for_change")
     return dossier
 
 

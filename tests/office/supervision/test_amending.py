@@ -16,6 +16,7 @@ from tests.office.supervision.test_pages import (  # noqa: F401
     NOTICE,
     ONE,
     form_delegation,
+    numbering,
     plan,
     said,
     send,
@@ -111,3 +112,12 @@ def test_a_correction_of_a_conclusion_asks_only_about_changed_work(house):
         send(clerk, f"{page}/text", text=CONCLUDED.replace("mua", "phải mua").replace(old, new))
         clerk.open(page)
         assert len(questions(clerk)) == count
+
+
+def test_a_number_from_elsewhere_is_refused_for_words_that_differ(house):
+    clerk = house.clerk
+    file = clerk.open(f"{NOTICE}/file?as=docx").content
+    upload(clerk, NOTICE, edited(file, {"Sở Y tế": "Sở Tài chính"}))
+    assert text("vi", "paperwork.unsettled") in said(clerk, numbering(NOTICE))
+    answer(clerk, NOTICE, "ask", "record")
+    assert text("vi", "supervision.asks_for_change") in said(clerk, numbering(NOTICE))
