@@ -20,6 +20,7 @@ from office.paperwork.drafts import RecordField, say
 from office.paperwork.journal_queue import queue_update, queued_update
 from office.paperwork.journal_updates import JournalRecord, Step, check_requests
 from office.paperwork.store import get_edition
+from office.paperwork.tokens import find_run, keys_of
 from office.session.details.rules import update_title
 
 if TYPE_CHECKING:
@@ -164,5 +165,10 @@ def why_unsendable(connection: Connection, notice: Paper, language: str) -> str:
     """Say why a notice must not go out: its letters would tell other values than its paper."""
     if notice.stored.answers and (notice.review.requests or notice.review.overtaken):
         return text(language, "convening.awaits_issue")
-    update = queued_update(connection, notice.edition.id) if notice.edition else None
-    return update.describe(language) if update else ""
+    if update := notice.edition and queued_update(connection, notice.edition.id):
+        return update.describe(language)
+    signed = keys_of(notice.stored.submitted_facts)
+    values = (keys_of(field.words) for field in notice.draft.fields)
+    if notice.locked and notice.outdated and any(v and find_run(signed, v) is None for v in values):
+        return text(language, "convening.signed_otherwise")
+    return ""

@@ -66,6 +66,6 @@ def issued(tx: Change, paper: Row[Any]) -> None:
     for name, request in requests.items():
         request.require_unchanged(str(getattr(first, name)))
     step = amended(tx.connection, first, {name: asked.value for name, asked in requests.items()})
-    tx.update(steps, first.id, body=step.body, due=step.due)
+    tx.update(steps, own.id, body=step.body, due=step.due)
     limit = store.stated_limit(step.day, step.due) if "due" in requests else {}
     store.amend(tx, own.letter, body=step.body, **limit)

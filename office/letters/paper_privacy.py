@@ -23,6 +23,7 @@ from office.outgoing.operations import amend
 from office.outgoing.tables import deliveries, outgoing
 from office.paperwork.answers import decode_answers
 from office.paperwork.store import rewritten, stored_text
+from office.petitions.directory import Directory
 
 if TYPE_CHECKING:
     from hub.settings import Settings
@@ -70,13 +71,15 @@ def save_edits(
     stored = stored_text(tx.connection, papers.subject_of(id))
     requests = decode_answers(values.get("answers", stored.answers)).requests
     if asked := requests.get("body"):
-        if conceal(asked.value) != asked.value:
+        is_known = Directory(tx.connection).body(asked.value)["unit"]
+        if not is_known and conceal(asked.value) != asked.value:
             raise UserError("letters.body_names_writer")
         first = amending.amended(tx.connection, first, {"body": asked.value})
     if values.keys() & {"recipients", "answers"}:
         listed = values.get("recipients", stored.recipients)
         typed = listed.replace(papers.WRITER, unnamed).splitlines()
-        usual = papers.recipients_of(first.act, row["code"], first.body)
+        former = papers.former_bodies(course, step)
+        usual = papers.recipients_of(first.act, row["code"], first.body, *former)
         names = list(dict.fromkeys((*[unnamed] * (first.act in TO_WRITER), *(typed or usual))))
     amend(tx, entry, signer=signed.get("signer", entry.signer), recipients=names)
     return values

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from copy import copy
 from functools import partial
 from typing import TYPE_CHECKING, Any
 
@@ -113,10 +114,12 @@ def _read_only_draft(
     def reword(values: Mapping[str, str]) -> Draft:
         with office.connect() as reading:
             other = amending.amended(reading, first, values)
-        changed = [other if entry is first else entry for entry in course]
-        facts, words = words_for(changed, other if step is first else step)
-        recipients = papers.recipients_of(other.act, row["code"], other.body)
-        fields = amending.fields_of(changed, other)
+        own = copy(step)
+        own.body, own.due = other.body, other.due
+        facts, words = words_for(course, own)
+        former = papers.former_bodies(course, step)
+        recipients = papers.recipients_of(other.act, row["code"], other.body, *former)
+        fields = amending.fields_of(course, other)
         return replace(draft, facts=facts, text=words, recipients=recipients, fields=fields)
 
     draft = Draft(
@@ -125,7 +128,9 @@ def _read_only_draft(
         issuer=own_issuer(),
         facts=facts,
         text=words,
-        recipients=papers.recipients_of(first.act, row["code"], first.body),
+        recipients=papers.recipients_of(
+            first.act, row["code"], first.body, *papers.former_bodies(course, step)
+        ),
         signers=(Signer("signer", step.capacity, step.signer),),
         parent=(text(language, "letters.called", code=row["code"]), own),
         may_edit=False,

@@ -58,8 +58,8 @@ def proposed_title(step: SimpleNamespace, code: str) -> str:
     return former if step.paper_title == former else title_of(step.act, code)
 
 
-def recipients_of(action: str, code: str, body: str) -> tuple[str, ...]:
-    names = [body] if action in TO_BODY else []
+def recipients_of(action: str, code: str, body: str, *others: str) -> tuple[str, ...]:
+    names = list(dict.fromkeys((body, *others))) if action in TO_BODY else []
     if action in TO_WRITER:
         names.append(unnamed_writer(code))
     elif action == Act.TRANSFER:
@@ -81,10 +81,23 @@ def load_course(
 
 
 def first_of(course: Sequence[SimpleNamespace], step: SimpleNamespace) -> SimpleNamespace:
-    """Return the step whose paper a correction repeats. Any other step is its own."""
+    """Return the step whose paper a correction repeats, with the body and deadline that it gives.
+
+    Any other step is its own.
+    """
     corrected = (one for one in course if step.paper_subject == f"{CORRECTION}:{one.paper}")
     earlier = next(corrected, None)
-    return first_of(course, earlier) if earlier else step
+    if earlier is None:
+        return step
+    own = {name: value for name in ("body", "due") if (value := getattr(step, name))}
+    return SimpleNamespace(**vars(first_of(course, earlier)) | own)
+
+
+def former_bodies(course: Sequence[SimpleNamespace], step: SimpleNamespace) -> tuple[str, ...]:
+    """Return the body that got the paper which a step corrects, since it must get this one too."""
+    corrected = (one for one in course if step.paper_subject == f"{CORRECTION}:{one.paper}")
+    firsts = (first_of(course, one) for one in corrected)
+    return tuple(first.body for first in firsts if first.act in TO_BODY)
 
 
 def words_for(
@@ -99,7 +112,7 @@ def words_for(
     by_host = step.capacity == say("reception.capacity")
     speaker = step.capacity if by_host else say("letters.paper_speaker")
     first = first_of(course, step)
-    facts = _facts(letter, [one for one in course if one.id <= first.id], speaker, named)
+    facts = _facts(letter, [*(one for one in course if one.id < first.id), first], speaker, named)
     text = _text(letter, first, speaker, protected)
     return "\n".join(filter(None, facts)), "\n".join(filter(None, text))
 

@@ -32,6 +32,7 @@ class ChangeRequest(Struct, frozen=True):
     value: str
     by: str
     place: str = ""  # for a new task: where its line stood, in its module's terms
+    about: str = ""  # the first words of the task that it changes
 
     def require_unchanged(self, current: str) -> None:
         """Refuse to issue the paper if the record has got a third value meanwhile."""

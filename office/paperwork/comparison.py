@@ -20,7 +20,7 @@ from office.official.marks import format_mark, plain_text
 from office.paperwork.facts import RecordLine, Rule, facts_in
 from office.paperwork.pairing import between, likeness, similar_pairs
 from office.paperwork.rewording import Severity, gives_work, judge, kinds_named, tells_of_a_count
-from office.paperwork.tokens import NUMBERING, find_run, keys_of, people_in, tokenize
+from office.paperwork.tokens import NEGATIONS, NUMBERING, find_run, keys_of, people_in, tokenize
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterator, Sequence
@@ -255,6 +255,10 @@ class Comparison:
             return Severity.UNCLEAR
         tokens = tokenize(written)
         words = {token.key for token in tokens}
+        keys = [token.key for token in tokens]
+        names_bound = any(find_run(keys, keys_of(name)) is not None for name in self._quoted)
+        if names_bound and words & NEGATIONS:
+            return Severity.UNCLEAR
         is_appointment = _PLACE.search(written) or any(t.kind in ("date", "time") for t in tokens)
         if self.names_appointment and is_appointment:
             return Severity.UNCLEAR

@@ -32,6 +32,7 @@ class RecordField(Struct, frozen=True):
     value: str  # a date is ISO, and an hour `08:00`
     words: str  # as the paper prints it
     lines: tuple[str, ...] = ()  # if any, it is offered for them only, however they are changed
+    about: str = ""  # the task that it belongs to, if any
     required: bool = True
     allowed: bool = True  # whether this user may change it in its module
 

@@ -85,6 +85,9 @@ def edit(request: PageRequest) -> Response:
         if now.draft.entered:
             [signer] = now.draft.signers
             current |= {"capacity": signer.capacity, "signer": signer.name}
+        typed = request.form.get("text", now.text)
+        if now.upload and typed.split() != now.text.split():
+            raise UserError("paperwork.in_word_meanwhile")
         form = TextForm(request.user.language, request.form or None, current)
         for name in list(form.fields):
             is_unsent = name not in current or (request.form and name not in request.form)

@@ -25,7 +25,7 @@ if TYPE_CHECKING:
 
     from office.paperwork.tokens import Token
 
-_PLACEHOLDER = re.compile(r"\{(\w+)[^{}]*\}")
+_PLACEHOLDER = re.compile(r"[{\[]([\w ]+)[^{}\[\]]*[}\]]")  # "{day}", or "[ngày]" in a template
 # Placeholders for what somebody wrote in sentences, as opposed to a name or a figure.
 _PROSE = {"text", "words", "summary", "reason", "reasons", "objection", "basis", "scope", "fields"}
 _LONGEST_VALUE = 12  # words; anything longer is prose too

@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+import re
 from dataclasses import dataclass
-from functools import cached_property
+from functools import cached_property, partial
+from textwrap import shorten
 from typing import TYPE_CHECKING, NamedTuple
 
 from hub.catalogue import text
@@ -11,10 +13,12 @@ from hub.meeting.base import UserError
 from hub.web.typed_text import one_line, within
 from office.kit.formats import format_days_off, parse_lines, to_iso_date, to_iso_datetime
 from office.kit.slice import SigningNote
+from office.kit.text import capfirst
 from office.paperwork.answers import NEW_TASK, Answers, ChangeRequest
 from office.paperwork.drafts import RecordField
 from office.paperwork.rewording import Severity, words_in_place_of
 from office.paperwork.tokens import NUMBERING, tokenize
+from office.privacy.redaction import MASK
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator, Mapping, Sequence
@@ -24,6 +28,9 @@ if TYPE_CHECKING:
 
 LONGEST_REASON, LONGEST_VALUE = 500, 4000
 MOST_FIELDS = 1000  # of the form
+_DEADLINE = re.compile(
+    r"(?i)[,;]? (?:hoàn thành |xong )?(?:trước|chậm nhất) (?:ngày )?\d[^,;]{5,25}$"
+)
 
 
 class Offer(NamedTuple):
@@ -136,8 +143,11 @@ class Review:
             value = _parse(field, request.form.get(f"{difference.id}:{field.key}", ""))
             if field.required and not value:
                 raise UserError("paperwork.value_needed")
+            about = shorten(field.about, 60, placeholder="…")
             was, person = recorded.get(field.key, ""), request.session.person
-            requests[field.key] = ChangeRequest(field.label, field.type, was, value, person)
+            requests[field.key] = ChangeRequest(
+                field.label, field.type, was, value, person, about=about
+            )
         return requests
 
     def signing_notes(self, language: str, path: str) -> Iterator[SigningNote]:
@@ -160,7 +170,10 @@ class Review:
 def describe_request(language: str, request: ChangeRequest) -> str:
     was, value = (_shown(request.type, value) or "–" for value in (request.was, request.value))
     label = text(language, request.label)
-    return text(language, "paperwork.request", label=label, was=was, value=value)
+    words = text(language, "paperwork.request", label=label, was=was, value=value)
+    if not request.about:
+        return words
+    return text(language, "paperwork.request_about", request=words, about=request.about)
 
 
 def _shown(type: str, value: str) -> str:
@@ -175,6 +188,8 @@ def _guess(field: RecordField, difference: Difference) -> str | None:
     if field.lines and not written:
         return ""
     words = words_in_place_of(field.words, recorded, written)
+    if words and written.count(MASK) > recorded.count(MASK):
+        return ""  # a word of it may be hidden
     if words is None:
         unchanged = _shown(field.type, field.value) if field.type == "date" else field.value
         return unchanged if field.lines else None
@@ -185,16 +200,23 @@ def _guess(field: RecordField, difference: Difference) -> str | None:
 
 
 def _new_task(difference: Difference, assignee: str) -> list[Offer]:
-    written, key = difference.written, f"{NEW_TASK}{difference.id}"
-    numbering = NUMBERING.match(written)
-    due = next((token.key for token in tokenize(written) if token.kind == "date"), "")
+    """Offer a line as a task. Its body and deadline leave the words, since printing adds them."""
+    key, numbering = f"{NEW_TASK}{difference.id}", NUMBERING.match(difference.written)
+    words = difference.written[numbering.end() if numbering else 0 :]
+    deadline = _DEADLINE.search(words)
+    dates = (
+        token.key for token in tokenize(deadline[0] if deadline else "") if token.kind == "date"
+    )
+    due = next(dates, "")
+    if deadline and due:
+        words = f"{words[: deadline.start()]}."
+    if assignee:
+        words = capfirst(re.sub(rf"(?i)^giao (?:cho )?{re.escape(assignee)},? ", "", words))
+    field = partial(RecordField, value="", words="")
     return [
-        Offer(
-            RecordField(f"{key}:text", "paperwork.task_text", "text", "", ""),
-            written[numbering.end() if numbering else 0 :],
-        ),
-        Offer(RecordField(f"{key}:assignee", "paperwork.task_body", "body", "", ""), assignee),
-        Offer(RecordField(f"{key}:due", "paperwork.task_due", "date", "", ""), _shown("date", due)),
+        Offer(field(f"{key}:text", "paperwork.task_text", "text"), words),
+        Offer(field(f"{key}:assignee", "paperwork.task_body", "body", about=words), assignee),
+        Offer(field(f"{key}:due", "paperwork.task_due", "date", about=words), _shown("date", due)),
     ]
 
 

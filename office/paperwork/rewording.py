@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from collections import Counter
 from difflib import SequenceMatcher
 from enum import IntEnum, auto
 from typing import TYPE_CHECKING
@@ -32,6 +33,8 @@ _TITLES = frozenset(
         ["ông", "bà", "ông bà", "đồng chí", "quý", "giám đốc", "chủ tịch", "lãnh đạo"],
     )
 )
+_ARTICLE = re.compile(r"^Điều \d+\w?[.:]?\s*")
+_DECISIVE = NEGATIONS | {"phó"}
 _ASSIGNING = re.compile(
     r"\b(giao|yêu cầu|đề nghị|phân công|kiến nghị|chủ trì|trách nhiệm|phải)\b", re.IGNORECASE
 )
@@ -74,6 +77,24 @@ def keeps_counts(recorded: str, written: str) -> bool:
     return _counts(recorded) == _counts(written) and people_in(recorded) <= people_in(written)
 
 
+def keeps_verdict(voted: str, written: str) -> bool:
+    """Whether other words for a voted line still decide the same way, and on the same post."""
+    if not (voted and written):
+        return True
+    if _opens_with_negation(voted) != _opens_with_negation(written):
+        return False
+    if not people_in(voted, addressed=True):
+        return True
+    was, now = Counter(keys_of(voted)), Counter(keys_of(written))
+    names = {token.key for token in tokenize(voted) if token.kind == "name"}
+    return all(now[name] for name in names) and all(was[key] == now[key] for key in _DECISIVE)
+
+
+def _opens_with_negation(line: str) -> bool:
+    words = keys_of(_ARTICLE.sub("", line))
+    return bool(words) and words[0] in NEGATIONS
+
+
 def _counts(line: str) -> list[str]:
     return [
         token.key
@@ -92,7 +113,8 @@ def judge(lines: Sequence[RecordLine], written: str, quoted: Iterable[str]) -> S
     """Judge the words that stand for some lines of the record. They are empty if none do."""
     recorded, rule = "\n".join(line.text for line in lines), max(line.rule for line in lines)
     if rule is Rule.VOTED:
-        return Severity.VOTED if people_in(recorded) <= people_in(written) else Severity.FIXED
+        is_kept = people_in(recorded) <= people_in(written) and keeps_verdict(recorded, written)
+        return Severity.VOTED if is_kept else Severity.FIXED
     if keys_of(recorded) == keys_of(written):
         return Severity.WORDING
     has_table = any(isinstance(display_block(line.block), Table) for line in lines)

@@ -30,7 +30,7 @@ BLANK = "…"
 _LEADING_ZEROS = re.compile(r"(?<![\d.,])0+(?=\d)")
 _BODY_WORDS = frozenset(canonical_words("sở ban phòng cục ubnd hđnd").split())
 _HONORIFICS = frozenset(canonical_words("ông bà chí").split())
-NEGATIONS = frozenset(canonical_words("không chưa chẳng trừ").split())
+NEGATIONS = frozenset(canonical_words("không chưa chẳng trừ miễn vắng hủy hoãn ngừng cấm").split())
 
 
 class Token(NamedTuple):

@@ -15,7 +15,7 @@ from office.paperwork.word import Taken, WordTarget
 from office.paperwork.word_body import encode_body, follow_record
 from office.proceedings.drafts import Draft, save_line
 from office.proceedings.placing import with_places
-from office.proceedings.review import paragraphs_of
+from office.proceedings.review import paragraphs_of, require_one_reading
 
 Loader = Callable[[Connection], Draft]
 
@@ -57,6 +57,9 @@ def settle(tx: Change, request: PageRequest, load: Loader) -> None:
     comparison = before.review.comparison
     store_text(tx.connection, before.subject, answers=answers.encode())
     after = load(tx.connection)
+    asked = {key.rpartition(":")[0] for key in answers.requests}
+    for note in (note for note in after.duties if note.id in asked):
+        require_one_reading(note, after.known_bodies)
     if comparison.restores_title(restored):
         save_line(tx, before, "title", None)
     if before.upload:

@@ -1,5 +1,6 @@
 """Compares a body's paper with its meeting's record, and knows which notes may change with it."""
 
+import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from functools import partial
 
@@ -14,6 +15,7 @@ from office.official.marks import plain_text
 from office.paperwork.answers import NEW_TASK, ChangeRequest
 from office.paperwork.drafts import RecordField
 from office.paperwork.facts import RecordLine, Rule
+from office.paperwork.tokens import tokenize
 from office.petitions.directory import Directory
 from office.proceedings.corrections import PREFIX
 from office.proceedings.wording import Line, printed_lines
@@ -58,6 +60,7 @@ def _fields_of(note: Note, paragraphs: list[str]) -> Iterator[RecordField]:
         return
     field = partial(RecordField, lines=tuple(paragraphs), required=False)
     yield field(f"{note.id}:text", "paperwork.task_text", "text", note.text, note.text)
+    field = partial(field, about=note.text)
     yield field(f"{note.id}:assignee", "paperwork.task_body", "body", note.assignee, note.assignee)
     yield field(f"{note.id}:due", "paperwork.task_due", "date", note.due, format_days_off(note.due))
 
@@ -83,3 +86,13 @@ def requested_notes(
             value = str(directory.body(value)["body"])
         changed[id] = replace(changed[id], **{name: value})
     return tuple(note for note in changed.values() if note.text)
+
+
+def require_one_reading(note: Note, bodies: Iterable[str]) -> None:
+    """Refuse a note whose words name another body or deadline than its fields."""
+    words = note.text.casefold()
+    named = [name for name in bodies if words.startswith(f"giao {name.casefold()} ")]
+    deadlines = re.findall(r"(?:trước|chậm nhất) (?:ngày )?(\d[^,;]*)", words)
+    days = {token.key for part in deadlines for token in tokenize(part) if token.kind == "date"}
+    if (named and note.assignee not in named) or (days and note.due not in days):
+        raise UserError("proceedings.terms_differ")

@@ -62,9 +62,9 @@ def _get_ready_dossier(connection: Connection, request: PageRequest, kind: Kind)
         raise UserError(reason)
     # A paper that is issued elsewhere is never submitted, and cannot change the record.
     paper = dossier.paper(connection, kind)
-    paper.review.require_settled()
     if decode_answers(paper.stored.answers).requests:
         raise UserError("supervision.asks_for_change")
+    paper.review.require_settled()
     return dossier
 
 

@@ -10,7 +10,13 @@ from sqlalchemy import select
 from hub.meeting.base import UserError
 from office.documents.tables import paper_items
 from office.official.document import Paragraph
-from office.record.minutes.rules import changes_counts, mark, normalize_paragraph, tidy
+from office.record.minutes.rules import (
+    changes_counts,
+    mark,
+    normalize_paragraph,
+    overturns_result,
+    tidy,
+)
 from office.record.minutes.tables import edits
 
 if TYPE_CHECKING:
@@ -49,6 +55,8 @@ def keep(tx: Change, minutes: Minutes, wishes: Iterable[Wish], reason: str) -> N
         if entry and entry.seen not in (wish.seen, mark(wish.paragraph)):
             raise UserError("minutes.colleague")
         if entry and changes_counts(entry, wish.paragraph.text):
+            raise UserError("minutes.counts_fixed")
+        if overturns_result(place if entry is None else None, wish.paragraph.text):
             raise UserError("minutes.counts_fixed")
         _store(tx, minutes, wish, entry, _placed(wish, entry, place) | {"reason": reason})
         places[wish.key] = place

@@ -22,6 +22,7 @@ if TYPE_CHECKING:
 
     from office.record.account import Account
 
+VERDICT = re.compile(r"(không |chưa |)(?:được )?(thông qua|trúng cử)|(kết quả[^.;]* hủy)")
 UNWRITABLE = re.compile("[\x00-\x08\x0e-\x1b\ud800-\udfff\ufffe\uffff]")  # in a DOCX
 SPACES = re.compile(r"[^\S\u00a0]+")
 
@@ -84,6 +85,14 @@ def changes_counts(entry: Entry, words: str) -> bool:
         return False
     has_verdict = all(verdict in words for verdict in counted.bold)
     return not (has_verdict and keeps_counts(counted.text, words))
+
+
+def overturns_result(above: DraftLine | None, words: str) -> bool:
+    """Whether a new line gives another verdict for the result right above it."""
+    if not (above and above.figures and above.bold):
+        return False
+    said, declared = (set(VERDICT.findall(line.casefold())) for line in (words, above.text))
+    return bool(said - declared)
 
 
 def tidy(raw_value: str) -> str:

@@ -7,6 +7,7 @@ from office.record.minutes import next_session, settings_views, submission, view
 from office.record.minutes.access import CLOSED, OPEN, SECRETARY
 from office.record.minutes.checklist import checklist
 from office.record.minutes.secrecy import forget
+from office.record.minutes.signature_checks import signing_notes
 from office.record.minutes.today import today
 
 SLICE = Slice(
@@ -50,6 +51,7 @@ SLICE = Slice(
     ],
     jobs=[submission.SUBMIT],
     paper_page=views.paper_page,
+    signing_notes=signing_notes,
     today=today,
     made_secret=forget,
     checklist=checklist,

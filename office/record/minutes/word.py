@@ -17,7 +17,13 @@ from office.paperwork.word import WordTarget
 from office.record.minutes import handouts, operations, paper
 from office.record.minutes.operations import Wish
 from office.record.minutes.queries import customs_of, minutes_of
-from office.record.minutes.rules import changes_counts, lines_of, mark, normalize_paragraph
+from office.record.minutes.rules import (
+    changes_counts,
+    lines_of,
+    mark,
+    normalize_paragraph,
+    overturns_result,
+)
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Sequence
@@ -72,9 +78,9 @@ class MinutesTarget(WordTarget):
         returns_line = change.old is None and change.source in (Source.HERE, Source.BOTH)
         if entry.line.item in secret or (secret and returns_line):
             return "minutes.on_paper"
-        return (
-            "minutes.counts_fixed" if change.old and changes_counts(entry, change.new_text) else ""
-        )
+        if change.old is None:
+            return "minutes.counts_fixed" if overturns_result(entry.line, change.new_text) else ""
+        return "minutes.counts_fixed" if changes_counts(entry, change.new_text) else ""
 
     def store(self, tx: Change, taken: Taken) -> None:
         operations.keep(tx, self.minutes, list(self._wishes(taken.changes, tx.now)), self.reason)

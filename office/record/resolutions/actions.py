@@ -27,7 +27,7 @@ from office.record.resolutions.sync import READ
 from office.record.resolutions.tables import relations, resolutions, usual_recipients
 from office.record.resolutions.text.final_text import MOST_EDITS, Edit
 from office.record.resolutions.text.pieces import tidy
-from office.record.resolutions.text.word_edits import require_same_people
+from office.record.resolutions.text.word_edits import require_same_people, require_same_verdict
 from office.session.access import require_unchanged
 
 if TYPE_CHECKING:
@@ -98,6 +98,7 @@ def _edit(tx: Change, request: PageRequest, resolution: Resolution, row: Any) ->
         raise UserError("resolutions.text_needed")
     if not request.form.get("matter"):  # else the council's own amendment may name another
         require_same_people(piece.text, text)
+        require_same_verdict(piece.text, text)
     _add_edit(tx, request, resolution, row, key=piece.key, was=piece.text, text=text)
     return piece.key
 

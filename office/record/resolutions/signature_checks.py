@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from itertools import pairwise
+from textwrap import shorten
 from typing import TYPE_CHECKING, Any
 
 from msgspec import convert
@@ -10,6 +12,7 @@ from sqlalchemy import select
 from db import journal
 from hub.catalogue import text
 from hub.meeting.base import UserError
+from office.documents.compare.rules import diff_words
 from office.kit.database.live import read_live
 from office.kit.slice import SigningNote
 from office.official.document import Signer
@@ -31,6 +34,8 @@ if TYPE_CHECKING:
 
     from hub.settings import Settings
     from hub.web.requests import PageRequest
+
+MOST_QUOTED = 10  # changes; the page of differences has all
 
 
 def check_signing(office: Engine, settings: Settings, paper: int) -> None:
@@ -82,6 +87,19 @@ def _changes_by_office(row: Row[Any], language: str) -> Iterator[str]:
         if count := sum(bool(changed_figures(was, now)) for was, now in changes):
             note += " " + text(language, "resolutions.sign_figures", count=count)
         yield note
+    for sides in changes[:MOST_QUOTED]:
+        was, now = (_changed_words(side) for side in diff_words(*sides))
+        yield text(language, "resolutions.sign_change", was=was, now=now)
+
+
+def _changed_words(pieces: list[tuple[str, bool]]) -> str:
+    """Return the words that differ, each with the few before it."""
+    parts = (
+        f"{' '.join(before.split()[-3:])} {words}".strip()
+        for (before, _), (words, differs) in pairwise([("", False), *pieces])
+        if differs
+    )
+    return shorten(" … ".join(parts), 200, placeholder="…") or "…"
 
 
 def _last_decision(settings: Settings, session: int) -> str:

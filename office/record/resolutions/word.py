@@ -30,6 +30,8 @@ if TYPE_CHECKING:
     from office.paperwork.file_changes import FileChange
     from office.paperwork.word import Taken
 
+_VOTED = ("resolutions.person_fixed", "resolutions.verdict_fixed")
+
 
 class _ResolutionTarget(WordTarget):
     needs_reason = True
@@ -58,7 +60,7 @@ class _ResolutionTarget(WordTarget):
             self._edits(blocks, Edit(number=self.resolution.next_edit, reason="", by="", at=0))
         except UserError as error:
             # An added clause moves the numbers below it, so it may be whole only with others.
-            if error.reason == "resolutions.person_fixed" or self._is_from_journal(change):
+            if error.reason in _VOTED or self._is_from_journal(change):
                 return error.reason.replace("line_fixed", "journal_fixed")
         return ""
 

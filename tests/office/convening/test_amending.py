@@ -206,3 +206,12 @@ def test_a_notice_that_is_never_submitted_goes_out_only_with_the_sessions_venue(
     assert send(clerk).status_code == 303
     assert NEW not in str(rows(office, issues)[0].summons)
     assert office.meeting().session.venue == OLD
+
+
+def test_a_signed_notice_is_not_sent_once_the_session_has_another_venue(office):
+    clerk = opened(office)
+    issue(office, clerk, 1)
+    set_venue(clerk, NEW)
+    send(clerk)
+    assert "ghi địa điểm hoặc thời gian khác" in clerk.refusal()
+    assert rows(office, issues) == []

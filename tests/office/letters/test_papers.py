@@ -18,6 +18,7 @@ from tests.hub.auth.hall import THE_HUB
 from tests.office.letters.counter import PATH, WHY, WRITER, did, permit, receive
 from tests.office.letters.test_identity import written
 from tests.office.members.council import words_of
+from tests.office.paperwork import in_word
 from tests.office.paperwork.in_word import answer, keep_words, questions
 from tests.office.registers import desk
 from tests.office.registers.desk import fill, read
@@ -209,3 +210,20 @@ def test_a_transfer_goes_to_another_body_only_when_its_slip_is_issued(backoffice
     assert backoffice.rows(letters, "body") == [("Sở Nội vụ",)]
     assert backoffice.rows(outgoing, "recipients")[0][0][0] == "Sở Nội vụ"
     assert "chuyển đơn đến Sở Nội vụ" in printed(clerk)
+
+
+def test_a_corrected_transfer_leaves_the_first_slip_as_it_was(backoffice):
+    clerk = backoffice.clerk
+    receive(clerk)
+    did(clerk, 1, "transfer", body="Sở Nội vụ", **SIGNED)
+    desk.do(clerk, 1, "number")
+    clerk.open(PAGE)
+    page = clerk.follow(clerk.fill_in(f"{PAGE}/correct"))
+    file = clerk.browser.get(f"{PATH}/1/papers/2/docx").content
+    in_word.upload(clerk, page, in_word.edited(file, {"gửi: Sở Nội vụ": "gửi: Sở Xây dựng"}))
+    clerk.follow(answer(clerk, page, "ask", "record"))
+    desk.do(clerk, 2, "number")
+    assert backoffice.rows(letters, "body") == [("Sở Xây dựng",)]
+    assert backoffice.rows(outgoing, "recipients")[1][0][:2] == ["Sở Xây dựng", "Sở Nội vụ"]
+    assert "chuyển đơn đến Sở Xây dựng" in printed(clerk, 2)
+    assert "Xây dựng" not in printed(clerk) + read(clerk, PAGE)

@@ -24,6 +24,8 @@ ARTICLES = (
     "Điều 1. Phê chuẩn ông Lê Văn Tài giữ chức Phó Trưởng ban.\n"
     "Điều 2. Nghị quyết có hiệu lực từ ngày 01/02/2027."
 )
+GUESTS = say("proceedings.text_guests", names="ông Lê Văn An")
+REPLY = say("convening.paper_reply").replace("[hạn trả lời]", "ngày 05/01/2027")
 TASK = "- Rà soát các trạm y tế. Giao Sở Y tế thực hiện, hoàn thành trước ngày 10/02/2027."
 
 
@@ -74,6 +76,10 @@ def severities(*sides, **more):
         (ARTICLES, Rule.VOTED, "giữ chức", "làm", "VOTED"),
         (ARTICLES, Rule.VOTED, "2027.", "2027.\nĐiều 3. Phụ cấp tính từ tháng 1.", "VOTED"),
         (ARTICLES, Rule.VOTED, "Lê Văn Tài", "Lê Văn Tại", "FIXED"),
+        (ARTICLES, Rule.VOTED, "Phê chuẩn", "Không phê chuẩn", "FIXED"),
+        (ARTICLES, Rule.VOTED, "Phó Trưởng ban", "Trưởng ban", "FIXED"),
+        (GUESTS, Rule.TEXT, "Cùng dự họp", "Vắng mặt", "UNCLEAR"),
+        (REPLY, Rule.RECORD, "nghiên cứu trước", "nghiên cứu kỹ", "WORDING"),
         (ARTICLES, Rule.VOTED, "Tài giữ", "Tài và bà Hồ Thị Na giữ", "FIXED"),
     ],
 )
@@ -176,3 +182,8 @@ def test_a_deadline_that_binds_is_not_dropped_unasked():
 def test_a_title_names_no_other_person_than_was_voted_on(title, severity):
     titles = "Phê chuẩn ông Lê Văn Tài", title
     assert severities(ARTICLES, Rule.VOTED, ARTICLES, titles=titles) == [severity]
+
+
+def test_a_new_line_that_exempts_a_recipient_is_asked_about():
+    written, names = f"{VENUE}\nRiêng Sở Y tế được miễn gửi báo cáo.", ("Sở Y tế",)
+    assert severities(VENUE, Rule.RECORD, written, recipients=(names, names)) == ["UNCLEAR"]

@@ -283,3 +283,13 @@ def test_semicolons_part_recipients_and_a_title_does_not_repeat_its_type(backoff
     edition = submit_paper(backoffice, SUBJECT)
     assert edition.recipients == ("Tỉnh ủy (b/c; lưu)", "UBND tỉnh", "Lưu: VT, TH")
     assert edition.title == "số liệu tháng 5"
+
+
+def test_a_text_that_a_colleagues_word_version_has_overtaken_is_not_dropped(backoffice, record):
+    clerk = backoffice.clerk
+    editor = clerk.open(f"{PATH}/text").text
+    upload(clerk, PATH, finished_in_word(clerk, PATH, {"Đề nghị": "Yêu cầu"}))
+    clerk.page = editor
+    assert clerk.fill_in(f"{PATH}/text", text="Hồ sơ lưu tại Văn phòng, theo quy định.").is_error
+    assert text("vi", "paperwork.in_word_meanwhile") in clerk.text()
+    assert "Hồ sơ lưu tại Văn phòng" in clerk.text()

@@ -87,3 +87,17 @@ def test_an_uploaded_notice_names_its_annulled_edition_and_goes_with_a_secret(cl
         mark_paper_item(tx, number, office.meeting(number), "2")
     assert clerk.rows(texts) == []
     assert clerk.web.browser.get(f"{path}/file").is_client_error
+
+
+def test_a_new_tasks_body_and_deadline_stand_only_in_its_fields(clerk, office):
+    path = path_of(clerk.council.held(STANDING), "conclusions")
+    clerk.start()
+    assert clerk.post(path, "note", "new", text="Thống nhất kế hoạch") == ""
+    line = "Giao Ban Pháp chế báo cáo việc này, hoàn thành trước ngày 30/03/2099."
+    in_word.upload(clerk.web, path, in_word.with_line(download(clerk, path), "Thống nhất", line))
+    in_word.answer(clerk.web, path, "ask", text=line, due="20/04/2099")
+    assert "another body or deadline" in clerk.web.refusal()
+    clerk.web.follow(in_word.answer(clerk.web, path, "ask", due="20/04/2099"))
+    words = "Báo cáo việc này. Giao Ban Pháp chế thực hiện, hoàn thành trước ngày 20/04/2099."
+    assert words in clerk.web.text()
+    assert "– → 20/04/2099. Task: “Báo cáo việc này.”" in clerk.web.text()

@@ -12,6 +12,7 @@ from msgspec.structs import replace
 from hub.meeting.base import UserError
 from office.kit.fonts import clean_for_print
 from office.official.document import Picture
+from office.paperwork.rewording import keeps_verdict
 from office.paperwork.tokens import people_in
 from office.record.resolutions.text.final_text import MOST_EDITS, apply_edit
 from office.record.resolutions.text.pieces import Piece, mark_in, tidy
@@ -45,6 +46,7 @@ def edits_from(
         for key, lines in _new_lines(_pairs(body(), uploaded, wording), pieces).items():
             was = next(piece.text for piece in pieces if piece.key == key)
             text = "\n".join(was if line is None else line for line in lines)
+            require_same_verdict(was, text)
             edits.append(
                 replace(first, number=first.number + len(edits), key=key, was=was, text=text)
             )
@@ -58,13 +60,23 @@ def edits_from(
 
 
 def require_same_people(voted: str, written: str) -> None:
-    """Refuse words that drop a person whom the voted ones name, or put another in their place."""
+    """Refuse words that name other people than the voted ones do."""
     was, now = (
         Counter(name for line in side.splitlines() for name in people_in(line, addressed=True))
         for side in (voted, written)
     )
-    if any(name not in now for name in was) or (was - now and now - was):
+    if (
+        any(name not in now for name in was)
+        or (was - now and now - was)
+        or (was and now.keys() - was)
+    ):
         raise UserError("resolutions.person_fixed")
+
+
+def require_same_verdict(voted: str, written: str) -> None:
+    """Refuse words that turn a paragraph round, or give its person another post."""
+    if not any(keeps_verdict(voted, line) for line in (written, *written.splitlines()[:1])):
+        raise UserError("resolutions.verdict_fixed")
 
 
 def _wording(piece: Piece) -> str:

@@ -24,6 +24,7 @@ from office.record.minutes.rules import (
     mark_of_all,
     normalize_paragraph,
     of_closed_sittings,
+    overturns_result,
     tidy,
     with_hands,
 )
@@ -123,6 +124,13 @@ def test_a_count_from_the_journal_cannot_be_changed_or_left_out(office_db, accou
         wish = operations.Wish(entry.line.key, Paragraph(words), entry.seen)
         with change(office_db, THE_HUB, 1) as tx, pytest.raises(UserError, match="counts_fixed"):
             operations.keep(tx, now, [wish], "r")
+
+
+def test_a_new_line_cannot_take_back_the_result_above_it():
+    result = replace(COUNT, text="5 tán thành. Nội dung được thông qua.", bold=("thông qua",))
+    assert overturns_result(result, "Nội dung này không được thông qua.")
+    assert overturns_result(result, "Kết quả trên bị hủy.")
+    assert not overturns_result(result, "Hội trường vỗ tay khi nội dung được thông qua.")
 
 
 def test_a_new_line_stays_in_place_when_the_one_above_is_taken_back(office_db, account):

@@ -194,6 +194,7 @@ def locked_and_returned(secretary, late, papers):
     page(late, f"{MINUTES}?line=venue")
     assert "In để ký" in submit(secretary, papers, recipients="Chính phủ\nLưu: VT")
     assert [one.person for one in rows(papers, signers)] == ["S1", "A1"]
+    assert "biên bản ghi “Địa điểm: Nhà khách.”. Lý do: “Ghi theo ý”" in page(secretary)
     late.fill_in(f"{MINUTES}?change", text="Muộn", reason="Muộn", act="change")
     assert "không sửa được" in late.refusal()
     with change(papers.office, THE_HUB, machine_time()) as tx:

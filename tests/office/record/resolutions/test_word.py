@@ -1,5 +1,7 @@
 """A resolution is finished in Word, and corrected by a letter once it is issued."""
 
+import re
+
 import pytest
 from sqlalchemy import select
 
@@ -75,6 +77,7 @@ def test_the_edits_give_the_uploaded_text_and_name_its_changed_figures(text, fig
     [
         (parse_blocks(f"{TEXT}\nThông qua ngày 06 tháng 12./."), "line_fixed"),
         (parse_blocks(TEXT), "line_fixed"),
+        ([*parse_blocks(TEXT.replace("2. Ủy", "2. Không để Ủy")), CLAUSE.block], "verdict_fixed"),
         ([*parse_blocks(TEXT), Picture(b"", "Bản đồ"), CLAUSE.block], "line_fixed"),
     ],
 )
@@ -97,7 +100,13 @@ def upload(visitor, item, changes, reason="Sửa lỗi đánh máy"):
 def test_a_person_who_was_voted_on_stays():
     voted = "Điều 1. Miễn nhiệm ông Lê Văn Tài.\nĐiều 2. Ông Lê Văn Tài bàn giao ở đường Lê Văn Sỹ."
     require_same_people(voted, voted.replace("Miễn", "Cho miễn").replace("Lê Văn Sỹ", "Lê Lợi"))
-    for written in (voted.replace("Tài", "Tú"), voted.replace("Tài", "Tú", 1), "Điều 1. Bỏ."):
+    added = voted.replace("Tài.", "Tài và ông Trần Văn Nam.")
+    for written in (
+        voted.replace("Tài", "Tú"),
+        voted.replace("Tài", "Tú", 1),
+        "Điều 1. Bỏ.",
+        added,
+    ):
         with pytest.raises(UserError, match="person_fixed"):
             require_same_people(voted, written)
 
@@ -144,6 +153,7 @@ def test_changes_in_word_become_edits_that_the_signer_sees(office, papers, secre
     chair.browser.cookies.set("nt-language", "en")
     shown = settled(chair, page_of("aid"))
     assert "made 2 edits after the vote. 1 of them changes a figure." in shown
+    assert re.search("“[^”]* 15” was changed to “[^”]* 45”", shown)
     shown = settled(chair, f"{page_of('aid')}/difference")
     assert "changes a figure: 15 to 45" in shown
     assert shown.count("Sửa lỗi đánh máy") == 2

@@ -1,0 +1,61 @@
+"""Tells the signers of minutes where a hand has made them differ from the journal."""
+
+from __future__ import annotations
+
+from textwrap import shorten
+from typing import TYPE_CHECKING
+from urllib.parse import quote
+
+from hub.catalogue import text
+from office.kit.slice import SigningNote
+from office.official.document import Paragraph
+from office.outgoing.operations import UNISSUED
+from office.paperwork.facts import RecordLine, Rule
+from office.paperwork.rewording import Severity, gives_work, judge, kinds_named, tells_of_a_count
+from office.paperwork.store import get_edition
+from office.record.minutes.access import OPEN
+from office.record.minutes.queries import course_of, edition
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator
+
+    from hub.web.requests import PageRequest
+    from office.record.minutes.rules import Entry
+
+QUOTED = 200  # letters of a line
+
+
+def signing_notes(request: PageRequest, paper: int) -> Iterator[SigningNote]:
+    """Quote each edit that may change a fact, with its reason, and count the others."""
+    with request.site.office.connect() as connection:
+        row = get_edition(connection, paper)
+        if not (row and row.session and row.subject.startswith("minutes:")):
+            return
+        if row.state not in UNISSUED or not request.user.roles_in(row.session):
+            return
+        if any(
+            one.id == paper and one.withheld for one in course_of(connection, row.session).papers
+        ):
+            return
+        edited = [entry for entry in edition(connection, paper) if entry.pending]
+    language, path = request.user.language, OPEN.format(session=row.session)
+    label = text(language, "paperwork.compare")
+    weighty = [entry for entry in edited if _may_change_a_fact(entry)]
+    for entry in weighty:
+        was, now = (
+            shorten(words, QUOTED, placeholder="…") for words in (entry.source, entry.line.text)
+        )
+        key = "sign_changed" if was and now else "sign_added" if now else "sign_removed"
+        reason = entry.hand.reason if entry.hand else ""
+        note = text(language, f"minutes.{key}", was=was, now=now, reason=reason)
+        yield SigningNote(note, f"{path}?line={quote(entry.line.key, safe='')}", label)
+    if count := len(edited) - len(weighty):
+        yield SigningNote(text(language, "paperwork.sign_reworded", count=count), path, label)
+
+
+def _may_change_a_fact(entry: Entry) -> bool:
+    words = entry.line.text
+    if not entry.source:
+        return tells_of_a_count(words) or gives_work(words) or bool(kinds_named(words))
+    recorded = RecordLine(Paragraph(entry.source), Rule.RECORD)
+    return judge([recorded], words, ()) > Severity.WORDING
