@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from itertools import pairwise
 from textwrap import shorten
 from typing import TYPE_CHECKING, Any
 
@@ -94,11 +93,11 @@ def _changes_by_office(row: Row[Any], language: str) -> Iterator[str]:
 
 def _changed_words(pieces: list[tuple[str, bool]]) -> str:
     """Return the words that differ, each with the few before it."""
-    parts = (
-        f"{' '.join(before.split()[-3:])} {words}".strip()
-        for (before, _), (words, differs) in pairwise([("", False), *pieces])
-        if differs
-    )
+    parts, before = [], ""
+    for words, differs in pieces:
+        if differs:
+            parts.append(" ".join((*before.split()[-3:], words)))
+        before = "" if differs else before + words
     return shorten(" … ".join(parts), 200, placeholder="…") or "…"
 
 

@@ -175,7 +175,7 @@ def test_a_deadline_that_binds_is_not_dropped_unasked():
     ("title", "severity"),
     [
         ("Phê chuẩn ông Lê Văn Tú", "FIXED"),
-        ("Phê chuẩn ông Lê Văn Tài làm Phó Trưởng ban", "WORDING"),
+        ("Phê chuẩn ông Lê Văn Tài theo đề nghị", "WORDING"),
         ("Về công tác cán bộ", "WORDING"),
     ],
 )

@@ -1,10 +1,13 @@
 """Title, recipients, signer and body of a paper are changed before it is signed."""
 
+import json
+
 import pytest
 from msgspec.structs import replace
 
 from hub.catalogue import text
 from office.kit.derived_columns import derived_values
+from office.kit.forms.safety import SENDING
 from office.kit.rights.tables import unit
 from office.official.document import Official, Signer
 from office.official.files import official_docx
@@ -290,6 +293,8 @@ def test_a_text_that_a_colleagues_word_version_has_overtaken_is_not_dropped(back
     editor = clerk.open(f"{PATH}/text").text
     upload(clerk, PATH, finished_in_word(clerk, PATH, {"Đề nghị": "Yêu cầu"}))
     clerk.page = editor
-    assert clerk.fill_in(f"{PATH}/text", text="Hồ sơ lưu tại Văn phòng, theo quy định.").is_error
+    sending = json.dumps({"id": "a" * 32, "opened": 0, "typed": ["text"], "page": f"{PATH}/text"})
+    typed = {"text": "Hồ sơ lưu tại Văn phòng.", SENDING: sending}
+    assert clerk.fill_in(f"{PATH}/text", **typed).is_error
     assert text("vi", "paperwork.in_word_meanwhile") in clerk.text()
     assert "Hồ sơ lưu tại Văn phòng" in clerk.text()
