@@ -36,7 +36,9 @@ _TITLES = frozenset(
 _ARTICLE = re.compile(r"^Điều \d+\w?[.:]?\s*")
 _DECISIVE = NEGATIONS | {"phó"}
 _ASSIGNING = re.compile(
-    r"\b(giao|yêu cầu|đề nghị|phân công|kiến nghị|chủ trì|trách nhiệm|phải)\b", re.IGNORECASE
+    r"(?<!theo )(?<!xét )(?<!được )"
+    r"\b(giao|yêu cầu|đề nghị|phân công|kiến nghị|chủ trì|trách nhiệm|phải)\b(?! của| thông\b)",
+    re.IGNORECASE,
 )
 _ASSIGNEE = re.compile(
     r"\b(?:(?:Sở|Ban|Phòng|Cục|Tổ|[Ôô]ng|[Bb]à|[Đđ]ồng chí) \w|UBND|(?:Ủy|Uỷ) ban|Văn phòng|Công an"

@@ -87,7 +87,8 @@ def _changes_by_office(row: Row[Any], language: str) -> Iterator[str]:
             note += " " + text(language, "resolutions.sign_figures", count=count)
         yield note
     for sides in changes[:MOST_QUOTED]:
-        was, now = (_changed_words(side) for side in diff_words(*sides))
+        old, new = (side.replace("./.", ".") for side in sides)
+        was, now = map(_changed_words, diff_words(old, new))
         yield text(language, "resolutions.sign_change", was=was, now=now)
 
 

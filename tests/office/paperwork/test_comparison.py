@@ -97,6 +97,7 @@ def test_a_change_needs_what_its_words_are_worth(recorded, rule, old, new, sever
         ("Giao Sở Xây dựng rà soát các công trình.", "WORK"),
         ("3. UBND xã Phú Trầm có trách nhiệm báo cáo.", "WORK"),
         ("Đề nghị đại biểu mặc lễ phục.", "WORDING"),
+        ("Theo đề nghị của Sở Tài chính, xin lưu ý.", "WORDING"),
         ("Giao thông đi lại còn khó khăn.", "WORDING"),
         ("Buổi chiều họp tại Hội trường B.", "UNCLEAR"),
         ("Tập trung lúc 7h30.", "UNCLEAR"),
