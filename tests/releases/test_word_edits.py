@@ -120,7 +120,10 @@ def test_no_edit_is_lost_and_no_false_fact_is_issued(name, council, tmp_path):
     steps.edit(office, kind, "text", on_page)
 
     visitor, page = steps.open_draft(office, kind)
+    refused = ""
     if in_word.preview(visitor, page, content, form_at=form_at).is_success:
+        cells = html.fromstring(visitor.page).xpath("//td[p[@class='note danger']]")
+        refused = " ".join(cell.text_content() for cell in cells)
         offers_both = 'value="both"' in visitor.page
         taken = in_word.take(visitor, page, "both" if offers_both else "here")
         assert taken.is_redirect, visitor.refusal()
@@ -132,9 +135,9 @@ def test_no_edit_is_lost_and_no_false_fact_is_issued(name, council, tmp_path):
         id = steps.submit(office, kind)
         text = steps.text_of(office, id)
 
-    assert [marker for marker in (in_file, on_page) if marker not in text] == []
+    assert [marker for marker in (in_file, on_page) if marker not in text + refused] == []
     if name in WITH_REASON:
         assert "741/" not in text
     elif name not in ("supervision/conclusion", "supervision/report"):  # the clerk wrote them
         assert re.findall(f".{{0,90}}(?:{FALSE}).{{0,60}}", text) == []
-    assert ("Khí tượng" in text) == (name in (*FREE_TASKS, *WITH_REASON))
+    assert ("Khí tượng" in text + refused) == (name in (*FREE_TASKS, *WITH_REASON))

@@ -65,8 +65,10 @@ class _ResolutionTarget(WordTarget):
         return ""
 
     def _is_from_journal(self, change: FileChange) -> bool:
+        """Whether it changes a line that the journal adds to the text, or follows one."""
         own = [piece.block for piece in self.resolution.revised.pieces]
-        return change.old is not None and change.old not in own
+        above = self.resolution.official().blocks[max(0, change.at - 1)]
+        return (change.old or above) not in own
 
     def _edits(self, blocks: Sequence[Block], first: Edit) -> list[Edit]:
         return edits_from(blocks, self.resolution.revised.pieces, self.resolution.as_printed, first)
