@@ -3,6 +3,7 @@
 from datetime import date
 
 import pytest
+from lxml.html import fromstring
 
 from hub.auth.service import Door
 from office.exchange.organs.slice import ORGANS
@@ -109,3 +110,18 @@ def test_the_name_tells_a_communes_peoples_committee_from_the_councils_own():
     for name, kind in (("UBND xã Ưu Lộc", "commune"), ("UBND tỉnh", "peoples_committee")):
         form = UNITS.importer.form("vi", {"name": name, "kind": "UBND"})
         assert (form.validate() and form.kind.data) == kind
+
+
+@pytest.mark.parametrize(
+    "table",
+    [
+        "STT;Họ đệm;Tên đại biểu\n1;Lê Văn;Thạch",
+        "STT;Họ;Tên đệm;Tên khách\n1;Lê;Văn;Thạch",
+        "STT;Tên khách;Họ và tên đệm\n1;Thạch;Lê Văn",
+        "STT;Họ và tên;Tên\n1;Lê Văn;Thạch",
+        "STT;Họ và tên;Tên\n1;Lê Văn Thạch;Thạch",
+    ],
+)
+def test_a_guests_split_name_is_joined(backoffice, table):
+    hand_in(backoffice.clerk, GUESTS.importer, table)
+    assert fromstring(backoffice.clerk.page).xpath("//td[normalize-space()='Lê Văn Thạch']")

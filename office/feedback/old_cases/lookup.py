@@ -26,10 +26,7 @@ if TYPE_CHECKING:
     from office.places.rules import Commune
 
 MOST_QUESTIONS, MOST_OFFERED = 60, 5
-STANDING_CHOICES = [
-    Choice(imported_status.value, f"old_cases.standing_{imported_status}")
-    for imported_status in ImportedStatus
-]
+STANDING_CHOICES = [Choice(status, key) for status, key in rules.STANDINGS.labels.items()]
 _AS_IS = "none"
 
 

@@ -13,17 +13,18 @@ from hub.catalogue import text
 from office.feedback.identity import Contact
 from office.feedback.intake import LONGEST_WORDS
 from office.feedback.old_cases import dump, rules
-from office.feedback.old_cases.lookup import STANDING_CHOICES, Naming
 from office.feedback.old_cases.old_case import OldCase
 from office.feedback.old_cases.rules import ImportedStatus
 from office.kit.fingerprints import fingerprint_of
 from office.kit.forms.fields import EMPTY_INPUTS, normalize_phone
+from office.kit.imports.deadlines import settle_deadline
 from office.kit.imports.draft import DUPLICATE, Draft, Record
 from office.kit.imports.readers import FormReader
-from office.kit.imports.remarks import confirm_done
+from office.kit.imports.surroundings import exclude_state_headings, follow_headings
 from office.kit.tables.cells import abbreviate_value, format_value
 from office.kit.tables.messages import format_problem
-from office.kit.tables.problems import UNCLEAR_CELLS, Severity
+from office.kit.tables.problems import Severity
+from office.kit.tables.review import UNDECIDED
 from office.kit.tables.timestamps import parse_timestamp
 from office.kit.tables.words import normalize_text
 from office.privacy.strangers import without_people
@@ -31,6 +32,7 @@ from office.privacy.strangers import without_people
 if TYPE_CHECKING:
     from datetime import date, datetime
 
+    from office.feedback.old_cases.lookup import Naming
     from office.kit.tables.blocks import Block
     from office.kit.tables.rows import Row
 
@@ -60,6 +62,9 @@ class CaseReader(FormReader, frozen=True, dict=True):
         for row in (row for block in blocks for row in block.rows):
             if row.across and not row.corrected:
                 row.leave_out("heading")
+        for block in blocks:
+            exclude_state_headings(block)
+        follow_headings(blocks)
 
     def records(self, rows: list[Row]) -> dict[str, Record]:
         read = ((row, self._case(row)) for row in rows)
@@ -70,6 +75,12 @@ class CaseReader(FormReader, frozen=True, dict=True):
         }
 
     def _case(self, row: Row) -> OldCase | None:
+        # A time of day may come with a zone, which only `parse_timestamp` converts.
+        if (due := settle_deadline(row, "due")) and ":" not in row.written("due"):
+            row.put("due", due)
+        if not row.has("state"):
+            by_heading = rules.STANDINGS.settle(row, "state", self.today)
+            row.fill("state", "" if by_heading == UNDECIDED else by_heading)
         days = {day: self._moment(row, day) for day in DAYS}
         if not (received := days["received"]):
             return None
@@ -83,7 +94,8 @@ class CaseReader(FormReader, frozen=True, dict=True):
         case.reference, case.kind = reference, self.naming.kind(row)
         case.standing = self.naming.standing(row, has_end=bool(days["closed"]))
         if case.standing is ImportedStatus.CLOSED:
-            if not (standing := confirm_done(row, "state", case.standing, STANDING_CHOICES)):
+            standing = rules.STANDINGS.confirm_ended(row, "state", case.standing)
+            if standing == UNDECIDED:
                 return None
             case.standing = ImportedStatus(standing)
         case.body, case.unit = self.naming.body(row)
@@ -98,7 +110,7 @@ class CaseReader(FormReader, frozen=True, dict=True):
         raw_value = row.written(field)
         if field != "received" and raw_value.lower() in _EMPTY:
             return None
-        if any(problem.field == field and problem.key in UNCLEAR_CELLS for problem in row.problems):
+        if row.is_unclear(field):
             return None
         result = parse_timestamp(row.value(field))
         if result and (field == "due" or result.date() <= self.today):

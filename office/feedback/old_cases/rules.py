@@ -7,7 +7,8 @@ from enum import StrEnum, auto
 from typing import TYPE_CHECKING
 
 from office.feedback.intake import KINDS
-from office.kit.tables.progress import has_reservation, is_partial
+from office.kit.imports.statuses import Statuses
+from office.kit.tables.states import DONE, Stage
 from office.kit.tables.words import first_matching_key
 
 if TYPE_CHECKING:
@@ -24,17 +25,24 @@ class ImportedStatus(StrEnum):
     REJECTED = auto()
 
 
-# The first that fits counts: "chưa hoàn thành" is not "hoàn thành".
-STANDINGS = {
-    "rejected": "từ chối|không (thuộc|tiếp nhận|hợp lệ)|ngoài phạm vi|trùng|hủy|spam|tin rác"
-    "|rejected|invalid|duplicate|cancell?ed|out of scope",
-    "declined": "không (xử lý|giải quyết|làm)|declined|will not|won t|wontfix",
-    "new": "^mới|(chờ|chưa) (tiếp nhận|duyệt|phân)|^(new|submitted|received)",
-    "open": "chưa|đang|chờ|mở|một phần|^(quá|trễ|trong) hạn|đã (chuyển|giao|phân|tiếp nhận)"
-    "|not|open|reopened|progress|pending|assigned|acknowledged|overdue|being handled",
-    "closed": "xong|hoàn (thành|tất)|đã (xử lý|giải quyết|trả lời|khắc phục|công khai)|đóng"
-    "|kết thúc|closed|resolved|completed?|fixed|done",
-}
+STANDINGS = Statuses(
+    by_stage={
+        **dict.fromkeys((Stage.REJECTED, Stage.WITHDRAWN), ImportedStatus.REJECTED),
+        Stage.DECLINED: ImportedStatus.DECLINED,
+        **dict.fromkeys(
+            (
+                *(Stage.WAITING, Stage.UNANSWERED, Stage.NOT_STARTED, Stage.STUDYING),
+                *(Stage.UNDER_WAY, Stage.UNFINISHED, Stage.PARTLY_DONE, Stage.UNSATISFACTORY),
+            ),
+            ImportedStatus.OPEN,
+        ),
+        **dict.fromkeys((*DONE, Stage.ANSWERED), ImportedStatus.CLOSED),
+        **dict.fromkeys((Stage.SENT, Stage.CLASSIFIED, Stage.TIMED), ImportedStatus.OPEN),
+        Stage.NEW: ImportedStatus.NEW,
+    },
+    labels={status.value: f"old_cases.standing_{status}" for status in ImportedStatus},
+    ended=(ImportedStatus.CLOSED, ImportedStatus.DECLINED, ImportedStatus.REJECTED),
+)
 _KINDS = {
     "other": "^(lĩnh vực )?khác$|^others?$|^something else$",
     "power": "điện(?! thoại| tử)|chiếu sáng|đèn|power|(street)?light(s|ing)?",
@@ -48,11 +56,7 @@ _NORTH, _EAST = (6, 24), (102, 118)  # with Hoàng Sa and Trường Sa
 
 
 def parse_status(raw_value: str) -> ImportedStatus | None:
-    result = first_matching_key(STANDINGS, raw_value)
-    if result in ("closed", "new") and is_partial(raw_value):
-        return ImportedStatus.OPEN
-    if result == "closed" and has_reservation(raw_value):
-        return None
+    result = STANDINGS.read(raw_value).status
     return ImportedStatus(result) if result else None
 
 

@@ -6,6 +6,7 @@ from office.kit.forms import Form, LongTextField, TextField
 from office.kit.imports.draft import ROWS
 from office.kit.imports.importer import MAX_ROWS
 from office.kit.tables.schema import Schema, Table
+from office.kit.tables.states import Stage, pattern_of
 
 
 class RowForm(Form):
@@ -79,8 +80,10 @@ def schema() -> Schema:
         needed=("received",),
         part=r"\w+",  # every sheet may hold more of them
         hints=_HINTS,
+        shared=("kind", "place", "body", "state", "due", "closed"),
+        joined={"name": " "},
         ticks={
-            "state": f"^(?!(quá|trễ|trong) hạn)(đã )?({'|'.join(STANDINGS.values())})",
+            "state": pattern_of(stage for stage in STANDINGS.by_stage if stage is not Stage.TIMED),
             "kind": "",
         },
         unnamed=True,

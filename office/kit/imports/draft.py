@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections import defaultdict
+from collections import Counter, defaultdict
 from typing import TYPE_CHECKING, Any
 
 from msgspec import Struct
@@ -61,6 +61,15 @@ class Draft(Struct, frozen=True, kw_only=True):
     @property
     def doubles(self) -> int:
         return sum(row.why.endswith(DUPLICATE) for row in self.review.rows)
+
+    @property
+    def left_out(self) -> list[tuple[str, int]]:
+        """The key of each reason to leave rows out, with their number, most rows first."""
+        counts = Counter(row.why for row in self.review.rows if row.why)
+        for table in self.review.tables:
+            if table.why and table.count:
+                counts[table.why] += table.count
+        return counts.most_common()
 
     @property
     def unfinished(self) -> bool:

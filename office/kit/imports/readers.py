@@ -18,8 +18,10 @@ from msgspec.structs import replace
 
 from hub.catalogue import LANGUAGES, text
 from office.kit.forms import DateField, Field, Form, LongTextField
+from office.kit.imports.deadlines import settle_deadline
 from office.kit.imports.draft import DUPLICATE, FINISHED, ROWS, Draft, Record
 from office.kit.imports.remarks import read_remarks
+from office.kit.imports.surroundings import exclude_state_headings, follow_headings
 from office.kit.tables.cells import abbreviate_value, as_date, as_text, format_value
 from office.kit.tables.date_columns import resolve_date_order
 from office.kit.tables.findings import Findings
@@ -56,11 +58,12 @@ class FormReader(Struct, frozen=True, dict=True):
         grids = msgspec.msgpack.decode(zlib.decompress(draft.grids), type=list[Grid])
         findings = Findings(self.schema, draft.decisions)
         blocks = read_tables(grids, findings)
+        for block in blocks:
+            read_remarks(block)
         self.arrange(blocks)
         resolve_date_order(blocks, self.date_fields())
         for block in blocks:
             _report_shifted(block)
-            read_remarks(block)
         rows = [row for block in blocks for row in block.rows if not row.why]
         self.schema.tables[ROWS].check_length(len(rows))
         records = self.records(rows)
@@ -81,9 +84,11 @@ class FormReader(Struct, frozen=True, dict=True):
         return [name for name, field in fields.items() if isinstance(field, DateField)]
 
     def arrange(self, blocks: list[Block]) -> None:
-        """Exclude section headings that appear between the rows."""
+        """Exclude section headings that appear between the rows, and tell the rows of them."""
         for block in blocks:
             _exclude_headings([row for row in block.rows if not row.why])
+            exclude_state_headings(block)
+        follow_headings(blocks)
 
     def records(self, rows: list[Row]) -> dict[str, Record]:
         raise NotImplementedError
@@ -96,17 +101,19 @@ class FormReader(Struct, frozen=True, dict=True):
         Errors are not reported if `is_there` recognizes the row by its valid cells.
         """
         fields = _fields(self.form, self.language)
+        for name, field in fields.items():
+            if (field.deadline or name == "due") and (day := settle_deadline(row, name)):
+                row.put(name, day)
         form = self.form(
             self.language, {name: _cell_text(row, field) for name, field in fields.items()}
         )
         form.validate()
         faulty = [name for name, field in form.fields.items() if field.errors]
-        unclear = [problem.field for problem in row.problems if problem.key in UNCLEAR_CELLS]
         if faulty and is_there(form.data | dict.fromkeys(faulty, "")):
             return None
         row.report_formulas()
         for name, field in form.fields.items():
-            if name in unclear:
+            if row.is_unclear(name):
                 continue  # keep the cell as it is in the file
             for error in field.errors:
                 details = {"value": error.removesuffix("."), "suggestion": field.suggestion}
@@ -136,7 +143,11 @@ def reject_future(row: Row, days: Mapping[str, date | None], today: date, langua
 
 def leave_out_finished(row: Row, field: str, language: str) -> None:
     """Leave out a row whose work has ended. If the user wants it, ask for an open state."""
-    row.leave_out(FINISHED)
+    by_heading = any(
+        problem.key == "office.import.from_heading" and problem.field == field
+        for problem in row.problems
+    )
+    row.leave_out(f"heading_{FINISHED}" if by_heading else FINISHED)
     if not row.why:
         reject(row, field, language, "parts.only_open")
 

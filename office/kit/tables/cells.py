@@ -22,8 +22,8 @@ _EMPTY_TEXTS = {"", "-", "–", "—", "…", "..."}
 EXCEL_DAY_0 = date(1899, 12, 30)
 _ISO = re.compile(r"(\d{4})-(\d{1,2})-(\d{1,2})(?:[T ].*)?", re.ASCII)
 _COMPACT = re.compile(r"(20\d\d)(0\d|1[0-2])(\d\d)", re.ASCII)
-_MONTHS = ("jan", "feb", "mar", "apr", "may", "jun", "jul", "aug", "sep", "oct", "nov", "dec")
-_MONTH_NAME = re.compile(rf"\b(?:({'|'.join(_MONTHS)})[a-z]*|thg ?(\d\d?))\b", re.I | re.ASCII)
+MONTH_NAMES = ("jan", "feb", "mar", "apr", "may", "jun", "jul", "aug", "sep", "oct", "nov", "dec")
+_MONTH_NAME = re.compile(rf"\b(?:({'|'.join(MONTH_NAMES)})[a-z]*|thg ?(\d\d?))\b", re.I | re.ASCII)
 _DAY_FIRST = re.compile(
     r"(?:\D*\s)?(\d{1,2})\s*[/.\-]\s*(\d{1,2})\s*[/.\-]\s*(\d{4}|\d{2})", re.ASCII
 )
@@ -142,7 +142,7 @@ def _without_month_name(text: str) -> str:
     if not match or len(numbers) != 2:
         return text
     day, year = sorted(numbers, key=len)
-    return f"{day}/{match[2] or _MONTHS.index(match[1].lower()) + 1}/{year}"
+    return f"{day}/{match[2] or MONTH_NAMES.index(match[1].lower()) + 1}/{year}"
 
 
 def _date(year: str, month: str, day: str) -> date | None:
@@ -197,7 +197,9 @@ def as_minutes(value: object) -> tuple[int | None, ProblemKey]:
 
 
 def as_year(value: object) -> tuple[int | None, ProblemKey]:
-    """Parse a year of birth from a year or a full date."""
+    """Parse a year of birth from a year, a month or a full date."""
+    if isinstance(value, str):
+        value = re.sub(r"^\d\d?/(?=\d{4}$)", "", value)
     day, problem = as_date(value)
     if day and problem != "office.import.date_as_number":
         return day.year, None

@@ -8,6 +8,7 @@ from office.kit.tables.cells import as_flag
 from office.kit.tables.column_shapes import guess_fields, mostly
 from office.kit.tables.findings import choices, literal_choice
 from office.kit.tables.grid import column_letter
+from office.kit.tables.name_columns import split_name_fields
 from office.kit.tables.problems import Problem
 from office.kit.tables.review import SKIP, Question
 from office.kit.tables.words import COMMON, search_words
@@ -39,7 +40,7 @@ def match_headings(block: Block, table: Table, without: Container[int] = ()) -> 
     for index in block.headings:
         if table.joined.get(fields.get(index - 1, "")) == " " and _spills(block, index):
             fields[index] = fields[index - 1]
-    return dict(sorted(fields.items()))
+    return dict(sorted((fields | split_name_fields(block, table, fields)).items()))
 
 
 def _field(table: Table, block: Block, column: int) -> str | None:

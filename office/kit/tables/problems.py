@@ -20,12 +20,14 @@ UNCLEAR_CELLS = (
     "office.import.date_ambiguous",
     "office.import.ticks_unclear",
     "office.import.results_differ",
+    "office.import.status_unclear",
+    "office.import.deadline_unclear",
+    "office.import.remark_differs",
 )
 
 _ERRORS = (
     *UNCLEAR_CELLS,
     "office.import.date_lunar",
-    "office.import.remark_differs",
     "office.import.cell_invalid",
     "office.import.file_too_big",
     "office.import.file_odt",
@@ -156,6 +158,7 @@ _NOTES = (
     "office.import.date_as_text",
     "office.import.ids_made",
     "office.import.from_title",
+    "office.import.from_heading",
     "office.import.ditto",
     "office.import.kind_from_title",
     "office.import.recoded",

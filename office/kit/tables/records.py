@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 
 from office.kit.tables.cells import abbreviate_value
 from office.kit.tables.grid import column_letter
+from office.kit.tables.name_columns import part_of_name
 from office.kit.tables.problems import Problem
 from office.kit.tables.review import SKIP
 from office.kit.tables.rows import Cell, Row
@@ -28,6 +29,7 @@ def build_rows(block: Block, findings: Findings) -> list[Row]:
     columns: dict[str, list[int]] = {}
     for column, field in block.fields.items():
         columns.setdefault(field, []).append(column)
+    columns.get("name", []).sort(key=lambda column: part_of_name(block, column))
     rows: list[Row] = []
     above: dict[str, object] = {}
     for number in block.body:
@@ -72,7 +74,8 @@ def _is_across(block: Block, number: int, texts: dict[int, str]) -> bool:
 def _cell(block: Block, table: Table, number: int, columns: list[int]) -> Cell:
     sheet = block.sheet
     field = block.fields[columns[0]]
-    filled = {column: text for column, text in sheet.texts(number).items() if column in columns}
+    texts = sheet.texts(number)
+    filled = {column: texts[column] for column in columns if column in texts}
     column = next(iter(filled), columns[0])
     value = sheet.value(number, column)
     area = sheet.area(number, column)

@@ -3,14 +3,14 @@
 from __future__ import annotations
 
 import re
-from typing import TYPE_CHECKING, TypeVar
+from typing import TYPE_CHECKING, NamedTuple, TypeVar
 
 from msgspec import Struct
 from msgspec.structs import replace
 
 from office.kit.tables import cells
 from office.kit.tables.findings import choices
-from office.kit.tables.problems import Problem
+from office.kit.tables.problems import UNCLEAR_CELLS, Problem
 from office.kit.tables.review import KEEP, SKIP, Question, SeenRow
 
 T = TypeVar("T")
@@ -36,6 +36,13 @@ class Cell(Struct, frozen=True):
     struck: bool = False
 
 
+class Heading(NamedTuple):
+    """A sheet's name, a title or a section's heading. An uncertain one may have ended above."""
+
+    text: str
+    is_certain: bool = True
+
+
 class Row:
     """A row of one table, with the clerk's corrections; `why` says why it is left out."""
 
@@ -57,6 +64,7 @@ class Row:
         self.problems: list[Problem] = []
         self.texts: list[str] = []  # every cell but its number, also of columns that aren't read
         self.remark = ""  # its "Ghi chú", which may qualify a status
+        self.headings: tuple[Heading, ...] = ()  # outermost first
         self.across = False  # one text over several columns
         self.why = ""
         self.answer = findings.decisions.answers.get(id)
@@ -198,6 +206,12 @@ class Row:
         if problem not in self.problems:
             self.problems.append(problem)
             self.findings.problems.append(problem)
+
+    def is_unclear(self, field: str) -> bool:
+        """Whether a cell waits for the clerk to say what it means."""
+        return any(
+            problem.field == field and problem.key in UNCLEAR_CELLS for problem in self.problems
+        )
 
     def has(self, field: str) -> bool:
         """Whether a field holds anything."""

@@ -197,7 +197,11 @@ def _skip_reason(block: Block, best: Block, table: Table, read: set[str]) -> tup
     beside = block.sheet.id == best.sheet.id
     keys = _keys(block, table)
     if not beside and (block.sheet.grid.hidden or search_words(COMMON.stale, block.sheet.name)):
-        return "hidden" if block.sheet.grid.hidden else "stale", True
+        reason = "hidden" if block.sheet.grid.hidden else "stale"
+        if keys <= read or not _is_part(block, table):
+            return reason, True
+        # "Năm trước" may be an old copy, or hold work that is still open.
+        return reason if block.sheet.grid.hidden or 2 * len(keys & read) >= len(keys) else "", False
     if _is_foreign(block, table) and not _is_foreign(best, table):
         return "unknown", True
     partial = [_is_part(candidate, table) for candidate in (block, best)]

@@ -9,7 +9,7 @@ from office.kit.imports.readers import build_columns
 from office.kit.tables.schema import Schema, Table
 from office.letters import labels
 from office.letters.forms import LONGEST_TEXT, MOST_PEOPLE
-from office.letters.importing.wording import KINDS, kind_in, state_in
+from office.letters.importing.wording import KINDS, kind_in
 from office.petitions.importing.forms import NameField
 
 _WRITER = "(người|công dân) (gửi|viết|đứng|nộp|khiếu nại|tố cáo|có đơn)"
@@ -51,14 +51,6 @@ class KindField(ChoiceField):
 
 class StateField(ChoiceField):
     longest, nothing = 1000, EMPTY_INPUTS
-
-    def parse(self, raw_value: str) -> str:
-        try:
-            return super().parse(raw_value)
-        except Invalid:
-            if state := state_in(raw_value):
-                return state
-            raise Invalid(self, "letters.state_unclear") from None
 
 
 class PhonesField(NameField):
@@ -116,6 +108,7 @@ def schema() -> Schema:
         part=r"\w+",  # every sheet may hold more of them
         hints=_HINTS,
         shared=tuple(name for name in columns if name not in ("summary", "order")),
+        joined={"name": " "},
         ticks={"kind": f"^(đơn )?({'|'.join(KINDS.values())})( phản ánh)?$"},
         many_ticks=("kind",),
         unnamed=True,

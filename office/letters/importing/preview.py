@@ -19,6 +19,8 @@ if TYPE_CHECKING:
 
 Remark = TypeVar("Remark", Problem, Question)
 SEALED = (*FIELDS, "summary", "answer")
+_QUOTED = ("value", "words", "heading", "remark")
+_ABOUT_ROW = ("office.ask.status_heading", "office.ask.status_remark")
 _SAMPLED = ("order", "people", "received", "sent_on", "due", "answered_on")
 
 
@@ -62,12 +64,15 @@ def _remark(remark: Remark, writers: Mapping[str, Writer]) -> Remark:
     is_about_table = _is_about_table(remark)
     if not (writer or is_about_table) or remark.key == "office.import.cell_invalid":
         return remark
-    if "value" not in remark.values:
-        return remark
-    if writer and remark.field and remark.field not in SEALED:
+    masked: dict[str, str | int] = {name: MASK for name in _QUOTED if name in remark.values}
+    # A question about an empty cell quotes the whole row.
+    is_cell = "value" in masked and remark.key not in _ABOUT_ROW
+    if writer and remark.field and remark.field not in SEALED and is_cell:
         value = mask_writer(writer, str(remark.values["value"]), protected=True)
-        return replace(remark, values=remark.values | {"value": value})
-    return replace(remark, values=remark.values | {"value": MASK})
+        masked["value"] = value
+        if "words" in masked and MASK not in value and str(remark.values["words"]) in value:
+            del masked["words"]
+    return replace(remark, values=remark.values | masked)
 
 
 def _is_about_table(remark: Problem | Question) -> bool:

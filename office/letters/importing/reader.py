@@ -15,14 +15,16 @@ from hub.catalogue import text
 from office.kit.doubles import wording
 from office.kit.imports.draft import DUPLICATE, Record
 from office.kit.imports.readers import FormReader, leave_out_finished, reject, reject_future
+from office.kit.imports.surroundings import join_merged_rows
 from office.kit.tables.cells import format_value
-from office.kit.tables.review import KEEP, SKIP, Choice
+from office.kit.tables.review import KEEP, SKIP, UNDECIDED, Choice
+from office.kit.tables.states import read_state
 from office.kit.tables.times import extract_times
 from office.kit.tables.words import COMMON, normalize_text, search_words
 from office.letters.identity import FIELDS, Writer, mask_writer
 from office.letters.importing.preview import SEALED, conceal
 from office.letters.importing.records import OldLetter
-from office.letters.importing.wording import DENOUNCING, kind_in, split_writer, state_in
+from office.letters.importing.wording import DENOUNCING, STATES, kind_in, split_writer
 from office.letters.rules import PROTECTED, Kind, State
 from office.petitions.importing.spellings import Spellings
 from office.privacy.redaction import MASK
@@ -31,11 +33,16 @@ if TYPE_CHECKING:
     from datetime import date
 
     from office.kit.imports.draft import Draft
+    from office.kit.tables.blocks import Block
     from office.kit.tables.grid import Grid
     from office.kit.tables.rows import Row
 
 Values = dict[str, Any]
 _ORDER = tuple(State)
+_SHORTEST_ANSWER = 120  # a longer text is an answer, whatever it mentions
+_KIND_HEADING = re.compile(
+    r"(?:các )?(?:đơn )?(?:(?:khiếu nại|tố cáo|kiến nghị|phản ánh)[, ]*)+(?:(?:năm )?20\d\d)?", re.I
+)
 _NOBODY = "^(đơn )?(nặc danh|khuyết danh|không (rõ|ghi|có)( họ)?( tên)?)$"
 
 
@@ -69,6 +76,11 @@ class LetterReader(FormReader, frozen=True, dict=True):
             for number, grid in enumerate(super().open(content, name), 1)
         ]
 
+    def arrange(self, blocks: list[Block]) -> None:
+        for block in blocks:
+            join_merged_rows(block, {"name": "representatives", "answer": "answer"})
+        super().arrange(blocks)
+
     def records(self, rows: list[Row]) -> dict[str, Record]:
         self.spellings.unify(rows)
         records = {row.id: record for row in rows if (record := self._record(row))}
@@ -92,17 +104,15 @@ class LetterReader(FormReader, frozen=True, dict=True):
 
     def _record(self, row: Row) -> Record | None:
         _split_cells(row)
+        _take_kind_from_heading(row)
         if _is_ordinary(row):
             self.ordinary.add(row.id)
-        if state_in(row.written("state")) == State.CLOSED:
+        if self._settle_state(row) == State.CLOSED:
             leave_out_finished(row, "state", self.language)
             return None
         for field in (field for field in SEALED if row.written(field) == MASK):
             reject(row, field, self.language, "letters.cell_masked")
         if (values := self.values(row)) is None:
-            return None
-        if values["state"] == State.CLOSED:
-            leave_out_finished(row, "state", self.language)
             return None
         values["kind"] = self._kind(row, values)
         days = {field: values[field] for field in ("received", "sent_on", "answered_on")}
@@ -115,6 +125,14 @@ class LetterReader(FormReader, frozen=True, dict=True):
         old = OldLetter(writer=writer, identity=identity, **values)
         is_double = self._check_double(row, old)
         return None if row.why else Record(msgspec.json.encode(old).decode(), is_double)
+
+    def _settle_state(self, row: Row) -> str:
+        state = STATES.settle(row, "state", self.today)
+        if state == State.CLOSED:
+            state = STATES.confirm_ended(row, "state", state)
+        if state and state != UNDECIDED:
+            row.put("state", text(self.language, STATES.labels[state]))
+        return state
 
     def _identity(self, received: date, content: str) -> str:
         return hmac.digest(self.secret, f"{received}|{content}".encode(), "sha256").hex()[:32]
@@ -133,7 +151,7 @@ class LetterReader(FormReader, frozen=True, dict=True):
         """Derive the state from all cells, and supply the days that it needs."""
         has_answer = values["answered_on"] or values["answer_notation"]
         if values["answer"] and not values["state"]:  # the column may hold "chưa có kết quả"
-            has_answer = has_answer or state_in(values["answer"]) != State.MONITORING
+            has_answer = has_answer or not _says_waiting(values["answer"])
         is_sent = (
             values["sent_on"] or values["notation"] or (values["body"] and not values["state"])
         )
@@ -200,10 +218,29 @@ def _content(writer: Writer, summary: str) -> str:
     return f"{normalize_text(writer.name)}|{wording(summary)}"
 
 
+def _says_waiting(answer: str) -> bool:
+    stages = read_state(answer).stages if len(answer) < _SHORTEST_ANSWER else ()
+    return any(STATES.by_stage.get(stage) == State.MONITORING for stage in stages)
+
+
 def _sheet_name(grid: Grid, number: int, language: str) -> str:
-    """Return a neutral name that still marks an outdated copy, so that the preview skips it."""
+    """Return a neutral name that still tells of an outdated copy, a class and a state."""
     key = "letters.sheet_stale" if search_words(COMMON.stale, grid.name) else "letters.sheet"
-    return text(language, key, number=number)
+    name = text(language, key, number=number)
+    if STATES.read(grid.name, is_heading=True).status or _KIND_HEADING.fullmatch(grid.name):
+        return f"{text(language, 'letters.sheet', number=number)}: {grid.name}"
+    if words := read_state(grid.name, is_heading=True).plain_words:
+        return f"{name}: {words} {MASK}"
+    return name
+
+
+def _take_kind_from_heading(row: Row) -> None:
+    """Give a row without a class that of its section or sheet, such as "II. Đơn tố cáo"."""
+    for heading in reversed(row.headings):
+        name = heading.text.rpartition(": ")[2]
+        if heading.is_certain and _KIND_HEADING.fullmatch(name) and not row.has("kind"):
+            row.put("kind", kind_in(name))
+            row.report("office.import.from_heading", "kind", heading=name)
 
 
 def _is_ordinary(row: Row) -> bool:

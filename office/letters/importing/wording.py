@@ -2,7 +2,10 @@
 
 import re
 
+from office.kit.imports.statuses import Statuses
+from office.kit.tables.states import Stage
 from office.kit.tables.words import search_words
+from office.letters import labels
 from office.letters.rules import Kind, State
 
 DENOUNCING = "tố cáo|tố giác|denunciation"
@@ -12,21 +15,23 @@ KINDS = {
     Kind.FEEDBACK: "kiến nghị|phản ánh|phản ảnh|đề nghị|knpa|kn pa|pakn|pa|feedback",
     Kind.MIXED: "nhiều nội dung|hỗn hợp|mixed",
 }
-_TO_WRITER = "(cho |đến |tới )?(công dân|người (gửi|viết|khiếu nại|tố cáo)|đương sự)"
-_NOT_YET = "(chưa|chờ|đợi|đang|không|sẽ)( \\w+){0,3}"
-# The first that fits counts.
-_STATES = (
-    (State.RECEIVED, "chưa (được )?chuyển|chờ chuyển|^(chưa|chờ) (xử lý|phân loại)$"),
-    (State.ANSWERED, f"{_NOT_YET} (báo|trả lời|đánh giá) {_TO_WRITER}"),
-    (
-        State.MONITORING,
-        f"{_NOT_YET} (trả lời|kết quả|giải quyết|phản hồi|xong|hoàn thành|kết thúc)",
-    ),
-    (State.TOLD, f"đã (thông báo|báo|trả lời) (kết quả )?{_TO_WRITER}"),
-    (State.CLOSED, "kết thúc|^(đã )?(lưu|hướng dẫn|trả (lại )?đơn|rút đơn|hoàn thành|xong)|đã rút"),
-    (State.ANSWERED, "(đã|có) (có |được |nhận )?(văn bản )?(trả lời|kết quả|giải quyết)"),
-    (State.MONITORING, "chuyển|đôn đốc|theo dõi|quá hạn|thụ lý|xác minh"),
-    (State.RECEIVED, "mới|tiếp nhận|đã nhận|đang (nghiên cứu|xem xét|xử lý|phân loại)"),
+STATES = Statuses(
+    by_stage={
+        **dict.fromkeys((Stage.FILED, Stage.WITHDRAWN, Stage.FINISHED), State.CLOSED),
+        Stage.TOLD: State.TOLD,
+        **dict.fromkeys(
+            (Stage.UNANSWERED, Stage.UNDER_WAY, Stage.UNFINISHED, Stage.NOT_STARTED),
+            State.MONITORING,
+        ),
+        **dict.fromkeys((Stage.UNTOLD, Stage.ANSWERED, Stage.RESOLVED), State.ANSWERED),
+        Stage.SENT: State.MONITORING,
+        **dict.fromkeys(
+            (Stage.NEW, Stage.WAITING, Stage.CLASSIFIED, Stage.STUDYING), State.RECEIVED
+        ),
+        Stage.TIMED: State.MONITORING,
+    },
+    labels=labels.STATE.choices,
+    ended=(State.CLOSED,),
 )
 _ADDRESS_BEGINS = re.compile(
     r"\s*(?:[\n,;(]|\s[-–]\s)\s*(?:(?:địa chỉ|đ/c|đc|(?:thường )?trú tại|ngụ tại)\b:?\s*)?"
@@ -41,11 +46,6 @@ def kind_in(words: str) -> str:
         return ""
     kinds = [kind for kind, pattern in KINDS.items() if search_words(pattern, words)]
     return Kind.MIXED if kinds[1:] else "".join(kinds)
-
-
-def state_in(words: str) -> str:
-    """Return the state that some words name, or ""."""
-    return next((state for state, pattern in _STATES if search_words(pattern, words)), "")
 
 
 def split_writer(cell: str) -> tuple[str, str]:

@@ -1,18 +1,36 @@
 """The cells of one petition in a file."""
 
-from functools import lru_cache
-
-from hub.catalogue import LANGUAGES, text
 from office.kit.forms import ChoiceField, DateField, Form, LongTextField, TextField
-from office.kit.forms.fields import EMPTY_INPUTS, Field, Invalid, check_not_before
-from office.kit.tables.words import normalize_text
+from office.kit.forms.fields import EMPTY_INPUTS, Field, check_not_before
+from office.kit.imports.statuses import Statuses
+from office.kit.tables.states import Stage
 from office.petitions.columns import LEVELS, RESULTS, STATES
-from office.petitions.importing.rules import level_of, status_of
-from office.petitions.rules import UNCOUNTED, State
+from office.petitions.importing.rules import level_of
+from office.petitions.rules import UNCOUNTED, Result, State
 
 LONGEST = 10_000
 _STEPS = {value: key for value, key in STATES.items() if value not in (*UNCOUNTED, State.EVALUATED)}
-STATUS_LABELS = RESULTS | _STEPS
+# Results come first, then the latest step. "Đã trả lời" says no result at all.
+STATUSES = Statuses(
+    by_stage={
+        **dict.fromkeys(
+            (Stage.PARTLY_DONE, Stage.UNDER_WAY, Stage.STUDYING, Stage.UNFINISHED),
+            Result.IN_PROGRESS,
+        ),
+        **dict.fromkeys((Stage.NOT_STARTED, Stage.DECLINED), Result.NOT_RESOLVED),
+        **dict.fromkeys((Stage.RESOLVED, Stage.FINISHED), Result.RESOLVED),
+        Stage.PLANNED: Result.PLANNED,
+        Stage.EXPLAINED: Result.EXPLAINED,
+        Stage.NOTED: Result.PLANNED,
+        Stage.UNSATISFACTORY: State.RETURNED,
+        Stage.ANSWERED: State.ANSWERED,
+        **dict.fromkeys((Stage.SENT, Stage.UNANSWERED, Stage.TIMED), State.SENT),
+        Stage.CLASSIFIED: State.CLASSIFIED,
+        **dict.fromkeys((Stage.NEW, Stage.WAITING), State.RECEIVED),
+    },
+    labels=RESULTS | _STEPS,
+    ended=(Result.RESOLVED,),
+)
 
 
 class NameField(TextField):
@@ -30,22 +48,6 @@ class StatusField(ChoiceField):
     """Offices write a state and a result into one column, under either heading."""
 
     longest, nothing = 2 * LONGEST, EMPTY_INPUTS
-
-    def parse(self, raw_value: str) -> str:
-        if result := status_in(raw_value):
-            return result
-        # No suggestion: the nearest label often says the opposite.
-        raise Invalid(self, "petitions.status_unclear")
-
-
-@lru_cache(maxsize=1024)
-def status_in(raw_value: str) -> str:
-    """Return the status of a label in either language, or of an office's own words."""
-    for status, key in STATUS_LABELS.items():
-        labels = (status, *(text(language, key) for language in LANGUAGES))
-        if "?" not in raw_value and normalize_text(raw_value) in map(normalize_text, labels):
-            return status
-    return status_of(raw_value)
 
 
 class RowForm(Form):
@@ -67,7 +69,7 @@ class RowForm(Form):
     answer = LongTextField("petitions.answer", longest=2 * LONGEST)
     notation = NameField("petitions.notation")
     answered_on = DateField("petitions.answered_on")
-    result = StatusField("petitions.result", STATUS_LABELS)
+    result = StatusField("petitions.result", STATUSES.labels)
     repeat_of = NameField("petitions.repeat_of")
 
     def validate_sent_on(self, field: Field) -> None:

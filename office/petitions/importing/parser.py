@@ -10,16 +10,17 @@ import msgspec
 from hub.catalogue import text
 from office.kit.imports.draft import DUPLICATE, Record
 from office.kit.imports.readers import FormReader, reject
-from office.kit.imports.remarks import confirm_done
+from office.kit.imports.surroundings import exclude_state_headings, follow_headings, line_of
 from office.kit.tables.cells import abbreviate_value, as_date, format_value
 from office.kit.tables.findings import literal_choice
-from office.kit.tables.review import KEEP, SKIP, Choice
+from office.kit.tables.review import KEEP, SKIP, UNDECIDED
 from office.kit.tables.words import is_dateline, normalize_text, search_words, split_marker
 from office.petitions.columns import RESULTS
 from office.petitions.importing import rules
 from office.petitions.importing.bodies import split_bodies
 from office.petitions.importing.duplicates import Doubles, ExistingPetition, traits_of
-from office.petitions.importing.sections import Sections, is_heading, line_of
+from office.petitions.importing.forms import STATUSES
+from office.petitions.importing.sections import Sections, is_heading
 from office.petitions.importing.spellings import Spellings
 from office.petitions.importing.statuses import settle_statuses
 from office.petitions.rules import Result
@@ -57,6 +58,9 @@ class PetitionReader(FormReader, frozen=True, dict=True):
                     sections.begin(line)
             rows, letterhead = [row for block in own for row in block.rows], _from_letterhead(head)
             _follow(rows, sections)
+            for block in own:
+                exclude_state_headings(block)
+            follow_headings(own)
             settle_statuses([row for row in rows if not row.why])
             self.letterheads.update({row.id: letterhead for row in rows})
 
@@ -119,12 +123,11 @@ class PetitionReader(FormReader, frozen=True, dict=True):
         fields = [value for value in ("state", "result") if values[value] == Result.RESOLVED]
         if not fields:
             return True
-        offered = (Choice(str(value), key) for value, key in RESULTS.items())
-        result = confirm_done(row, fields[0], Result.RESOLVED, offered)
-        for field in fields if result else ():
+        result = STATUSES.confirm_ended(row, fields[0], Result.RESOLVED)
+        for field in fields if result != UNDECIDED else ():
             values[field] = result
-            row.put(field, text(self.language, RESULTS[Result(result)]))
-        return bool(result)
+            row.put(field, text(self.language, STATUSES.labels[result]))
+        return result != UNDECIDED
 
     def _was_mended(self, row: Row, doubles: Doubles, good: Values) -> bool:
         """Leave out a faulty row that an earlier import has corrected and stored."""

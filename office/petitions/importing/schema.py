@@ -4,8 +4,8 @@ from hub.catalogue import LANGUAGES, text
 from office.kit.imports.draft import ROWS
 from office.kit.imports.importer import MAX_ROWS
 from office.kit.tables.schema import Paragraphs, Schema, Table
-from office.petitions.importing.forms import RowForm
-from office.petitions.importing.rules import STATUSES
+from office.kit.tables.states import pattern_of
+from office.petitions.importing.forms import STATUSES, RowForm
 from office.petitions.importing.sections import ASKING
 from office.petitions.rules import Result
 
@@ -43,10 +43,11 @@ _HINTS = {
     "batch": "^đợt",
     "text": "^((tóm tắt )?nội dung|(các )?ý kiến|kiến nghị (của )?cử tri|trích yếu)",
 }
+_RESULT_STAGES = [stage for stage, status in STATUSES.by_stage.items() if status in tuple(Result)]
 _TICKS = {
-    "result": "|".join(STATUSES[result] for result in Result)
+    "result": pattern_of(_RESULT_STAGES)
     + "|^(đã|đang|chưa|sẽ) (gq|xử lý|thực hiện)|một phần|^không thuộc thẩm quyền",
-    "state": "|".join(words for value, words in STATUSES.items() if value not in tuple(Result)),
+    "state": pattern_of(stage for stage in STATUSES.by_stage if stage not in _RESULT_STAGES),
     "level": "^(cấp (tỉnh|huyện|xã)|(cấp )?trung ương)$",
     "field": "",
 }

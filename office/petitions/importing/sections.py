@@ -5,6 +5,8 @@ from __future__ import annotations
 import re
 from typing import TYPE_CHECKING, NamedTuple
 
+from office.kit.imports.surroundings import line_of, rank_of
+from office.kit.tables.states import read_state
 from office.kit.tables.words import first_matching_key, search_words, split_marker, unbracketed
 from office.kit.text import capfirst
 from office.petitions.importing.rules import level_of
@@ -32,7 +34,6 @@ _KINDS = {
 }
 _NAMED = re.compile(r"^(?:thẩm quyền|trách nhiệm) (?:giải quyết |trả lời )?(?:của )?", re.I)
 ASKING = "đề nghị|phản ánh|mong|xem xét|yêu cầu"
-_RANKS = (r"[IVX]+\W*", r"[A-E]\W*", r"\d+\W*", r"[\d.]+", r"[a-zđ]\W*")
 
 
 class Heading(NamedTuple):
@@ -64,12 +65,6 @@ class Sections:
                 row.fill(heading.field, heading.value)
 
 
-def line_of(row: Row) -> str:
-    """Return a row as one line, with the marker that may stand in a column of its own."""
-    marker, line = row.written("order"), " ".join(row.texts)
-    return line if not marker or line.startswith(marker) else f"{marker.rstrip('.)/')}. {line}"
-
-
 def is_heading(row: Row) -> bool:
     """A petition may fill a row alone, too; it asks for something, or is long."""
     texts = [text for text in row.texts if not text.isdecimal()]  # a heading may count its rows
@@ -80,7 +75,7 @@ def is_heading(row: Row) -> bool:
     line = line_of(row)
     if len(line) > LONGEST or search_words(ASKING, line):
         return False
-    marked = 0 <= _rank(line) < 2 or line.isupper() or line.endswith(":")
+    marked = 0 <= rank_of(line) < 2 or line.isupper() or line.endswith(":")
     return marked or row.across or _kind(line) in ("field", "level") or _is_name(line)
 
 
@@ -94,8 +89,9 @@ def heading_of(line: str) -> Heading:
         "place": _PLACE.sub(lambda match: match[0].lower(), named),
         "district": named,
     }
-    field = "field" if kind is None else kind
-    return Heading(_rank(line), field, values.get(field, ""))
+    is_state = read_state(text, is_heading=True).plain_words
+    field = kind if kind is not None else "" if is_state else "field"
+    return Heading(rank_of(line), field, values.get(field, ""))
 
 
 def _heading_text(line: str) -> str:
@@ -114,11 +110,6 @@ def _is_name(line: str) -> bool:
     words = _heading_text(line).split()
     capitals = all(word[0].isupper() for word in words[2:])
     return _kind(line) in ("place", "district", "body") and capitals
-
-
-def _rank(line: str) -> int:
-    marker = split_marker(line)[0]
-    return next((at for at, rank in enumerate(_RANKS) if re.fullmatch(rank, marker)), -1)
 
 
 def _sentence(text: str) -> str:

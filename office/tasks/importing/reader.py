@@ -9,21 +9,25 @@ import msgspec
 
 from office.kit.doubles import wording
 from office.kit.fingerprints import fingerprint_of
+from office.kit.forms.fields import EMPTY_INPUTS
 from office.kit.imports.draft import DUPLICATE, Record
 from office.kit.imports.readers import FormReader, leave_out_finished, reject_future
-from office.kit.tables.cells import format_value
-from office.kit.tables.review import KEEP, SKIP
+from office.kit.imports.surroundings import join_merged_rows
+from office.kit.tables.cells import abbreviate_value, format_value
+from office.kit.tables.review import KEEP, SKIP, UNDECIDED
 from office.kit.tables.times import extract_times
 from office.kit.tables.words import search_words
 from office.petitions.directory import body_key
+from office.petitions.importing.sections import heading_of
 from office.petitions.importing.spellings import Spellings
-from office.tasks.importing.forms import names_in, status_in
+from office.tasks.importing.forms import STATUSES, names_in
 from office.tasks.importing.records import OldTask, title_of
 from office.tasks.rules import OPEN, Source, Status
 
 if TYPE_CHECKING:
     from datetime import date
 
+    from office.kit.tables.blocks import Block
     from office.kit.tables.rows import Row
 
 _ROLE = re.compile(r"[(,:]? *\b(?:chủ trì|phối hợp(?: với)?)\b *[):]?", re.I)
@@ -39,8 +43,14 @@ class TaskReader(FormReader, frozen=True, dict=True):
     today: date
     spellings: Spellings = Spellings()
 
+    def arrange(self, blocks: list[Block]) -> None:
+        for block in blocks:
+            join_merged_rows(block, {field: field for field in ("helping", "product", "remark")})
+        super().arrange(blocks)
+
     def records(self, rows: list[Row]) -> dict[str, Record]:
         for row in rows:
+            _take_body_from_heading(row)
             _split_bodies(row)
         self.spellings.unify(rows)
         records = {row.id: record for row in rows if (record := self._record(row))}
@@ -48,18 +58,14 @@ class TaskReader(FormReader, frozen=True, dict=True):
         return records
 
     def _record(self, row: Row) -> Record | None:
-        # A finished task is left out whatever its other cells hold.
-        if _has_ended(status_in(row.written("status") or row.written("remark")), row):
+        status = self._settle_status(row)
+        if status in STATUSES.ended:  # whatever its other cells hold
             leave_out_finished(row, "status", self.language)
             return None
         if (values := self.values(row)) is None:
             return None
-        if _has_ended(values["status"], row):
-            leave_out_finished(row, "status", self.language)
-            return None
         if reject_future(row, {"given_on": values["given_on"]}, self.today, self.language):
             return None
-        status = values["status"] or status_in(values["remark"])
         values["status"] = status if status in OPEN else Status.NOT_DONE
         values["given_on"] = values["given_on"] or self._assume_given_on(row, values)
         values["helping"] = names_in(values["helping"])
@@ -67,6 +73,24 @@ class TaskReader(FormReader, frozen=True, dict=True):
         old = OldTask(subject=f"{Source.IMPORTED}:{fingerprint_of(named)}", **values)
         is_double = self._check_double(row, old)
         return None if row.why else Record(msgspec.json.encode(old).decode(), is_double)
+
+    def _settle_status(self, row: Row) -> str:
+        """Return the status that a row's cell, its headings or its note on progress name."""
+        if "%" in row.heading("status") and re.fullmatch(r"0|[2-9]|\d\d+", row.written("status")):
+            row.put("status", f"{row.written('status')}%")
+        written, note = row.written("status"), row.written("remark")
+        status = STATUSES.settle(row, "status", self.today)
+        if not status and note and note.lower() not in EMPTY_INPUTS:
+            status = STATUSES.settle_note(row, "remark", Status.NOT_DONE, self.today)
+            note = ""
+        if status == Status.DONE:
+            status = STATUSES.confirm_ended(row, "status", status, note)
+        if status and status != UNDECIDED:
+            row.put("status", self.form(self.language).fields["status"].format(status))
+        is_lost = status == Status.PARTLY_DONE or not STATUSES.read(written).status
+        if status in OPEN and is_lost and written.lower() not in ("", *EMPTY_INPUTS):
+            _keep_in_remark(row, written)
+        return status
 
     def _assume_given_on(self, row: Row, values: dict[str, Any]) -> date:
         """Return the day of the task's source, or else warn and return the latest possible."""
@@ -93,10 +117,19 @@ def likeness_of(title: str, body: str) -> tuple[str, str]:
     return wording(title_of(title)), body_key(body)
 
 
-def _has_ended(status: str, row: Row) -> bool:
-    """A note on progress ends a task only if it says nothing else: it may tell of one step."""
-    is_stated = row.has("status") or len(row.written("remark").split()) <= 3
-    return is_stated and bool(status) and status not in (*OPEN, Status.OVERDUE)
+def _keep_in_remark(row: Row, written: str) -> None:
+    """Keep a cell's words where they say more than its status, such as "Hoàn thành 2/5 xã"."""
+    if written != row.written("status") and written not in row.written("remark"):
+        row.put("remark", "\n".join((written, *row.lines("remark"))))
+
+
+def _take_body_from_heading(row: Row) -> None:
+    """Give a row without a body that of its section or sheet, such as "II. Sở Y tế"."""
+    for heading in reversed(row.headings):
+        named = heading_of(heading.text)
+        if named.field == "body" and heading.is_certain and not row.has("body"):
+            row.put("body", named.value)
+            row.report("office.import.from_heading", "body", heading=abbreviate_value(heading.text))
 
 
 def _split_bodies(row: Row) -> None:

@@ -11,7 +11,7 @@ from lxml.html import fromstring
 from office.kit.imports.tables import drafts
 from office.kit.notices.tables import notice
 from office.letters.forms import placeholder
-from office.letters.importing.wording import kind_in, split_writer, state_in
+from office.letters.importing.wording import STATES, kind_in, split_writer
 from office.letters.tables import letters, steps, writers
 from office.outgoing.tables import outgoing
 from tests.office.letters.counter import PATH, did, receive
@@ -159,7 +159,7 @@ def test_neither_a_files_name_nor_its_first_row_shows_a_denouncer(backoffice, fi
 
 def test_a_sheets_name_shows_no_denouncer_and_an_old_copy_is_still_skipped(backoffice):
     clerk = backoffice.clerk
-    sheets = {DENOUNCER.name: REGISTER[:5], f"{UNCLEAR.name} cũ": [*REGISTER[:2], REGISTER[6]]}
+    sheets = {DENOUNCER.name: REGISTER[:5], f"{UNCLEAR.name} cũ": [*REGISTER[:4], REGISTER[6]]}
     preview = _preview(clerk, as_xlsx(**sheets), "so.xlsx")
     tabs = ("ready", "look", "left", "columns")
     shown = {tab: clerk.open(f"{preview}?tab={tab}").content for tab in tabs}
@@ -223,7 +223,7 @@ def test_the_words_of_offices():
         "Chưa kết thúc": "monitoring",
         "Đã hướng dẫn": "closed",
     }
-    assert {words: state_in(words) for words in states} == states
+    assert {words: STATES.read(words).status for words in states} == states
     assert split_writer("Lê Thu (thôn 3, xã An)") == ("Lê Thu", "thôn 3, xã An")
     assert split_writer("Lê Thu, trú tại xã An") == ("Lê Thu", "xã An")
 

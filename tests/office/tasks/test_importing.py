@@ -9,7 +9,7 @@ from hub.auth.audit import ActingUser
 from nghitruong.demo.office import backlog
 from office.kit.imports.tables import drafts
 from office.kit.notices.tables import notice
-from office.tasks.importing.forms import RowForm, status_in
+from office.tasks.importing.forms import STATUSES
 from office.tasks.tables import helpers, tasks
 from tests.hub.auth.hall import CLERK
 from tests.office.petitions.importing.files import as_csv, as_xlsx
@@ -106,17 +106,7 @@ def test_the_words_of_offices():
         "Trễ hạn": "overdue",
         "Xem sau": "",
     }
-    assert {words: status_in(words) for words in statuses} == statuses
-    days = {
-        "Quý II/2027": date(2027, 6, 30),
-        "Trong năm 2027": date(2027, 12, 31),
-        "02/2027": date(2027, 2, 28),
-        "31/02/2027": None,
-        "Hằng quý": None,
-    }
-    forms = {words: RowForm("vi", {"due": words}) for words in days}
-    assert not any(form.validate() for form in list(forms.values()))
-    assert {words: form.data["due"] for words, form in forms.items()} == days
+    assert {words: STATUSES.read(words).status for words in statuses} == statuses
 
 
 def test_a_file_of_questions_alone_is_not_discarded_by_the_gold_button(shop):
@@ -189,3 +179,14 @@ def test_the_demonstration_has_a_backlog(shop, monkeypatch):
     shop.house.clerk.open("/office")
     assert "Đôn đốc 2 nhiệm vụ quá hạn" in shop.house.clerk.text()
     assert "Xử lý 2 đơn thư quá hạn" in shop.house.clerk.text()
+
+
+def test_the_preview_counts_what_comes_in_and_what_does_not(shop):
+    _preview(shop.house.clerk, as_csv((*REGISTER, REGISTER[2], ("Tổng cộng", "6"))))
+    tally = fromstring(shop.house.clerk.page).get_element_by_id("tally")
+    assert [" ".join(line.text_content().split()) for line in tally.xpath("p|ul/li")] == [
+        "3 dòng sẽ nhập, 1 dòng chờ sửa hoặc trả lời, 3 dòng không nhập.",
+        "1 dòng: Đã kết thúc.",
+        "1 dòng trùng với dòng đã có. Thông tin đã có được giữ nguyên.",
+        "1 dòng: Dòng tổng số.",
+    ]

@@ -17,7 +17,7 @@ from office.kit.tables.formats.book import (
     text_cell,
 )
 from office.kit.tables.formats.markup import child, is_true
-from office.kit.tables.formats.values import iso_value, number_of
+from office.kit.tables.formats.values import NumberFormat, as_shown, iso_value, number_of
 from office.kit.tables.problems import Unreadable
 from office.kit.word_text.indices import LOWERED, RAISED
 
@@ -93,8 +93,13 @@ class _Table:
 
     def _cell(self, element: Element, row: Element, column: int) -> Cell:
         style = element.get("style-name") or row.get("default-cell-style-name")
-        font = self._styles.font(style or self._column_styles.get(column) or "Default")
+        style = style or self._column_styles.get(column) or "Default"
+        font = self._styles.font(style)
         value = _value(element)
+        if element.get("value-type") == "percentage":
+            value = as_shown(value, NumberFormat.PERCENTAGE)
+        elif value is not None:
+            value = as_shown(value, self._styles.number_format(style))
         paragraphs = element.findall("p")
         if value is None:
             cell = text_cell(
@@ -134,6 +139,12 @@ def _value(cell: Element) -> Value:
 class Styles:
     def __init__(self, *roots: Element) -> None:
         self._styles = {style.get("name"): style for root in roots for style in root.iter("style")}
+        self._formats = {
+            style.get("name"): _number_format(style)
+            for root in roots
+            for tag in ("date-style", "number-style")
+            for style in root.iter(tag)
+        }
         self._families = {
             face.get("name", ""): face.get("font-family", "").strip("'\"")
             for root in roots
@@ -154,9 +165,27 @@ class Styles:
         shift = _shift(position) if position else parent.shift
         return Font(family, parent.struck if line is None else line != "none", shift=shift)
 
+    def number_format(self, name: str | None) -> NumberFormat:
+        if not name or name not in self._styles:
+            return NumberFormat.NUMBER
+        style = self._styles[name]
+        if data_style := style.get("data-style-name"):
+            return self._formats.get(data_style, NumberFormat.NUMBER)
+        return self.number_format(style.get("parent-style-name"))
+
     def hides(self, table: Element) -> bool:
         style = self._styles.get(table.get("style-name", ""))
         return style is not None and child(style, "table-properties").get("display") == "false"
+
+
+def _number_format(style: Element) -> NumberFormat:
+    shown = {part.tag for part in style}
+    if style.tag == "number-style":
+        has_sign = any("%" in (part.text or "") for part in style)
+        return NumberFormat.PERCENT_SIGN if has_sign else NumberFormat.NUMBER
+    if shown & {"day", "day-of-week", "hours"} or not shown & {"month", "year"}:
+        return NumberFormat.MOMENT
+    return NumberFormat.MONTH if "month" in shown else NumberFormat.YEAR
 
 
 def _shift(position: str) -> str:

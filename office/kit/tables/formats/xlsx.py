@@ -18,7 +18,13 @@ from office.kit.tables.formats.book import (
     text_cell,
 )
 from office.kit.tables.formats.markup import child, is_on, is_true, setting
-from office.kit.tables.formats.values import NumberFormat, classify_format, iso_value, serial_value
+from office.kit.tables.formats.values import (
+    NumberFormat,
+    as_shown,
+    classify_format,
+    iso_value,
+    serial_value,
+)
 from office.kit.tables.grid import Area, Value
 from office.kit.word_text.indices import SHIFTS
 
@@ -128,7 +134,7 @@ class _Cells:
             return serial_value(float(saved), number_format, since_1904=self._since_1904)
         if kind == "b":
             return is_true(saved)
-        return iso_value(saved) if kind == "d" else _unescaped(saved)
+        return as_shown(iso_value(saved), number_format) if kind == "d" else _unescaped(saved)
 
 
 def _styles(root: Element) -> dict[int, tuple[Font, NumberFormat]]:

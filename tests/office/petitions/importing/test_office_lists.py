@@ -8,7 +8,7 @@ import pytest
 from hub.catalogue import LANGUAGES, text
 from office.kit.tables.messages import format_problem
 from office.kit.tables.review import Decisions
-from office.petitions.importing.forms import status_in
+from office.petitions.importing.forms import STATUSES
 from tests.office.petitions.importing.files import BRIDGE, as_csv, as_xlsx, cells, read
 
 RESULTS = ("Đã giải quyết", "Đang giải quyết", "Chưa giải quyết")
@@ -106,38 +106,39 @@ def test_correcting_the_telling_cell_leaves_the_question():
     assert (values(draft, "due"), len(draft.review.questions)) == (["2026-11-03"], 1)
 
 
-STATUSES = {
+WORDINGS = {
     "resolved": "Đã giải quyết dứt điểm|Đã trả lời, đã giải quyết|Đã GQ|Hoàn thành 100%"
     "|Đã giải quyết xong ngày 5/10/2026|Đã giải quyết (Công văn số 12/SXD)|da sua chua xong"
     "|Đã tiếp thu và giải quyết xong|Đã xử lý dứt điểm",
     "in_progress": "Đã giải quyết nhưng chưa dứt điểm|Đã trả lời, đang giải quyết"
     "|Cơ bản đã giải quyết|Đã giải quyết 70%|Đã giải quyết 2/9 tuyến|Mới giải quyết một phần"
     "|da giai quyet nhung chua triet de|Đã giải quyết bước đầu|Đã khắc phục tạm thời|Gần xong"
-    "|Đã giải quyết, còn vướng mặt bằng|Đã và đang giải quyết|Đã tiếp thu, đang xử lý"
+    "|Đã và đang giải quyết|Đã tiếp thu, đang xử lý"
     "|Đã chuyển - đang giải quyết|Chưa được giải quyết triệt để|Đã trả lời (chưa xong)",
     "not_resolved": "Đã trả lời, chưa giải quyết|Đã trả lời nhưng vẫn chưa được giải quyết"
-    "|Đã trả lời chưa giải quyết|Không thể giải quyết|Chưa giải quyết do chưa có vốn"
+    "|Đã trả lời chưa giải quyết|Không thể giải quyết"
     "|Đã trả lời/chưa giải quyết",
-    "planned": "Đã trả lời, sẽ giải quyết trong năm 2027|Sẽ giải quyết khi có vốn",
+    "planned": "Đã trả lời, sẽ giải quyết trong năm 2027",
     "answered": "Đã chuyển, đã trả lời|Đã trả lời, chờ đánh giá",
     "sent": "Đã chuyển, chưa trả lời|Đã chuyển Sở Văn hóa, Thể thao và Du lịch",
     "": "Đã giải quyết nhưng cử tri không đồng tình|Đã giải quyết?|Xong giai đoạn 1"
     "|Đã hoàn thành hồ sơ|Đã trả lời, chờ bố trí vốn|Đã trả lời, chưa xử lý|Sẽ không giải quyết"
     "|Không thuộc thẩm quyền|Đã giải quyết, nay tái diễn|Đã giải quyết 2/9"
     "|Đã trả lời chờ bố trí vốn|Đã trả lời ko giải quyết|Đã giải quyết xong thôn 3"
-    "|Đã giải quyết, sẽ làm tiếp",
+    "|Đã giải quyết, sẽ làm tiếp|Đã giải quyết, còn vướng mặt bằng|Sẽ giải quyết khi có vốn"
+    "|Chưa giải quyết do chưa có vốn",
 }
 
 
 def test_every_clause_of_a_status_counts():
-    wanted = {it: status for status, forms in STATUSES.items() for it in forms.split("|")}
-    assert {it: status_in(it) for it in wanted} == wanted
+    wanted = {it: status for status, forms in WORDINGS.items() for it in forms.split("|")}
+    assert {it: STATUSES.read(it).status for it in wanted} == wanted
 
 
 def test_an_unknown_status_is_asked_once():
     content = column("Tình trạng", "Xong giai đoạn 1", "Đã xong", "xong giai đoạn 1")
     assert values(read(content), "state") == ["resolved"]
-    assert told(read(content)) == {"status", "cell_invalid"}
+    assert told(read(content)) == {"status", "status_unclear"}
     assert values(answered(content, "planned"), "state") == ["planned", "resolved", "planned"]
     draft = read(as_csv(table(["Tình trạng", "Kết quả"], RESULTS[:2])))
     assert (told(draft), draft.records) == ({"results_differ"}, {})
@@ -151,7 +152,7 @@ def test_answers_under_the_heading_of_results():
     )
     draft = read(column("Kết quả giải quyết", *answers))
     assert (cells(draft, "answer", "result"), told(draft)) == ([(it, "") for it in answers], set())
-    among_results = read(column("Kết quả", *RESULTS, answers[1]))
+    among_results = answered(column("Kết quả", *RESULTS, answers[1]), "in_progress")
     assert cells(among_results, "answer", "result")[3] == (answers[1], "in_progress")
 
 

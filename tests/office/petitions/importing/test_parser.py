@@ -113,7 +113,7 @@ def test_each_fault_is_told_at_its_row_and_the_rest_goes_in() -> None:
         (DOCTOR, "Ưu Lộc", "ngày 2 tháng 11 năm 2026", "tỉnh", "không", "X-9"),
     )
     draft = read(as_csv(rows))
-    assert [(it.row, it.field) for it in draft.problems if it.row] == [
+    assert sorted((it.row, it.field) for it in draft.problems if it.row) == [
         (2, "received"), (3, "text"), (4, "level"), (4, "state"), (5, "repeat_of"),
     ]  # fmt: skip
     assert cells(draft, "text", "received") == [(DOCTOR, "2026-11-02")]

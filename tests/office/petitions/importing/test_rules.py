@@ -5,6 +5,7 @@ from datetime import date
 import pytest
 
 from office.petitions.importing import rules
+from office.petitions.importing.forms import STATUSES
 from office.petitions.importing.sections import heading_of
 from office.petitions.rules import State
 
@@ -26,13 +27,13 @@ def test_an_answer_or_a_part_is_never_read_as_resolved() -> None:
     written = {
         "Đã giải quyết": "resolved", "da giai quyet xong": "resolved",
         "Đã giải quyết một phần": "in_progress", "Chưa giải quyết xong": "in_progress",
-        "Chưa giải quyết (nguyên nhân khách quan)": "not_resolved",
+        "Chưa giải quyết (nguyên nhân khách quan)": "",
         "Đang xem xét giải quyết": "in_progress", "Tiếp thu, sẽ giải quyết": "planned",
         "Đã giải trình, thông tin": "explained", "Đã trả lời": "answered",
         "Đã chuyển Đoàn ĐBQH tỉnh": "sent", "Chưa trả lời": "sent", "Chưa chuyển": "received",
         "Chưa đáp ứng yêu cầu": "returned", "Xem lại": "",
     }  # fmt: skip
-    assert {it: rules.status_of(it) for it in written} == written
+    assert {it: STATUSES.read(it).status for it in written} == written
 
 
 @pytest.mark.parametrize(

@@ -262,3 +262,15 @@ def test_any_row_can_be_corrected_dropped_or_taken_back() -> None:
 def test_a_group_is_named_after_a_place_but_not_a_number(district: str, suffix: str) -> None:
     reading = people(f"TT|Họ và tên|Đơn vị bầu cử|Tổ đại biểu\n1|{YEN}|{district}|Tổ 1")
     assert reading.plan.delegates[0].delegation == f"Tổ đại biểu số 1{suffix}"
+
+
+@pytest.mark.parametrize("second", ["Tên", "Tên đại biểu", "Tên gọi", "Đại biểu", "Tên ĐB"])
+@pytest.mark.parametrize("first", ["Họ đệm", "Họ và tên lót"])
+def test_a_split_name_is_joined_whatever_its_second_column_is_called(first, second) -> None:
+    reading = people(f"STT|{first}|{second}|Chức vụ\n1|Lê Văn|Thạch|Bí thư\n2|Đỗ Phi|Yến|Giám đốc")
+    assert voters(reading) == ["Lê Văn Thạch", YEN]
+
+
+def test_whole_names_beside_family_names_stay_as_they_are() -> None:
+    reading = people(f"STT|Họ|Họ và tên\n1|Lê|Lê Văn Thạch\n2|Đỗ|{YEN}")
+    assert voters(reading) == ["Lê Văn Thạch", YEN]

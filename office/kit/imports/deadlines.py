@@ -1,0 +1,38 @@
+"""Turns a row's deadline into a day, or asks about the words that were not understood."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from office.kit.fingerprints import fingerprint_of
+from office.kit.tables.cells import abbreviate_value, as_date, format_value
+from office.kit.tables.deadlines import read_deadline
+from office.kit.tables.findings import choices, literal_choice
+from office.kit.tables.review import UNDECIDED
+
+if TYPE_CHECKING:
+    from datetime import date
+
+    from office.kit.tables.rows import Row
+
+
+def settle_deadline(row: Row, field: str) -> date | None:
+    """Return the day that a cell's words name. Where they name none, the field's own rules apply.
+
+    A cell with unread words is an error until the user has chosen a day.
+    """
+    value = row.value(field)
+    is_date = not isinstance(value, str) and as_date(value)[0]
+    if is_date or not row.has(field) or row.is_unclear(field):
+        return None
+    written = row.written(field)
+    day, unread = read_deadline(written)
+    if not (day and unread):
+        return day
+    offered = (*choices(UNDECIDED), literal_choice(day.isoformat(), format_value(day)))
+    subject = fingerprint_of([written, day.isoformat()])
+    words = abbreviate_value(unread)
+    if row.ask_once(subject, "deadline", field, offered, words=words) != UNDECIDED:
+        return day
+    row.report("office.import.deadline_unclear", field)
+    return None

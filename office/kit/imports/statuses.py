@@ -1,0 +1,133 @@
+"""Gives a row its status from its cell and its headings, or asks."""
+
+from __future__ import annotations
+
+import re
+from dataclasses import dataclass
+from datetime import date
+from functools import cached_property
+from typing import TYPE_CHECKING, NamedTuple
+
+from hub.catalogue import LANGUAGES, text
+from office.kit.fingerprints import fingerprint_of
+from office.kit.forms.fields import EMPTY_INPUTS
+from office.kit.imports.remarks import says_unfinished
+from office.kit.tables.cells import abbreviate_value
+from office.kit.tables.findings import choices
+from office.kit.tables.review import UNDECIDED, Choice
+from office.kit.tables.states import read_state
+from office.kit.tables.words import normalize_text
+
+if TYPE_CHECKING:
+    from collections.abc import Container, Mapping
+
+    from office.kit.tables.rows import Heading, Row
+    from office.kit.tables.states import Stage
+
+
+class StatusReading(NamedTuple):
+    """A status, or else the words that stand in the way of one."""
+
+    status: str
+    unread: str = ""
+
+
+@dataclass(frozen=True)
+class Statuses:
+    """One import's statuses. `labels` maps each to its catalogue key.
+
+    Of several stages in a cell, the first in `by_stage` counts. One that is missing there is asked
+    about. `ended` are the statuses of work that is over.
+    """
+
+    by_stage: Mapping[Stage, str]
+    labels: Mapping[str, str]
+    ended: Container[str]
+
+    @cached_property
+    def _by_label(self) -> dict[str, str]:
+        return {
+            normalize_text(label): status
+            for status, key in self.labels.items()
+            for label in (status, *(text(language, key) for language in LANGUAGES))
+        }
+
+    @cached_property
+    def _offered(self) -> tuple[Choice, ...]:
+        return tuple(Choice(str(status), key) for status, key in self.labels.items())
+
+    def read(
+        self, words: str, today: date = date.max, *, is_heading: bool = False
+    ) -> StatusReading:
+        """Read a label in either language, or an office's own words."""
+        if re.fullmatch(r"[\w ,.]+", words) and normalize_text(words) in self._by_label:
+            return StatusReading(self._by_label[normalize_text(words)])
+        reading = read_state(words, today, is_heading=is_heading)
+        if reading.unread or not reading.stages or not reading.stages <= self.by_stage.keys():
+            return StatusReading("", reading.unread or words)
+        stages = (stage for stage in self.by_stage if stage in reading.stages)
+        return StatusReading(self.by_stage[next(stages)])
+
+    def settle(self, row: Row, field: str, today: date = date.max) -> str:
+        """Return a row's status: "" if nothing names one, `UNDECIDED` until the user answers."""
+        if row.is_unclear(field):
+            return UNDECIDED
+        heading = self._find_heading(row)
+        written = row.written(field)
+        if not written or written.lower() in EMPTY_INPUTS:
+            return self._settle_by_heading(row, field, heading, today) if heading else ""
+        status, unread = self.read(written, today)
+        if not status:
+            return self._ask(row, field, "status", written, words=unread)
+        around = self.read(heading.text, today, is_heading=True).status if heading else ""
+        differs = around and (around in self.ended) != (status in self.ended)
+        if heading and differs and field not in row.corrected:
+            subject = f"{heading.text}|{written}"
+            return self._ask(row, field, "status_differs", subject, heading=heading.text)
+        return status
+
+    def settle_note(self, row: Row, field: str, usual: str, today: date) -> str:
+        """Return the status that a note on progress names. For prose, propose the `usual` one."""
+        status, unread = self.read(row.written(field), today)
+        offered = tuple(sorted(self._offered, key=lambda choice: choice.value != usual))
+        return status or row.put_question(
+            "status_note", field, offered, words=abbreviate_value(unread)
+        )
+
+    def confirm_ended(self, row: Row, field: str, status: str, *notes: str) -> str:
+        """Return an ended status, unless the row's remark or a note says that work is left."""
+        remark = next(filter(says_unfinished, (row.remark, *notes)), "")
+        if not remark or field in row.corrected:
+            return status
+        offered = (*choices(UNDECIDED), *self._offered)
+        answer = row.put_question("status_remark", field, offered, remark=abbreviate_value(remark))
+        if answer == UNDECIDED:
+            row.report("office.import.remark_differs", field)
+        return answer
+
+    def _find_heading(self, row: Row) -> Heading | None:
+        """Return the nearest heading that speaks of a state."""
+        for heading in reversed(row.headings):
+            reading = read_state(heading.text, is_heading=True)
+            is_whole = self.read(heading.text, is_heading=True).status
+            if reading.plain_words or (is_whole and " " in heading.text):
+                return heading
+        return None
+
+    def _settle_by_heading(self, row: Row, field: str, heading: Heading, today: date) -> str:
+        status = self.read(heading.text, today, is_heading=True).status
+        if not (status and heading.is_certain):
+            subject = f"{row.sheet}|{heading.text}"
+            return self._ask(row, field, "status_heading", subject, heading=heading.text)
+        row.report("office.import.from_heading", field, heading=abbreviate_value(heading.text))
+        return status
+
+    def _ask(self, row: Row, field: str, about: str, subject: str, **quoted: str) -> str:
+        """Ask once for all rows with this subject, and hold them back meanwhile."""
+        values = {name: abbreviate_value(words) for name, words in quoted.items()}
+        offered = (*choices(UNDECIDED), *self._offered)
+        subject = fingerprint_of(normalize_text(subject) or subject)
+        answer = row.ask_once(subject, about, field, offered, **values)
+        if answer == UNDECIDED:
+            row.report("office.import.status_unclear", field)
+        return answer

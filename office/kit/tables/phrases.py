@@ -1,0 +1,33 @@
+"""Matches a grammar's phrases in a cell, whatever its case and accents."""
+
+from __future__ import annotations
+
+import re
+
+from hub.meeting.sitting.names import fold
+from office.kit.tables.cells import tidy
+from office.kit.word_coverage import WordCoverage
+
+# Punctuation says nothing. Any other sign may, such as "?", "<" or "~".
+_SIGN = re.compile(r"[^\w\s.,;:()/–—\-“”\"%&+*!]+")
+
+
+def compile_phrase(pattern: str) -> re.Pattern[str]:
+    """Compile a pattern, written in lower case with accents, for `CellText.bare`."""
+    bare = fold(pattern).replace("(?p", "(?P")
+    return re.compile(rf"(?<!\w)(?:{bare})(?!\w)")
+
+
+class CellText(WordCoverage):
+    """A cell on one line. `bare` is its text without case and accents, letter for letter."""
+
+    def __init__(self, text: str) -> None:
+        super().__init__(tidy(text))
+        self.bare = "".join((fold(letter) or " ")[0] for letter in self.text)
+
+    @property
+    def unread(self) -> str:
+        """The words and signs that nobody has read, for quoting to the clerk."""
+        words = self.leftover
+        signs = [sign for sign in _SIGN.findall(self.text) if sign not in " ".join(words)]
+        return " … ".join(words + signs)
