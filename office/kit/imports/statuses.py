@@ -107,12 +107,8 @@ class Statuses:
 
     def _find_heading(self, row: Row) -> Heading | None:
         """Return the nearest heading that speaks of a state."""
-        for heading in reversed(row.headings):
-            reading = read_state(heading.text, is_heading=True)
-            is_whole = self.read(heading.text, is_heading=True).status
-            if reading.plain_words or (is_whole and " " in heading.text):
-                return heading
-        return None
+        headings = reversed(row.headings)
+        return next((one for one in headings if read_state(one.text).plain_words), None)
 
     def _settle_by_heading(self, row: Row, field: str, heading: Heading, today: date) -> str:
         status = self.read(heading.text, today, is_heading=True).status

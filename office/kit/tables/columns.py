@@ -94,6 +94,8 @@ def assign_columns(block: Block, findings: Findings, ticks: dict[int, TickColumn
             if (was := layout.columns.get(column_letter(column)))
         }
         block.remembered = True
+        # A saved layout may have kept only one half of a name.
+        fields |= split_name_fields(block, table, fields)
     for column, field in _uncertain_fields(block, table, fields).items():
         sure = field not in table.needed and not block.form
         fields[column] = (

@@ -36,7 +36,8 @@ _DAY = (
 _EARLIER_DAY = r"(?P<first>\d\d?((/| tháng )\d\d?((/| năm )\d{4})?)?)"
 # Each may begin with the start of a range. The first that fits counts.
 _SPANS = {
-    "day": rf"(?<!tháng )(?<!quý )(ngày )?({_EARLIER_DAY}( ?[-–—] ?(?=\d\d?/)| [-–—] | đến( hết)? )(ngày )?)?"
+    "day": rf"(?<!tháng )(?<!quý )(ngày )?"
+    rf"({_EARLIER_DAY}( ?[-–—] ?(?=\d\d?/)| [-–—] | đến( hết)? )(ngày )?)?"
     rf"{_DAY}(t{_HOUR})?",
     "quarter": rf"(quý ?|q\.?)((?P<first>{_ORDINAL}((/| năm )\d{{4}})?){_OR_AND}(quý ?|q)?)?"
     rf"(?P<quarter>{_ORDINAL}){_OF_YEAR}",

@@ -54,6 +54,7 @@ class _Detail(Enum):
     PERIOD = auto()
     BODY = auto()
     PLACE = auto()
+    DOCUMENT = auto()
     OTHER = auto()
 
 
@@ -141,8 +142,9 @@ _DETAILS = {
     f"|cơ quan (có thẩm quyền|chức năng))((,| và| -)? ({_SECTORS}))*"
     "( (để )?(xem xét,? )?(giải quyết|xử lý))?",
     _Detail.OTHER: "(đúng|trước) (thời )?hạn|đúng tiến độ|rồi|nhiệm vụ|công việc|kiến nghị"
-    "|đơn( thư)?|((theo|tại) )?(công văn|văn bản|quyết định|báo cáo|thông báo|phiếu chuyển|cv|qđ)"
-    r"( số)? \d+(/[\w-]+)*",
+    "|đơn( thư)?",
+    _Detail.DOCUMENT: "((theo|tại) )?(công văn|văn bản|quyết định|báo cáo|thông báo|phiếu chuyển"
+    r"|cv|qđ)( số)? \d+(/[\w-]+)*",
 }
 _LINK = "((và|nhưng|song|tuy nhiên,?|hiện( nay)?|vẫn) ){0,2}"
 _GRAMMAR: dict[Stage | _Detail, re.Pattern[str]] = {
@@ -155,7 +157,8 @@ _HEADING_WORDS = compile_phrase(
     r"|phản ánh|khiếu nại|tố cáo|(?<!trong )(năm )?20\d\d$|(?<=\()\d+(?=[ )])"
 )
 _COMMUNE_NAME = re.compile(r"(?:(?<=xã)|(?<=phường))(?: [^\W\d]+){1,3}")
-_TENSE = compile_phrase("đã|đang|chưa")
+_TENSE = compile_phrase("đã|đang|chưa|không|chờ|sẽ")
+_BEGINS_CLAUSE = compile_phrase("đã|và|nhưng|song|theo|tại")
 _LONGEST = 600  # characters; the rest of a longer text is left over
 
 
@@ -192,8 +195,9 @@ def read_state(text: str, today: date = date.max, *, is_heading: bool = False) -
     elif Stage.UNFINISHED in stages and stages & {Stage.HANDLED, Stage.RESOLVED}:
         stages = stages - DONE | {Stage.PARTLY_DONE}  # "đã giải quyết nhưng chưa dứt điểm"
     is_coherent = not any(stages & one and stages & other for one, other in _CONTRADICTIONS)
-    for phrase in phrases:
-        if stages and is_coherent and _fits(phrase, cell, stages, today):
+    for before, phrase in zip([None, *phrases], phrases, strict=False):
+        is_apart = before is None or not _depends_on(phrase, before, cell)
+        if stages and is_coherent and is_apart and _fits(phrase, cell, stages, today):
             cell.mark(phrase.start, phrase.end)
     for match in _HEADING_WORDS.finditer(cell.bare) if is_heading else ():
         cell.mark(*match.span())
@@ -228,6 +232,18 @@ def _can_limit(limit: str, stages: set[Stage]) -> bool:
     return bool(stages & DONE) or stages <= alone
 
 
+def _depends_on(phrase: _Phrase, before: _Phrase, cell: CellText) -> bool:
+    """Whether two phrases make one with another meaning: "chậm hoàn thành", "xong báo cáo 2"."""
+    if cell.bare[before.end : phrase.start].strip() or _BEGINS_CLAUSE.match(
+        cell.bare, phrase.start
+    ):
+        return False
+    if phrase.kind is _Detail.DOCUMENT:
+        return before.kind in DONE
+    is_ending = phrase.kind in {*DONE, *_GIVEN_UP, Stage.FILED}
+    return is_ending and before.kind not in {*DONE, _Detail.LIMIT, _Detail.OTHER}
+
+
 def _fits(phrase: _Phrase, cell: CellText, stages: set[Stage], today: date) -> bool:
     """Whether a phrase leaves the meaning of the stages as it is."""
     match phrase.kind:
@@ -244,8 +260,9 @@ def _fits(phrase: _Phrase, cell: CellText, stages: set[Stage], today: date) -> b
 
 
 def _is_plain(phrase: _Phrase, cell: CellText) -> bool:
-    words = cell.text[phrase.start : phrase.end].lower()
-    if not isinstance(phrase.kind, Stage) or phrase.kind in (Stage.SENT, Stage.NEW):
-        return False
-    has_tense = bool(_TENSE.search(cell.bare, phrase.start, phrase.end))
-    return has_tense or (phrase.kind in DONE and (" " in words or words == "xong"))
+    words = cell.bare[phrase.start : phrase.end]
+    if phrase.kind in DONE and (" " in words or words == "xong"):
+        return True
+    if phrase.kind is Stage.FILED and "luu" in words and "don" in cell.bare.split():
+        return True
+    return isinstance(phrase.kind, Stage) and bool(_TENSE.search(words))

@@ -22,7 +22,7 @@ _SAMPLE_LINES = 300
 _TITLE_LINES = 12
 _DECLARED = re.compile(r'"?sep=([^"\n])"?[,;\t]*\n', re.IGNORECASE)
 _BETWEEN_GAPS = re.compile(r"\S+(?:[ \xa0]\S+)*")
-_RULE = re.compile(r"(?=.*[-=]{3})[-=+|:\s]+")
+_RULE = re.compile(r"(?=.*[-=]{3})[-=+|:\s]+|```\w*")
 _MARK = r"(?:\d+(?:\.\d+)*[.)/]|[IVX]+[.)]|[a-zđ][.)]|[-+*•·–\uf000-\uf0ff])"
 _LIST_LINE = re.compile(rf"\s*(?:{_MARK}\s|\d\d?[hg:]\d*\s*[:–\- ])[-–:\s\dhg]*[^\W\dhg]")
 _FIRST_COLUMN = re.compile(r"s?tt|họ (?:và )?tên|thời gian|nội dung", re.IGNORECASE)

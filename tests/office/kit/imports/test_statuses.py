@@ -32,6 +32,9 @@ def test_a_task_that_is_done_in_part_comes_in_with_its_words():
         ("Hoàn thành giai đoạn 1", "giai đoạn 1"),
         ("Hoàn thành?", "?"),
         ("<100%", "<"),
+        ("Chậm hoàn thành", "hoàn thành"),
+        ("Đã chuyển xong", "xong"),
+        ("Hoàn thành báo cáo số 2", "báo cáo số 2"),
         ("Hoàn thành trong quý II/2027", "trong quý II/2027"),
         ("Hoàn thành 30/6/2027", "30/6/2027"),
         ("Đã xong, đang thực hiện", "Đã xong, đang thực hiện"),
@@ -79,6 +82,17 @@ def test_a_sheets_name_gives_the_state():
     assert stored(draft, "title", "status") == [("Xây kè", "partly_done"), ("Mua máy", "not_done")]
     assert left_out(draft) == ["heading_finished"]
     assert asked(draft) == ["status_differs", "status_heading"]
+
+
+def test_a_registers_usual_name_is_no_state():
+    rows = LETTER_HEADINGS, letter("Xin sửa đường", "Lưu đơn")
+    draft = read_letters(as_xlsx(**{"Theo dõi đơn thư": rows}))
+    assert (asked(draft), left_out(draft)) == ([], ["finished"])
+
+
+def test_a_code_fence_around_a_pasted_table_is_no_row():
+    draft = read_tasks(b"```csv\n" + as_csv([TASK_HEADINGS, task("Xây kè")]) + b"```")
+    assert (stored(draft, "title"), draft.faulty) == ([("Xây kè",)], [])
 
 
 def test_a_sections_heading_gives_the_state_and_the_body():

@@ -1,3 +1,5 @@
+"""Deadlines as registers write them."""
+
 from datetime import date
 
 import pytest
