@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from functools import lru_cache
 
 from hub.meeting.sitting.names import fold
 from office.kit.tables.cells import tidy
@@ -18,12 +19,17 @@ def compile_phrase(pattern: str) -> re.Pattern[str]:
     return re.compile(rf"(?<!\w)(?:{bare})(?!\w)")
 
 
+@lru_cache(maxsize=1024)
+def _bare_letter(letter: str) -> str:
+    return (fold(letter) or " ")[0]
+
+
 class CellText(WordCoverage):
     """A cell on one line. `bare` is its text without case and accents, letter for letter."""
 
     def __init__(self, text: str) -> None:
         super().__init__(tidy(text))
-        self.bare = "".join((fold(letter) or " ")[0] for letter in self.text)
+        self.bare = "".join(map(_bare_letter, self.text))
 
     @property
     def unread(self) -> str:

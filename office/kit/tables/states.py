@@ -55,6 +55,7 @@ class _Detail(Enum):
     BODY = auto()
     PLACE = auto()
     DOCUMENT = auto()
+    CAUSE = auto()
     OTHER = auto()
 
 
@@ -131,7 +132,8 @@ _STAGES = {
 _SECTORS = (
     "xây dựng|y tế|tài chính|nội vụ|tư pháp|công thương|giáo dục|đào tạo|nông nghiệp|môi trường"
     "|tài nguyên|văn hóa|thể thao|du lịch|khoa học|công nghệ|giao thông|vận tải|dân tộc|tôn giáo"
-    "|kinh tế|ngân sách|pháp chế|xã hội|nhân dân|đbqh|hđnd|ubnd|tỉnh|thành phố|huyện|xã|phường"
+    "|kinh tế|ngân sách|pháp chế|xã hội|nhân dân|đbqh|hđnd|ubnd"
+    "|(cấp )?(tỉnh|thành phố|huyện|xã|phường)"
 )
 _DETAILS = {
     _Detail.LIMIT: _LIMIT,
@@ -143,6 +145,7 @@ _DETAILS = {
     "( (để )?(xem xét,? )?(giải quyết|xử lý))?",
     _Detail.OTHER: "(đúng|trước) (thời )?hạn|đúng tiến độ|rồi|nhiệm vụ|công việc|kiến nghị"
     "|đơn( thư)?",
+    _Detail.CAUSE: "(do )?nguyên nhân (khách|chủ) quan",
     _Detail.DOCUMENT: "((theo|tại) )?(công văn|văn bản|quyết định|báo cáo|thông báo|phiếu chuyển"
     r"|cv|qđ)( số)? \d+(/[\w-]+)*",
 }
@@ -254,6 +257,8 @@ def _fits(phrase: _Phrase, cell: CellText, stages: set[Stage], today: date) -> b
             return bool(day and (day <= today or Stage.PLANNED in stages))
         case _Detail.PERIOD:  # without "đã", "hoàn thành trong quý II" may be a plan
             return Stage.PLANNED in stages or "da" in cell.bare[: phrase.start].split()
+        case _Detail.CAUSE:
+            return bool(stages & WORK_LEFT)
         case _Detail.BODY | _Detail.PLACE:
             return Stage.SENT in stages
     return True

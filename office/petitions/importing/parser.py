@@ -61,7 +61,7 @@ class PetitionReader(FormReader, frozen=True, dict=True):
             for block in own:
                 exclude_state_headings(block)
             follow_headings(own)
-            settle_statuses([row for row in rows if not row.why])
+            settle_statuses([row for row in rows if not row.why], self.today)
             self.letterheads.update({row.id: letterhead for row in rows})
 
     def records(self, rows: list[Row]) -> dict[str, Record]:

@@ -11,21 +11,22 @@ from office.petitions.importing.forms import STATUSES
 from office.petitions.rules import Result, State
 
 if TYPE_CHECKING:
+    from datetime import date
+
     from office.kit.tables.rows import Row
 
 LONGEST_STATUS = 60
 
 
-def settle_statuses(rows: list[Row]) -> None:
+def settle_statuses(rows: list[Row], today: date) -> None:
     """Many offices write the answer's text under "Kết quả giải quyết"."""
     results = [row for row in rows if _is_given(row, "result")]
     prose = 2 * sum(_is_sentence(entry.written("result")) for entry in results) >= len(results)
     for row in results:
         raw_value = row.written("result")
-        status = STATUSES.read(raw_value).status
-        if len(raw_value) > LONGEST_STATUS or (
-            prose and not status and "result" not in row.corrected
-        ):
+        is_long = len(raw_value) > LONGEST_STATUS
+        status = "" if is_long else STATUSES.read(raw_value).status
+        if is_long or (prose and not status and "result" not in row.corrected):
             _copy_to_answer(row)
             if prose or not read_state(raw_value).plain_words:
                 row.put("result", "")
@@ -34,7 +35,7 @@ def settle_statuses(rows: list[Row]) -> None:
     for row in rows:
         other, value = row.written("state"), row.written("result")
         given = [field for field in ("state", "result") if _is_given(row, field)]
-        result = {_status(row, field) for field in given or ["state"]}
+        result = {_status(row, field, today) for field in given or ["state"]}
         if len(result & set(Result)) > 1:
             row.report("office.import.results_differ", "result", value=value, other=other)
 
@@ -58,9 +59,9 @@ def _copy_to_answer(row: Row) -> None:
         row.put("answer", "\n".join([*row.lines("answer"), *row.lines("result")]))
 
 
-def _status(row: Row, field: str) -> str:
-    is_understood = STATUSES.read(row.written(field)).status
-    status = STATUSES.settle(row, field)
+def _status(row: Row, field: str, today: date) -> str:
+    is_understood = STATUSES.read(row.written(field), today).status
+    status = STATUSES.settle(row, field, today)
     if status and status != UNDECIDED:
         if field == "result" and not is_understood and status in (State.ANSWERED, *Result):
             _copy_to_answer(row)

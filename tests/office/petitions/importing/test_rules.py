@@ -27,11 +27,11 @@ def test_an_answer_or_a_part_is_never_read_as_resolved() -> None:
     written = {
         "Đã giải quyết": "resolved", "da giai quyet xong": "resolved",
         "Đã giải quyết một phần": "in_progress", "Chưa giải quyết xong": "in_progress",
-        "Chưa giải quyết (nguyên nhân khách quan)": "",
+        "Chưa giải quyết (nguyên nhân khách quan)": "not_resolved",
         "Đang xem xét giải quyết": "in_progress", "Tiếp thu, sẽ giải quyết": "planned",
         "Đã giải trình, thông tin": "explained", "Đã trả lời": "answered",
         "Đã chuyển Đoàn ĐBQH tỉnh": "sent", "Chưa trả lời": "sent", "Chưa chuyển": "received",
-        "Chưa đáp ứng yêu cầu": "returned", "Xem lại": "",
+        "Chưa đáp ứng yêu cầu": "returned", "Xem lại": "", "Đã chuyển UBND cấp huyện": "sent",
     }  # fmt: skip
     assert {it: STATUSES.read(it).status for it in written} == written
 
