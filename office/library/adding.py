@@ -13,7 +13,7 @@ from office.kit.council.profile import COUNCIL
 from office.kit.council.store import read_profile
 from office.kit.tables.words import normalize_text
 from office.library.acts import find_acts
-from office.library.doubts import store_unclear
+from office.library.doubts import compare_titles_citing, store_questions
 from office.library.indexing import index_resolution
 from office.library.own_dates import store_part_dates
 from office.library.proposals import propose_relations
@@ -139,7 +139,8 @@ def store_reading(tx: Change, key: str, parsed: ParsedAct) -> None:
     store_text(tx.connection, key, parsed.sections)
     propose_relations(tx, key, parsed)
     store_part_dates(tx, key, parsed.part_dates)
-    store_unclear(tx, key, parsed.unclear)
+    store_questions(tx, key, parsed.questions)
+    compare_titles_citing(tx, parsed.number)
 
 
 def _held(key: str, state: str) -> Added:

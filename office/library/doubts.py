@@ -4,35 +4,105 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from msgspec import convert, to_builtins
+from msgspec.structs import replace
 from sqlalchemy import select
 
+from office.library.acts import cited_reference, find_acts
+from office.library.proposals import reopen_relations
+from office.library.reading.questions import Question
 from office.library.tables import unclear_sentences
 from office.record.life.rules import AFTER_CHECK
-from office.record.life.tables import entered
+from office.record.life.tables import entered, links
 
 if TYPE_CHECKING:
-    from collections.abc import Sequence
+    from collections.abc import Iterable, Sequence
 
     from sqlalchemy import Connection
 
     from office.kit.changes import Change
+    from office.library.reading.citations import Citation
+    from office.record.resolutions.effect import Relation
 
-MOST_SENTENCES, LONGEST_SENTENCE = 50, 1500
+MOST_SENTENCES, LONGEST_SENTENCE = 50, 1500  # that a page quotes
+UNCLEAR = "force_unclear"
 
 
-def store_unclear(tx: Change, key: str, sentences: Sequence[str]) -> None:
-    """Store the sentences about force that were not understood, in place of an earlier text's."""
-    known = load_unclear(tx.connection, key)
-    kept = [text[:LONGEST_SENTENCE].replace("\0", "") for text in sentences[:MOST_SENTENCES]]
-    tx.connection.execute(unclear_sentences.delete().filter_by(act=key))
-    if kept:
-        tx.connection.execute(unclear_sentences.insert().values(act=key, sentences=kept))
-    if set(kept) - set(known):
-        add_doubts(tx, int(key.removeprefix("n")), ["force_unclear"])
+def store_questions(tx: Change, key: str, questions: Sequence[Question]) -> None:
+    """Store what is asked about an act's sentences on force, in place of an earlier text's.
+
+    The titles of cited acts are first compared with those in the library.
+    """
+    connection, id = tx.connection, int(key.removeprefix("n"))
+    issuer = connection.scalar(select(entered.c.issuer).filter_by(id=id))
+
+    def known_titles(citation: Citation) -> list[str]:
+        return [act.title for act in find_acts(connection, cited_reference(citation), issuer)]
+
+    known = {it.sentence for it in _load(connection, key) if it.is_open}
+    questions = [
+        replace(it, sentence=it.sentence[:LONGEST_SENTENCE].replace("\0", "")).with_titles(
+            known_titles
+        )
+        for it in questions
+    ]
+    connection.execute(unclear_sentences.delete().filter_by(act=key))
+    if questions:
+        stored = to_builtins(questions)
+        connection.execute(unclear_sentences.insert().values(act=key, sentences=stored))
+    asked = [question for question in questions if question.is_open]
+    if new := [question for question in asked if question.sentence not in known]:
+        add_doubts(tx, id, [UNCLEAR])
+        reopen_relations(tx, key, {act for question in new for act in question.acts})
+    elif not asked:
+        _drop_doubt(tx, id)
+
+
+def compare_titles_citing(tx: Change, number: str) -> None:
+    """Ask anew about the acts that change one with this number, now that its title is known."""
+    citing = select(links.c.resolution).filter_by(notation=number)
+    query = select(unclear_sentences.c.act).where(unclear_sentences.c.act.in_(citing))
+    for key in tx.connection.scalars(query).all() if number else ():
+        store_questions(tx, key, _load(tx.connection, key))
+
+
+def load_questions(connection: Connection, key: str) -> list[Question]:
+    """Return the first of an act's sentences about force that are not understood."""
+    return [question for question in _load(connection, key) if question.is_open][:MOST_SENTENCES]
 
 
 def load_unclear(connection: Connection, key: str) -> list[str]:
-    return connection.scalar(select(unclear_sentences.c.sentences).filter_by(act=key)) or []
+    """Return only the sentences of `load_questions`."""
+    return [question.sentence for question in load_questions(connection, key)]
+
+
+def load_questioned(connection: Connection, relations: Iterable[Relation]) -> dict[int, list[str]]:
+    """Return the leftover words, by id, of each relation whose sentence is not understood."""
+    by_source: dict[str, list[Question]] = {}
+    found = {}
+    for relation in relations:
+        if relation.source not in by_source:
+            by_source[relation.source] = _load(connection, relation.source)
+        asked = [it for it in by_source[relation.source] if relation.label in it.acts]
+        if any(question.is_open for question in asked):
+            found[relation.id] = list(dict.fromkeys(run for it in asked for run in it.leftover))
+    return found
+
+
+def _load(connection: Connection, key: str) -> list[Question]:
+    stored = connection.scalar(select(unclear_sentences.c.sentences).filter_by(act=key)) or []
+    # Release 0.4.0 stored only the sentence.
+    upgraded = [
+        {"sentence": it, "is_unclear": True} if isinstance(it, str) else it for it in stored
+    ]
+    return convert(upgraded, list[Question])
+
+
+def _drop_doubt(tx: Change, id: int) -> None:
+    codes = tx.connection.scalars(select(entered.c.doubts).filter_by(id=id)).one().split()
+    if UNCLEAR in codes:
+        rest = [code for code in codes if code != UNCLEAR]
+        tx.update(entered, id, doubts="" if rest == [AFTER_CHECK] else " ".join(rest))
 
 
 def add_doubts(tx: Change, id: int, codes: Sequence[str]) -> None:

@@ -8,11 +8,11 @@ from sqlalchemy import case, select
 
 from office.kit.changes import history
 from office.library.acts import cited_reference
-from office.record.life.rules import OWN_DATES, LinkState, encode_origins, encode_places
+from office.record.life.rules import OWN_DATES, SUSPENDS, LinkState, encode_origins, encode_places
 from office.record.life.tables import link_passages, links
 
 if TYPE_CHECKING:
-    from collections.abc import Iterator
+    from collections.abc import Collection, Iterator
 
     from sqlalchemy import Connection
 
@@ -61,6 +61,37 @@ def propose_missed(tx: Change, key: str, parsed: ParsedAct) -> None:
     for relation in parsed.relations:
         if not any(it.settles(relation) for it in stored):
             _insert(tx, key, relation)
+
+
+def add_last_days(tx: Change, key: str, parsed: ParsedAct) -> None:
+    """Give a suspension the end that an earlier reader missed, unless a clerk has corrected it."""
+    for it in (it for it in parsed.relations if it.kind == SUSPENDS and it.until):
+        same = {"kind": SUSPENDS, "notation": it.citation.number, "part": it.part, "day": it.day}
+        query = select(links.c.id).filter_by(resolution=key, until=None, **same)
+        for id in tx.connection.scalars(query).all():
+            if _is_as_read(tx.connection, id):
+                tx.update(links, id, until=it.until)
+
+
+def reopen_relations(tx: Change, key: str, acts: Collection[str]) -> None:
+    """Propose again what was confirmed before its sentence was questioned. Corrections stay."""
+    query = select(*links.c["id", "notation", "title"]).filter_by(resolution=key)
+    query = query.where(links.c.state == LinkState.CONFIRMED, ~links.c.kind.in_(OWN_DATES))
+    for id, number, name in tx.connection.execute(query).all():
+        if (number or name) in acts and _is_as_read(tx.connection, id):
+            tx.update(links, id, state=LinkState.PROPOSED)
+
+
+def _is_as_read(connection: Connection, id: int) -> bool:
+    """Say whether a relation came from the reader, and people have at most decided on it."""
+    if not connection.scalar(select(_WAS_READ).select_from(links).where(links.c.id == id)):
+        return False
+    edits = (it for it in history(connection, links, id) if it.before and it.after)
+    return not any(
+        it.after[name] != it.before.get(name)
+        for it in edits
+        for name in it.after.keys() - {"state", "target", "origins"}
+    )
 
 
 def _load_stored(connection: Connection, key: str) -> Iterator[_Stored]:

@@ -13,9 +13,9 @@ from hub.meeting.base import HUB_ACTOR
 from hub.vote_signal import should_wait_for_vote
 from office.documents.compare.clauses import Place
 from office.kit.changes import change, history
-from office.library.doubts import add_doubts, store_unclear
+from office.library.doubts import UNCLEAR, add_doubts, store_questions
 from office.library.own_dates import store_part_dates
-from office.library.proposals import propose_missed
+from office.library.proposals import add_last_days, propose_missed
 from office.library.reading.acts import ParsedAct, read_act
 from office.library.reading.numbering import NUMBERING_DOUBTS
 from office.library.reading.origins import Origins
@@ -79,17 +79,18 @@ def _store(tx: Change, key: str, reading: _Reading) -> None:
     if not reading.paragraphs:
         return
     if parsed is None:
-        add_doubts(tx, id, ["force_unclear"])
+        add_doubts(tx, id, [UNCLEAR])
         return
     if reading.sections != load_text(tx.connection, key):
         store_text(tx.connection, key, reading.sections)
         tx.touch(entered, id)  # cached pages follow
     store_part_dates(tx, key, parsed.part_dates)
-    store_unclear(tx, key, parsed.unclear)
     for id, number, places in _without_origins(tx.connection, key):
         if origins := reading.origins.get((number, places)):
             tx.update(links, id, origins=origins)
     propose_missed(tx, key, parsed)
+    add_last_days(tx, key, parsed)
+    store_questions(tx, key, parsed.questions)
     codes = [code for code in parsed.doubts if code in NUMBERING_DOUBTS]
     add_doubts(tx, id, codes + ["other_dates"] * _has_other_dates(tx.connection, key, parsed))
 

@@ -9,6 +9,7 @@ from sqlalchemy import select
 
 from hub.meeting.base import UserError
 from office.kit.shortcuts import or_404
+from office.library.doubts import load_questioned
 from office.library.tables import WAITING, other_texts
 from office.record.life import operations
 from office.record.life.queries import life_of
@@ -110,11 +111,13 @@ def confirm_relation(tx: Change, id: int, target: str = "") -> None:
 
 
 def confirm_relations(tx: Change, ids: Collection[int]) -> int:
-    """Confirm those that need neither a choice nor a date, and return how many they are."""
+    """Confirm those that need no choice, date or answer, and return how many they are."""
+    relations = load_relations(tx.connection, ids)
+    questioned = load_questioned(tx.connection, relations)
     clear = [
-        relation
-        for relation in load_relations(tx.connection, ids)
-        if relation.proposed and relation.dated and not relation.ambiguous
+        it
+        for it in relations
+        if it.proposed and it.dated and not (it.ambiguous or it.id in questioned)
     ]
     for relation in clear:
         _confirm(tx, relation.id, relation.to)

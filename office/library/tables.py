@@ -28,7 +28,7 @@ other_texts = Table(
     sqlite_autoincrement=True,
 )
 
-# The sentences about force that the reader did not understand.
+# Each is a `Question`: a sentence about force that is not understood, or that cites a title.
 unclear_sentences = Table(
     "library_unclear_sentences",
     office,

@@ -107,3 +107,36 @@ def test_a_missed_relation_is_proposed_unless_a_clerk_has_overruled_it(tmp_path,
                 (numbers[2], "proposed", "2// 3// 4//"),
                 ("20/2001/NQ-HĐND", "confirmed", ""),
             ]
+
+
+def test_limits_that_were_dropped_are_read_or_asked_about(tmp_path, bundled):
+    data = unpack("6befadfa", "demo", tmp_path)
+    orders = [
+        ("suspends", "Tạm dừng Nghị quyết số 01/2001/NQ-HĐND trong 06 tháng từ ngày 01/3/2026."),
+        ("annuls", "Bãi bỏ Nghị quyết số 02/2001/NQ-HĐND tại xã Vinh Phong từ ngày 01/3/2026."),
+        ("annuls", "Bãi bỏ Nghị quyết số 03/2001/NQ-HĐND tại xã Vinh Phong từ ngày 01/3/2026."),
+    ]
+    with closing(sqlite3.connect(data / OFFICE_FILE)) as database, database:
+        last = "SELECT max(id) FROM library_passage WHERE act = 'n7' AND article != ''"
+        text = "".join(f"\n{order}" for _, order in orders)
+        database.execute(f"UPDATE library_passage SET text = text || ? WHERE id = ({last})", [text])
+    with opened(data, WRITTEN["6befadfa"]) as app:
+        with change(app.site.office, ActingUser("C1", ""), NOW) as tx:
+            for serial, (kind, order) in enumerate(orders, 1):
+                read = {"kind": kind, "notation": f"0{serial}/2001/NQ-HĐND", "year": 2001}
+                day = date(2026, 3, 1) if kind == "suspends" else None
+                id = tx.insert(links, resolution="n7", day=day, **read)
+                tx.connection.execute(link_passages.insert(), {"id": id, "text": order})
+        with change(app.site.office, ActingUser("C1", ""), NOW) as tx:
+            tx.update(links, id, part="xã Vinh Phong")
+
+        logged = catch_up(app)
+        assert catch_up(app) == logged
+
+        with app.site.office.connect() as connection:
+            query = select(*links.c["state", "until"]).filter_by(year=2001).order_by(links.c.id)
+            assert connection.execute(query).all() == [
+                ("confirmed", date(2026, 8, 31)),
+                ("proposed", None),
+                ("confirmed", None),
+            ]

@@ -5,8 +5,9 @@ import { find } from "./find.ts";
 const progress = find("#progress", HTMLElement);
 let edited = false;
 
+/** The answer to a question about a sentence is never given in bulk. */
 function tick(root: ParentNode | null, checked: boolean): void {
-  root?.querySelectorAll<HTMLInputElement>(".review-row .tick").forEach((box) => {
+  root?.querySelectorAll<HTMLInputElement>(".review-row .tick:not([name=answered])").forEach((box) => {
     box.checked = checked;
   });
 }

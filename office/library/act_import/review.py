@@ -19,7 +19,7 @@ from office.kit.jobs.queue import give_way
 from office.kit.registry import job_kinds
 from office.library import review
 from office.library.act_import.forms import ReviewForm
-from office.library.doubts import load_unclear
+from office.library.doubts import load_questioned, load_questions
 from office.library.other_texts import hold_if_known
 from office.library.reading.numbering import NumberingFault, numbering_faults
 from office.library.review import DOUBTFUL, PROPOSED, UNCHECKED
@@ -34,6 +34,7 @@ if TYPE_CHECKING:
     from hub.web.requests import PageRequest
     from office.kit.changes import Change
     from office.kit.paging import Paginator
+    from office.library.reading.questions import Question
 
 BATCH_SIZE = 100
 FIRST_LINES_LENGTH = 500
@@ -69,7 +70,7 @@ class DoubtfulAct(NamedTuple):
     first_lines: str
     form: ReviewForm
     numbering: list[NumberingFault]
-    unclear: list[str]
+    questions: list[Question]
 
 
 def count_pending(connection: Connection) -> Pending:
@@ -130,7 +131,7 @@ def _doubtful(connection: Connection, request: PageRequest, row: Row[Any]) -> Do
     form = ReviewForm(request.user.language, sent or None, stored)
     sections = load_text(connection, key) if "article_" in row.doubts else []
     faults = numbering_faults(sections)[:MOST_FAULTS]
-    return DoubtfulAct(key, row, first_lines, form, faults, load_unclear(connection, key))
+    return DoubtfulAct(key, row, first_lines, form, faults, load_questions(connection, key))
 
 
 def sent_ids(request: PageRequest, name: str) -> list[int]:
@@ -174,7 +175,13 @@ def save_relations(tx: Change, request: PageRequest) -> tuple[int, dict[int, Use
     targets = {id: request.form.get(f"target-{id}", "") for id in ids}
     review.confirm_relations(tx, [id for id in ids if not targets[id]])
     errors = {}
-    for id in _ticked_proposals(tx.connection, request):
+    rest = _ticked_proposals(tx.connection, request)
+    questioned = load_questioned(tx.connection, review.load_relations(tx.connection, rest))
+    unanswered = questioned.keys() - set(sent_ids(request, "answered"))
+    for id in rest:
+        if id in unanswered:
+            errors[id] = UserError("act_import.answer_first")
+            continue
         try:
             review.confirm_relation(tx, id, targets[id])
         except UserError as error:

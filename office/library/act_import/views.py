@@ -19,6 +19,7 @@ from office.kit.today import Todo
 from office.library.act_import import review
 from office.library.act_import.queue_views import PATH, count_files, load_progress
 from office.library.act_import.tables import FAILED, FAILED_EARLIER, WAITING
+from office.library.doubts import load_questioned
 from office.library.review import load_passages, load_relations
 from office.record.life.tables import entered
 
@@ -78,6 +79,7 @@ def _render(
             acts = review.load_doubtful(connection, request, act_ids)
         relations = load_relations(connection, relation_ids) if relation_ids else []
         passages = load_passages(connection, relation_ids)
+        questioned = load_questioned(connection, relations)
     version = "-".join(map(str, (newest, *pending)))
     return render(
         request,
@@ -95,6 +97,7 @@ def _render(
         acts=acts,
         relations=relations,
         passages=passages,
+        questioned=questioned,
         errors=errors or {},
         sent=request.form_lists,
         paginator=paginator,

@@ -24,6 +24,7 @@ from office.library.reading.numbering import NUMBERING_DOUBTS, numbering_faults
 from office.library.reading.origins import Origins
 from office.library.reading.paragraphs import standard_heading
 from office.library.reading.part_dates import PartDate
+from office.library.reading.questions import Question
 from office.library.reading.relations import ProposedRelation, merge_relations
 from office.library.reading.titles import sentence_case
 from office.library.sections import Section, split_sections
@@ -63,7 +64,12 @@ class ParsedAct(Struct, frozen=True):
     relations: list[ProposedRelation]
     doubts: list[str]
     part_dates: list[PartDate] = []
-    unclear: list[str] = []  # sentences about force that were not understood
+    questions: list[Question] = []
+
+    @property
+    def unclear(self) -> list[str]:
+        """The sentences about force that were not understood."""
+        return [question.sentence for question in self.questions if question.is_open]
 
 
 def read_act(paragraphs: Sequence[str], file_name: str, adopted: date | None = None) -> ParsedAct:
@@ -89,16 +95,14 @@ def read_act(paragraphs: Sequence[str], file_name: str, adopted: date | None = N
     issuer = "Quốc hội" if kind == "law" else issuer_of_number(number) or issuer
     day = day or dates.plausible(label.day)
     title = sentence_case(heading.title, paragraphs, issuer)
-    force = read_force(sections, adopted or day)
+    force = read_force(sections, adopted or day, issuer)
     relations = merge_relations(force.relations, title) if kind != "other" or statements else []
     guesses = guess_relations(force.readings, relations, number)
     if "nhân dân" in issuer:  # a local body cannot change national law
         relations = [relation for relation in relations if not _is_national(relation.citation)]
         guesses = [guess for guess in guesses if not _is_national(guess.citation)]
     relations += guesses
-    unclear = list(force.unclear)
-    for guess in guesses:
-        unclear += [] if any(guess.passage in text for text in unclear) else [guess.passage]
+    questions = _with_guesses(force.questions, guesses)
     faults = {fault.doubt for fault in numbering_faults(stored)}
     doubts = {
         **{code: code in faults for code in NUMBERING_DOUBTS},
@@ -113,7 +117,7 @@ def read_act(paragraphs: Sequence[str], file_name: str, adopted: date | None = N
         "number_mismatch": _disagrees(number, in_name, day),
         "number_from_annex": bool(number) and not (heading.number or in_name),
         "relation_unclear": not relations and bool(_ACTS_ON_OTHERS.match(title)),
-        "force_unclear": bool(unclear),
+        "force_unclear": any(question.is_open for question in questions),
     }
     return ParsedAct(
         kind=kind,
@@ -128,8 +132,21 @@ def read_act(paragraphs: Sequence[str], file_name: str, adopted: date | None = N
         relations=_with_origins(relations, stored),
         doubts=[code for code in DOUBTS if doubts[code]],
         part_dates=force.part_dates,
-        unclear=unclear,
+        questions=questions,
     )
+
+
+def _with_guesses(
+    questions: Sequence[Question], guesses: Sequence[ProposedRelation]
+) -> list[Question]:
+    """Ask about the sentence of each guessed relation."""
+    asked = {question.sentence: question for question in questions}
+    for guess in guesses:
+        sentence = next((text for text in asked if guess.passage in text), guess.passage)
+        question = asked.get(sentence, Question(sentence))
+        acts = list(dict.fromkeys([*question.acts, guess.citation.label]))
+        asked[sentence] = replace(question, is_unclear=True, acts=acts)
+    return list(asked.values())
 
 
 def _with_origins(

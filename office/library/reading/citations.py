@@ -77,6 +77,10 @@ class Citation(Struct, frozen=True):
     name: str = ""  # of a law: "Luật Đất đai"
     places: list[Place] = []
 
+    @property
+    def label(self) -> str:
+        return self.number or self.name
+
 
 def find_citations(paragraph: str) -> list[Citation]:
     """Return the cited acts in order. Reports, submissions and letters are no acts."""

@@ -1,19 +1,26 @@
 """Reads all that an act says about force, and finds the sentences that were not understood."""
 
 import re
-from collections.abc import Sequence
+from collections import defaultdict
+from collections.abc import Iterator, Sequence
 from datetime import date
+from itertools import groupby
 from typing import NamedTuple
+
+from msgspec.structs import replace
 
 from office.documents.compare.clauses import Place
 from office.documents.compare.quotations import quoted_positions
 from office.library.reading import dates
 from office.library.reading.citations import find_citations
+from office.library.reading.cited_titles import is_amending_title
 from office.library.reading.guesses import Reading
+from office.library.reading.leftovers import Context, Findings, find_leftover, titles_in_bases
 from office.library.reading.part_dates import PartDate, Statement, read_statements
 from office.library.reading.parts import spell_out
-from office.library.reading.places import places_in
-from office.library.reading.provisions import order_in
+from office.library.reading.places import PLACES, places_in
+from office.library.reading.provisions import kind_of, order_in
+from office.library.reading.questions import Question
 from office.library.reading.relations import (
     ProposedRelation,
     changes_wording,
@@ -25,15 +32,16 @@ from office.library.reading.unread import (
     has_day_in_brackets,
     has_stray_day,
     has_two_readings,
-    is_qualified,
     is_unread,
-    misses_act,
-    misses_day,
+    refers_to_change,
 )
 from office.library.sections import Section
 
 _CLOSING = re.compile(r"(?:hiệu lực|điều khoản) thi hành", re.IGNORECASE)
 _EXCEPT = re.compile(r"\b(?:trừ|riêng) ([^;]*)", re.IGNORECASE)
+_SIGNATURE = re.compile(r"Nơi nhận|(?:[TK][MT]\.|PHÓ |CHỦ T[ỊỌO])")
+_TASK_OR_REASON = re.compile(r"(?:giao|lý do)\b", re.IGNORECASE)
+_BUT = re.compile(r"(?:riêng|trừ|ngoại trừ|tuy nhiên)\b", re.IGNORECASE)
 _RULES = re.compile(r"(?:riêng )?(?:các )?quy định")
 _ANNEXED = re.compile(r"phụ lục|danh mục|danh sách", re.IGNORECASE)
 
@@ -43,8 +51,13 @@ class Force(NamedTuple):
     expires: date | None  # the last day in force
     part_dates: list[PartDate]
     relations: list[ProposedRelation]  # one for each mention
-    unclear: list[str]  # the sentences that a person must read
+    questions: list[Question]
     readings: list[Reading]
+
+    @property
+    def unclear(self) -> list[str]:
+        """The sentences that a person must read."""
+        return [question.sentence for question in self.questions if question.is_open]
 
 
 def statements_on_itself(sections: Sequence[Section]) -> list[str]:
@@ -54,16 +67,15 @@ def statements_on_itself(sections: Sequence[Section]) -> list[str]:
     return dates.own_statements([text for at, text in enumerate(body) if at not in quoted])
 
 
-def read_force(sections: Sequence[Section], adopted: date | None) -> Force:
-    """Read an act's dates and relations, and account for every sentence about force."""
-    return _ForceReader(sections, adopted).read()
+def read_force(sections: Sequence[Section], adopted: date | None, issuer: str = "") -> Force:
+    """Read an act's dates and relations, and account for every word about force."""
+    return _ForceReader(sections, adopted, issuer).read()
 
 
 class _ForceReader:
-    def __init__(self, sections: Sequence[Section], adopted: date | None) -> None:
+    def __init__(self, sections: Sequence[Section], adopted: date | None, issuer: str) -> None:
         self._sentences = own_sentences(sections)
         self._articles = {section.article for section in sections}
-        self._relations = relations_by_sentence(sections)
         self._days = Days(adopted, dates.effective_day(statements_on_itself(sections), adopted))
         self._statements = {
             sentence: list(read_statements(sentence, sections, self._days))
@@ -73,6 +85,9 @@ class _ForceReader:
         self._whole = [one for one in stated if one.subject.kind == "whole"]
         starts = (one.timing.starts for one in self._whole if one.timing.binding)
         self._days = Days(adopted, next(filter(None, starts), self._days.effective))
+        self._relations = relations_by_sentence(sections, self._days.effective)
+        bases = titles_in_bases(sections[0].paragraphs if sections else ())
+        self._context = Context(self._days, issuer, bases)
         self._expires = next(filter(None, (one.timing.ends for one in self._whole)), None)
         headed = (sentence for sentence in self._sentences if _CLOSING.match(sentence.text))
         closing = [*headed, *(one.sentence for one in self._whole if one.timing.binding)]
@@ -82,21 +97,72 @@ class _ForceReader:
 
     def read(self) -> Force:
         days = (one.as_part_date() for one in self._parts if self._differs(one))
-        readings = [
-            Reading(
-                it, self._relations.get(it.text, ()), self._is_understood(it), self._is_closing(it)
-            )
-            for it in self._sentences
-        ]
-        unclear = (it.sentence.with_lead_in for it in readings if not it.is_understood)
+        asked = [self._question(*it) for it in self._with_findings()]
+        readings = [self._reading(*it) for it in zip(self._sentences, asked, strict=True)]
+        questions = {it.sentence: it for it in asked if it.is_open or it.titles}
+        unread = {act for it in asked if it.has_words_beside_titles for act in it.acts}
+        relations = (relation for group in self._relations.values() for relation in group)
         return Force(
             self._days.effective,
             self._expires,
             [part for part in days if part.part and (part.starts or part.ends)],
-            [relation for group in self._relations.values() for relation in group],
-            list(dict.fromkeys(unclear)),
+            # Unread words may prolong a pause, so its doubt must not end with the day that was read.
+            [replace(it, until=None) if it.citation.label in unread else it for it in relations],
+            list(questions.values()),
             readings,
         )
+
+    def _with_findings(self) -> Iterator[tuple[Sentence, Findings]]:
+        """Yield each sentence with the dates and relations that its words bear on.
+
+        Those are its own, those of the list that it leads in to, or those that it goes on about.
+        """
+        every = [relation for group in self._relations.values() for relation in group]
+        led: dict[str, list[ProposedRelation]] = defaultdict(list)
+        for relation in every:
+            led[relation.lead_in].append(relation)
+        items: dict[Sentence | None, list[Statement]] = defaultdict(list)
+        for statement in self._parts:
+            items[statement.sentence.lead_in].append(statement)
+        for _, group in groupby(self._sentences, lambda it: (it.annex, it.place.article)):
+            article = list(group)
+            made = [it for sentence in article for it in self._relations.get(sentence.text, ())]
+            # In an article that does nothing but end other acts, any sentence may limit that.
+            only_ends = _ending(made) == made and order_in(article[0].bare)[0] not in ("", "amends")
+            before: list[ProposedRelation] = []
+            for sentence in article:
+                words, own = sentence.bare, self._own_statements(sentence) or items[sentence]
+                if _SIGNATURE.match(words) or any(it in self._whole for it in own):
+                    only_ends = False
+                relations = self._relations.get(sentence.text) or led.get(sentence.text, [])
+                if own or relations or _TASK_OR_REASON.match(words):
+                    pass
+                elif only_ends:
+                    relations = made
+                elif refers_to_change(words):
+                    relations = [it for it in made or every if it.kind == kind_of(words[:40])]
+                elif not sentence.opens_paragraph or _BUT.match(words):
+                    relations = _ending(before)
+                before = relations
+                yield sentence, Findings(own, relations)
+
+    def _question(self, sentence: Sentence, findings: Findings) -> Question:
+        is_unclear = not self._is_clear_sentence(sentence)
+        if not any(findings):
+            return Question(sentence.with_lead_in, is_unclear)
+        words, titles = find_leftover(sentence, findings, self._context)
+        acts = list(dict.fromkeys(relation.citation.label for relation in findings.relations))
+        question = Question(sentence.with_lead_in, is_unclear, words, titles, acts=acts)
+        return question.with_titles(lambda _: ())
+
+    def _reading(self, sentence: Sentence, question: Question) -> Reading:
+        relations = self._relations.get(sentence.text, [])
+        # The acts and places in the title of an amending act are those that it amended.
+        unread = question.words + [it for it in question.beyond_titles if not is_amending_title(it)]
+        if any(map(PLACES.search, unread)):
+            relations = [replace(it, is_vague=bool(it.part)) for it in relations]
+        is_closing = self._is_closing(sentence)
+        return Reading(sentence, relations, not question.is_unclear, is_closing, " ".join(unread))
 
     def _is_closing(self, sentence: Sentence) -> bool:
         return (sentence.annex, sentence.place.article) in self._closing
@@ -125,18 +191,16 @@ class _ForceReader:
     def _differs(self, statement: Statement) -> bool:
         return statement.timing.has_end or statement.timing.starts != self._days.effective
 
-    def _is_understood(self, sentence: Sentence) -> bool:
-        own = [
-            one for one in self._statements[sentence] if one in self._whole or one in self._parts
-        ]
+    def _own_statements(self, sentence: Sentence) -> list[Statement]:
+        return [it for it in self._statements[sentence] if it in self._whole or it in self._parts]
+
+    def _is_clear_sentence(self, sentence: Sentence) -> bool:
+        """Say whether what was read makes sense, or the sentence is not about force at all."""
+        own = self._own_statements(sentence)
         if not all(map(self._is_clear, own)) or has_day_in_brackets(sentence, self._days):
             return False
         if relations := self._relations.get(sentence.text):
-            if any(it.is_vague or has_two_readings(it) for it in relations):
-                return False
-            return not misses_act(sentence, relations) and (
-                bool(own) or not misses_day(sentence, relations, self._days)
-            )
+            return not any(it.is_vague or has_two_readings(it) for it in relations)
         if kind := self._detail_of_relation(sentence):
             # An item that repeals must give a relation, unless its own items do.
             is_repeal = kind in ("annuls", "suspends") and not changes_wording(sentence.text)
@@ -145,23 +209,11 @@ class _ForceReader:
             return True  # its items are judged
         words = subject_first(prepare(sentence.bare))
         if own:
-            return self._has_exceptions(own, words) and not self._says_more(own, words)
+            return self._has_exceptions(own, words)
         closing = self._is_closing(sentence)
         if not self._statements[sentence] and has_stray_day(words, self._days, closing=closing):
             return False
         return not is_unread(sentence, words, closing=closing)
-
-    def _says_more(self, own: Sequence[Statement], words: str) -> bool:
-        """Say whether the words around a sentence's dates say something else about force."""
-        sentence, subject, timing = own[-1]
-        after = words[timing.end :]
-        if subject.kind == "part" and is_qualified(after):
-            return True
-        rest = " ".join([*(one.timing.subject for one in own), after])
-        is_all = len(own) == len(self._statements[sentence])
-        return is_unread(sentence._replace(lead_in=None), rest, closing=True) or (
-            is_all and has_stray_day(after, self._days, closing=True)
-        )
 
     def _is_clear(self, statement: Statement) -> bool:
         _, subject, timing = statement
@@ -204,6 +256,10 @@ class _ForceReader:
         return bool(_ANNEXED.search(sentence.text)) and any(
             relation.passage.startswith(sentence.text[:100]) for relation in listed
         )
+
+
+def _ending(relations: Sequence[ProposedRelation]) -> list[ProposedRelation]:
+    return [relation for relation in relations if relation.kind != "amends"]
 
 
 def _names_only_part(words: str) -> bool:

@@ -59,6 +59,7 @@ class Reading(NamedTuple):
     relations: Sequence[ProposedRelation]
     is_understood: bool
     is_closing: bool
+    leftover: str
 
 
 def guess_relations(
@@ -95,7 +96,8 @@ def _guesses_in(
             yield ProposedRelation(_kind(words), changed, _passage(sentence), SOME_PART)
         read = {relation.citation.number for relation in relations}
         for citation in (it for it in named if it.number not in read and not _stays(words, it)):
-            if not reading.is_understood or _is_unexplained(
+            is_left = words[citation.start : citation.end] in reading.leftover and words[-1] != "|"
+            if (is_left or not reading.is_understood) or _is_unexplained(
                 reading, citation, related, strict=is_about_force
             ):
                 yield _guess(sentence, words, citation)
@@ -103,7 +105,8 @@ def _guesses_in(
 
 def _stays(words: str, citation: Citation) -> bool:
     """Say whether words are no more than "X tiếp tục có hiệu lực"."""
-    return not citation.start and bool(_AFFIRMED.fullmatch(words[citation.end :].strip(" .")))
+    opens_clause = not words[: citation.start].rpartition("; ")[2]
+    return opens_clause and bool(_AFFIRMED.fullmatch(words[citation.end :].strip(" .")))
 
 
 def _may_change(reading: Reading) -> bool:

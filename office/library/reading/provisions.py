@@ -19,8 +19,9 @@ _VERBS = {
     r" (?:số )?(?:\d|[a-zđ]\b|[ivx]+\b)))"
     r"|(?:chấm dứt|dừng)(?: việc)?(?: hiệu lực| thi hành| thực hiện| áp dụng){1,2}",
 }
-_VERB = "|".join(_VERBS.values())
-_VERB_RUN = rf"(?P<verbs>(?:{_VERB})(?:(?:,| và| hoặc)? (?:{_VERB})){{0,4}})"
+VERB = "|".join(_VERBS.values())
+_VERB_RUN = rf"(?P<verbs>(?:{VERB})(?:(?:,| và| hoặc)? (?:{VERB})){{0,4}})"
+VERB_RUN = re.compile(_VERB_RUN, re.IGNORECASE)
 _AGREES = (
     r"(?:(?:nay|thống nhất|nhất trí|đồng ý|thông qua|phê duyệt|quyết định|đồng thời|về|việc),? )"
 )
@@ -34,7 +35,7 @@ _JOINED_VERB = re.compile(
     rf"(?:[,;]|và| này| đồng thời|^nghị quyết|^quyết định|\d{{4}}| ký) (?:sẽ )?{_VERB_RUN}", re.I
 )
 _FURTHER_VERB = re.compile(rf"(?P<joined>, | và |đồng thời )?{_VERB_RUN}", re.IGNORECASE)
-_PASSIVE = re.compile(
+PASSIVE = re.compile(
     r"(?<!đã )(?<!không )(?<!chưa )(?:(?:hết|không còn|chấm dứt) hiệu lực"
     r"|(?:bị|được) (?:bãi|hủy|huỷ) bỏ(?! bởi| tại| theo))"
     rf"|được {_VERB_RUN}(?= như sau| (?:bằng|bởi) {THIS_ACT})|ng[ưừ]ng hiệu lực"
@@ -55,7 +56,7 @@ _REFERENCE = re.compile(
     r"(?:(?<!kèm )(?<!hành )theo(?: quy định)?|với|thực hiện|bởi|bằng)(?: tại| của)? *$"
 )
 _BEFORE_SUSPENDED = re.compile(r"^(?: toàn bộ)?(?: (?:kể )?từ [^;]{1,80}?)? đối với")
-_HISTORY = re.compile(rf"(?:được|đã|bị) (?:{_VERB}|kéo dài)|bổ sung (?:bởi|tại)", re.IGNORECASE)
+_HISTORY = re.compile(rf"(?:được|đã|bị) (?:{VERB}|kéo dài)|bổ sung (?:bởi|tại)", re.IGNORECASE)
 _PART = (
     r"(?:điều|khoản|điểm|mục|chương|phần|tiết) (?:\d|[a-zđ]\d?\b|[ivx]+\b)|phụ lục|một phần"
     r"|(?:một số )?(?:nội dung|quy định|\d+ thủ tục)(?=[^;]{0,200} (?:tại|kèm theo) *$| tại)"
@@ -81,11 +82,11 @@ class Target(NamedTuple):
 def independent_clauses(sentence: str) -> Iterator[str]:
     """Part "A tiếp tục có hiệu lực; B hết hiệu lực", but not "A; B hết hiệu lực"."""
     start = 0
-    for semicolon in re.finditer("; ", sentence) if _PASSIVE.search(sentence) else ():
-        if not _PASSIVE.search(sentence[semicolon.end() :].partition(";")[0]):
+    for semicolon in re.finditer("; ", sentence) if PASSIVE.search(sentence) else ():
+        if not PASSIVE.search(sentence[semicolon.end() :].partition(";")[0]):
             continue  # asked first, since the clause before grows with each semicolon
         clause = sentence[start : semicolon.start()]
-        if order_in(clause)[0] or _KEPT.search(clause) or _PASSIVE.search(clause):
+        if order_in(clause)[0] or _KEPT.search(clause) or PASSIVE.search(clause):
             yield clause
             start = semicolon.end()
     yield sentence[start:]
@@ -98,15 +99,15 @@ def order_in(words: str) -> tuple[str, str]:
         verb = _JOINED_VERB.search(words, subject.start())
         if verb and _HISTORY.search(words, 0, verb.end()):
             verb = None
-    return (_kind(verb["verbs"]), words[verb.end() :]) if verb else ("", words)
+    return (kind_of(verb["verbs"]), words[verb.end() :]) if verb else ("", words)
 
 
 def passive_kind(sentence: str) -> str:
     """Return what becomes of a sentence's subject, as in "… hết hiệu lực"."""
-    match = _PASSIVE.search(sentence)
+    match = PASSIVE.search(sentence)
     if not match or _CONDITION.match(sentence) or _TIME_CLAUSE.search(sentence, 0, match.start()):
         return ""
-    return _kind(match["verbs"] or match[0])
+    return kind_of(match["verbs"] or match[0])
 
 
 def targets_in(sentence: str, listed: str) -> list[Target]:
@@ -118,12 +119,13 @@ def targets_in(sentence: str, listed: str) -> list[Target]:
     for previous, citation in pairwise(citations):
         target = _next(sentence, previous, citation, targets)
         rest = sentence[citation.end : citation.end + CONTEXT].partition(";")[0]
-        if target and not _KEPT.search(EXCEPTION.split(_PASSIVE.split(rest)[0])[0]):
+        if target and not _KEPT.search(EXCEPTION.split(PASSIVE.split(rest)[0])[0]):
             targets.append(target)
     return targets
 
 
-def _kind(verbs: str) -> str:
+def kind_of(verbs: str) -> str:
+    """Return the kind of relation that a run of verbs makes."""
     return next((kind for kind, verb in _VERBS.items() if re.search(verb, verbs.lower())), "annuls")
 
 
@@ -132,7 +134,7 @@ def _first(sentence: str, citation: Citation, listed: str) -> Target | None:
     if not kind:
         passive = passive_kind(sentence)
         if passive:
-            words = _PASSIVE.split(_BEFORE_SUBJECT.split(words)[-1])[-1].removeprefix(" đối với ")
+            words = PASSIVE.split(_BEFORE_SUBJECT.split(words)[-1])[-1].removeprefix(" đối với ")
         if not _ITEM.match(words.lstrip()) or (not passive and _KEPT.search(sentence)):
             return None
         kind = passive
@@ -164,7 +166,7 @@ def _next(
     item = _NEXT_ITEM.search(clause)
     if not clause.endswith((", ", " và ")):
         for verb in list(_FURTHER_VERB.finditer(clause))[-1:]:
-            kind, words = _kind(verb["verbs"]), clause[verb.end() :]
+            kind, words = kind_of(verb["verbs"]), clause[verb.end() :]
             if verb["joined"] and kind != "amends" and _ITEM.match(words.lstrip()):
                 return Target(kind, words, citation)
             if not item or (_PARTS.match(words) and item.start() > verb.end()):

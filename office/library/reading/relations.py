@@ -9,7 +9,7 @@ from msgspec import Struct
 from msgspec.structs import replace
 
 from office.documents.compare.clauses import Place
-from office.documents.compare.quotations import quoted_positions
+from office.documents.compare.quotations import blank_quotations, quoted_positions
 from office.library.reading.citations import Citation, find_citations
 from office.library.reading.dates import plausible
 from office.library.reading.issuers import PROVINCES, sole_issuer
@@ -22,6 +22,7 @@ from office.library.reading.provisions import (
     targets_in,
 )
 from office.library.reading.sentences import blank_asides, split_sentences
+from office.library.reading.timings import LENGTH, end_of, last_day
 from office.library.sections import Section
 from office.record.resolutions.text.effective_dates import date_at
 from office.record.resolutions.text.pieces import mark_in
@@ -54,7 +55,7 @@ _FROM = re.compile(
     r"|(?<!\w )\bTừ|lực(?: thi hành)? vào|hết hiệu lực(?: thi hành)?) (?=ngày|\d)"
 )
 _SUSPENDED_FROM = re.compile(r"\b[Tt]ừ (?=ngày|\d)")
-_UNTIL = re.compile(r"\bđến (?:hết )?(?=ngày|\d)")
+_UNTIL = re.compile(r"\bđến (?:hết (?=năm|tháng)|(?:hết )?(?=ngày|\d))")
 
 
 class ProposedRelation(Struct, frozen=True):
@@ -69,9 +70,13 @@ class ProposedRelation(Struct, frozen=True):
     until: date | None = None  # the last day of a suspension
     is_vague: bool = False  # its words may name more places, or fewer, than were read
     origins: list[tuple[Place, Place]] = []  # each acting provision, and the one that it changes
+    part_length: int = 0  # how many letters before its citation may name the part
+    lead_in: str = ""  # of the list in which it is an item
 
 
-def relations_by_sentence(sections: Sequence[Section]) -> dict[str, list[ProposedRelation]]:
+def relations_by_sentence(
+    sections: Sequence[Section], effective: date | None
+) -> dict[str, list[ProposedRelation]]:
     """Return what each sentence does to other acts. Bases and quoted wordings are not read."""
     found: dict[str, list[ProposedRelation]] = {}
     annexed = ""  # the sentence that leaves its list of acts to an annex
@@ -81,7 +86,7 @@ def relations_by_sentence(sections: Sequence[Section]) -> dict[str, list[Propose
         if annexed or not is_annex:
             reader = _SectionReader(annexed if is_annex else "")
             for sentence, relation in reader.read(section.paragraphs):
-                found.setdefault(sentence, []).append(relation)
+                found.setdefault(sentence, []).append(_with_last_day(relation, effective))
             annexed = annexed or reader.annexed
     return found
 
@@ -118,7 +123,7 @@ class _SectionReader:
         if not (has_verb or self._listed or self._subject):
             return
         targets = targets_in(bare, self._listed)
-        lead_in = "" if has_verb else self._lead_in[:LONGEST_PART]
+        lead_in = "" if has_verb else self._lead_in
         proposed = (_relation(target, sentence, bare, lead_in) for target in targets)
         for relation in accumulate(proposed, _with_shared_part):
             yield relation
@@ -160,22 +165,37 @@ def _relation(target: Target, sentence: str, bare: str, lead_in: str) -> Propose
         if not part and _PARTLY.search(lead_in) and "toàn bộ" not in words.lower():
             part = "một phần"
     # The day on which this act takes effect is the default, and an exception has its own day.
-    timing = _OWN_DAY.sub("", f"{lead_in} {EXCEPTION.split(bare)[0]}")
+    timing = _OWN_DAY.sub("", f"{lead_in[:LONGEST_PART]} {EXCEPTION.split(bare)[0]}")
     passage = sentence if citation.end < LONGEST_PASSAGE else f"… {sentence[start:]}"
-    above = f"{lead_in} {bare[: citation.start]}".partition("/")[0]  # before the first number
+    above = f"{lead_in[:LONGEST_PART]} {bare[: citation.start]}".partition("/")[
+        0
+    ]  # before the first number
     return ProposedRelation(
         kind,
         replace(citation, issuer=citation.issuer or sole_issuer(above)),
-        f"{lead_in} {passage[:LONGEST_PASSAGE]}".strip(),
+        f"{lead_in[:LONGEST_PART]} {passage[:LONGEST_PASSAGE]}".strip(),
         part,
         places_in(words) if part else [],
         None
         if kind == "amends"
         else _day_after(_SUSPENDED_FROM if kind == "suspends" else _FROM, timing),
-        _day_after(_UNTIL, timing) if kind == "suspends" else None,
-        has_unread_places(words.rpartition(": ")[2], repealed=kind != "amends")
+        is_vague=has_unread_places(words.rpartition(": ")[2], repealed=kind != "amends")
         or bool(kind != "amends" and DIVISIONS.search(words) and _exception(bare[citation.end :])),
+        part_length=len(target.words),
+        lead_in=lead_in,
     )
+
+
+def _with_last_day(relation: ProposedRelation, effective: date | None) -> ProposedRelation:
+    """Give a suspension the end that its passage names, as a day or as a length of time."""
+    if relation.kind != "suspends":
+        return relation
+    words, first = EXCEPTION.split(blank_quotations(relation.passage))[0], relation.day or effective
+    ends = [last_day(words[until.end() :]) for until in _UNTIL.finditer(words)]
+    if first and not ends:
+        ends = [end_of(length, first) for length in LENGTH.finditer(words)]
+    last = ends[-1] if ends else None
+    return replace(relation, until=last) if last and last >= (first or last) else relation
 
 
 def guessed_repeal(sentence: str, words: str, citation: Citation) -> ProposedRelation:

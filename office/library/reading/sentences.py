@@ -34,6 +34,7 @@ class Sentence(NamedTuple):
     place: Place
     annex: int
     lead_in: "Sentence | None" = None  # of the list in which it is an item
+    opens_paragraph: bool = True
 
     @property
     def with_lead_in(self) -> str:
@@ -73,8 +74,8 @@ def _sentences_of(section: Section) -> Iterator[Sentence]:
         if lead_in and 0 < level <= lead_in.place.level:
             lead_in = None
         above = lead_in if _ITEM.match(paragraph) else None
-        for text in filter(None, split_sentences(paragraph)):
-            sentence = Sentence(text, blank_asides(text), place, section.annex, above)
+        for at, text in enumerate(filter(None, split_sentences(paragraph))):
+            sentence = Sentence(text, blank_asides(text), place, section.annex, above, not at)
             yield sentence
             above = None
             if text.endswith(":") and (not lead_in or "hiệu lực" in text):

@@ -7,18 +7,22 @@ _DIGITS |= {"tư": 4, "năm": 5, "lăm": 5, "sáu": 6, "bảy": 7, "bẩy": 7, "
 _DIGITS |= {"chạp": 12, "linh": 0, "lẻ": 0}
 _POWERS = {"mười": 10, "mươi": 10, "trăm": 100, "nghìn": 1000, "ngàn": 1000}
 _WORD = rf"(?:{'|'.join([*_DIGITS, *_POWERS])})\b"
-_NUMBER = rf"(\d+|{_WORD}(?: {_WORD}){{0,8}})"
+NUMBER = rf"(?:\d+|{_WORD}(?: {_WORD}){{0,8}})"
+_NUMBER = f"({NUMBER})"
 _DAY = re.compile(rf"ngày (?:m[ồù]ng )?{_NUMBER},? tháng {_NUMBER},? năm {_NUMBER}", re.IGNORECASE)
 _DELAY = re.compile(rf"sau {_NUMBER}(?= (?:\(_*\) )?(?:ngày|tháng|năm))", re.IGNORECASE)
 
 
 def with_digits(text: str) -> str:
     """Rewrite "ngày một tháng tư năm …" and "sau ba mươi ngày"."""
-    text = _DAY.sub(lambda day: "ngày {} tháng {} năm {}".format(*map(_value, day.groups())), text)
-    return _DELAY.sub(lambda delay: f"sau {_value(delay[1])}", text)
+    text = _DAY.sub(
+        lambda day: "ngày {} tháng {} năm {}".format(*map(value_of, day.groups())), text
+    )
+    return _DELAY.sub(lambda delay: f"sau {value_of(delay[1])}", text)
 
 
-def _value(words: str) -> str:
+def value_of(words: str) -> str:
+    """Return the digits of a `NUMBER`."""
     if words.isdecimal():
         return words
     total = 0

@@ -7,14 +7,19 @@ from datetime import date, timedelta
 from typing import NamedTuple
 
 from office.library.reading.dates import THIS_ACT, plausible
-from office.library.reading.spelled import with_digits
+from office.library.reading.spelled import NUMBER, value_of, with_digits
 from office.record.resolutions.text.application import period_in
 from office.record.resolutions.text.effective_dates import date_at
 
 OWN_START = "~"  # stands for "ngày Nghị quyết này có hiệu lực"
-_OWN_START = re.compile(
+OWN_START_WORDS = (
     rf"(?:ngày|khi|thời điểm) (?:(?:{THIS_ACT}|nghị quyết|quy (?:định|chế) này) (?:bắt đầu )?"
-    rf"có hiệu lực(?: thi hành| pháp luật)?|có hiệu lực(?: thi hành)? của {THIS_ACT})",
+    rf"có hiệu lực(?: thi hành| pháp luật)?|có hiệu lực(?: thi hành)? của {THIS_ACT})"
+)
+_OWN_START = re.compile(OWN_START_WORDS, re.IGNORECASE)
+LENGTH = re.compile(
+    r"(?:\b(?:trong(?: thời (?:hạn|gian)| vòng)?|(?:với )?thời (?:hạn|gian)(?: là)?|là)|:) "
+    rf"(?P<count>(?!\d{{4}}){NUMBER})(?: \([\w ]+\))? (?P<unit>ngày|tháng|năm)\b(?! \d| làm việc)",
     re.IGNORECASE,
 )
 _FILLED_BLANK = re.compile(r"(ngày|tháng) [.…]*(\d+)[.…]* ")  # keeps its dots when filled by hand
@@ -133,7 +138,7 @@ def _timing(sentence: str, verb: re.Match[str], start: int, days: Days) -> Timin
         last = first - date.resolution if first and "vào" not in since[0] else first
         return Timing(subject, said, None, last, False, True, exact, position)
     if until := _UNTIL.match(sentence, position):
-        last = _last_day(sentence[until.end() :])
+        last = last_day(sentence[until.end() :])
         clear = exact and last is not None and (not first or first <= last)
         end = _after_time(sentence, until.end())
         return Timing(subject, said, first, last, bool(since), True, clear, end)
@@ -166,7 +171,16 @@ def _later(day: date, count: int, unit: str) -> date:
     return date(year, month + 1, min(day.day, monthrange(year, month + 1)[1]))
 
 
-def _last_day(words: str) -> date | None:
+def end_of(length: re.Match[str], first: date) -> date | None:
+    """Return the last day of a `LENGTH` of time that begins on `first`."""
+    count = int(value_of(length["count"]))
+    if not (0 < count < 1000 and plausible(first)):
+        return None
+    return plausible(_later(first, count, length["unit"].lower()) - date.resolution)
+
+
+def last_day(words: str) -> date | None:
+    """Return the last day of the day, month or year that the words begin with."""
     if period := _LAST_OF.match(words):
         year, month = int(period[2]), int(period[1] or 12)
         return date(year, month, monthrange(year, month)[1])

@@ -1,9 +1,8 @@
 """Tells whether a sentence says something about force that no date or relation has taken up."""
 
 import re
-from collections.abc import Sequence
 
-from office.library.reading.citations import Citation, find_citations
+from office.library.reading.citations import find_citations
 from office.library.reading.dates import THIS_ACT
 from office.library.reading.places import PLACES
 from office.library.reading.provisions import order_in
@@ -82,7 +81,12 @@ _SCHEME_ENDS = re.compile(
     rf"(?:(?:tháng|năm),? (?:kể |tính )?từ {OWN_START}|đến [^;]{{0,30}}20\d\d)",
     re.IGNORECASE,
 )
-_QUALIFIED = re.compile(r"\b(?:trừ|nếu|khi|đối với|với điều kiện)\b", re.IGNORECASE)
+_CHANGE = re.compile(
+    r"^(?:việc|thời (?:gian|hạn|điểm)|phạm vi|địa bàn|đối tượng|quy định|(?:các )?nội dung)"
+    r"(?: về)?(?: việc)?"
+    r" (?:bãi bỏ|h(?:ủy|uỷ) bỏ|thay thế|tạm (?:dừng|ng[ưừ]ng)|ngưng|đình chỉ|sửa đổi)",
+    re.IGNORECASE,
+)
 # These describe an act or a paper, and do nothing to it.
 _DESCRIPTION = re.compile(
     r"(?:đã|đang|chưa|không)(?: được| bị)? (?:(?:có|hết) hiệu lực|bãi bỏ|thay thế|kéo dài)"
@@ -98,18 +102,6 @@ _NAMES_ACT = re.compile(
 _UNIDENTIFIED = re.compile(
     rf"(?:^|[,;:] | và )(?:các )?(?:{_ACT} (?:số:? )?\d|số \d+\b|\d+/\d{{4}}\b"
     rf"|(?-i:Nghị quyết|Quyết định) (?:về|ngày|của|quy định)\b)",
-    re.IGNORECASE,
-)
-# After these words, a citation belongs to the title or history of the act before it.
-_IN_TITLE = re.compile(
-    r"sửa đổi|bổ sung|điều chỉnh|kéo dài|hướng dẫn|chi tiết|(?:việc|về) (?:bãi bỏ|thay thế)"
-    rf"|(?:{_USE}|(?<!kèm )theo|bởi|với)(?: [^,;]{{0,60}})? $",
-    re.IGNORECASE,
-)
-_KEPT = re.compile(r"[^;]{0,400}(?:giữ nguyên|(?:vẫn|tiếp tục) (?:được )?(?:áp dụng|thực hiện))")
-_WHEN = re.compile(
-    r"(?:\bkể từ|^từ|(?:hiệu lực|bãi bỏ)(?: thi hành)?(?: từ| vào|(?= sau | khi )))"
-    r" |\btừ (?=năm học|khi )",
     re.IGNORECASE,
 )
 
@@ -138,6 +130,11 @@ def is_unread(sentence: Sentence, words: str, *, closing: bool) -> bool:
     return closing or bool(own_places) or _is_about_act(words)
 
 
+def refers_to_change(words: str) -> bool:
+    """Say whether words speak of a repeal or a pause that another sentence orders."""
+    return bool(_CHANGE.search(words)) and not _HARMLESS.search(words)
+
+
 def has_stray_day(words: str, days: Days, *, closing: bool) -> bool:
     """Say whether words that gave no date still set a coming day for a part, with whatever verb."""
     if not (closing or _OWN_PART.match(words)) or _HARMLESS.search(words):
@@ -152,11 +149,6 @@ def has_day_in_brackets(sentence: Sentence, days: Days) -> bool:
     asides = _DATING_ASIDE.finditer(sentence.text)
     texts = (prepare(it[0]) for it in asides if sentence.bare.startswith("(_", it.start()))
     return any(_is_coming(text, time, days) for text in texts for time in _TIME.finditer(text))
-
-
-def is_qualified(rest: str) -> bool:
-    """Say whether the words after a part's date make an exception or a condition."""
-    return bool(_QUALIFIED.search(rest))
 
 
 def _is_coming(words: str, time: re.Match[str], days: Days) -> bool:
@@ -185,50 +177,6 @@ def _is_about_act(words: str) -> bool:
     )
 
 
-def misses_act(sentence: Sentence, relations: Sequence[ProposedRelation]) -> bool:
-    """Say whether a sentence lists an act beside those for which it gave relations."""
-    if all(relation.kind == "amends" for relation in relations) or sentence.text[-1] == "|":
-        return False
-    text = sentence.bare
-    read = {_name(relation.citation) for relation in relations}
-    position = listed = 0
-    for citation in [*find_citations(text), Citation(len(text), len(text), "")]:
-        clause = text[listed : citation.start].rpartition(";")[2]
-        between = text[position : citation.start]
-        items = between if position else order_in(between)[1].rpartition(": ")[2].lstrip()
-        if _UNIDENTIFIED.search(items) and not (listed and _IN_TITLE.search(clause)):
-            return True
-        position = citation.end
-        if _name(citation) in read:
-            listed = citation.end
-        elif citation.number and not (_IN_TITLE.search(clause) or _KEPT.match(text, position)):
-            return True
-    return False
-
-
 def has_two_readings(relation: ProposedRelation) -> bool:
     """Say whether a part, as in "Điều 2, Phụ lục I", may be one provision or a list of two."""
     return bool(re.search(r"Điều \w+, Phụ lục", relation.part, re.IGNORECASE))
-
-
-def _name(citation: Citation) -> str:
-    return citation.number or citation.name
-
-
-def misses_day(sentence: Sentence, relations: Sequence[ProposedRelation], days: Days) -> bool:
-    """Say whether a sentence ends another act at a time that its relations do not have."""
-    known = {days.effective, *(relation.day for relation in relations)}
-    lead_in = sentence.lead_in.bare if sentence.lead_in else ""
-    text = prepare(f"{lead_in} {sentence.bare}".strip())
-    starts = (time for time in _TIME.finditer(text) if time["start"])
-    coming = (text[time.end("start") + 1 :] for time in starts if _is_coming(text, time, days))
-    if any(first_day(words, days)[0] not in known - {None} for words in coming):
-        return True
-    if all(relation.kind == "amends" for relation in relations):
-        return False
-    for when in _WHEN.finditer(text):
-        words = text[when.end() :]
-        day, exact = first_day(words, days)
-        if not words.startswith(OWN_START) and not (exact and day in known):
-            return True
-    return False

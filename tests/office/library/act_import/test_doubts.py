@@ -7,8 +7,8 @@ import pytest
 from office.library.act_import.queue_views import PATH
 from office.library.acts import load_acts
 from office.library.doubts import load_unclear
-from office.record.life.tables import entered
-from tests.office.library.act_import.samples import choose, resolution
+from office.record.life.tables import entered, links
+from tests.office.library.act_import.samples import REPEAL, choose, resolution
 from tests.office.library.act_import.test_views import decide, imported
 from tests.office.supervision.life.test_library import Workshop, press
 
@@ -51,3 +51,38 @@ def test_a_doubt_in_a_checked_acts_new_text_needs_another_confirmation(backoffic
         press(Workshop(backoffice), "n1", "check")
     assert status(backoffice) == "in_force"
     assert SENTENCE not in backoffice.clerk.open(PATH).text
+
+
+def repealing(words):
+    return resolution(12, f"{REPEAL.removesuffix('.')} {words}.")
+
+
+@pytest.mark.both_databases
+def test_a_limited_repeal_is_not_confirmed_in_bulk(backoffice):
+    files = {"a.txt": resolution(11), "b.txt": repealing("trên địa bàn xã Vinh Phong")}
+    page = imported(backoffice, files)
+    assert page.count("“trên địa bàn xã Vinh Phong”") == 2  # beside the act and the relation
+    press(Workshop(backoffice), "n1", "check")
+    backoffice.clerk.open(PATH)
+    answer = decide(backoffice, act="confirm", acts=["2"], shown=["2"], relations=["1"])
+    assert "Quan hệ này đọc từ một câu chưa rõ" in answer.text
+    assert status(backoffice) == "uncertain"
+
+    decide(backoffice, act="confirm", relations=["1"], answered=["1"])
+    assert status(backoffice) == "annulled"
+
+
+@pytest.mark.both_databases
+def test_a_title_is_compared_when_its_act_arrives(backoffice):
+    imported(backoffice, {"a.txt": repealing("về chính sách hỗ trợ")})
+    assert backoffice.rows(entered, "doubts") == [("force_unclear",)]
+    imported(backoffice, {"b.txt": resolution(11)})
+    assert backoffice.rows(entered, "doubts") == [("",), ("",)]
+
+
+def test_a_confirmed_repeal_is_proposed_again_if_the_real_title_is_shorter(backoffice):
+    imported(backoffice, {"a.txt": repealing("về chính sách hỗ trợ hộ nghèo của tỉnh")})
+    decide(backoffice, act="confirm", relations=["1"])
+    assert backoffice.rows(links, "state") == [("confirmed",)]
+    assert "“hộ nghèo”" in imported(backoffice, {"b.txt": resolution(11)})
+    assert backoffice.rows(links, "state") == [("proposed",)]

@@ -20,18 +20,32 @@ def text_files(path):
     return [row for row in rows if row["file"].endswith(".md")]
 
 
-def test_resolutions():
-    found = set()
+def read_resolutions():
     for row in text_files(DATA / "resolutions" / "index.csv"):
         text = (DATA / "resolutions" / row["file"]).read_text(encoding="utf-8")
-        act = read_act(paragraphs_of(text), row["path"])
+        yield row, read_act(paragraphs_of(text), row["path"])
+
+
+def test_resolutions():
+    found = set()
+    for row, act in read_resolutions():
         articles = [int(s.article) for s in act.sections if s.article and not s.annex]
         assert act.number == row["number"]
-        assert act.doubts == (["no_day"] if row["file"] == "2017-087.md" else [])
+        others = [code for code in act.doubts if code != "force_unclear"]
+        assert others == (["no_day"] if row["file"] == "2017-087.md" else [])
         assert articles == list(range(1, max(2, *articles) + 1)), row["file"]
         found |= {(row["file"], r.kind, r.citation.number) for r in act.relations}
     labels = text_files(ROOT / "bench" / "data" / "library_relations.csv")
     assert found == {tuple(row.values()) for row in labels}
+
+
+def test_under_a_fifth_of_the_resolutions_are_in_doubt():
+    acts = {row["file"].removesuffix(".md"): act for row, act in read_resolutions()}
+    assert [name for name, act in acts.items() if act.unclear] == [
+        *(f"2017-{number}n" for number in ("014", "020", "027", "061", "064", "069")),
+        *("2025-hanoi-57", "2025-hanoi-59"),
+    ]
+    assert sum(bool(act.doubts) for act in acts.values()) < len(acts) / 5
 
 
 @pytest.mark.slow
@@ -39,12 +53,14 @@ def test_laws():
     # The data set has left these inside the text of the article before them.
     unlisted = {"Luật Trồng trọt": ["64"], "Hiến pháp": ["115", "116"]}
     incomplete = ("Luật Trọng tài thương mại", "Luật Trồng trọt")  # no heading of Điều 68 and 45
+    doubted = {"Luật Tố tụng hành chính": 4, "Luật Giáo dục": 1}  # they make exceptions
+    # These change points of another law's annex.
+    doubted |= {"Luật Bảo vệ môi trường": 3, "Luật Du lịch": 2, "Luật Điện ảnh": 1}
     for law in json.loads(lzma.decompress((DATA / "alqac" / "law.json.xz").read_bytes())):
         articles = (f"Điều {article['id']}. {article['text']}" for article in law["articles"])
         act = read_act(paragraphs_of("\n".join([law["id"], *articles])), "law.txt")
         numbers = [article["id"] for article in law["articles"]] + unlisted.get(law["id"], [])
-        # One dates rules by their subject, and the other changes points of another law's annex.
-        unclear = {"Luật Tố tụng hành chính": 3, "Luật Bảo vệ môi trường": 2}.get(law["id"], 0)
+        unclear = doubted.get(law["id"], 0)
         assert (act.title, len(act.unclear)) == (law["id"], unclear)
         skips = ["article_skips"] if act.title in incomplete else []
         assert act.doubts == (["force_unclear"] if unclear else skips)

@@ -17,7 +17,7 @@ Quy định mức hỗ trợ
 HỘI ĐỒNG NHÂN DÂN TỈNH AN HÒA"""
 BASES = "Căn cứ Luật Ngân sách nhà nước;\nQUYẾT NGHỊ:"
 TITLES = ("Phạm vi", "Mức hỗ trợ", "Bãi bỏ Nghị quyết số 03/2015/NQ-HĐND")
-ARTICLES = "\n".join(f"Điều {n}. {title}\nLời văn." for n, title in enumerate(TITLES, 1))
+ARTICLES = "\n".join(f"Điều {n}. {title}\nGiao xã làm." for n, title in enumerate(TITLES, 1))
 END = """Nghị quyết này đã được Hội đồng nhân dân tỉnh An Hòa thông qua ngày 10 tháng 7 năm 2020 \
 và có hiệu lực từ ngày 20/7/2020./.
 CHỦ TỊCH"""

@@ -1,0 +1,38 @@
+"""What a clerk is asked about a sentence on force."""
+
+from collections.abc import Callable, Sequence
+
+from msgspec import Struct
+from msgspec.structs import replace
+
+from office.library.reading.citations import Citation
+from office.library.reading.cited_titles import CitedTitle, opens_like_title
+
+
+class Question(Struct, frozen=True, omit_defaults=True):
+    """A sentence that was not understood, or whose titles the library may yet contradict."""
+
+    sentence: str
+    is_unclear: bool = False  # whatever its words: a day may be impossible, or given twice
+    words: list[str] = []  # that the grammar does not account for
+    titles: list[CitedTitle] = []
+    beyond_titles: list[str] = []
+    acts: list[str] = []  # the numbers of those that it may change, or the names of laws
+
+    @property
+    def leftover(self) -> list[str]:
+        return [*self.beyond_titles, *self.words]
+
+    @property
+    def has_words_beside_titles(self) -> bool:
+        """Whether something is left over that the library's titles are unlikely to explain."""
+        return bool(self.words) or not all(map(opens_like_title, self.beyond_titles))
+
+    @property
+    def is_open(self) -> bool:
+        return self.is_unclear or bool(self.leftover)
+
+    def with_titles(self, known: Callable[[Citation], Sequence[str]]) -> "Question":
+        """Compare its titles with those that are `known` of the cited acts."""
+        beyond = [run for title in self.titles for run in title.leftover(known(title.citation))]
+        return replace(self, beyond_titles=beyond)
