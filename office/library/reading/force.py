@@ -106,7 +106,7 @@ class _ForceReader:
             self._days.effective,
             self._expires,
             [part for part in days if part.part and (part.starts or part.ends)],
-            # Unread words may prolong a pause, so its doubt must not end with the day that was read.
+            # Unread words may prolong a pause, so its doubt must not end on the day that was read.
             [replace(it, until=None) if it.citation.label in unread else it for it in relations],
             list(questions.values()),
             readings,

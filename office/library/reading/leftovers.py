@@ -85,7 +85,8 @@ _PLACE = _compile(
 )
 _AFTER_ARTICLE = _compile(r"(?:điều|mục) \w+,? (?:của |thuộc )?$")  # "Điều 3 Chương II"
 _SOME = _compile(
-    r"một phần(?= (?:của )?(?:các |\d+ )?(?:nghị|quyết|văn|luật))|một số(?: (?:điều|khoản|điểm|nội dung|quy định)\b,?)*"
+    r"một phần(?= (?:của )?(?:các |\d+ )?(?:nghị|quyết|văn|luật))"
+    r"|một số(?: (?:điều|khoản|điểm|nội dung|quy định)\b,?)*"
 )
 _ATTACHED = _compile(
     r"\b(?:bản )?(?P<title>quy (?:định|chế)\b(?! tại)(?:(?!điều \d|quy định kèm)[^;“])*?)"
@@ -98,8 +99,8 @@ _OWN_SUBJECT = _compile(
 )
 _REWORDING = _compile(
     r"\b(?:(?:vào )?(?:sau|trước) (?:điều|khoản|điểm) \w+(?: điều \w+)?|(?:một số )?(?:cụm )?từ"
-    r"|thay(?: thế)?|(?:bãi )?bỏ|(?:tiết|mục) \d[\d.]*\b|thành|bằng|vào(?: cuối)?|trước|tên|điều|khoản|điểm"
-    r"|biểu mẫu|phụ lục)\b"
+    r"|thay(?: thế)?|(?:bãi )?bỏ|(?:tiết|mục) \d[\d.]*\b|thành|bằng|vào(?: cuối)?|trước|tên"
+    r"|điều|khoản|điểm|biểu mẫu|phụ lục)\b"
 )
 _HISTORY = _compile(
     r"(?:đã )?được sửa đổi(?:, bổ sung)?(?: một số điều)? (?:theo|bởi|tại) (?:các )?"
