@@ -86,11 +86,12 @@ def _is_as_read(connection: Connection, id: int) -> bool:
     """Say whether a relation came from the reader, and people have at most decided on it."""
     if not connection.scalar(select(_WAS_READ).select_from(links).where(links.c.id == id)):
         return False
-    edits = (it for it in history(connection, links, id) if it.before and it.after)
+    edits = ((it.before, it.after) for it in history(connection, links, id))
     return not any(
-        it.after[name] != it.before.get(name)
-        for it in edits
-        for name in it.after.keys() - {"state", "target", "origins"}
+        after[name] != before.get(name)
+        for before, after in edits
+        if before and after
+        for name in after.keys() - {"state", "target", "origins"}
     )
 
 

@@ -16,7 +16,7 @@ from office.library.reading.cited_titles import CitedTitle
 from office.library.reading.dates import THIS_ACT
 from office.library.reading.issuers import PROVINCES
 from office.library.reading.part_dates import Statement
-from office.library.reading.parts import spell_out
+from office.library.reading.parts import Subject, spell_out
 from office.library.reading.places import DIVISIONS, PLACES, places_in
 from office.library.reading.relations import ProposedRelation
 from office.library.reading.sentences import Sentence
@@ -58,9 +58,9 @@ _POINT = (
     r"|(?:(?:tháng \d\d?|quý [IV\d]+)(?:,? năm | ?/ ?)|năm (?:ngân sách )?)\d{4})"
 )
 _TIME = _compile(
-    r"\b(?:(?:kể|bắt đầu|tính|ngay) )*"
+    r"\b(?:(?:kể|bắt đầu|tính|ngay) ){0,4}"
     r"(?:(?P<until>(?:cho |kéo dài )?(?:đến|tới)(?: hết)? |(?<=\d )[-–] )|(?:từ|vào):? |cùng )?"
-    rf"(?P<day>(?:sau {NUMBER}(?: \([\w ]+\))? (?:ngày|tháng|năm),?(?: kể| tính)? từ )?"
+    rf"(?P<day>(?:sau {NUMBER}(?: \({NUMBER}\))? (?:ngày|tháng|năm),?(?: kể| tính)? từ )?"
     rf"(?:sau )?{_POINT})(?: trở đi)?"
 )
 _ISSUE = _compile(  # what a citation says of the act before its title
@@ -74,7 +74,7 @@ _ENACTED = _compile(
 _ACTS = r"(?:nghị quyết|quyết định|văn bản(?: quy phạm pháp luật)?|(?:bộ )?luật)"
 _ANNEX = r"(?:phụ lục|phụ biểu|danh mục|danh sách)"
 _LISTING = _compile(
-    rf"\b(?:đối với )?(?:các |\d+ (?:\([\w ]+\) )?)?{_ACTS}(?: này)?"
+    rf"\b(?:đối với )?(?:các |\d+ (?:\({NUMBER}\) )?)?{_ACTS}(?: này)?"
     rf"|(?:có |theo |nêu tại )?{_ANNEX}(?: chi tiết)? (?:ban hành )?(?:kèm theo|đính kèm)"
     rf"|^{_ANNEX}$"
 )
@@ -95,12 +95,12 @@ _ATTACHED = _compile(
 _TOPIC = _compile(r"(?:các )?(?:quy định|nội dung|mức|chính sách|chế độ|(?:biểu )?mẫu) ")
 _OWN_SUBJECT = _compile(
     r"\b(?:riêng )?(?:mức|chính sách|chế độ)(?: thu| chi| phí| giá| hỗ trợ)?(?= (?:quy định )?tại )"
-    r"|(?:quy định|nội dung|điều|khoản) (?:khác|còn lại)|(?<=hiện )thí điểm|(?<=dụng )thí điểm"
+    r"|(?:quy định|nội dung|điều|khoản) (?:khác|còn lại)"
 )
 _REWORDING = _compile(
     r"\b(?:(?:vào )?(?:sau|trước) (?:điều|khoản|điểm) \w+(?: điều \w+)?|(?:một số )?(?:cụm )?từ"
     r"|thay(?: thế)?|(?:bãi )?bỏ|(?:tiết|mục) \d[\d.]*\b|thành|bằng|vào(?: cuối)?|trước|tên"
-    r"|điều|khoản|điểm|biểu mẫu|phụ lục)\b"
+    r"|(?:điều|khoản|điểm|biểu mẫu|phụ lục)(?! (?-i:[IVX\d])| kiện))\b"
 )
 _HISTORY = _compile(
     r"(?:đã )?được sửa đổi(?:, bổ sung)?(?: một số điều)? (?:theo|bởi|tại) (?:các )?"
@@ -199,6 +199,8 @@ class _Parser:
             words = prepare(re.sub(r"\([\w ]+\) ", "", time["day"]))
             if time["until"]:
                 return last_day(words) in ends - {None}
+            if time[0] == time["day"] and words.lower().startswith(("tháng", "quý", "năm")):
+                return False  # "trong năm 2025" is no first day
             if words == timings.OWN_START and any(not it.day for it in self._relations):
                 return True
             return first_day(words, days)[0] in starts - {None}
@@ -228,7 +230,8 @@ class _Parser:
         return list(filter(is_read, pattern.finditer(self._text)))
 
     def _places(self) -> list[re.Match[str]]:
-        parts = [*self._relations, *(statement.subject for statement in self._statements)]
+        parts: list[ProposedRelation | Subject] = [*self._relations]
+        parts += [statement.subject for statement in self._statements]
         read = {place for part in parts for place in part.places}
         names = " ".join(part.part for part in parts).lower()
 
@@ -238,8 +241,12 @@ class _Parser:
                 return bool(self._statements) or match[0].lower() in names
             if places := places_in(spell_out(match["place"], self._sentence.place)):
                 return set(places) <= read or match["place"].lower() in names
+            if match["place"].lower() in names:
+                return True
+            if read and "phụ lục" in match["place"].lower():  # it numbers its articles anew
+                return False
             is_address = read and _AFTER_ARTICLE.search(self._text, 0, match.start())
-            return bool(match["place"].lower() in names or self._kinds == {"amends"} or is_address)
+            return bool(is_address) or self._kinds == {"amends"}
 
         return list(filter(is_read, _PLACE.finditer(self._text)))
 

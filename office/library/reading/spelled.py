@@ -7,7 +7,7 @@ _DIGITS |= {"tư": 4, "năm": 5, "lăm": 5, "sáu": 6, "bảy": 7, "bẩy": 7, "
 _DIGITS |= {"chạp": 12, "linh": 0, "lẻ": 0}
 _POWERS = {"mười": 10, "mươi": 10, "trăm": 100, "nghìn": 1000, "ngàn": 1000}
 _WORD = rf"(?:{'|'.join([*_DIGITS, *_POWERS])})\b"
-NUMBER = rf"(?:\d+|{_WORD}(?: {_WORD}){{0,8}})"
+NUMBER = rf"(?:\d{{1,9}}|{_WORD}(?: {_WORD}){{0,8}})"
 _NUMBER = f"({NUMBER})"
 _DAY = re.compile(rf"ngày (?:m[ồù]ng )?{_NUMBER},? tháng {_NUMBER},? năm {_NUMBER}", re.IGNORECASE)
 _DELAY = re.compile(rf"sau {_NUMBER}(?= (?:\(_*\) )?(?:ngày|tháng|năm))", re.IGNORECASE)

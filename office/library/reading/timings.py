@@ -19,7 +19,8 @@ OWN_START_WORDS = (
 _OWN_START = re.compile(OWN_START_WORDS, re.IGNORECASE)
 LENGTH = re.compile(
     r"(?:\b(?:trong(?: thời (?:hạn|gian)| vòng)?|(?:với )?thời (?:hạn|gian)(?: là)?|là)|:) "
-    rf"(?P<count>(?!\d{{4}}){NUMBER})(?: \([\w ]+\))? (?P<unit>ngày|tháng|năm)\b(?! \d| làm việc)",
+    rf"(?P<count>(?!\d{{4}}){NUMBER})(?: \({NUMBER}\))?"
+    r" (?P<unit>ngày|tháng|năm)\b(?! \d| làm việc)",
     re.IGNORECASE,
 )
 _FILLED_BLANK = re.compile(r"(ngày|tháng) [.…]*(\d+)[.…]* ")  # keeps its dots when filled by hand

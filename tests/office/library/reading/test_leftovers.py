@@ -49,6 +49,8 @@ def test_a_pause_with_unread_words_has_no_end(words):
     ("text", "words"),
     [
         (f"Bãi bỏ {C} {COMMUNE}.", COMMUNE),
+        (f"Bãi bỏ {C} từ ngày 01/01/2025 trong năm 2025.", "trong năm 2025"),
+        (f"Sửa đổi Điều 3 tại Phụ lục II của {C}.", "tại Phụ lục II của"),
         (f"Bãi bỏ tạm thời {C}.", "tạm thời"),
         (f"Bãi bỏ {C} (phần về lưới).", "(phần về lưới)"),
         (f"Bãi bỏ {C} đến hết ngày 31/12/2026.", "đến hết ngày 31/12/2026"),
@@ -63,6 +65,11 @@ def test_a_pause_with_unread_words_has_no_end(words):
 )
 def test_the_words_that_nothing_accounts_for_are_quoted(text, words):
     assert leftover(text) == [words]
+
+
+def test_a_condition_between_adoption_and_force_is_a_question():
+    text = "Nghị quyết này được thông qua ngày 10/7/2024 và nếu có vốn có hiệu lực từ ngày ký."
+    assert read_act([*HEAD, text], "a.md").unclear == [text]
 
 
 def test_a_reason_and_a_signature_limit_nothing():
