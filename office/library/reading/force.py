@@ -42,7 +42,7 @@ _EXCEPT = re.compile(r"\b(?:trừ|riêng) ([^;]*)", re.IGNORECASE)
 _SIGNATURE = re.compile(r"Nơi nhận|(?:[TK][MT]\.|PHÓ |CHỦ T[ỊỌO])")
 _TASK_OR_REASON = re.compile(r"(?:giao|lý do)\b", re.IGNORECASE)
 _BUT = re.compile(r"(?:riêng|trừ|ngoại trừ|tuy nhiên)\b", re.IGNORECASE)
-_TAKES_EFFECT = re.compile(rf"{dates.THIS_ACT} .*có hiệu lực", re.IGNORECASE)
+_ENACTING = re.compile(rf"{dates.THIS_ACT} .*thông qua.*có hiệu lực", re.IGNORECASE)
 _RULES = re.compile(r"(?:riêng )?(?:các )?quy định")
 _ANNEXED = re.compile(r"phụ lục|danh mục|danh sách", re.IGNORECASE)
 
@@ -149,7 +149,7 @@ class _ForceReader:
 
     def _question(self, sentence: Sentence, findings: Findings) -> Question:
         is_unclear = not self._is_clear_sentence(sentence)
-        if not (any(findings) or _TAKES_EFFECT.match(prepare(sentence.bare))):
+        if not (any(findings) or _ENACTING.match(prepare(sentence.bare))):
             return Question(sentence.with_lead_in, is_unclear)
         words, titles = find_leftover(sentence, findings, self._context)
         acts = list(dict.fromkeys(relation.citation.label for relation in findings.relations))

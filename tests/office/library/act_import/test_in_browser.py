@@ -29,7 +29,7 @@ def page(backoffice, chromium):
 
 
 @pytest.mark.skipif(not RESOLUTIONS.is_dir(), reason="the real resolutions are not shipped")
-def test_one_drop_and_seven_clicks(backoffice, page, tmp_path):
+def test_one_drop_a_few_clicks_and_each_question_answered(backoffice, page, tmp_path):
     folder = tmp_path / "Nghị quyết"
     shutil.copytree(RESOLUTIONS, folder, ignore=shutil.ignore_patterns("README.md"))
 
@@ -50,8 +50,12 @@ def test_one_drop_and_seven_clicks(backoffice, page, tmp_path):
     page.set_viewport_size({"width": 390, "height": 844})
     with page.expect_navigation():
         click("button", "văn bản đã đọc rõ")
+    answers = page.get_by_role("checkbox", name="Tôi đã đọc cả câu")
     for _ in range(2):
         click("checkbox", "Chọn mọi dòng")
+        for answer in answers.all():
+            assert not answer.is_checked()
+            answer.check()
         look_at(page, "act-import-phone")
         with page.expect_navigation():
             click("button", "Xác nhận dòng đã chọn")
