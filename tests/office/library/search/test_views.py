@@ -61,7 +61,8 @@ def test_every_box_quotes_the_article_with_its_status_and_opens_it(office, paper
         for words in ("12/2020/NQ-HĐND", "Hương Giang", "Article 2: ", "diện tích < 2 ha"):
             assert words in shown, box
         assert any("page=2" in other for other, _ in others)
-        assert "Nothing fits" not in visitor.text()
+        assert "No results" not in visitor.text()
+        assert "No close match" not in visitor.text()
         path, anchor = link.split("#")
         section = html.fromstring(visitor.open(path).text).get_element_by_id(anchor)
         assert "5 triệu đồng" in section.text_content()
@@ -69,9 +70,9 @@ def test_every_box_quotes_the_article_with_its_status_and_opens_it(office, paper
         by_number = [found.partition("#")[0] for found in hits(visitor, box, "12/2020/NQ-HĐND")]
         assert (by_number[0], by_number.count(path)) == (path, 1)
         assert hits(visitor, box, "tiền mua giống cá tầm nuôi lồng bè ngoài khơi")
-        assert "only the nearest" in visitor.text()
+        assert "No close match" in visitor.text()
         assert not hits(visitor, box, "Bao giờ phóng tàu vũ trụ lên sao Hỏa?")
-        assert "Nothing fits" in visitor.text()
+        assert "No results" in visitor.text()
 
     found = on_tablet(delegate, "xin hỏi " * 60 + "nguoi trong che duoc ho tro tien mua giong")
     first = found["passages"][0]
