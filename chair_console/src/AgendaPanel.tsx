@@ -40,12 +40,12 @@ function Lines({ list, f, open }: { list: readonly Entry[]; f: Facts; open: () =
   const { stop, listeners } = useOneTabStop(current);
   return (
     <ol class="rows" ref={rows} {...listeners}>
-      {list.map((entry, index) => <ItemRow key={entry.item.id} entry={entry} open={open} tabStop={index === stop} />)}
+      {list.map((entry, index) => <ItemRow key={entry.item.id} entry={entry} subject={itemSubject(entry.item.title, f.agenda)} open={open} tabStop={index === stop} />)}
     </ol>
   );
 }
 
-function ItemRow({ entry, open, tabStop }: { entry: Entry; open: () => void; tabStop: boolean }): JSX.Element {
+function ItemRow({ entry, subject, open, tabStop }: { entry: Entry; subject: string; open: () => void; tabStop: boolean }): JSX.Element {
   const { item, number, state } = entry;
-  return <AgendaRow number={number} title={itemSubject(item.title)} state={state === "dropped" ? "done" : state} tabStop={tabStop} onPress={() => { pressedItem.value = item.id; open(); }} />;
+  return <AgendaRow number={number} title={subject} state={state === "dropped" ? "done" : state} tabStop={tabStop} onPress={() => { pressedItem.value = item.id; open(); }} />;
 }

@@ -120,8 +120,8 @@ function ItemRow({ desk, f, entry, may, whole, over, hover }: LineProps): JSX.El
   return (
     <li class={`ln ${state}${over ? " over" : ""}`} data-item={item.id} data-depth={Math.min(item.depth, 3)}>
       {may && item.stage === "planned" ? <Grip desk={desk} f={f} item={item} number={number} hover={hover} /> : <span class="grip" />}
-      <i>{state === "done" ? <Icon name="done" /> : number}</i>
-      <div class="tx"><b title={item.title}>{whole ? item.title : itemSubject(item.title)}</b><small>{facts(entry)}</small></div>
+      <i>{state === "done" ? <Icon name="done" /> : state === "rejected" ? <Icon name="close" /> : number}</i>
+      <div class="tx"><b title={item.title}>{whole ? item.title : itemSubject(item.title, f.agenda)}</b><small>{facts(entry)}</small></div>
       <Time f={f} entry={entry} />
       {acts.length > 0 && f.fresh ? <Menu look="bare" acts={acts} label={say("desk.acts_with_item", { number })} /> : <span class="key bare plain" aria-hidden="true" />}
     </li>
@@ -129,7 +129,7 @@ function ItemRow({ desk, f, entry, may, whole, over, hover }: LineProps): JSX.El
 }
 
 function facts({ item, state }: Entry): string {
-  const words = { done: say("words.item_done"), now: say("words.item_now"), next: "", unvoted: say("words.item_unvoted"), handed_out: say("words.item_handed_out"), dropped: say("desk.item_dropped") }[state];
+  const words = { done: say("words.item_done"), rejected: say("words.outcome_rejected"), now: say("words.item_now"), next: "", unvoted: say("words.item_unvoted"), handed_out: say("words.item_handed_out"), dropped: say("desk.item_dropped") }[state];
   return [say(`desk.item.${item.kind}`), item.presenter, words, item.reason ? say("desk.reason_was", { reason: item.reason }) : ""].filter(Boolean).join(" · ");
 }
 

@@ -43,7 +43,7 @@ function Row({ desk, matter }: { desk: Desk; matter: Matter }): JSX.Element {
   return (
     <li>
       <b>{matter.number}</b>
-      <span>{itemSubject(matter.title)}<small>{told(matter.state)}</small></span>
+      <span>{itemSubject(matter.title, desk.facts.value.agenda)}<small>{told(matter.state)}</small></span>
       <Key label={`${told(matter.key)}: ${matter.title}`} onPress={go}>{told(matter.key)}</Key>
     </li>
   );

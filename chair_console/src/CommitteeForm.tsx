@@ -42,7 +42,7 @@ export function CommitteeForm({ desk, proposing }: { desk: Desk; proposing?: { i
     >
       <div class="side-by-side">
         {!proposing && <label class="inp"><span>{sayBallot("ballots.committee_vote")}</span>
-          <select required value={at.vote} onChange={(event) => write({ ...at, vote: event.currentTarget.value })}>{votes.map((one) => <option key={one.id} value={one.id}>{itemSubject(one.title)}</option>)}</select>
+          <select required value={at.vote} onChange={(event) => write({ ...at, vote: event.currentTarget.value })}>{votes.map((one) => <option key={one.id} value={one.id}>{itemSubject(one.title, f.agenda)}</option>)}</select>
           {votes.length === 0 && <small class="bad">{say("desk.board_no_vote")}</small>}
         </label>}
         <Head people={may.filter(({ id }) => at.members.includes(id))} head={at.members[0]} onHead={(id) => write({ ...at, members: [id, ...at.members.filter((one) => one !== id)] })} />

@@ -1,6 +1,7 @@
 /** The desk's one header line: the session and its marks, whatever has failed, quorum, delay, calls, the time and a menu. */
 
 import type { JSX } from "preact";
+import { useLayoutEffect } from "preact/hooks";
 import { text } from "../../hub/client/catalogue.ts";
 import { CallLink } from "../../hub/client/media/CallLink.tsx";
 import { RecordingMark } from "../../hub/client/media/RecordingMark.tsx";
@@ -16,7 +17,7 @@ import type { Desk } from "./desk.ts";
 import { LobbyFact } from "./LobbyFact.tsx";
 import { type Facts, inGroup, nameOf, personOf, presidingOf, shortName, sittingOf } from "./facts.ts";
 import { unanswered } from "./notices.ts";
-import { recordingTrouble } from "./recording.ts";
+import { neverHadSound, noteSound, recordingTrouble } from "./recording.ts";
 import { chairWord, hasRemote, hasTimetable, rollOf } from "./room.ts";
 import { joined, say, told } from "./words.ts";
 
@@ -102,11 +103,14 @@ function LinkTrouble({ desk, f }: { desk: Desk; f: Facts }): JSX.Element | null 
 
 /** That it is recorded, or why it is not though it ought to be. */
 function Recorded({ desk }: { desk: Desk }): JSX.Element {
-  const trouble = recordingTrouble(desk.live.media.link.value);
+  const link = desk.live.media.link.value;
+  useLayoutEffect(() => noteSound(link), [link?.recording]);
+  const trouble = recordingTrouble(link);
+  const calm = neverHadSound(link);
   return (
     <>
       <RecordingMark on={desk.live.media.recording} />
-      {trouble && <em class="tag one" role="alert" title={say(trouble.why)}><Icon name="mute" />{say(trouble.short)}</em>}
+      {trouble && <em class={calm ? "tag calm" : "tag one"} role={calm ? "status" : "alert"} title={say(trouble.why)}><Icon name="mute" />{say(trouble.short)}</em>}
     </>
   );
 }

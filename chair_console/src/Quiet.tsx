@@ -116,7 +116,7 @@ function Idle({ f }: { f: Facts }): JSX.Element {
   if (f.agenda?.in_groups) return <Head kind={["desk.groups"]} title={say("words.in_groups")} />;
   const next = itemOf(f, f.agenda?.next);
   const { present, total } = rollOf(f);
-  const done = Object.values(f.agenda?.items ?? {}).filter((item) => stateOf(f.agenda, item) === "done").length;
+  const done = Object.values(f.agenda?.items ?? {}).filter((item) => ["done", "rejected"].includes(stateOf(f.agenda, item))).length;
   return (
     <>
       <Head kind={[next ? "desk.next_item" : "desk.no_item_under_way"]} title={next?.title ?? shortName(f.session?.name ?? "")} number={numberOf(f.agenda, next?.id)} whole />

@@ -49,7 +49,7 @@ export function ConsentForm({ desk }: { desk: Desk }): JSX.Element {
         {all.map((item) => (
           <label class="pick" key={item.id}>
             <input type="checkbox" checked={chosen.includes(item.id)} onChange={() => turn(item.id)} />
-            <span><b>{numberOf(f.agenda, item.id)}</b> {itemSubject(item.title)}</span>
+            <span><b>{numberOf(f.agenda, item.id)}</b> {itemSubject(item.title, f.agenda)}</span>
           </label>
         ))}
       </fieldset>

@@ -63,7 +63,7 @@ function Part({ desk, f, series, part }: OneProps & { part: DraftShape }): JSX.E
   const facts = [number === undefined ? "" : say("words.item", { number }), out === undefined ? "" : say("words.taken_out_by", { name: nameOf(f, out) })];
   const ask = ofPart(series, part);
   return (
-    <OutcomeLine outcome={part.outcome} out={out !== undefined} title={itemSubject(part.title)} note={facts.filter(Boolean).join(" · ")}>
+    <OutcomeLine outcome={part.outcome} out={out !== undefined} title={itemSubject(part.title, f.agenda)} note={facts.filter(Boolean).join(" · ")}>
       <>
         {ask && <Prepare desk={desk} f={f} ask={ask} />}
         {series.open && f.fresh && f.may("TakeOut") && (out === undefined

@@ -10,6 +10,7 @@ import type { PastVoteShape } from "../../hub/client/protocol.ts";
 import { pastOutcome, repeatReason, replacementNote, stands } from "../../hub/client/results.ts";
 import { itemOf } from "../../hub/client/series.ts";
 import { kindWord, sayBallot } from "../../hub/client/sheet-words.ts";
+import { plainVerdict } from "../../hub/client/verdict.ts";
 import { textNames, textNamesOfItem } from "../../hub/client/vote-texts.ts";
 import { explainOutcome } from "../../hub/client/why-outcome.ts";
 import { annulmentAloud } from "./aloud.ts";
@@ -44,6 +45,7 @@ function sheetCount({ sheet, sheet_result: result }: PastVoteShape): string {
 
 function outcomeOf(vote: PastVoteShape): string {
   const outcome = pastOutcome(vote);
+  if (outcome === "adopted" || outcome === "rejected") return plainVerdict(vote, outcome === "adopted");
   if (outcome !== "unseen") return say(`desk.${outcome}`);
   return vote.sheet ? kindWord(vote.sheet) : say("desk.declared");
 }
@@ -93,7 +95,7 @@ function VoteRow({ desk, vote, latest }: { desk: Desk; vote: PastVoteShape; late
       <div>
         <div class="nm">{outcomeOf(vote)}{counts}</div>
         <div class="mt">{number !== undefined && `${say("words.item", { number })} · `}{dated(vote.at / 1000)}{vote.reason ? ` · ${vote.reason}` : ""}</div>
-        <p title={vote.title}>{itemSubject(vote.title)}</p>
+        <p title={vote.title}>{itemSubject(vote.title, f.agenda)}</p>
         {note && <p>{note}</p>}
         {announcement && <p><b>{say("desk.aloud")}:</b> <span class="serif">{announcement}</span></p>}
         {why && <Key look="plain" class="asks" label={say("desk.why_of", { title: vote.title })} onPress={() => desk.tellWhy(why)}>{text("words.why")}</Key>}

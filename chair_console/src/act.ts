@@ -50,7 +50,7 @@ export function onwards(f: Facts, bold: Phrase, ready = true): NextAct | undefin
   const begun = next.used > 0;
   const waits = back && strayed(f);
   return {
-    ...shared, act: back ? returnTo(f, next.id) : `start:${next.id}`, label: itemSubject(next.title), bold: why,
+    ...shared, act: back ? returnTo(f, next.id) : `start:${next.id}`, label: itemSubject(next.title, f.agenda), bold: why,
     ...(waits ? { small: [begun ? "desk.begun_waits" : "desk.opened_early"], bold: ["desk.waits_for_turn"] } : {}),
     reason: next.unvoted ? ["desk.back_to_unvoted"] : back ? [begun ? "desk.back_to_begun" : "desk.back_to_skipped"] : f.agenda?.under_way === undefined ? ["desk.start_item"] : ["words.next_item"],
     ...(number === undefined ? {} : { number }),

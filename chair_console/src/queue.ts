@@ -21,7 +21,8 @@ export function queueFacts(f: Facts, request: QueueShape): readonly Words[] {
   const site: readonly Words[] = request.remote && room?.kind === "remote" ? [room.name] : [];
   const ready: readonly Words[] = isReady(f, request.person) ? [["desk.voice.ready"]] : [];
   const kept: readonly Words[] = request.time_left === undefined ? [] : [["desk.voice.time_left", { time: span(request.time_left / 1000) }]];
-  return [...ready, ...kept, shortGroup(f, request.person), ["desk.waits", { minutes }], ...kind, ...site, spokenWords(f.desk?.speaking[request.person])];
+  const waited: readonly Words[] = minutes === 0 ? [] : [["desk.waits", { minutes }]];
+  return [...ready, ...kept, shortGroup(f, request.person), ...waited, ...kind, ...site, spokenWords(f.desk?.speaking[request.person])];
 }
 
 export interface RowAct {

@@ -2,6 +2,7 @@
 
 import { dated } from "../../hub/client/format.ts";
 import type { Command, VotePart } from "../../hub/client/protocol.ts";
+import { plainVerdict } from "../../hub/client/verdict.ts";
 import type { NextAct } from "./act.ts";
 import { bareTitle } from "./aloud.ts";
 import { asks } from "./asking.ts";
@@ -11,11 +12,10 @@ import { say, told } from "./words.ts";
 function earlierResults(f: Facts, vote: VotePart): string[] {
   return (vote.replaces ?? [])
     .flatMap((id) => f.votes?.votes[id] ?? [])
-    .map(({ id, at, result, tally, title }) => {
+    .map((earlier) => {
+      const { id, at, result, tally, title } = earlier;
       const outcome =
-        result && tally
-          ? `${say(result.passed ? "desk.adopted" : "desk.rejected")} ${tally.in_favour}/${result.base}`
-          : title;
+        result && tally ? `${plainVerdict(earlier, result.passed)} ${tally.in_favour}/${result.base}` : title;
       const drafts =
         vote.standing?.[id]?.items?.map((item) => `“${bareTitle(itemOf(f, item)?.title ?? title)}”`).join(", ") ?? "";
       return say(drafts ? "desk.earlier_result_of" : "desk.earlier_result", {

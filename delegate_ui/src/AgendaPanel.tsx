@@ -27,7 +27,7 @@ export function AgendaPanel({ tablet }: { tablet: Tablet }): JSX.Element {
       </div>
       <ol class="rows" ref={rows} aria-labelledby="agenda" {...listeners}>
         {list.map(({ id, number, title, state }, index) => (
-          <AgendaRow key={id} number={number} title={itemSubject(title)} state={state} tabStop={index === stop} onPress={() => look(tablet, id, underWay)} />
+          <AgendaRow key={id} number={number} title={itemSubject(title, agenda.value)} state={state} tabStop={index === stop} onPress={() => look(tablet, id, underWay)} />
         ))}
       </ol>
     </section>

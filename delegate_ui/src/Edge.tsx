@@ -174,7 +174,7 @@ function StandingKey({ tablet, name, seen, off }: KeyProps): JSX.Element {
   const why = (): void => tablet.tellWhy(explain({ reason: restsFor(tablet.live.link.value) }, undefined));
   return (
     <Key class="half" look="tall" {...(icon && { icon })} off={needsLink ? off : undefined} onWhy={why} onPress={() => press(tablet, name, seen)}>
-      {name === "write" ? <WriteLabel /> : say(WORDS[name])}
+      {name === "write" ? <WriteLabel /> : <span>{say(WORDS[name])}</span>}
     </Key>
   );
 }

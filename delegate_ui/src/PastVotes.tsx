@@ -11,6 +11,7 @@ import { ChoiceCounts, OtherCounts } from "../../hub/client/parts/ResultCounts.t
 import { NoVerdict, Verdict } from "../../hub/client/parts/Verdict.tsx";
 import { WhyFold } from "../../hub/client/parts/Why.tsx";
 import type { PastVoteShape, TallyShape } from "../../hub/client/protocol.ts";
+import { verdictText } from "../../hub/client/verdict.ts";
 import { pastOutcome, repeatReason, stands } from "../../hub/client/results.ts";
 import { itemOf } from "../../hub/client/series.ts";
 import { sayBallot } from "../../hub/client/sheet-words.ts";
@@ -41,18 +42,23 @@ export function PastVotes({ tablet }: { tablet: Tablet }): JSX.Element {
   );
 }
 
-function Row({ tablet, past }: { tablet: Tablet; past: PastVoteShape }): JSX.Element {
+function outcomeOf(past: PastVoteShape): string {
+  if (past.sheet_result && stands(past)) return declaredWord(past.sheet_result.lines.length);
   const outcome = pastOutcome(past);
-  const word = past.sheet_result && stands(past) ? declaredWord(past.sheet_result.lines.length) : outcome === "unseen" ? say("tablet.vote_unseen") : text(`words.${outcome}`);
+  if (outcome === "adopted" || outcome === "rejected") return verdictText(past, outcome === "adopted");
+  return outcome === "unseen" ? say("tablet.vote_unseen") : text(`words.${outcome}`);
+}
+
+function Row({ tablet, past }: { tablet: Tablet; past: PastVoteShape }): JSX.Element {
   return (
     <li>
       <div>
-        <button type="button" class="go serif" onClick={() => { tablet.view.value = { is: "vote", id: past.id }; }}>{itemSubject(past.title)}</button>
+        <button type="button" class="go serif" onClick={() => { tablet.view.value = { is: "vote", id: past.id }; }}>{itemSubject(past.title, tablet.live.parts.agenda.value)}</button>
         <Listed tablet={tablet} vote={past} />
         <Facts tablet={tablet} past={past} />
       </div>
       <div>
-        <b>{word}</b>
+        <b>{outcomeOf(past)}</b>
         {past.result && past.tally && <small>{text("words.need_got", { needed: past.result.needed, total: past.result.base, got: past.tally.in_favour })}</small>}
       </div>
       <Mine tablet={tablet} past={past} />

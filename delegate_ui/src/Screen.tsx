@@ -22,11 +22,11 @@ import { KeysView } from "./box/Keys.tsx";
 import { keysEdge } from "./box/KeysEdge.tsx";
 import { BoxStrips } from "./box/Strips.tsx";
 import { showsBallot } from "./documents/ballot-reading.ts";
-import { AdoptedAmendments, BallotEdge } from "./documents/BallotText.tsx";
+import { BallotEdge } from "./documents/BallotText.tsx";
 import { DocumentsView } from "./documents/InSitting.tsx";
 import { GoneNotice } from "./documents/Notices.tsx";
 import { OverSitting } from "./documents/OverSitting.tsx";
-import { isReading, hidesSitting } from "./documents/showing.ts";
+import { hidesSitting } from "./documents/showing.ts";
 import { ExportNotice } from "./documents/notes/Export.tsx";
 import { ElectionsView } from "./Elections.tsx";
 import { Header } from "./Header.tsx";
@@ -124,7 +124,6 @@ function Strips({ afar }: AfarProps): JSX.Element {
       <AfarStrips afar={afar} />
       <Missed tablet={tablet} />
       {tablet.booth.value && <BoxStrips tablet={tablet} booth={tablet.booth.value} />}
-      {isReading(tablet) && <AdoptedAmendments tablet={tablet} />}
       <GoneNotice reader={tablet.reader} />
       {!hidesSitting(tablet) && <ExportNotice notes={tablet.notes} />}
       <Message tablet={tablet} />

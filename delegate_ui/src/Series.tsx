@@ -39,7 +39,7 @@ function Draft({ tablet, series, part }: DraftProps): JSX.Element {
   const out = part.out_by;
   const facts = [number !== undefined && text("words.item", { number }), out !== undefined && text("words.taken_out_by", { name: nameOf(people.value, out) })];
   return (
-    <OutcomeLine outcome={part.outcome} out={out !== undefined} title={itemSubject(part.title)} note={facts.filter(Boolean).join(" · ")}>
+    <OutcomeLine outcome={part.outcome} out={out !== undefined} title={itemSubject(part.title, tablet.live.parts.agenda.value)} note={facts.filter(Boolean).join(" · ")}>
       <TakeOut tablet={tablet} series={series} part={part} />
     </OutcomeLine>
   );

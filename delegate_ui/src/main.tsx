@@ -38,6 +38,7 @@ import "./documents/notes/notes.css";
 import "../../hub/client/presenting/presenter.css";
 import "./documents/offline/offline.css";
 import "./compact.css";
+import { rememberPutAway } from "./put-away.ts";
 import { createTablet, ownerOf } from "./tablet.ts";
 import { watchTodos } from "./todos.ts";
 import { guest } from "./words.ts";
@@ -80,6 +81,7 @@ effect(() => {
 });
 effect(() => { guest.value = live.parts.own.value?.roles.includes("delegate") === false; });
 if (past === undefined) {
+  rememberPutAway(live.parts.vote, tablet.putAway);
   openBooth(tablet);
   keepOffline(tablet);
   plugRemarks(tablet.reader);

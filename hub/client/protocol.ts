@@ -673,6 +673,7 @@ export interface SessionPart {
  * An agenda item; while it is under way its used time is `used` + (now - `started_at`).
  *
  * `unvoted`: finished without its vote. `decided`: not begun, and decided already, as in a list.
+ * `rejected`: the result that stands on its draft is a rejection.
  * `handed_out`: a paper that is only read, not presented.
  */
 export interface ItemShape {
@@ -692,6 +693,7 @@ export interface ItemShape {
   readonly unvoted?: boolean;
   readonly decided?: boolean;
   readonly handed_out?: boolean;
+  readonly rejected?: boolean;
 }
 
 /**

@@ -80,6 +80,7 @@ class ItemShape(Shape, frozen=True):
     """An agenda item; while it is under way its used time is `used` + (now - `started_at`).
 
     `unvoted`: finished without its vote. `decided`: not begun, and decided already, as in a list.
+    `rejected`: the result that stands on its draft is a rejection.
     `handed_out`: a paper that is only read, not presented.
     """
 
@@ -99,6 +100,7 @@ class ItemShape(Shape, frozen=True):
     unvoted: bool | None = None
     decided: bool | None = None
     handed_out: bool | None = None
+    rejected: bool | None = None
 
 
 class AgendaPart(Shape, frozen=True):

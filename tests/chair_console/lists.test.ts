@@ -64,6 +64,7 @@ test("a line of the queue tells group, wait and how often somebody has spoken", 
   const spoken = { ...DESK, speaking: { A3: { used: 340 * SECOND, turns: 1 } } };
   const f = moment({ desk: spoken, floor: floor([request("r1", "A3", { kind: "debate" }), request("r2", "A4")]) });
   assert.equal(queueFacts(f, f.floor!.queue["r1"]!).map(told).join(" · "), "Tổ 1 · chờ 5′ · Tranh luận · đã 1 lần, 5′40″");
+  assert.equal(queueFacts(f, { ...f.floor!.queue["r1"]!, asked_at: f.now }).map(told).join(" · "), "Tổ 1 · Tranh luận · đã 1 lần, 5′40″");
   assert.equal(queueFacts(f, f.floor!.queue["r2"]!).map(told).at(-1), "chưa phát biểu");
 });
 

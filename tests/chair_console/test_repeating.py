@@ -32,7 +32,9 @@ async def test_a_repeat_asks_why_and_its_annulment_restores_the_first_result(cha
     await page.locator(".vd.rejected").wait_for()
     await other(page, "Kết quả đã công bố")
     rows = page.locator(".side .notice .nm")
-    await expect(rows).to_have_text(["Không thông qua 0/5", "Kết quả đã được thay thế 4/5"])
+    await expect(rows).to_have_text(
+        ["Không thông qua nghị quyết 0/5", "Kết quả đã được thay thế 4/5"]
+    )
     await sound(page, "replaced")
     await chamber.ask(CHAIR, CloseSitting(sitting="B1"))
     await chamber.ask(CHAIR, CloseSession())
@@ -41,5 +43,5 @@ async def test_a_repeat_asks_why_and_its_annulment_restores_the_first_result(cha
     await desk.press("Hủy kết quả", ".side")
     await expect(page.locator("dialog[open]")).to_contain_text("có giá trị trở lại")
     await desk.confirm("Hủy kết quả")
-    await expect(rows).to_contain_text(["Kết quả đã hủy 0/5", "hông qua 4/5"])
+    await expect(rows).to_contain_text(["Kết quả đã hủy 0/5", "Thông qua nghị quyết 4/5"])
     await expect(page.locator(".side .serif")).to_contain_text("vẫn có giá trị: được thông qua")

@@ -3,7 +3,7 @@
 import pytest
 
 from hub.auth.service import Door
-from hub.meeting.agenda.agenda import StartItem
+from hub.meeting.agenda.agenda import FinishItem, StartItem
 from hub.meeting.kinds import SubjectKind
 from hub.meeting.state.vote_state import Subject
 from hub.meeting.votes.vote_end import CloseVote
@@ -64,7 +64,22 @@ async def test_an_annulled_vote_on_another_matter_is_named_under_the_item(hall):
         await wall.locator(".layer").nth(1).wait_for(state="detached")
         await pictured(wall, PICTURES / "annulled-aside-display.png")
         await readable(wall)
-        await tablet.says("Kết quả ĐÃ HỦY BIỂU QUYẾT")
+        await tablet.says("ĐÃ HỦY BIỂU QUYẾT")
         named = await tablet.edge.locator("small").inner_text()
         assert named == "Kéo dài phiên họp đến 12 giờ để nghe giải trình thêm về các nội dung…"
         await looked_over(tablet, "reader-annulled")
+
+
+async def test_a_rejected_item_is_not_ticked_and_its_result_stays_put_away(hall):
+    async with paperless(hall):
+        tablet = await hall.tablet()
+        await hall.ask(StartItem(item=RESOLUTION))
+        vote = await hall.vote()
+        await hall.ask(CloseVote(vote=vote))
+        await hall.ask(DeclareResult(vote=vote))
+        await tablet.key("Về chương trình").click()
+        await tablet.page.reload()
+        await tablet.page.locator(".ag.now").wait_for()
+        await hall.ask(FinishItem(item=RESOLUTION))
+        await tablet.page.locator(".ag.rejected", has_text="Không thông qua").wait_for()
+        await pictured(tablet.page, PICTURES / "rejected-item.png")

@@ -89,6 +89,19 @@ async def test_who_is_called_sees_the_clock_and_who_is_cut_off_is_told(hall: Hal
 
 
 @pytest.mark.slow
+async def test_a_speaker_begins_and_ends_on_the_main_screen(hall: Hall) -> None:
+    await hall.open(*TALKING)
+    tablet = await hall.tablet()
+    await tablet.due("Đăng ký phát biểu")
+    await hall.ask(GiveFloor(request=await asked_by(hall)))
+    await tablet.due("Bắt đầu phát biểu")
+    await tablet.says("Đại biểu đang phát biểu")
+    await tablet.due("Kết thúc phát biểu")
+    await tablet.page.mouse.down()
+    await tablet.says("Chưa đăng ký phát biểu")
+
+
+@pytest.mark.slow
 async def test_a_speech_runs_into_its_last_seconds_and_over(hall: Hall) -> None:
     await hall.open(*TALKING, first_speech=30, warning=30)
     tablet = await hall.tablet()

@@ -283,6 +283,8 @@ async def test_over_https_with_the_hubs_own_authority_the_app_can_be_installed(
     async with paperless(hall):
         warned = WHOLE | {"ignore_https_errors": True}  # as after "continue to this site"
         async with switched_on(hall, tmp_path / "warned", SON, **warned) as tablet:
+            await counts(tablet, "Khi mất mạng, đừng tải lại trang")
+            await tablet.page.locator(".rd-all .key").click()
             await counts(tablet, "máy chưa tin chứng thư số")
         device = WHOLE | {
             "env": trusting(tmp_path / "home", authority_file(hall.hub.data / "keys"))

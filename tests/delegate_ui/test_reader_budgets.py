@@ -7,14 +7,24 @@ import re
 from typing import TYPE_CHECKING
 
 import pytest
+from playwright.async_api import expect
 
+from hub.meeting.agenda.agenda import StartItem
+from hub.meeting.kinds import Form, SubjectKind
 from hub.meeting.speaking.floor import GiveFloorTo
+from hub.meeting.speaking.registration import OpenRegistration
 from hub.meeting.speaking.speakers import AskFor
+from hub.meeting.state.vote_state import Subject
+from hub.meeting.votes.amendments import ProposeAmendment
+from hub.meeting.votes.hands import EnterHands
+from hub.meeting.votes.vote_end import CloseVote
+from hub.meeting.votes.vote_results import AnnulVote, DeclareResult
+from office.documents.rules import Kind
 from tests.browsing import ROOT, pictured
 from tests.budgets import PHONE, TABLETS, Budget, over_budget
 from tests.delegate_ui.conftest import RESTED
 from tests.delegate_ui.reading import LONG_PAGES, paperless, revise_and_compare
-from tests.delegate_ui.sitting import HA, SECRETARY
+from tests.delegate_ui.sitting import HA, RESOLUTION, SECRETARY
 from tests.layout import Size, faults_at, layout_faults
 
 if TYPE_CHECKING:
@@ -90,4 +100,54 @@ async def test_the_page_keeps_its_share_while_the_sitting_goes_on(
         hall.wire.cut()
         await page.get_by_text(re.compile("vẫn đọc tiếp được|keep reading")).wait_for()
         faults += await faults_of(page, f"away-{language}")
+    assert not faults, "\n".join(faults)
+
+
+async def verdict_faults(page: Page, phase: str) -> list[str]:
+    """Return the budget's faults, and the sizes at which the verdict wraps."""
+    faults = []
+    for size in (*TABLETS, PHONE):
+        faults += await faults_of(page, f"reading-{phase}", (size,))
+        lines = await page.locator(".rd-verdict").evaluate("(one) => one.getClientRects().length")
+        if lines > 1:
+            faults.append(f"{phase}-{size.width}: the verdict takes {lines} lines")
+    return faults
+
+
+async def test_amendments_and_verdicts_leave_the_page_its_share(hall: Hall) -> None:
+    async with paperless(hall, hands_confirmed_by_second=False) as papers:
+        draft = papers.add(LONG_PAGES, item=RESOLUTION, kind=Kind.DRAFT_RESOLUTION)
+        await hall.ask(StartItem(item=RESOLUTION))
+        await hall.ask(OpenRegistration())
+        tablet = await hall.tablet()
+        page = tablet.page
+        await page.goto(f"{hall.wire.url}/tablet?version={draft}")
+        wording = "Tăng tổng vốn lên 13.000 triệu đồng. " * 4
+        amendment = ProposeAmendment(item=RESOLUTION, text=wording, place="Điều 1", body="Ban")
+        about = Subject(kind=SubjectKind.AMENDMENT, of=str((await hall.ask(amendment))["number"]))
+
+        async def decide(in_favour: int, about: Subject | None = None) -> None:
+            vote = await hall.vote(about=about, form=Form.HANDS)
+            hands = EnterHands(vote=vote, in_favour=in_favour, against=0, abstain=0)
+            await hall.ask(hands, SECRETARY)
+            await hall.ask(DeclareResult(vote=vote))
+
+        await decide(50, about)
+        await tablet.says("Mục 46 · THÔNG QUA SỬA ĐỔI")
+        await decide(50)
+        await tablet.says("Mục 46 · THÔNG QUA NGHỊ QUYẾT")
+        await page.locator(".rd-amendments").wait_for()
+        faults = await verdict_faults(page, "amended")
+        faults += await faults_with_doubled_text(page, "amended")
+        await hall.ask(AnnulVote(vote=(await hall.desk()).parts["vote"]["id"], reason="Đếm nhầm"))
+        vote = await hall.vote()
+        await tablet.choice("against").wait_for()
+        await page.evaluate(RESTED)
+        await tablet.choice("against").click()
+        await tablet.mine("Đã ghi nhận")
+        await hall.ask(CloseVote(vote=vote))
+        await hall.ask(DeclareResult(vote=vote))
+        await tablet.says("Mục 46 · KHÔNG THÔNG QUA NGHỊ QUYẾT")
+        await expect(page.locator(".rd-amendments")).to_have_count(0)
+        faults += await verdict_faults(page, "rejected")
     assert not faults, "\n".join(faults)

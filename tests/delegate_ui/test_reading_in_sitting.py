@@ -122,7 +122,7 @@ async def test_a_declared_result_reaches_me_while_i_read_and_takes_no_key(hall: 
         await tablet.closed()
         await tablet.key("Tài liệu mục 46").wait_for()
         await hall.ask(DeclareResult(vote=vote))
-        await tablet.says("Kết quả KHÔNG THÔNG QUA")
+        await tablet.says("Mục 46 · KHÔNG THÔNG QUA NGHỊ QUYẾT")
         await tablet.says("Tán thành")
         await tablet.key("Tài liệu mục 46").wait_for()
         await at_page(tablet, 1)

@@ -115,6 +115,7 @@ async def test_the_final_vote_shows_its_adopted_amendment_on_every_screen(hall: 
         await tablet.page.locator(".cover .listed", has_text=wording).wait_for()
         await pictured(tablet.page, PICTURES / "amended-ballot.png")
         await tablet.key("Đọc dự thảo lần 1").click()
+        await tablet.page.locator(".rd-amendments", has_text=wording).click()
         await tablet.page.locator(".rd-amended", has_text=wording).wait_for()
         await at_page(tablet, 1)
         await pictured(tablet.page, PICTURES / "amended-reader.png")

@@ -186,7 +186,7 @@ function NoteForm({ desk }: { desk: Desk }): JSX.Element {
         >
           {["", ...(f.agenda?.order ?? [])].map((id) => (
             <option key={id} value={id}>
-              {joined([itemName(f, id), itemSubject(itemOf(f, id)?.title ?? "").slice(0, 80)])}
+              {joined([itemName(f, id), itemSubject(itemOf(f, id)?.title ?? "", f.agenda).slice(0, 80)])}
             </option>
           ))}
         </select>

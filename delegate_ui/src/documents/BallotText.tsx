@@ -1,13 +1,12 @@
 /** The key that opens the text of a vote, its adopted amendments, and the desk edge that leads back to the ballot. */
 
 import type { JSX } from "preact";
-import { adoptedIn, amendedNote, amendmentLine } from "../../../hub/client/adopted-amendments.ts";
+import { type Adopted, adoptedIn } from "../../../hub/client/adopted-amendments.ts";
 import { say } from "../../../hub/client/documents/words.ts";
 import { DeskEdge } from "../../../hub/client/parts/DeskEdge.tsx";
 import { DrumClock } from "../../../hub/client/parts/DrumClock.tsx";
 import { GoldKey } from "../../../hub/client/parts/GoldKey.tsx";
 import { Key } from "../../../hub/client/parts/Key.tsx";
-import { MatterLines } from "../../../hub/client/parts/MatterLines.tsx";
 import { ballotAlarm, ballotSentence } from "../../../hub/client/parts/MyBallotLine.tsx";
 import type { VotePart } from "../../../hub/client/protocol.ts";
 import { textName } from "../../../hub/client/vote-texts.ts";
@@ -36,21 +35,13 @@ export function ReadTextKey({ tablet, vote }: Props): JSX.Element | null {
   );
 }
 
-/** The pages are those that were issued, so what the council has changed since stands above them. */
-export function AdoptedAmendments({ tablet }: { tablet: Tablet }): JSX.Element | null {
-  const { vote, proceedings } = tablet.live.parts;
+/** Return what the council has changed in the open text since it was issued. A rejected draft has no changes left. */
+export function adoptedAmendments(tablet: Tablet): readonly Adopted[] {
+  const vote = tablet.live.parts.vote.value;
   const document = tablet.reader.document.value;
-  if (vote.value === undefined || vote.value.stage === "annulled") return null;
-  const open = readableTexts(tablet, vote.value).find(({ version }) =>
-    document?.versions.some(({ id }) => id === version),
-  );
-  const adopted = open ? adoptedIn(proceedings.value, vote.value, open.item) : [];
-  return adopted.length === 0 ? null : (
-    <section class="asked rd-amended" tabIndex={0} aria-label={amendedNote(adopted)}>
-      <b>{say("reader.amended", { count: adopted.length })}</b>
-      <MatterLines class="listed" lines={adopted.map(amendmentLine)} />
-    </section>
-  );
+  if (vote === undefined || vote.stage === "annulled" || vote.result?.passed === false) return [];
+  const open = readableTexts(tablet, vote).find(({ version }) => document?.versions.some(({ id }) => id === version));
+  return open ? adoptedIn(tablet.live.parts.proceedings.value, vote, open.item) : [];
 }
 
 export function BallotEdge({ tablet, vote }: Props): JSX.Element {

@@ -31,7 +31,7 @@ export function ItemDocuments({ tablet, item }: { tablet: Tablet; item?: string 
       {most && <Key look="plain" icon="next" iconLast class="rd-more" onPress={all}>{say("reader.more_of_item", { count: own })}</Key>}
       {hasDocuments(tablet) && (
         <div class="rd-all">
-          <SessionCount reader={tablet.reader} />
+          <SessionCount reader={tablet.reader} brief />
           <Key look="plain" onPress={() => toShelf(tablet)}>{say("reader.see_all", { count: count(tablet) })}</Key>
         </div>
       )}

@@ -1,32 +1,36 @@
 /** The reader: its header, the page, a side panel and the toolbar. Needs no live socket; the desk edge is its parent's. */
 
 import type { ComponentChildren, JSX } from "preact";
+import type { Adopted } from "../../../hub/client/adopted-amendments.ts";
 import { nameOf } from "../../../hub/client/documents/names.ts";
 import { say } from "../../../hub/client/documents/words.ts";
 import { Key } from "../../../hub/client/parts/Key.tsx";
 import { ActView } from "./ActView.tsx";
 import { type Changes, ChangeStrip, useChanges } from "./Changes.tsx";
 import { type DrawHeader, Lead } from "./heading.tsx";
-import { isReflowed, mayReflow, phone, showLargeText, showOriginal } from "./layout.ts";
+import { phone } from "./layout.ts";
 import { readerActs } from "./menu.ts";
-import { dotted, itemName } from "./naming.ts";
+import { itemName } from "./naming.ts";
 import { AloudNotice, NewerVersion } from "./Notices.tsx";
 import { Pages } from "./Pages.tsx";
 import { Contents, Thumbnails, type VersionProps } from "./Panels.tsx";
 import type { Reader } from "./reader.ts";
 import { SearchView } from "./SearchView.tsx";
-import { Toolbar, pageLabel } from "./Toolbar.tsx";
+import { SourceLine } from "./SourceLine.tsx";
+import { Toolbar } from "./Toolbar.tsx";
 import { leave, toolsOf } from "./tools.ts";
 
 export interface ReaderViewProps {
   reader: Reader;
   header: DrawHeader;
+  /** The amendments to the open text, which its pages do not show. */
+  adopted?: readonly Adopted[];
   /** Lines under the header that speak of the sitting or of the link. */
   children?: ComponentChildren;
 }
 
 export function ReaderView(props: ReaderViewProps): JSX.Element {
-  const { reader, header, children } = props;
+  const { reader, header, adopted = [], children } = props;
   const version = reader.version.value;
   if (reader.act.value) return <div class="rd-upper"><ActView {...props} place={reader.act.value} /></div>;
   if (reader.searching.value) return <div class="rd-upper"><SearchView {...props} /></div>;
@@ -39,21 +43,21 @@ export function ReaderView(props: ReaderViewProps): JSX.Element {
       <div class="rd-upper">
         {header(lead, view ? [] : readerActs(reader))}
         {children}
-        {view ?? (version ? <Reading key={version.id} reader={reader} version={version} /> : <main class="rd rd-empty"><p role="status">{say(reader.failed.value ? "reader.failed" : "reader.loading")}</p></main>)}
+        {view ?? (version ? <Reading key={version.id} reader={reader} version={version} adopted={adopted} /> : <main class="rd rd-empty"><p role="status">{say(reader.failed.value ? "reader.failed" : "reader.loading")}</p></main>)}
       </div>
       {version && !view && <Toolbar reader={reader} />}
     </>
   );
 }
 
-function Reading({ reader, version }: VersionProps): JSX.Element {
+function Reading({ reader, version, adopted }: VersionProps & { adopted: readonly Adopted[] }): JSX.Element {
   const { aloud } = toolsOf(reader);
   const changes = useChanges(reader, version);
   return (
     <main class="rd">
       <h1 class="vh">{version.document.title}</h1>
       <div class="rd-middle">
-        {(phone.value || isReflowed(reader)) && <SourceLine reader={reader} version={version} />}
+        <SourceLine reader={reader} version={version} adopted={adopted} />
         <div role="status"><NewerVersion reader={reader} /><AloudNotice aloud={aloud} /></div>
         {reader.plugins.value.map((plugin) => plugin.strip?.())}
         <ChangeStrip reader={reader} changes={changes} />
@@ -61,17 +65,6 @@ function Reading({ reader, version }: VersionProps): JSX.Element {
       </div>
       <Side reader={reader} version={version} changes={changes} />
     </main>
-  );
-}
-
-/** Switches between reflowed text and the original. On a phone it also has what header and toolbar have no room for. */
-function SourceLine({ reader, version }: VersionProps): JSX.Element {
-  const reflowed = isReflowed(reader);
-  return (
-    <div class="rd-source">
-      {phone.value ? <span aria-live="polite">{dotted(pageLabel(reader), nameOf(version.document, version.number))}</span> : <span>{say("reader.large_text")}</span>}
-      {mayReflow(reader) && <Key look="plain" onPress={reflowed ? showOriginal : showLargeText}>{say(reflowed ? "reader.original" : "reader.large_text")}</Key>}
-    </div>
   );
 }
 

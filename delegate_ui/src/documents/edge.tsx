@@ -12,6 +12,7 @@ import { Key } from "../../../hub/client/parts/Key.tsx";
 import { ballotAlarm, ballotSentence } from "../../../hub/client/parts/MyBallotLine.tsx";
 import type { VotePart } from "../../../hub/client/protocol.ts";
 import { linkShown } from "../../../hub/client/told.ts";
+import { verdictLine } from "../../../hub/client/verdict.ts";
 import { back } from "../Panel.tsx";
 import type { KeyName, Standing } from "../standing.ts";
 import type { Tablet } from "../tablet.ts";
@@ -24,7 +25,7 @@ import { hidesSitting, isReading, openedUnder } from "./showing.ts";
 export interface WithDocuments {
   readonly told: Standing;
   readonly small?: ComponentChildren;
-  readonly bold?: string | undefined;
+  readonly bold?: ComponentChildren;
   readonly keys?: ComponentChildren;
   readonly gold?: ComponentChildren;
 }
@@ -33,7 +34,7 @@ const DUE: ReadonlySet<KeyName | undefined> = new Set(["check_in", "ready"]);
 /** Under a document these keys leave the edge to the toolbar, and stand behind ⋯. */
 export const IN_MENU: ReadonlySet<KeyName> = new Set(["write", "write_on", "questions", "debate"]);
 const IDLE: ReadonlySet<TabletKey> = new Set(["tablet.not_asked", "tablet.not_asked_invitee", "tablet.not_registered", "tablet.onlooker", "tablet.recorded", "tablet.no_sitting", "tablet.sitting_closed", "tablet.check_in_on"]);
-/** In letters: a question takes no more of the edge than two lines on a phone. */
+/** In letters. */
 const LONGEST_QUESTION = 70;
 /** The speech for which "Bắt đầu phát biểu" was pressed. */
 const begun = signal<string | undefined>(undefined);
@@ -42,7 +43,7 @@ const begun = signal<string | undefined>(undefined);
 export function withDocuments(tablet: Tablet, told: Standing, taken: boolean, ended?: VotePart): WithDocuments {
   const hidden = hidesSitting(tablet);
   const speaking = tablet.live.parts.own.value?.speaking === true;
-  if (speaking) return hidden && !taken ? myTurn(tablet, told) : { told };
+  if (speaking) return taken ? { told } : myTurn(tablet, told);
   const free = !taken && !DUE.has(told.gold) && (isReading(tablet) || !(hidden || tablet.reader.busy.value));
   const offered = free ? tablet.reader.plugins.value.map((plugin) => plugin.edge?.()).find(Boolean) : undefined;
   if (!hidden) return { ...offered, told: offered?.gold ? calm(told) : told };
@@ -53,7 +54,7 @@ export function withDocuments(tablet: Tablet, told: Standing, taken: boolean, en
   const quiet = free && news === undefined && !after?.bold && next === undefined && isIdle(kept);
   const small = quiet ? <span class="rd-quiet" /> : news ?? (told.place === undefined && next === undefined ? joined(told.small) : itemName(tablet.reader, tablet.live.parts.agenda.value?.under_way) ?? "");
   const follow = (): void => { tablet.reader.close(); back(tablet); };
-  const keys = next !== undefined && <Key look="tall" class="half" icon="page" onPress={follow}>{say("reader.item_documents", { number: next })}</Key>;
+  const keys = next !== undefined && <Key look="tall" class="half" icon="page" onPress={follow}><span>{say("reader.item_documents", { number: next })}</span></Key>;
   return { ...offered, small, bold: after?.bold, told: offered?.gold ? calm(kept) : kept, keys };
 }
 
@@ -74,30 +75,24 @@ function lostLine({ live, quarter }: Tablet): string | undefined {
 
 export const inDoubt = (ballot: Ballot): boolean => ballotAlarm(ballot) !== undefined || ballotKind(ballot) === "sending";
 
-function outcomeOf(vote: VotePart): string | undefined {
-  const declared = vote.stage === "declared" && vote.sheet === undefined ? vote.result : undefined;
-  const outcome = vote.stage === "annulled" ? "annulled" : declared && (declared.passed ? "adopted" : "rejected");
-  return outcome && text(`words.${outcome}`);
-}
-
 /** My ballot and the result, until somebody speaks or turns a page for the hall. */
 function afterVote({ live }: Tablet, vote: VotePart): Pick<WithDocuments, "small" | "bold"> | undefined {
-  const { floor, own, presentation } = live.parts;
+  const { agenda, floor, own, presentation } = live.parts;
   const settled = vote.annulled_at ?? vote.declared_at ?? Infinity;
   if (isOvertaken(vote, floor.value?.speech) || (presentation.value?.shown_at ?? 0) > settled) return undefined;
-  const outcome = outcomeOf(vote);
-  // Under the item's number, the outcome of any vote would be taken for that of the item.
-  const question = outcome && shortened(vote.title, LONGEST_QUESTION);
+  const verdict = verdictLine(agenda.value, vote);
+  const question = verdict && shortened(vote.title, LONGEST_QUESTION);
+  const mine = own.value && concernsMe(vote, own.value);
   return {
-    small: own.value && concernsMe(vote, own.value) ? ballotSentence(ballotFace(live.ballot.value, vote)) : question,
-    bold: outcome && `${say("reader.outcome")} ${outcome}`,
+    small: mine ? <span class="rd-mine">{ballotSentence(ballotFace(live.ballot.value, vote))}</span> : question,
+    bold: verdict && <span class="rd-verdict">{verdict}</span>,
   };
 }
 
 /** The reader covers the page that tells how a vote ended. */
 export function Outcome({ tablet, vote }: { tablet: Tablet; vote: VotePart }): JSX.Element | null {
-  const outcome = outcomeOf(vote);
-  return isReading(tablet) && outcome ? <p class="rd-outcome" role="status">{say("reader.outcome")} <b>{outcome}</b></p> : null;
+  const verdict = verdictLine(tablet.live.parts.agenda.value, vote);
+  return isReading(tablet) && verdict ? <p class="rd-outcome" role="status">{verdict}</p> : null;
 }
 
 /** Returns the number of an item with documents that has begun while another item's document was open. */
@@ -115,7 +110,8 @@ function myTurn(tablet: Tablet, told: Standing): WithDocuments {
   const speech = tablet.live.parts.floor.value?.speech?.id ?? "";
   const written = tablet.notes.speech.text.value.trim() !== "";
   const toSpeech = (): void => { if (written) tablet.view.value = { is: "speech" }; };
-  const small = lostLine(tablet) ?? "";
+  // Under a document the header tells of the microphone, and the edge of a lost link.
+  const small = hidesSitting(tablet) ? lostLine(tablet) ?? "" : undefined;
   if (begun.value !== speech) {
     const begin = (): void => { begun.value = speech; toSpeech(); };
     return { told, small, gold: <GoldKey mode="now" act={`begin:${speech}`} icon="microphone" label={say("reader.begin")} onAct={begin} /> };
@@ -124,7 +120,7 @@ function myTurn(tablet: Tablet, told: Standing): WithDocuments {
   const fresh = tablet.fresh.value;
   return {
     told, small, bold: tabletSay("tablet.speaking_now"),
-    keys: written && isReading(tablet) && <Key look="tall" class="half" onPress={toSpeech}>{say("reader.speech")}</Key>,
+    keys: written && (isReading(tablet) || tablet.view.value.is === "now") && <Key look="tall" class="half" onPress={toSpeech}>{say("reader.speech")}</Key>,
     gold: <GoldKey mode={fresh ? "allowed" : "locked"} act={`finish:${speech}`} reason={tabletSay(fresh ? "tablet.afar.why_finish" : "tablet.needs_link_short")} label={tabletSay("tablet.afar.gold_finish")} onAct={finish} />,
   };
 }

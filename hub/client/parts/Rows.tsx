@@ -86,10 +86,10 @@ export interface AgendaRowProps {
 
 export function AgendaRow(props: AgendaRowProps): JSX.Element {
   const { number, title, state } = props;
-  const words = { done: text("words.item_done"), now: text("words.item_now"), next: "", unvoted: "", handed_out: "" }[state];
+  const words = { done: text("words.item_done"), rejected: text("words.outcome_rejected"), now: text("words.item_now"), next: "", unvoted: "", handed_out: "" }[state];
   return (
     <li class={`ag ${state}`} aria-current={state === "now" ? "step" : undefined}>
-      <i>{state === "done" ? <Icon name="done" /> : number}</i>
+      <i>{state === "done" ? <Icon name="done" /> : state === "rejected" ? <Icon name="close" /> : number}</i>
       {props.onPress
         ? <button type="button" class="go" tabIndex={props.tabStop === false ? -1 : 0} onClick={props.onPress}><Title title={title} /></button>
         : <Title title={title} />}

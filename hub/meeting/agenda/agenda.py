@@ -34,6 +34,7 @@ from hub.meeting.sitting.discussion import GROUP_ROOM, discussed_elsewhere, may_
 from hub.meeting.speaking.floor import floor_cleared
 from hub.meeting.speaking.floor_shapes import current_requests
 from hub.meeting.speaking.speakers import floor_for_item
+from hub.meeting.votes.effective_results import rejected_drafts
 from hub.meeting.votes.left_behind import moved_on
 
 if TYPE_CHECKING:
@@ -41,7 +42,7 @@ if TYPE_CHECKING:
 
     from hub.meeting.state.meeting import Item, Meeting
 
-    Lying = tuple[Item, int, bool, bool, bool]
+    Lying = tuple[Item, int, bool, bool, bool, bool]
 
 CHAIR = frozenset({Role.PRESIDING})
 
@@ -263,16 +264,17 @@ def _lying(meeting: Meeting) -> dict[str, Lying]:
     lying: dict[str, Lying] = {}
     unvoted, decided = left_unvoted(meeting), decided_ahead(meeting)
     papers = handed_out(meeting.items, progress(meeting))
+    rejected = rejected_drafts(meeting)
     items = items_as_shown(meeting)
     for key in meeting.agenda:
         item = items[key]
         depth = lying[item.parent][1] + 1 if item.parent else 0
-        lying[key] = item, depth, key in unvoted, key in decided, key in papers
+        lying[key] = item, depth, key in unvoted, key in decided, key in papers, key in rejected
     return lying
 
 
 def _shape(lying: Lying) -> ItemShape:
-    item, depth, unvoted, decided, paper = lying
+    item, depth, unvoted, decided, paper, rejected = lying
     return ItemShape(
         id=item.id,
         title=item.title,
@@ -290,6 +292,7 @@ def _shape(lying: Lying) -> ItemShape:
         unvoted=unvoted or None,
         decided=decided or None,
         handed_out=paper or None,
+        rejected=rejected or None,
     )
 
 

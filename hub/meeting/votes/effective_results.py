@@ -133,6 +133,16 @@ def decided_items(meeting: Meeting) -> set[str]:
     return {*results.drafts, *(item for vote in sheets for item in drafts(meeting, vote))}
 
 
+def rejected_drafts(meeting: Meeting) -> set[str]:
+    """Return the items whose draft was voted down by the result that stands."""
+    standing = results_of(meeting).drafts.items()
+    return {
+        item
+        for item, vote in standing
+        if (result := meeting.votes[vote].result) and not result.passed
+    }
+
+
 def draft_decided(meeting: Meeting, item: str | None) -> bool:
     return item in decided_items(meeting)
 

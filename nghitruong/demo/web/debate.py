@@ -21,7 +21,7 @@ FIRST_SPEAKER = 20  # the delegates before this place in the list are left to vi
 
 
 class Debate:
-    """Steps in only where the trial vote or the clock left off, never in a visitor's own work."""
+    """Steps in where the trial vote or the clock left off. Only a task ends a visitor's vote."""
 
     def __init__(self, guide: GuidedVote) -> None:
         self._guide = guide
@@ -35,11 +35,11 @@ class Debate:
                 self._call_from_the_hall()
 
     def call_remote_speaker(self) -> None:
-        """Give the floor to the made-up delegate at home, unless a vote is under way."""
+        """Give the floor to the made-up delegate at home, after ending any vote."""
         with suppress(UserError):
-            self._guide.finish()
+            self._guide.finish_any()
             speech = self._guide.meeting.rooms[HALL].speech
-            if not self._is_voting() and not (speech and speech.person == cast.FIGURE_AT_HOME):
+            if not (speech and speech.person == cast.FIGURE_AT_HOME):
                 self._open_the_floor()
                 self._give_floor(cast.FIGURE_AT_HOME)
 

@@ -91,9 +91,7 @@ class GuidedVote:
         if self.step() is Step.VOTE:
             self.advance()
             return
-        self.finish()
-        if (own := current_vote(self.meeting)) and own.stage in UNDECIDED:
-            raise UserError("another_vote_undecided")
+        self.finish_any()
         self.make_hall_ready()
         self._prepare()
         vote = self.meeting.rooms[HALL].vote or ""
@@ -125,6 +123,17 @@ class GuidedVote:
         if self.step() is Step.DECLARE:
             self.send(DeclareResult(vote=vote.id))
         else:
+            self.send(AnnulVote(vote=vote.id, reason=text("vi", "demo.vote_abandoned")))
+
+    def finish_any(self) -> None:
+        """End the visitor's own vote too: declare it if it is counted, or else annul it."""
+        self.finish()
+        vote = current_vote(self.meeting)
+        if vote is None or vote.stage not in UNDECIDED:
+            return
+        try:
+            self.send(DeclareResult(vote=vote.id))
+        except UserError:
             self.send(AnnulVote(vote=vote.id, reason=text("vi", "demo.vote_abandoned")))
 
     def make_hall_ready(self) -> None:

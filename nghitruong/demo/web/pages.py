@@ -42,7 +42,7 @@ OTHER_ROLES = {
     "office": tuple(role for role in OFFICE_ROLES if role not in MAIN_ROLES),
     "remote": ("remote", "operator", "observer", "technician"),
 }
-NEEDS_FRESH_START = ("session_closed", "no_sitting_open")
+NEEDS_FRESH_START = ("session_closed", "no_sitting_open", "no_demonstration")
 
 
 def is_local(settings: Settings) -> bool:
@@ -163,6 +163,8 @@ class DemoPages:
             if name == "video":
                 Debate(self._vote(request)).call_remote_speaker()
             elif task.role == "delegate":  # a vote would cover the document
+                with suppress(UserError):
+                    self._vote(request).finish_any()
                 Debate(self._vote(request)).resume()
         self._sign_in(request, task.role)
         return request.redirect(request.user.path)

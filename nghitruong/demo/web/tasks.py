@@ -5,6 +5,7 @@ from typing import NamedTuple
 
 from sqlalchemy import Connection, select
 
+from nghitruong.demo.office.document_samples import samples
 from nghitruong.demo.office.units import DEPARTMENT
 from office.documents.access import select_versions
 from office.documents.rules import State as VersionState
@@ -26,12 +27,18 @@ class Task(NamedTuple):
 
 
 def _document(connection: Connection) -> str | None:
+    """Wait for the first draft's last version, while the samples are still being made."""
     drafts = (versions.c.state == VersionState.ISSUED) & (documents.c.kind == "draft_resolution")
     newest = select_versions(drafts & documents.c.to_all).order_by(
         documents.c.id, versions.c.id.desc()
     )
     row = connection.execute(newest).first()
-    return f"/tablet?version={row.id}" if row else None
+    if row is None:
+        return None
+    is_revised = any(sample.revises == row.name for sample in samples())
+    if is_revised and "intake.demo" in preparation(connection)[0]:
+        return None
+    return f"/tablet?version={row.id}"
 
 
 def _petition(connection: Connection) -> str | None:

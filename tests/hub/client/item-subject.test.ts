@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { itemSubject } from "../../../hub/client/item-subject.ts";
+import type { ItemShape } from "../../../hub/client/protocol.ts";
 
 const SHORTENED = {
   "Thông qua dự thảo Nghị quyết quy định bảng giá đất": "Bảng giá đất",
@@ -27,9 +28,22 @@ const WHOLE = [
 ];
 
 test("a resolution's title is shortened to its subject", () => {
-  for (const [title, subject] of Object.entries(SHORTENED)) assert.equal(itemSubject(title), subject);
+  for (const [title, subject] of Object.entries(SHORTENED)) assert.equal(itemSubject(title, undefined), subject);
 });
 
 test("a title that would say something else without its opening stays whole", () => {
-  for (const title of WHOLE) assert.equal(itemSubject(title), title);
+  for (const title of WHOLE) assert.equal(itemSubject(title, undefined), title);
+});
+
+function linesOf(...titles: string[]): string[] {
+  const items = Object.fromEntries(titles.map((title, id) => [id, { title } as ItemShape]));
+  return titles.map((title) => itemSubject(title, { items }));
+}
+
+test("two items never get the same line", () => {
+  const [discuss, adopt] = ["Thảo luận dự thảo Nghị quyết về đặt tên đường", "Thông qua dự thảo Nghị quyết về đặt tên đường"];
+  assert.deepEqual(linesOf(discuss, adopt, "Thông qua Nghị quyết về học phí"), ["Thảo luận: Đặt tên đường", "Thông qua: Đặt tên đường", "Học phí"]);
+  assert.deepEqual(linesOf("Đặt tên đường", adopt), ["Đặt tên đường", "Thông qua: Đặt tên đường"]);
+  const alike = [adopt, "Thông qua Nghị quyết quy định đặt tên đường"];
+  assert.deepEqual(linesOf(...alike), alike);
 });

@@ -1,8 +1,8 @@
 // A verdict says what was decided, and its share names the base of the vote's own rule.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { ResultShape, RuleShape, SubjectShape } from "../../../hub/client/protocol.ts";
-import { shareText, verdictText } from "../../../hub/client/verdict.ts";
+import type { AgendaPart, ResultShape, RuleShape, SubjectShape, VotePart } from "../../../hub/client/protocol.ts";
+import { plainVerdict, shareText, verdictLine, verdictText } from "../../../hub/client/verdict.ts";
 
 const title = "Thông qua dự thảo Nghị quyết về học phí";
 
@@ -25,4 +25,14 @@ test("the share is of those whom the rule counts", () => {
   const result = { base: 80 } as ResultShape;
   const rule = { base: "present" } as RuleShape;
   assert.match(shareText({ title, rule }, result, 60), /75,00\s% số 80 đại biểu có mặt/u);
+});
+
+test("away from its vote a verdict names its item and its kind", () => {
+  const agenda = { order: ["a", "b", "c"], items: {} } as unknown as AgendaPart;
+  const vote = { title: "Giảm phí", item: "c", stage: "declared", about: { kind: "amendment" }, result: { passed: true } } as VotePart;
+  assert.equal(verdictLine(agenda, vote), "Mục 3 · THÔNG QUA SỬA ĐỔI");
+  assert.equal(verdictLine(agenda, { ...vote, about: { kind: "procedure" } }), "THÔNG QUA VỀ THỦ TỤC");
+  assert.equal(verdictLine(agenda, { ...vote, stage: "annulled" }), "Mục 3 · ĐÃ HỦY BIỂU QUYẾT");
+  assert.equal(verdictLine(agenda, { ...vote, stage: "closed" }), undefined);
+  assert.equal(plainVerdict(vote, false), "Không thông qua sửa đổi");
 });

@@ -154,7 +154,7 @@ async def test_from_the_lobby_to_the_wall_of_the_hall_and_silent_again(screens: 
     wall = await screens.open("/display", "W1", Door.WALL, (1920, 1080))
     await entered(tablet)
     await tablet.get_by_text("Đang chờ ở cửa").wait_for()
-    await desk.locator(".top").get_by_text("Chưa có tiếng để ghi").wait_for()
+    await desk.locator(".top .calm").get_by_text("Chưa có tiếng để ghi").wait_for()
     await let_in(desk)
     await reaches(tablet, "listening")
     await chair.ask(GiveFloorTo(person=REMOTE))

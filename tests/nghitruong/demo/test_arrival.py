@@ -24,13 +24,14 @@ async def test_the_first_views_have_sound_and_a_draft(tmp_path, browser):
         address = next(line.strip() for line in iter(served.line, "") if "http" in line)
         await page.goto(address)
         await page.locator("[formaction='/demo/roles/chair']").click()
-        await page.locator(".top .rec, .top [role=alert]").first.wait_for()
-        assert await page.locator(".top [role=alert]").count() == 0
+        await page.locator(".top .rec, .top .calm, .top [role=alert]").first.wait_for()
+        assert await page.locator(".top .calm, .top [role=alert]").count() == 0
         await page.goto(address)
         async with page.expect_response("**/shelf?*") as first:
             await page.locator("[formaction='/demo/roles/delegate']").click()
         shelf = await (await first.value).json()
-        assert "draft_resolution" in [document["kind"] for document in shelf["documents"]]
+        drafts = [paper for paper in shelf["documents"] if paper["kind"] == "draft_resolution"]
+        assert [version["number"] for version in drafts[0]["versions"]] == [1, 2]
         await page.close()
         served.stop()
 

@@ -12,6 +12,7 @@ from hub.meeting.base import HALL, HUB_ACTOR, SECOND, CommandContext, UserError
 from hub.meeting.kinds import Choice
 from hub.meeting.media.remote_floor import AutoPauseClock
 from hub.meeting.sitting.demonstration import SwitchSimulation
+from hub.meeting.sitting.hall import scene_of
 from hub.meeting.sitting.sittings import CloseSitting, SuspendSitting
 from hub.meeting.speaking.floor import EndSpeech
 from hub.meeting.votes.ballots import CastBallot
@@ -129,9 +130,25 @@ def test_the_visitors_own_vote_is_left_alone(hall):
     hall.do(PrepareVote(title="Another question"))
     hall.do(OpenVote(vote=hall.vote.id))
     hall.cast(VISITOR)
-    with pytest.raises(UserError, match="another_vote_undecided"):
-        hall.guide.start()
+    Debate(hall.guide).resume()
     assert (hall.step_after(25), hall.vote.stage) == (Step.OWN_VOTE, "open")
+
+
+@pytest.mark.parametrize(("closed", "ends"), [(False, "annulled"), (True, "declared")])
+@pytest.mark.parametrize("task", ["vote", "video"])
+def test_a_task_ends_the_vote_that_the_visitor_left(hall, task, closed, ends):
+    hall.guide.make_hall_ready()
+    hall.do(PrepareVote(title=hall.at_hand().items["i41"].title, item="i41"))
+    hall.do(OpenVote(vote=(own := hall.vote.id)))
+    if closed:
+        hall.do(CloseVote(vote=own))
+    if task == "vote":
+        assert hall.hold_vote().id != own
+    else:
+        Debate(hall.guide).call_remote_speaker()
+        assert hall.at_hand().rooms[HALL].speech.person == cast.FIGURE_AT_HOME
+        assert scene_of(hall.at_hand(), HALL).kind == "speaker"
+    assert hall.at_hand().votes[own].stage == ends
 
 
 def test_a_closed_sitting_is_refused(hall):

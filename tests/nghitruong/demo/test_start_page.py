@@ -284,7 +284,7 @@ def test_the_office_gives_the_chair_his_title(demo, client):
 
 
 @pytest.mark.slow
-async def test_a_vote_that_cannot_open_says_what_to_do(demo, client):
+async def test_the_trial_goes_on_over_a_vote_left_open_at_the_desk(demo, client):
     form = form_of(client.get(demo.address))
     for card in ("tasks/read", "roles/chair"):  # reading ends a guided vote that was left open
         client.post(f"/demo/{card}", data=form)
@@ -293,7 +293,7 @@ async def test_a_vote_that_cannot_open_says_what_to_do(demo, client):
         await desk.ask(PrepareVote(title="Việc khác"))
         await desk.until(lambda _: desk.parts.get("vote", {}).get("stage") == "prepared")
         await desk.ask(OpenVote(vote=(vote := desk.parts["vote"]["id"])))
-        refused = client.post("/demo/vote", data=form)
-        await desk.ask(AnnulVote(vote=vote, reason="Thử"))
-    assert refused.status_code == 409
-    assert "ở bàn chủ tọa rồi thử lại" in refused.text
+        assert client.post("/demo/vote", data=form).status_code == 303
+        await desk.until(lambda _: desk.parts["vote"]["id"] != vote)
+        await desk.until(lambda _: desk.parts["vote"]["stage"] == "open")
+        await desk.ask(AnnulVote(vote=desk.parts["vote"]["id"], reason="Thử"))

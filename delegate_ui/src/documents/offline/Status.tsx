@@ -25,12 +25,13 @@ function settled({ kept, wanted, forbidden }: Progress, online: boolean): string
   return forbidden > 0 ? say("offline.some", { kept }) : say("offline.all");
 }
 
-/** "Cả kỳ họp: 98 tài liệu, đọc được khi mất mạng". */
-export function SessionCount({ reader }: { reader: Reader }): JSX.Element | null {
+/** "Cả kỳ họp: 98 tài liệu, đọc được khi mất mạng". If `brief`, an untrusted certificate gets only its advice. */
+export function SessionCount({ reader, brief }: { reader: Reader; brief?: boolean }): JSX.Element | null {
   const shelf = reader.shelf.value;
   if (shelf === undefined) return null;
   const progress = progressOf(shelf, names(), sessionOver.value);
   const state = settled(progress, reader.online.value);
+  if (brief && state === say("offline.untrusted")) return <span class="of-count">{say("offline.do_not_reload")}</span>;
   const saving = say("offline.saving", { kept: progress.kept, wanted: progress.wanted });
   return (
     <span class="of-count">

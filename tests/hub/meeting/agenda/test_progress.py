@@ -51,6 +51,20 @@ def test_an_item_left_without_its_vote_is_not_done_and_is_taken_up_without_a_rea
     assert left_open(world.meeting) == set()
 
 
+def test_an_item_is_rejected_only_while_that_result_on_its_draft_stands() -> None:
+    world = Guided(ItemKind.VOTE)
+
+    def is_rejected_after(question: PrepareVote) -> bool | None:
+        world.vote_id = world.meeting.next_id
+        world.given((CHAIR, question), (CHAIR, OpenVote(vote=world.vote_id)))
+        world.pressed(PRESENT_80[:10]).closed().declared()
+        return agenda_part(world.meeting, HALL).items["1"].rejected
+
+    assert not is_rejected_after(PrepareVote(title="Kéo dài phiên họp đến 12 giờ", item="1"))
+    assert is_rejected_after(PrepareVote(title=world.meeting.items["1"].title, item="1"))
+    assert not agenda_part(world.annulled().meeting, HALL).items["1"].rejected
+
+
 def test_what_a_sitting_leaves_is_on_record() -> None:
     world = Guided(ItemKind.VOTE)
     assert left_open(world.meeting) == set()
