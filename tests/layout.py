@@ -17,7 +17,7 @@ SHORTENED = (
     ".ag .tx, .seats-of, .am .folded, .rd-what > span, .rd-item > span, .rd-source > span,"
     " .c2, .stage.vote:not(.prepared) .long, .undo small, .gl .long, .desk .ps .mt, .mt.group,"
     " .af-tile figcaption, .af.unheard .af-frame, q, .rd-subject, .w-short-line,"
-    " .top .who, .rd-amendments, .say:has(.rd-verdict) small:not(:has(.rd-mine))"
+    " .top .who, .rd-amendments, .rd-question .say small"
 )
 # A document's pages and the desk's preview of the wall are pictures.
 SKIPPED = ".vh, .leaf, .w-preview, .idle, svg, select, textarea"

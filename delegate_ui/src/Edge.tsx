@@ -147,6 +147,7 @@ function StandingEdge({ tablet, seen, told: mine, result, instead }: StandingPro
   return (
     <DeskEdge
       stateFirst
+      class={tablet.answer.value === undefined ? documents.look : undefined}
       lead={told.place === undefined ? <MyTime tablet={tablet} /> : <b class="disc big" aria-hidden="true">{told.place}</b>}
       small={tablet.answer.value ?? documents.small ?? joined(told.small)}
       bold={documents.bold ?? said(told.bold)}

@@ -42,6 +42,7 @@ ON_TABLET = Budget(BARS, most_bars=0.3, most_controls=14, content=".rd-pages", l
 ON_PHONE = Budget(BARS, most_bars=0.3, most_controls=10, content=".rd-pages", least_content=0.6)
 DOUBLED_TEXT = (Size(1180, 820, 32), Size(820, 1180, 32), Size(844, 390), Size(390, 844, 32))
 ROWS = "(bars) => new Set(bars.map((bar) => Math.round(bar.getBoundingClientRect().top))).size"
+LINES = "(one) => Math.round(one.offsetHeight / parseFloat(getComputedStyle(one).lineHeight))"
 
 
 async def faults_of(
@@ -108,7 +109,7 @@ async def verdict_faults(page: Page, phase: str) -> list[str]:
     faults = []
     for size in (*TABLETS, PHONE):
         faults += await faults_of(page, f"reading-{phase}", (size,))
-        lines = await page.locator(".rd-verdict").evaluate("(one) => one.getClientRects().length")
+        lines = await page.locator(".rd-verdict .say b").evaluate(LINES)
         if lines > 1:
             faults.append(f"{phase}-{size.width}: the verdict takes {lines} lines")
     return faults

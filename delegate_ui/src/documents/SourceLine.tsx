@@ -27,7 +27,7 @@ export function SourceLine({ reader, version, adopted }: Props): JSX.Element | n
   const wording = adopted.map(({ place, text }) => (place ? `${place}: ${text}` : text));
   return (
     <>
-      <div class="rd-source">
+      <div class={amended ? "rd-source amended" : "rd-source"}>
         {phone.value && <span aria-live="polite">{dotted(pageLabel(reader), name)}</span>}
         {!phone.value && !amended && <span>{say("reader.large_text")}</span>}
         {amended && (

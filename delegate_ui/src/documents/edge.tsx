@@ -25,7 +25,9 @@ import { hidesSitting, isReading, openedUnder } from "./showing.ts";
 export interface WithDocuments {
   readonly told: Standing;
   readonly small?: ComponentChildren;
-  readonly bold?: ComponentChildren;
+  readonly bold?: string | undefined;
+  /** The classes of an edge that tells a verdict. */
+  readonly look?: string | undefined;
   readonly keys?: ComponentChildren;
   readonly gold?: ComponentChildren;
 }
@@ -50,12 +52,13 @@ export function withDocuments(tablet: Tablet, told: Standing, taken: boolean, en
   const after = free && ended ? afterVote(tablet, ended) : undefined;
   const kept = { ...told, keys: told.keys.filter((key) => !IN_MENU.has(key)) };
   const next = nextItem(tablet);
-  const news = lostLine(tablet) ?? after?.small ?? offered?.small;
+  const lost = lostLine(tablet);
+  const news = lost ?? after?.small ?? offered?.small;
   const quiet = free && news === undefined && !after?.bold && next === undefined && isIdle(kept);
   const small = quiet ? <span class="rd-quiet" /> : news ?? (told.place === undefined && next === undefined ? joined(told.small) : itemName(tablet.reader, tablet.live.parts.agenda.value?.under_way) ?? "");
   const follow = (): void => { tablet.reader.close(); back(tablet); };
   const keys = next !== undefined && <Key look="tall" class="half" icon="page" onPress={follow}><span>{say("reader.item_documents", { number: next })}</span></Key>;
-  return { ...offered, small, bold: after?.bold, told: offered?.gold ? calm(kept) : kept, keys };
+  return { ...offered, small, bold: after?.bold, look: lost === undefined ? after?.look : undefined, told: offered?.gold ? calm(kept) : kept, keys };
 }
 
 /** Whether my standing says no more than its one key does. */
@@ -76,7 +79,7 @@ function lostLine({ live, quarter }: Tablet): string | undefined {
 export const inDoubt = (ballot: Ballot): boolean => ballotAlarm(ballot) !== undefined || ballotKind(ballot) === "sending";
 
 /** My ballot and the result, until somebody speaks or turns a page for the hall. */
-function afterVote({ live }: Tablet, vote: VotePart): Pick<WithDocuments, "small" | "bold"> | undefined {
+function afterVote({ live }: Tablet, vote: VotePart): Pick<WithDocuments, "small" | "bold" | "look"> | undefined {
   const { agenda, floor, own, presentation } = live.parts;
   const settled = vote.annulled_at ?? vote.declared_at ?? Infinity;
   if (isOvertaken(vote, floor.value?.speech) || (presentation.value?.shown_at ?? 0) > settled) return undefined;
@@ -84,8 +87,9 @@ function afterVote({ live }: Tablet, vote: VotePart): Pick<WithDocuments, "small
   const question = verdict && shortened(vote.title, LONGEST_QUESTION);
   const mine = own.value && concernsMe(vote, own.value);
   return {
-    small: mine ? <span class="rd-mine">{ballotSentence(ballotFace(live.ballot.value, vote))}</span> : question,
-    bold: verdict && <span class="rd-verdict">{verdict}</span>,
+    small: mine ? ballotSentence(ballotFace(live.ballot.value, vote)) : question,
+    bold: verdict,
+    look: verdict && `rd-verdict ${mine ? "rd-mine" : "rd-question"}`,
   };
 }
 

@@ -16,6 +16,7 @@ export interface DeskEdgeProps {
   lead?: ComponentChildren;
   /** Tablet: what it says stands first, then the keys. */
   stateFirst?: boolean;
+  class?: string | undefined;
 }
 
 export function DeskEdge(props: DeskEdgeProps): JSX.Element {
@@ -29,7 +30,7 @@ export function DeskEdge(props: DeskEdgeProps): JSX.Element {
     </div>
   );
   return (
-    <footer class={`edge lacq${props.state ? " mine" : ""}${alarm ? " loss" : ""}`}>
+    <footer class={`edge lacq${props.state ? " mine" : ""}${alarm ? " loss" : ""} ${props.class ?? ""}`.trimEnd()}>
       {props.lead}
       {props.stateFirst && say}
       {props.acts}

@@ -15,7 +15,7 @@ export interface Entry {
 
 export function entryOf(agenda: AgendaPart | undefined, id: string | undefined): Entry | undefined {
   const item = id === undefined ? undefined : agenda?.items[id];
-  return item && { number: numberOf(agenda, id), title: itemSubject(item.title) };
+  return item && { number: numberOf(agenda, id), title: itemSubject(item.title, agenda) };
 }
 
 /** What a break leads to: the item it interrupted, or the one that follows. */

@@ -41,8 +41,15 @@ function linesOf(...titles: string[]): string[] {
 }
 
 test("two items never get the same line", () => {
-  const [discuss, adopt] = ["Thảo luận dự thảo Nghị quyết về đặt tên đường", "Thông qua dự thảo Nghị quyết về đặt tên đường"];
-  assert.deepEqual(linesOf(discuss, adopt, "Thông qua Nghị quyết về học phí"), ["Thảo luận: Đặt tên đường", "Thông qua: Đặt tên đường", "Học phí"]);
+  const [discuss, adopt] = [
+    "Thảo luận dự thảo Nghị quyết về đặt tên đường",
+    "Thông qua dự thảo Nghị quyết về đặt tên đường",
+  ];
+  assert.deepEqual(linesOf(discuss, adopt, "Thông qua Nghị quyết về học phí"), [
+    "Thảo luận: Đặt tên đường",
+    "Thông qua: Đặt tên đường",
+    "Học phí",
+  ]);
   assert.deepEqual(linesOf("Đặt tên đường", adopt), ["Đặt tên đường", "Thông qua: Đặt tên đường"]);
   const alike = [adopt, "Thông qua Nghị quyết quy định đặt tên đường"];
   assert.deepEqual(linesOf(...alike), alike);

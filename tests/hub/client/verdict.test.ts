@@ -29,7 +29,13 @@ test("the share is of those whom the rule counts", () => {
 
 test("away from its vote a verdict names its item and its kind", () => {
   const agenda = { order: ["a", "b", "c"], items: {} } as unknown as AgendaPart;
-  const vote = { title: "Giảm phí", item: "c", stage: "declared", about: { kind: "amendment" }, result: { passed: true } } as VotePart;
+  const vote = {
+    title: "Giảm phí",
+    item: "c",
+    stage: "declared",
+    about: { kind: "amendment" },
+    result: { passed: true },
+  } as VotePart;
   assert.equal(verdictLine(agenda, vote), "Mục 3 · THÔNG QUA SỬA ĐỔI");
   assert.equal(verdictLine(agenda, { ...vote, about: { kind: "procedure" } }), "THÔNG QUA VỀ THỦ TỤC");
   assert.equal(verdictLine(agenda, { ...vote, stage: "annulled" }), "Mục 3 · ĐÃ HỦY BIỂU QUYẾT");
