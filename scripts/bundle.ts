@@ -81,7 +81,7 @@ async function tablet(): Promise<Screen> {
 
 /** A copy that the hub sends to browsers that accept Brotli. Python's own library has only gzip. */
 function withBrotli({ path, contents }: Screen["files"][number]): Screen["files"][number] {
-  const params = { [constants.BROTLI_PARAM_QUALITY]: 10 };
+  const params = { [constants.BROTLI_PARAM_QUALITY]: 11 };
   return { path: `${path}.br`, contents: brotliCompressSync(contents, { params }) };
 }
 
