@@ -147,6 +147,7 @@ function StandingEdge({ tablet, seen, told: mine, result, instead }: StandingPro
   return (
     <DeskEdge
       stateFirst
+      class={tablet.answer.value === undefined ? documents.look : undefined}
       lead={told.place === undefined ? <MyTime tablet={tablet} /> : <b class="disc big" aria-hidden="true">{told.place}</b>}
       small={tablet.answer.value ?? documents.small ?? joined(told.small)}
       bold={documents.bold ?? said(told.bold)}
@@ -174,7 +175,7 @@ function StandingKey({ tablet, name, seen, off }: KeyProps): JSX.Element {
   const why = (): void => tablet.tellWhy(explain({ reason: restsFor(tablet.live.link.value) }, undefined));
   return (
     <Key class="half" look="tall" {...(icon && { icon })} off={needsLink ? off : undefined} onWhy={why} onPress={() => press(tablet, name, seen)}>
-      {name === "write" ? <WriteLabel /> : say(WORDS[name])}
+      {name === "write" ? <WriteLabel /> : <span>{say(WORDS[name])}</span>}
     </Key>
   );
 }
