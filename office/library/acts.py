@@ -77,6 +77,11 @@ def status_key(status: str) -> str:
     return f"resolutions.force_{status}"
 
 
+def grounds_key(place: Place, annex: int) -> str:
+    """Return the value of `grounds` in an address: `0` for an act, `0-3-2` for khoản 2 Điều 3."""
+    return "-".join((str(annex), *place)).rstrip("-")
+
+
 def load_acts(connection: Connection, keys: Iterable[str], day: date) -> dict[str, Act]:
     """Leave out the keys of drafts, of withheld resolutions and of nothing."""
     effects = Effects(connection, keys)
@@ -84,7 +89,7 @@ def load_acts(connection: Connection, keys: Iterable[str], day: date) -> dict[st
 
 
 def describe_act(effects: Effects, act: IssuedResolution, day: date) -> Act:
-    issuer = effects.issuer_of(act)
+    issuer, (first, last) = effects.issuer_of(act), effects.days(act, day)
     return Act(
         key=act.key,
         number=act.notation,
@@ -93,8 +98,8 @@ def describe_act(effects: Effects, act: IssuedResolution, day: date) -> Act:
         own=act.issuer in ("", effects.council),
         kind=act.kind,
         day=None if act.day == UNDATED else act.day,
-        effective=None if act.effective == UNDATED else act.effective,
-        expires=act.expires,
+        effective=None if first == UNDATED else first,
+        expires=last,
         period_end=act.period_end,
         territory=former_territory(issuer, act.day),
         file_name=act.file_name,

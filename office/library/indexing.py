@@ -13,16 +13,17 @@ from sqlalchemy import Text, cast, exists, literal, select
 from db.engine import write
 from hub.vote_signal import should_wait_for_vote
 from office.kit.jobs import Job, JobKind
+from office.library.date_provisions import store_date_provisions
 from office.library.own_dates import store_part_dates
 from office.library.reading.force import read_force
-from office.library.rereading import reread_stored
+from office.library.rereading import ACTS_A_RUN, reread_stored
 from office.library.search.meaning import count_unencoded, encode_batch
 from office.library.sections import Section, split_sections
 from office.library.tables import passages
-from office.library.texts import erase_act, index_text, store_text
+from office.library.texts import erase_act, index_text, load_text, store_text
 from office.official.document import Block, Official
 from office.record.life.rules import entered_key
-from office.record.life.tables import entered
+from office.record.life.tables import date_provisions, entered
 from office.record.resolutions.effect import NUMBERED
 from office.record.resolutions.store import KEPT
 from office.record.resolutions.tables import resolutions, texts
@@ -100,8 +101,23 @@ def index_missing(office: Engine) -> None:
                 index(connection, id)
 
 
+def read_missing_dates(job: Job) -> None:
+    """Find the provisions about dates in the texts that an earlier release stored."""
+    is_read = exists().where(date_provisions.c.act == passages.c.act)
+    query = select(passages.c.act).where(passages.c.section == 0, ~is_read).distinct()
+    with job.office.connect() as connection:
+        keys = connection.scalars(query.limit(ACTS_A_RUN)).all()
+    for key in keys:
+        if should_wait_for_vote(job.settings.data_dir):
+            return
+        with write(job.office) as connection:
+            if connection.scalar(query.where(passages.c.act == key)):  # else it has changed since
+                store_date_provisions(connection, key, load_text(connection, key))
+
+
 def _catch_up(job: Job) -> None:
     index_missing(job.office)
+    read_missing_dates(job)
     reread_stored(job)
     if not count_unencoded(job.office, job.settings):
         return

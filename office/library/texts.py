@@ -12,9 +12,10 @@ from sqlalchemy import select
 from db.engine import write
 from office.kit.jobs import Job, JobKind, enqueue
 from office.kit.search.rules import JOINT, folded_words, terms_with_pairs
+from office.library.date_provisions import store_date_provisions
 from office.library.sections import Section
 from office.library.tables import other_texts, passage_terms, passages, unclear_sentences, vectors
-from office.record.life.tables import entered, link_passages, links
+from office.record.life.tables import date_provisions, entered, link_passages, links
 from office.record.resolutions.tables import texts
 
 if TYPE_CHECKING:
@@ -47,6 +48,7 @@ def store_text(connection: Connection, act: str, sections: Sequence[Section]) ->
         for text in _split_passages(section.paragraphs)
     ]
     connection.execute(passages.insert().values(act=act), rows)
+    store_date_provisions(connection, act, sections)
     index_text(connection, act)
 
 
@@ -84,6 +86,7 @@ def erase_act(connection: Connection, act: str) -> None:
 def delete_text(connection: Connection, act: str) -> None:
     _delete_index(connection, act)
     connection.execute(passages.delete().filter_by(act=act))
+    connection.execute(date_provisions.delete().filter_by(act=act))
 
 
 def index_text(connection: Connection, act: str) -> None:

@@ -7,6 +7,7 @@ from msgspec import Struct
 
 from office.kit.search.sources import joined
 from office.publishing.outcomes.work import Task
+from office.record.life.relation import Limit
 
 Kind = str  # a part's `search.py` names its own in `KINDS = {kind: the key of its label}`
 
@@ -27,6 +28,8 @@ class Entry(Struct, frozen=True):
     number: str = ""
     status: str = ""
     starts: date | None = None  # if it is still to take effect
+    grounds: str = "0"  # the `grounds_key` of what has this status
+    limits: tuple[Limit, ...] = ()
     article: str = ""
     annex: int = 0
     clause: str = ""  # "khoản 2 Điều 3", if `status` is not the whole article's

@@ -148,6 +148,8 @@ def _with_status(entry: Entry, provision: Provision | None, acts: dict[str, Entr
         text=provision.quote,
         status=force.status,
         starts=force.starts,
+        grounds=provision.grounds,
+        limits=tuple(force.limits),
         fates=(*fates, *describe_lapses(force, {key: act.number for key, act in acts.items()})),
         clause=place_name(provision.place) if provision.place.level > 1 else "",
         changes=tuple(dict.fromkeys(changes)),

@@ -5,7 +5,7 @@ from __future__ import annotations
 from functools import cache, partial
 from typing import TYPE_CHECKING
 
-from jinja2 import Environment, FileSystemLoader, PrefixLoader
+from jinja2 import Environment, FileSystemLoader, PackageLoader, PrefixLoader
 from starlette.responses import HTMLResponse, JSONResponse
 
 from hub.meeting.base import NOT_FOUND
@@ -78,7 +78,7 @@ def error_response(request: PortalRequest, error: UserError) -> Response:
 @cache
 def templates() -> Environment:
     parts = {name: FileSystemLoader(folder) for name, folder in part_folders("templates").items()}
-    env = create_environment(PrefixLoader(parts))
+    env = create_environment(PrefixLoader({**parts, "library": PackageLoader("office.library")}))
     env.auto_reload = False
     env.globals.update(link_on=link_on, module_on=module_on)
     env.globals.update(

@@ -56,13 +56,19 @@ def one(request: PortalRequest) -> Response:
         versions = public.versions(connection, resolution.key, request.now)
         act = public.load_standing(connection, resolution, request.today)
         values["fates"] = _fates(connection, act, request.now) if act else []
+        asked = request.query.get("grounds")
+        values["grounds"] = (
+            act and asked and public.grounds(connection, act, asked, request.language, request.now)
+        )
     values |= {"versions": versions, "frozen": parse_id(request.query.get("version", ""))}
     chosen = _text_named(request, resolution, "text")
     texts = resolution.texts[: chosen or None]
     values |= {"parts": parts_of(texts, marked=not chosen), "chosen": chosen}
     values["statuses"] = Statuses(resolution.force, act, texts)
     in_force = (text for text in reversed(resolution.texts) if text.since <= request.today)
-    values["applying"] = next(in_force, None) if resolution.force in PARTLY else None
+    # No one text applies if an amendment holds only in some places, or for some time.
+    is_uniform = not any(it.area or it.until for it in resolution.amendments)
+    values["applying"] = next(in_force, None) if resolution.force in PARTLY and is_uniform else None
     values["included"] = [text.key for text in texts if text.key]
     return render_page(request, "resolutions/one.html", 200, it=resolution, **DRAWING | values)
 

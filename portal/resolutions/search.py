@@ -39,6 +39,7 @@ def entries(visit: PortalRequest) -> Iterator[Entry]:
             act=resolution.act or "",
             number=resolution.notation,
             status=resolution.force,
+            limits=resolution.limits or (),
         )
         texts = resolution.texts
         applying = [text for text in texts if text.since <= visit.today] or texts[:1]

@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from office.documents.compare.clauses import Place
+from office.library.acts import grounds_key
 from office.record.life.rules import IN_FORCE
 
 if TYPE_CHECKING:
@@ -14,6 +15,7 @@ if TYPE_CHECKING:
     from office.library.acts import Act
     from office.publishing.resolutions.shapes import Wording
     from office.record.life.force import Force
+    from office.record.life.relation import Limit
     from portal.resolutions.articles import Part
 
 
@@ -45,6 +47,12 @@ class Statuses:
         if self._act is None:
             return self._whole
         return self._act.status_beside(place, annex, without=self._included)
+
+    def grounds(self, place: Place, annex: int) -> str:
+        return grounds_key(place, annex)
+
+    def limits(self, place: Place, annex: int) -> list[Limit]:
+        return self._act.force(place, annex, without=self._included).limits if self._act else []
 
     def starts(self, place: Place, annex: int) -> date | None:
         """Return the first day of a place that is still to take effect."""

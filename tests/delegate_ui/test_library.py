@@ -36,6 +36,10 @@ async def test_an_act_opens_at_the_article_and_a_vote_interrupts_it(hall: Hall) 
     await tablet.choice("for").wait_for(state="detached")
     await expect(quote).to_be_in_viewport()
 
+    await page.locator(".rd-strip .rd-force").click()
+    await expect(page.locator(".rd-grounds")).to_contain_text("tính từ ngày ban hành, 10/07/2020")
+    await looked_over(tablet, "library-grounds")
+
     await page.locator(".rd-back").click()
     await expect(page.get_by_role("searchbox")).to_have_value(QUESTION)
     hall.wire.cut()

@@ -1,21 +1,25 @@
 /** An act of the library, opened at an article. It is never stored on the device, because its status changes. */
 
 import type { JSX } from "preact";
-import { useLayoutEffect, useRef } from "preact/hooks";
+import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { useLoaded } from "../../../hub/client/documents/loading.ts";
 import { fetched } from "../../../hub/client/documents/shelf.ts";
 import { say } from "../../../hub/client/documents/words.ts";
 import { Key } from "../../../hub/client/parts/Key.tsx";
 import type { ActPlace, Reader } from "./reader.ts";
+import { Grounds } from "./Grounds.tsx";
 import { Lead } from "./heading.tsx";
 import type { ReaderViewProps } from "./ReaderView.tsx";
 import { leave } from "./tools.ts";
+
+const WHOLE_ACT = "0";
 
 interface Section {
   readonly anchor: string;
   readonly article: string;
   /** Empty while the whole act is in force. */
   readonly status: string;
+  readonly grounds: string;
   readonly paragraphs: readonly string[];
 }
 
@@ -58,6 +62,24 @@ export function ActText({
     (await fetched(path)).json(),
   );
   const body = useRef<HTMLElement>(null);
+  // Grounds stand below the badge that opened them: that of a section, or else the act's.
+  const [opened, setOpened] = useState<{ place: ActPlace; at: string | undefined; anchor: string }>();
+  const open = opened?.place === place ? opened : { at: place.grounds, anchor: "" };
+  const badge = (status: string, at: string, anchor: string): JSX.Element => {
+    const isOpen = open.at !== undefined && open.anchor === anchor;
+    return (
+      <button
+        type="button"
+        class="rd-force"
+        aria-expanded={isOpen}
+        onClick={() => setOpened({ place, at: isOpen ? undefined : at, anchor })}
+      >
+        <b class="tag rd-status">{status}</b>
+      </button>
+    );
+  };
+  const grounds = (anchor: string): JSX.Element | false =>
+    open.at !== undefined && open.anchor === anchor && <Grounds reader={reader} act={place.key} at={open.at} />;
   useLayoutEffect(() => {
     if (!preview) body.current?.querySelector("[aria-current]")?.scrollIntoView();
     body.current?.querySelector("mark")?.scrollIntoView({ block: "nearest" });
@@ -81,11 +103,12 @@ export function ActText({
         <span>
           <b>{act.name}</b>
         </span>
-        <b class="tag rd-status">{act.status}</b>
+        {badge(act.status, WHOLE_ACT, "")}
       </p>
       <article ref={body} class="rd-act" tabIndex={0} aria-label={act.name}>
         <h2 lang="vi">{act.title}</h2>
         <div>{act.issuer}</div>
+        {grounds("")}
         {act.changes.length > 0 && (
           <div>
             {act.changes.map(({ key, label }) => (
@@ -102,7 +125,8 @@ export function ActText({
         {act.sections.length === 0 && <p>{say("reader.no_act_text")}</p>}
         {act.sections.map((section) => (
           <section key={section.anchor} aria-current={section === current || undefined}>
-            {section.status && <b class="tag rd-status">{section.status}</b>}
+            {section.status && badge(section.status, section.grounds, section.anchor)}
+            {grounds(section.anchor)}
             {section.paragraphs.map((text, index) => (
               <Paragraph text={text} quoted={section === current && index === quoted} />
             ))}

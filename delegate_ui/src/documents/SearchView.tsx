@@ -98,7 +98,7 @@ interface HitsProps { reader: Reader; hits: readonly Hit[]; at: number; choose: 
 
 function Hits({ reader, hits, at, choose }: HitsProps): JSX.Element {
   const list = useRef<HTMLOListElement>(null);
-  useLayoutEffect(() => { if (document.activeElement === document.body) list.current?.querySelectorAll("button")[at]?.focus(); }, []);
+  useLayoutEffect(() => { if (document.activeElement === document.body) list.current?.querySelectorAll<HTMLElement>("button:first-child")[at]?.focus(); }, []);
   useEffect(() => { list.current?.children[at]?.scrollIntoView({ block: "nearest" }); }, [at]);
   return (
     <ol ref={list} class="rd-list">
@@ -106,9 +106,10 @@ function Hits({ reader, hits, at, choose }: HitsProps): JSX.Element {
         <li key={index}>
           <button type="button" aria-current={index === at && !phone.value} onClick={() => (phone.value || index === at ? void read(reader, hit) : choose(index))}>
             <b>{"key" in hit ? dotted(hit.name, hit.place) : titleOf(reader, hit)}</b>
-            {"key" in hit && <><small class="rd-subject">{hit.title}</small><small>{hit.issuer} <b class="tag rd-status">{hit.status}</b></small></>}
+            {"key" in hit && <><small class="rd-subject">{hit.title}</small><small>{hit.issuer}</small></>}
             <span>{hit.snippet.map(([words, sought]) => (sought ? <mark>{words}</mark> : words))}</span>
           </button>
+          {"key" in hit && <button type="button" class="rd-force" onClick={() => { reader.act.value = { ...hit, grounds: hit.provision }; }}><b class="tag rd-status">{hit.status}</b></button>}
         </li>
       ))}
     </ol>

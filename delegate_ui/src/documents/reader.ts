@@ -22,6 +22,8 @@ export interface ActPlace {
   readonly anchor?: string;
   readonly article?: string;
   readonly paragraph?: string;
+  /** The provision whose grounds are open at first. */
+  readonly grounds?: string;
 }
 
 export type Hand = "open" | "turn" | "scroll" | "zoom" | "write" | "close";

@@ -24,6 +24,8 @@ export interface PassageHit extends Match, ActPlace {
   readonly title: string;
   readonly issuer: string;
   readonly status: string;
+  /** What has this status, as `Grounds` names it. */
+  readonly provision: string;
 }
 
 export type Hit = PageHit | PassageHit;

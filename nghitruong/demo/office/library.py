@@ -26,6 +26,7 @@ class DemoAct(Struct, frozen=True):
     file: str
     text: str
     checked: bool = True
+    area: str = ""  # to which a clerk has limited its relations
 
 
 def set_look_and_add_library(site: Site) -> None:
@@ -44,4 +45,7 @@ def add_demo_library(site: Site) -> None:
             if act.checked:
                 confirm_acts(tx, [int(key.removeprefix("n"))])
                 proposed = select(links.c.id).filter_by(resolution=key)
-                confirm_relations(tx, tx.connection.scalars(proposed).all())
+                ids = tx.connection.scalars(proposed).all()
+                confirm_relations(tx, ids)
+                for id in ids if act.area else ():
+                    tx.update(links, id, area=act.area)

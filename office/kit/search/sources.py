@@ -23,6 +23,7 @@ class Hit(Struct, frozen=True):
     status: str = ""  # not searched
     close: bool = True  # false if it is only among the nearest to a question
     duplicates: tuple[str, ...] = ()  # other paths of the same thing, whose hits are left out
+    status_path: str = ""  # the page that explains `status`
 
 
 class TableSearch(Struct, frozen=True):

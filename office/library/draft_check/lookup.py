@@ -109,7 +109,7 @@ class Library:
             amendments = [change for change in read if _cites(change.citation, act)]
             done = act.force().changes
             is_pending = any(
-                relation not in done or _is_partly_pending(act, relation)
+                relation not in done or relation.area or _is_partly_pending(act, relation)
                 for relation in act.upon
                 if relation.source == source.key and relation.kind in KINDS
             )
@@ -127,7 +127,8 @@ class Library:
             for place in relation.places or (Place(),):
                 if not any(overlaps(place, other) for other in worded):
                     repealed = relation.kind == "annuls" and place.level and not relation.proposed
-                    order = Order(verb=Verb.REMOVE, place=place) if repealed else None
+                    is_gone = repealed and not relation.area
+                    order = Order(verb=Verb.REMOVE, place=place) if is_gone else None
                     amendments.append(Amendment(place=place, attached=attached, order=order))
         return amendments
 

@@ -124,6 +124,7 @@ class Reporter:
             before, after = diff_words(old, new)
         # An unconfirmed amendment is among the unapplied ones, unless a later one rewords it.
         is_only_amended = status == "uncertain" and {it.kind for it in force.doubts} == {AMENDS}
+        is_only_amended &= not force.dates_doubted
         is_current = (status in IN_FORCE or is_only_amended) and not change.unapplied
         sides = [
             (self._say("side_in_force" if is_current else "side_stored"), before),
@@ -155,7 +156,11 @@ class Reporter:
                 part = f" ({relation.part})" if relation.part and not place.level else ""
                 source = self._library.source_of(relation)
                 reason = self._say(wording, status=status + part, number=source)
+                limits = (text(self._language, it.key, value=it.value) for it in relation.limits)
+                reason = ", ".join((reason, *limits))
                 yield reason if is_own else f"{relation.label}: {reason}"
+        if force.dates_doubted:
+            yield text(self._language, "life.dates_doubted")
         undone = tuple(it for it in force.undone if self._library.acts([it.key]))
         for lapse in force.lapses + undone:
             status = self._word(lapse.status)

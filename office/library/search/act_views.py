@@ -2,16 +2,20 @@
 
 from __future__ import annotations
 
+from functools import partial
 from typing import TYPE_CHECKING
 
+from msgspec import to_builtins
 from sqlalchemy import select
 
 from hub.catalogue import LANGUAGES, text
+from office.documents.compare.clauses import Place
 from office.kit.rendering import render
 from office.kit.responses import json_errors, json_response
 from office.kit.search.sources import joined
 from office.kit.shortcuts import or_404
-from office.library.acts import load_acts
+from office.library.acts import Act, grounds_key, load_acts
+from office.library.grounds import Audience, Grounds, load_grounds
 from office.library.search import labels
 from office.library.search.access import findable_passages
 from office.library.sections import section_anchor
@@ -19,6 +23,7 @@ from office.library.tables import passages
 from office.library.texts import load_text
 
 if TYPE_CHECKING:
+    from sqlalchemy import Connection
     from starlette.responses import Response
 
     from hub.web.requests import PageRequest
@@ -27,11 +32,17 @@ MY_ACTS = "/my/acts"
 
 
 def own_act(request: PageRequest) -> Response:
-    return render(request, "library/own_act.html", act=_describe(request, request.user.language))
+    language = request.user.language
+    grounds = _grounds(request, language) if "grounds" in request.query else None
+    return render(
+        request, "library/own_act.html", act=_describe(request, language), grounds=grounds
+    )
 
 
 @json_errors
 def tablet_act(request: PageRequest) -> Response:
+    if "grounds" in request.query:
+        return json_response(to_builtins(_grounds(request, screen_language(request))))
     only = request.query.get("section", "")
     return json_response(_describe(request, screen_language(request), only))
 
@@ -42,15 +53,36 @@ def screen_language(request: PageRequest) -> str:
     return language if language in LANGUAGES else request.user.language
 
 
+def _may_read(connection: Connection, request: PageRequest, key: str) -> bool:
+    query = select(passages.c.act).where(passages.c.act == key, findable_passages(request))
+    return connection.scalar(query.limit(1)) is not None
+
+
+def _get_act(connection: Connection, request: PageRequest) -> Act:
+    key = request.path["key"].replace("\0", "")
+    acts = (
+        load_acts(connection, [key], request.today) if _may_read(connection, request, key) else {}
+    )
+    return or_404(acts.get(key))
+
+
+def _grounds(request: PageRequest, language: str) -> Grounds:
+    with request.site.office.connect() as connection:
+        audience = Audience(
+            language,
+            lambda key, it: f"{MY_ACTS}/{key}#{section_anchor(it.section)}",
+            may_read=partial(_may_read, connection, request),
+        )
+        act = _get_act(connection, request)
+        return load_grounds(connection, act, request.query["grounds"], audience)
+
+
 def _describe(request: PageRequest, language: str, only: str = "") -> dict[str, object]:
     """Return the act with all its sections, or `only` the one with that anchor."""
-    named = passages.c.act == request.path["key"].replace("\0", "")
-    query = select(passages.c.act).where(named, findable_passages(request)).limit(1)
     with request.site.office.connect() as connection:
-        key = or_404(connection.scalar(query))
-        act = or_404(load_acts(connection, [key], request.today).get(key))
-        sections = load_text(connection, key)
-    force = act.force()
+        act = _get_act(connection, request)
+        sections = load_text(connection, act.key)
+    force, key = act.force(), act.key
     territory = act.territory and text(language, "life.territory", territory=act.territory)
     return {
         "name": labels.act_name(language, act),
@@ -67,6 +99,7 @@ def _describe(request: PageRequest, language: str, only: str = "") -> dict[str, 
                 "anchor": section_anchor(position),
                 "article": section.article,
                 "status": labels.article_label(language, act, section.article, section.annex),
+                "grounds": grounds_key(Place(section.article), section.annex),
                 "paragraphs": section.paragraphs,
             }
             for position, section in enumerate(sections)

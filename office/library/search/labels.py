@@ -1,5 +1,6 @@
 """How search results and a delegate's screens name an act and its status."""
 
+from collections.abc import Iterable
 from itertools import islice
 
 from hub.catalogue import text
@@ -9,6 +10,7 @@ from office.library.acts import Act, status_key
 from office.library.draft_check.amendments import place_name
 from office.library.search.provisions import Provision
 from office.record.life.force import Force
+from office.record.life.relation import Limit
 from office.record.life.rules import ENDED
 from office.record.resolutions.effect import Relation
 
@@ -49,8 +51,12 @@ def _badge(language: str, act: Act, place: str, force: Force) -> str:
 def _status(language: str, force: Force) -> str:
     status = text(language, status_key(force.status))
     if force.status != "not_yet" or not force.starts:
-        return status
+        return ", ".join((status, *limit_labels(language, force.limits)))
     return f"{status}, {text(language, 'life.starts_on', day=f'{force.starts:%d/%m/%Y}')}"
+
+
+def limit_labels(language: str, limits: Iterable[Limit]) -> list[str]:
+    return [text(language, limit.key, value=limit.value) for limit in limits]
 
 
 def _lapses(language: str, force: Force) -> list[str]:
@@ -67,6 +73,7 @@ def change_label(language: str, relation: Relation) -> str:
     return joined(
         relation.part,
         _changed_by(language, relation),
+        *limit_labels(language, relation.limits),
         text(language, "life.proposed") if relation.proposed or relation.ambiguous else "",
     )
 
@@ -84,7 +91,12 @@ def provision_label(language: str, provision: Provision) -> str:
         article = place_label(language, place.article, provision.passage.annex)
         name = place_name(place) if place.level > 1 else article
     repealed = (
-        f"{f'{it.part} {it.label}'.strip()}: {_changed_by(language, it)}"
+        ", ".join(
+            (
+                f"{f'{it.part} {it.label}'.strip()}: {_changed_by(language, it)}",
+                *limit_labels(language, it.limits),
+            )
+        )
         for it in provision.repeals
     )
     changes = (_changed_by(language, change) for change in force.changes)

@@ -14,6 +14,7 @@ from office.kit.search.index import TermIndex, join_as_written, select_matches
 from office.kit.search.rules import GAP, TITLE, Query
 from office.kit.search.scoring import TAIL, Scorer
 from office.library.search.meaning import Similarities
+from office.library.search.named_places import find_own, find_quoted, named_places
 from office.library.sections import section_anchor
 from office.library.tables import PASSAGES_FULL_TEXT, passage_terms, passages
 from office.library.texts import number_terms
@@ -24,6 +25,7 @@ if TYPE_CHECKING:
     from sqlalchemy import ColumnElement, Connection, Select
 
     from hub.settings import Settings
+    from office.documents.compare.clauses import Place
     from office.kit.search.question import Question
 
 INDEX = TermIndex(passage_terms, PASSAGES_FULL_TEXT)
@@ -34,11 +36,12 @@ MIN_TOTAL = 0.55  # of words and meaning together
 GOOD_SIMILARITY = 0.7
 OUTSIDE_ARTICLES = 0.85  # a preamble names many subjects on which the act says nothing
 NAMED_ARTICLE = 1.4
+NAMED_CLAUSE = 1.2
+ASKED_PLACE = 3  # as exact matches: enough to pass the named act's other passages
 HEADING = 0.5  # the gain of an article whose whole heading is in the question
 ENDED_ACT = 0.75
 REPEATED_ACT = 0.85  # for each better passage of the same act, so that others get a place
 _ACT_NUMBER = re.compile(r"\b(?:nghi quyet|nq|quyet dinh|qd|nghi dinh|nd|thong tu)(?: so)? (\d+)\b")
-_ARTICLE = re.compile(r"\bdieu (\d+)\b")
 
 
 class Passage(Struct, frozen=True):
@@ -73,6 +76,7 @@ class _Match(NamedTuple):
     score: float
     meaning: float
     row: _Candidate
+    paragraph: int | None = None  # with which the place that was asked for begins
 
 
 def search_passages(
@@ -140,7 +144,9 @@ def _score(
     scorer: Scorer, rows: list[_Candidate], numbers: list[str], similar: dict[int, float]
 ) -> list[_Match]:
     asked = set(scorer.question.words)
-    articles = _ARTICLE.findall(" ".join(scorer.question.words))
+    places = named_places(scorer.question.text)
+    articles = {place.article for place in places}
+    starts = _find_place(scorer, rows, numbers, places[0]) if len(places) == 1 else {}
     # Where a text has the question's own words, they are better evidence than a small model.
     weight = max(MIN_MEANING, MAX_MEANING * (1 - max((row.words for row in rows), default=0)))
     # A passage that is not encoded yet should neither win nor lose by that.
@@ -148,7 +154,7 @@ def _score(
     usual = known[len(known) * 3 // 4] if known else 0
     matches = []
     for row in rows:
-        is_named = any(f" {number} " in row.terms for number in numbers)
+        is_named = _is_named(row, numbers)
         exact = scorer.exact_matches(row.terms) + is_named
         total = row.words + similar.get(row.id, 0)
         fits = total >= MIN_TOTAL if row.id in similar else scorer.fits(row.terms, row.words)
@@ -161,9 +167,40 @@ def _score(
             exact += is_named
         elif row.text and not (row.article or row.annex):
             score *= OUTSIDE_ARTICLES
-        matches.append(_Match(exact, score, similar.get(row.id, 0), row))
+        if row.id in starts and numbers:
+            exact += ASKED_PLACE
+        elif row.id in starts and places[0].level > 1:
+            score *= NAMED_CLAUSE
+        matches.append(_Match(exact, score, similar.get(row.id, 0), row, starts.get(row.id)))
     floor = TAIL * max((match.score for match in matches), default=0)
     return [match for match in matches if match.exact or match.score >= floor]
+
+
+def _is_named(row: _Candidate, numbers: list[str]) -> bool:
+    return any(f" {number} " in row.terms for number in numbers)
+
+
+def _find_place(
+    scorer: Scorer, rows: list[_Candidate], numbers: list[str], place: Place
+) -> dict[int, int]:
+    """Return the paragraph with which a place begins, by passage.
+
+    A place that the named act lacks is sought in the acts that cite it, which may insert it.
+    """
+    own = (row for row in rows if _is_named(row, numbers) or not numbers)
+    starts = {row.id: find_own(place, row.article, row.text.split("\n")) for row in own}
+    if numbers and all(start is None for start in starts.values()):
+        citing = (row for row in rows if scorer.exact_matches(row.terms) or _cites(row, numbers))
+        starts = {row.id: find_quoted(place, row.text.split("\n")) for row in citing}
+    return {id: start for id, start in starts.items() if start is not None}
+
+
+def _cites(row: _Candidate, numbers: list[str]) -> bool:
+    """Say whether a passage cites an act that the question names by its serial number alone."""
+    serials = (number[1:] for number in numbers if number[1:].isdecimal())
+    return any(
+        re.search(rf"(?<![\d/])0*{serial}/(?:\d{{4}}/)?[A-Z]", row.text) for serial in serials
+    )
 
 
 def _heading_share(asked: set[str], row: _Candidate) -> float:
@@ -189,7 +226,8 @@ def _passage(scorer: Scorer, match: _Match) -> Passage:
     row = match.row
     is_similar = match.meaning >= GOOD_SIMILARITY and not scorer.question.exact
     paragraphs = row.text.split("\n")
-    start = scorer.best_paragraph(paragraphs)
+    # Of a whole article, the paragraph that fits the rest of the question is quoted.
+    start = match.paragraph or scorer.best_paragraph(paragraphs)
     return Passage(
         act=row.act,
         annex=row.annex,

@@ -10,7 +10,7 @@ from msgspec import Struct
 from sqlalchemy import select
 
 from office.documents.compare.clauses import Place
-from office.library.acts import Act, load_acts
+from office.library.acts import Act, grounds_key, load_acts
 from office.library.search.passages import Passage, prefer_in_force
 from office.library.tables import passages
 from office.official.document import Paragraph
@@ -42,6 +42,10 @@ class Provision(Struct, frozen=True, dict=True):
     @property
     def status(self) -> str:
         return self.force.status
+
+    @property
+    def grounds(self) -> str:
+        return grounds_key(self.place, self.passage.annex)
 
     @property
     def changes(self) -> tuple[Relation, ...]:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from typing import TYPE_CHECKING
+from urllib.parse import urlencode
 
 from sqlalchemy import select
 
@@ -41,6 +42,10 @@ class ActMatch(Provision, frozen=True):
     def number(self) -> str:
         return self.act.number
 
+    @property
+    def grounds_query(self) -> str:
+        return f"{urlencode({'grounds': self.grounds})}#grounds"
+
     def hit(self, language: str) -> Hit:
         act, passage = self.act, self.passage
         return Hit(
@@ -51,6 +56,7 @@ class ActMatch(Provision, frozen=True):
             act.day,
             origin=labels.act_origin(act),
             status=labels.provision_label(language, self),
+            status_path=f"{act.path}?{self.grounds_query}",
             close=passage.close,
             duplicates=self.duplicates,
         )

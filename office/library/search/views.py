@@ -63,12 +63,13 @@ def own_search(request: PageRequest) -> Response:
     found, _ = _search(request, question, readable(reader_of(request)))
     rows = []
     for match in found:
-        row = _result(request, question, match, {})
+        row, status_path = _result(request, question, match, {}), ""
         if isinstance(match, Place):
             path = f"/tablet?session={match.session}&version={match.version}&page={match.page}"
         else:
             path = f"{MY_ACTS}/{match.act.key}#{match.passage.anchor}"
-        rows.append(replace(row, hit=replace(row.hit, path=path)))
+            status_path = f"{MY_ACTS}/{match.act.key}?{match.grounds_query}"
+        rows.append(replace(row, hit=replace(row.hit, path=path, status_path=status_path)))
     return render(request, "library/own_search.html", question=question, rows=rows)
 
 
@@ -127,4 +128,5 @@ def _passage_json(language: str, match: ActMatch) -> dict[str, object]:
         "issuer": act.issuer,
         "place": hit.place,
         "status": hit.status,
+        "provision": match.grounds,
     }

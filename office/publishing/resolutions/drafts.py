@@ -24,6 +24,7 @@ from office.publishing.outcomes.work import build_public_tasks
 from office.publishing.resolutions.library_texts import with_text
 from office.publishing.resolutions.shapes import Origin, Relation, Resolution, Wording
 from office.record.archive.holdings import slug
+from office.record.life.force import force_of
 from office.record.life.issuers import former_territory
 from office.record.life.rules import entered_key
 from office.record.life.tables import entered
@@ -43,6 +44,7 @@ if TYPE_CHECKING:
     from sqlalchemy import Connection
 
     from office.ledger.rules import Work
+    from office.record.life.relation import Limit
 
 PUBLISHABLE = entered.c.checked & entered.c.day.is_not(None)
 _LIBRARY_KEY = re.compile(r"-(n[0-9]+)$")
@@ -112,14 +114,15 @@ class Register:
     def heading(self, key: str) -> Resolution:
         """Return it without text and tasks."""
         issued_resolution = self.open[key]
+        first, last = self._effects.days(issued_resolution, self._today)
         resolution = Resolution(
             key=key,
             notation=issued_resolution.notation,
             title=issued_resolution.title,
             day=issued_resolution.day,
             normative=bool(issued_resolution.normative),
-            effective=issued_resolution.effective,
-            expires=issued_resolution.expires,
+            effective=first,
+            expires=last,
             force=self._effects.state(issued_resolution, self._today),
             relations=tuple(self._relations(issued_resolution)),
             origin=self._origin(issued_resolution),
@@ -129,6 +132,10 @@ class Register:
             paper = {"pdf": self._public_pdf(row.pdf), "scanned": row.by_hand}
             return replace(resolution, session=row.session, item=row.item, **paper)
         return resolution
+
+    def limits(self, key: str) -> tuple[Limit, ...]:
+        """Return the limits of time and place that belong beside its force."""
+        return tuple(force_of(self._effects.history, self.open[key].key, self._today).limits)
 
     def _public_pdf(self, signed: str | None) -> str:
         """A resolution is also filed as a document, where it is cleaned and can be blacked out."""
@@ -218,7 +225,9 @@ class Register:
         for link, passive, other, name in (*upon, *made):
             key = self._key(other) if other else ""
             part, until = link.part or UNSET, link.until or UNSET
-            yield Relation(link.kind, passive, name, link.since, key, part, until)
+            yield Relation(
+                link.kind, passive, name, link.since, key, part, until, link.area or UNSET
+            )
 
 
 def drafts(

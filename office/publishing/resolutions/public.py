@@ -8,15 +8,19 @@ from msgspec import UNSET
 from msgspec.structs import replace
 
 from hub.clock import localtime
+from office.documents.compare.clauses import Place
 from office.library.acts import Act, load_acts
+from office.library.grounds import Audience, Grounds, load_grounds
 from office.library.search.passages import Passage, search_passages
 from office.library.search.provisions import load_provisions
+from office.library.sections import section_anchor
 from office.library.tables import passages
 from office.publishing import editions
 from office.publishing.outcomes.work import current
 from office.publishing.resolutions.drafts import Register, library_key
 from office.publishing.resolutions.library_texts import with_text
 from office.publishing.resolutions.shapes import RESOLUTIONS, Relation, Resolution, Wording
+from office.record.archive.outline import id_of
 from office.record.life.rules import BASED_ON
 
 if TYPE_CHECKING:
@@ -27,10 +31,11 @@ if TYPE_CHECKING:
 
     from hub.settings import Settings
     from office.kit.search.question import Question
+    from office.library.quoting import Excerpt
 
 __all__ = [
-    "Relation", "Resolution", "find_passages", "load_provisions", "load_standing", "resolution",
-    "resolutions", "searchable_act", "versions",
+    "Relation", "Resolution", "find_passages", "grounds", "load_provisions", "load_standing",
+    "resolution", "resolutions", "searchable_act", "versions",
 ]  # fmt: skip
 
 
@@ -91,6 +96,23 @@ def load_standing(connection: Connection, it: Resolution, today: date) -> Act | 
     return load_acts(connection, [it.act], today).get(it.act) if it.act else None
 
 
+def grounds(connection: Connection, act: Act, asked: str, language: str, now: int) -> Grounds:
+    """Return what a status rests on. Only published acts are named, and published texts quoted."""
+    public = {it.act: it for it in resolutions(connection, now, tasks=False) if it.act}
+
+    def path_of(key: str, excerpt: Excerpt) -> str:
+        if public[key].text_digest:
+            return f"{public[key].path}#{section_anchor(excerpt.section)}"
+        place = Place() if excerpt.annex else excerpt.place
+        return f"{public[key].path}#{id_of(place, excerpt.annex)}".rstrip("#")
+
+    def may_read(key: str) -> bool:
+        return key in public and bool(searchable_act(public[key]))
+
+    audience = Audience(language, path_of, public.__contains__, may_read, is_public=True)
+    return load_grounds(connection, act, asked, audience)
+
+
 def versions(connection: Connection, key: str, now: int) -> dict[int, date]:
     result = editions.versions(connection, RESOLUTIONS, key, now)
     return {version: localtime(at).date() for version, at in result.items()}
@@ -115,6 +137,7 @@ def _current(
         act=register.open[edition.key].key,
         text_digest=standing.text_digest if same_text else UNSET,
         force=standing.force,
+        limits=register.limits(edition.key),
         effective=standing.effective,
         expires=standing.expires,
         relations=standing.relations,

@@ -12,6 +12,7 @@ from office.official.document import Block, Official, Paragraph, Style
 from office.official.inline_styles import display_block
 from office.publishing.outcomes.work import Tally, Task, tally
 from office.publishing.resolutions.comparison import Passage, passages
+from office.record.life.relation import Limit
 
 RESOLUTIONS = "resolutions"
 ANNEX = "annex"  # the key of the paragraph that is an annex's title
@@ -27,6 +28,7 @@ class Relation(Struct, frozen=True):
     key: str = ""
     part: str | UnsetType = UNSET  # "khoản 2 Điều 3"
     until: date | UnsetType = UNSET
+    area: str | UnsetType = UNSET  # if it acts only there
 
 
 class Origin(Struct, frozen=True):
@@ -75,6 +77,7 @@ class Resolution(Struct, frozen=True, kw_only=True):
     origin: Origin | UnsetType = UNSET
     text_digest: str | UnsetType = UNSET  # of its text in the library, which no edition copies
     act: str | UnsetType = UNSET  # its key in the register; added when it is read
+    limits: tuple[Limit, ...] | UnsetType = UNSET  # of its force; added when it is read
 
     @property
     def kind(self) -> str:

@@ -13,11 +13,22 @@ from msgspec.structs import replace
 
 from office.documents.compare.clauses import Place
 from office.outgoing.operations import State
-from office.record.life.relation import WHOLE, Reach, Relation, contains, overlaps, own_days
+from office.record.life.calendars import Bounds, Calendar
+from office.record.life.relation import (
+    WHOLE,
+    Limit,
+    Reach,
+    Relation,
+    contains,
+    limits_of,
+    overlaps,
+    own_days,
+)
 from office.record.life.rules import (
     AMENDS,
     ENDED,
     ENDS,
+    IN_FORCE,
     OUTDATED,
     OWN_DATES,
     REPEALS,
@@ -26,7 +37,7 @@ from office.record.life.rules import (
 )
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
+    from collections.abc import Callable, Collection, Iterable, Iterator
 
     from office.record.resolutions.register import IssuedResolution
 
@@ -72,6 +83,7 @@ class History:
         self.upon: dict[str, list[Relation]] = defaultdict(list)
         self.dates: dict[str, list[Relation]] = defaultdict(list)
         self.amendments: dict[str, list[Relation]] = defaultdict(list)  # by the amending act
+        self.redated: dict[str, list[Relation]] = defaultdict(list)  # those that change its days
         for relation in relations:
             if relation.kind in OWN_DATES:
                 self.dates[relation.source].append(relation)
@@ -81,6 +93,8 @@ class History:
     def _add(self, relation: Relation) -> None:
         for key in relation.meant:
             self.upon[key].append(relation)
+            if relation.redatings:
+                self.redated[key].append(relation)
         if relation.kind == AMENDS and len(relation.meant) == 1:
             self.amendments[relation.source].append(relation)
 
@@ -105,6 +119,18 @@ class Force(Struct, frozen=True):
     starts: date | None = None  # if all of it is still to take effect
     places: tuple[Place, ...] = ()  # those of its act that these reasons name
     undone: tuple[Lapse, ...] = ()  # the acts that amended it, if they have ended since
+    dates_doubted: bool = False  # its days, or those of what it amends, were changed unclearly
+
+    @property
+    def limits(self) -> list[Limit]:
+        """The limits of time and place that belong beside its badge."""
+        if self.dates_doubted or self.status not in (*IN_FORCE, "suspended"):
+            return []
+        # Only the latest new dates hold, and only the limits of what gives the status describe it.
+        new_dates = next((it.new_dates for it in self.changes if it.new_dates), [])
+        causes = (it for it in self.changes if self.status in _EFFECTS[it.kind])
+        limits = (limit for it in causes for limit in limits_of(it.until, it.area))
+        return list(dict.fromkeys([*limits, *new_dates]))
 
 
 def force_of(
@@ -132,6 +158,15 @@ def force_of(
     return replace(force, undone=tuple(undone.values()))
 
 
+def days_of(history: History, act: IssuedResolution, day: date) -> tuple[date, date | None]:
+    """Return an act's first and last day as they stand on a day. A doubtful last day is None."""
+    if act.key not in history.redated:
+        return act.effective, act.expires
+    shortest, longest = _Inquiry(history).bounds(act, day)
+    first = shortest.first if shortest.first == longest.first else act.effective
+    return first, shortest.last if shortest.last == longest.last != date.max else None
+
+
 def effect_of(relation: Relation, place: Place = WHOLE, annex: int | None = None) -> str:
     """Return the status that a relation gives to a place if it acts; nothing if it gives none."""
     reach = relation.reach(place, annex) if relation.kind in _EFFECTS else Reach.NONE
@@ -155,6 +190,7 @@ class _Amendment(NamedTuple):
     own: Place
     lapses: tuple[Lapse, ...]
     doubts: tuple[Relation, ...]
+    dates_doubted: bool
 
 
 class _Inquiry:
@@ -164,6 +200,8 @@ class _Inquiry:
         self._history = history
         self._acted: dict[tuple[int, Place, date], _Truth] = {}
         self._amended: dict[str, list[_Amendment]] = {}
+        self._bounds: dict[tuple[str, date], Bounds] = {}
+        self._redated: dict[tuple[int, date], list[Relation]] = {}
         self._depth = 0
 
     def force(
@@ -176,8 +214,8 @@ class _Inquiry:
     ) -> Force:
         history = self._history
         act = history.acts.get(key)
-        dates = [it for it in history.dates.get(key, ()) if it.reach(place, annex)]
-        statuses, starts = _own_statuses(act, dates, day, place, annex)
+        bounds = self.bounds(act, day) if act else None
+        statuses, starts, dates, dates_doubted = _own_standing(act, bounds, day, place, annex)
         if not (dates or key in history.upon or key in history.amendments):
             return Force(_strongest(statuses), starts=starts)
         changes, doubts = [], []
@@ -194,21 +232,76 @@ class _Inquiry:
         places = [own for it in (*changes, *doubts, *dates) for own in it.places]
         lapsed, amendments = self._lapsed(act, day, place, annex) if act else ("in_force", [])
         doubts += [doubt for amendment in amendments for doubt in amendment.doubts]
+        dates_doubted |= any(it.dates_doubted and not it.lapses for it in amendments)
         return Force(
-            _strongest([*statuses, lapsed, "uncertain" if doubts else "in_force"]),
+            _strongest([*statuses, lapsed, "uncertain" if doubts or dates_doubted else "in_force"]),
             tuple(sorted(changes, key=lambda relation: relation.since, reverse=True)),
             tuple({id(doubt): doubt for doubt in doubts}.values()),
-            tuple(dates),
+            dates,
             tuple({id(it.cause or it.key): it for one in amendments for it in one.lapses}.values()),
             starts,
             (*places, *(it.own for it in amendments if it.own.article)),
+            dates_doubted=dates_doubted,
         )
+
+    def bounds(self, act: IssuedResolution, day: date) -> Bounds:
+        """Return an act's days after all that later acts have done to them by a day."""
+        if known := self._bounds.get((act.key, day)):
+            return known
+        issued = Calendar.as_issued(act, self._history.dates.get(act.key, ()))
+        bounds = self._bounds[act.key, day] = Bounds(issued, issued)
+        changing = self._history.redated.get(act.key, []) if self._depth <= MAX_DEPTH else []
+        self._depth += 1
+        for relation in sorted(changing, key=lambda it: (it.since, it.id)):
+            bounds = self._redate(bounds, relation, day)
+        self._depth -= 1
+        self._bounds[act.key, day] = bounds
+        return bounds
+
+    def _redate(self, bounds: Bounds, relation: Relation, day: date) -> Bounds:
+        is_settled = not (relation.proposed or relation.ambiguous or relation.area)
+        for change in relation.redatings:
+            if (acts := self._acts(relation, change.at, day)) is _Truth.NO:
+                continue
+            # An amendment stays done, but few who repeal an extension mean it to last.
+            later = {
+                other.kind
+                for own in relation.acting_places(change.at)
+                for other in self._history.upon.get(relation.source, ())
+                if other.reach(own, 0) and self._acts(other, own, day) is not _Truth.NO
+            }
+            if AMENDS in later:
+                bounds = bounds.in_doubt(change, relation.since)
+            else:
+                is_certain = is_settled and acts is _Truth.YES and not later
+                bounds = bounds.after(change, relation.since, is_certain=is_certain)
+        return bounds
 
     def _acts(self, relation: Relation, place: Place, day: date) -> _Truth:
         """Return whether a relation has done to a place what it says."""
-        if relation.kind == SUSPENDS and relation.until and relation.until < day:
+        if relation.until and relation.until < day:
             return _Truth.NO
-        return max(self._acts_from(relation, own, day) for own in relation.acting_places(place))
+        answers = {
+            max(self._acts_from(it, own, day) for own in relation.acting_places(place))
+            for it in self._as_redated(relation, day)
+        }
+        return answers.pop() if len(answers) == 1 else _Truth.MAYBE
+
+    def _as_redated(self, relation: Relation, day: date) -> list[Relation]:
+        """Return a relation with the shortest and the longest life that its own act can have."""
+        if not (relation.by and relation.source in self._history.redated):
+            return [relation]
+        if (id(relation), day) not in self._redated:
+            versions = [
+                replace(
+                    relation,
+                    by=replace(relation.by, effective=it.first, expires=it.last),
+                    source_dates=it.dates,
+                )
+                for it in self.bounds(relation.by, day)
+            ]
+            self._redated.setdefault((id(relation), day), versions)
+        return self._redated[id(relation), day]
 
     def _acts_from(self, relation: Relation, own: Place, day: date) -> _Truth:
         days = [relation.day] if relation.day else relation.start_days(own)
@@ -262,9 +355,11 @@ class _Inquiry:
             for relation in self._history.upon.get(waiting.pop(), ()):
                 ends = [it.until for it in (relation, *relation.source_dates)]
                 ends.append(relation.by.expires if relation.by else None)
+                ends += [it.day for it in relation.redatings]
                 days |= {end + timedelta(days=1) for end in ends if end and end < date.max}
                 days |= {relation.day or relation.since, *relation.start_days(WHOLE)}
                 days |= {it.day for it in relation.source_dates if it.day}
+                days |= {it.day for it in relation.redatings if it.day}
                 waiting += {relation.source} - seen
                 seen.add(relation.source)
         return days
@@ -279,7 +374,7 @@ class _Inquiry:
         if only_amends and all(amendment.lapses for amendment in every):
             return "lapsed", every
         here = [it for it in every if it.own == WHOLE or (not annex and overlaps(it.own, place))]
-        affected = [amendment for amendment in here if amendment.lapses or amendment.doubts]
+        affected = [it for it in here if it.lapses or it.doubts or it.dates_doubted]
         lapsed = [amendment for amendment in here if amendment.lapses]
         if not lapsed:
             return "in_force", affected
@@ -313,7 +408,7 @@ class _Inquiry:
             for own in relation.acting_places(place):
                 is_early = force.status == "not_yet" and min(relation.start_days(own)) <= day
                 has_lapsed = is_early or force.status in _NOT_APPLIED
-                yield _Amendment(own, lapses if has_lapsed else (), doubts)
+                yield _Amendment(own, lapses if has_lapsed else (), doubts, force.dates_doubted)
 
     def undone(self, changes: Iterable[Relation], place: Place, day: date) -> Iterator[Lapse]:
         """Yield the amending acts whose provisions about a place have stopped applying."""
@@ -325,30 +420,49 @@ class _Inquiry:
                     break
 
 
-def _own_statuses(
-    act: IssuedResolution | None,
-    dates: Sequence[Relation],
-    day: date,
-    place: Place,
-    annex: int | None,
-) -> tuple[list[str], date | None]:
-    """Return what the act itself says of a place, and the place's first day if that is to come."""
-    if act is None:
-        return ["uncertain"], None
-    first = own_days(dates, STARTS, act.effective, place, annex)
-    last = own_days(dates, ENDS, act.expires or date.max, place, annex)
+class _Standing(NamedTuple):
+    """What an act itself says of a place. The fields are as in `Force`."""
+
+    statuses: list[str]
+    starts: date | None = None
+    dates: tuple[Relation, ...] = ()
+    dates_doubted: bool = False
+
+
+def _own_standing(
+    act: IssuedResolution | None, bounds: Bounds | None, day: date, place: Place, annex: int | None
+) -> _Standing:
+    """Keep only what holds in both the shortest and the longest life. The rest is uncertain."""
+    if act is None or bounds is None:
+        return _Standing(["uncertain"])
+    short = long = _by_calendar(bounds.shortest, day, place, annex)
+    if bounds.longest is not bounds.shortest:
+        long = _by_calendar(bounds.longest, day, place, annex)
+    is_doubted = short.statuses != long.statuses
     statuses = ["void" if act.state == State.ANNULLED else "in_force"]
+    statuses += [it for it in short.statuses if it in long.statuses]
     if not act.checked:
         statuses.append("unchecked")
     elif act.doubted:
         statuses.append("uncertain")
+    dates = tuple(it for it in short.dates if it in long.dates)
+    return _Standing(
+        statuses, short.starts if short.starts == long.starts else None, dates, is_doubted
+    )
+
+
+def _by_calendar(calendar: Calendar, day: date, place: Place, annex: int | None) -> _Standing:
+    dates = tuple(it for it in calendar.dates if it.reach(place, annex))
+    first = own_days(dates, STARTS, calendar.first, place, annex)
+    last = own_days(dates, ENDS, calendar.last, place, annex)
+    statuses = []
     if day < max(first):
         statuses.append("not_yet" if day < min(first) else "partly_not_yet")
     if min(last) < day:
         statuses.append("expired" if max(last) < day else "partly_expired")
-    if act.period_end and act.period_end < day:
+    if calendar.period_end < day:
         statuses.append("period_ended")
-    return statuses, min(first) if day < min(first) else None
+    return _Standing(statuses, min(first) if day < min(first) else None, dates)
 
 
 def _lapse(key: str, number: str, force: Force, place: Place) -> Lapse:

@@ -138,8 +138,8 @@ def relate(
         other = _checked_target(tx.connection, effects, life, to)
         typed = {**typed, "issued_on": None, "title": ""}
     if any(
-        (found.kind, found.name, found.part, found.until)
-        == (typed["kind"], name, typed["part"], typed["until"])
+        (found.kind, found.name, found.part, found.until, found.area)
+        == (typed["kind"], name, typed["part"], typed["until"], typed.get("area", ""))
         and (found.to == other if other else found.cited.issuer == to.issuer)
         for found in others
     ):

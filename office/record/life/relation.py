@@ -6,7 +6,7 @@ import re
 from datetime import date
 from enum import IntEnum
 from string import ascii_lowercase
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, NamedTuple
 
 from msgspec import Struct
 
@@ -39,6 +39,25 @@ class Reach(IntEnum):
     ALL = 2
 
 
+class Redating(Struct, frozen=True):
+    """A new first or last day for another act, or for the `part` of it."""
+
+    at: Place  # the provision that is changed
+    kind: str
+    part: str = ""
+    places: tuple[Place, ...] = ()
+    day: date | None = None  # None if it is unknown, and `date.max` for no end
+    is_clear: bool = True  # else the old day may still hold
+    is_typed: bool = False
+
+
+class Limit(NamedTuple):
+    """A limit of time or place, as a catalogue key and the `value` in its text."""
+
+    key: str
+    value: str = ""
+
+
 class Relation(Struct, frozen=True):
     """`by` and `to` are None while the one is not issued, or the other is not identified."""
 
@@ -61,6 +80,10 @@ class Relation(Struct, frozen=True):
     origins: tuple[tuple[Place, Place], ...] = ()  # a place of `by`, and the place that it changes
     source_dates: tuple[Relation, ...] = ()  # the dates that `by` gives its own parts
     located: bool = False  # `places` has the articles of the chapters and sections in `part`
+    area: str = ""  # if it acts only there
+    redates: str = ""  # these two are as in `links`
+    new_day: date | None = None
+    redatings: tuple[Redating, ...] = ()
 
     @property
     def name(self) -> Name:
@@ -80,6 +103,22 @@ class Relation(Struct, frozen=True):
         return self.since != UNDATED
 
     @property
+    def limits(self) -> list[Limit]:
+        """Where and until when it acts, and the days that it gives to the other act."""
+        return [*limits_of(self.until, self.area), *self.new_dates]
+
+    @property
+    def new_dates(self) -> list[Limit]:
+        limits = []
+        for change in (it for it in self.redatings if it.is_clear):
+            part = f" ({change.part})" if change.part else ""
+            if change.day == date.max:
+                limits.append(Limit("life.limit_endless", part))
+            elif change.day:
+                limits.append(Limit(f"life.limit_{change.kind}", f"{change.day:%d/%m/%Y}{part}"))
+        return limits
+
+    @property
     def in_annex(self) -> bool:
         """Whether its places are in an attached regulation, which numbers its articles anew."""
         part = _DIVISION.sub("", self.part) if self._divisions else self.part
@@ -92,7 +131,13 @@ class Relation(Struct, frozen=True):
         return list(_DIVISION.finditer(self.part)) if has_both else []
 
     def reach(self, place: Place, annex: int | None = None) -> Reach:
-        """Return how much of a place it concerns. With no `annex`, the place may be in any."""
+        """Return how much of a place it concerns. With no `annex`, the place may be in any.
+
+        What acts only in an area leaves the place as it was elsewhere, so it never concerns all.
+        """
+        return min(self._reach_of_part(place, annex), Reach.SOME if self.area else Reach.ALL)
+
+    def _reach_of_part(self, place: Place, annex: int | None) -> Reach:
         if not self.part:
             return Reach.ALL
         if self.located:  # an inserted Điều 5a is not in the text, but may be in Điều 5's chapter
@@ -120,6 +165,11 @@ class Relation(Struct, frozen=True):
         """Return the days on which a provision of `by`, or parts of it, take effect."""
         dates = self.source_dates if own.article else ()
         return own_days(dates, STARTS, self.by.effective if self.by else date.max, own, 0)
+
+
+def limits_of(until: date | None, area: str) -> list[Limit]:
+    limits = [Limit("life.limit_until", f"{until:%d/%m/%Y}")] if until else []
+    return [*limits, Limit("life.limit_area", area)] if area else limits
 
 
 def contains(outer: Place, inner: Place) -> bool:

@@ -11,6 +11,7 @@ BASED_ON = "based_on"  # the one relation that changes nothing in the other
 AMENDS, SUSPENDS = "amends", "suspends"
 REPEALS = ("replaces", "annuls")
 STARTS, ENDS = OWN_DATES = ("starts", "ends")  # an act's own first or last day for a part of it
+KEEPS_DATES = "keeps"  # a clerk says that a relation leaves the other act's days as they are
 AFTER_CHECK = "after_check"  # among an act's doubts: some were found after it was checked
 ACT_KINDS = ("resolution", "decision", "law", "decree", "circular", "other")
 PARTLY = ("amended", "partly_suspended", "partly_expired", "partly_not_yet", "partly_lapsed")

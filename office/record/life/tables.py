@@ -88,7 +88,7 @@ links = Table(
     Column("kind", Text, nullable=False),
     Column("state", Text, nullable=False, server_default="confirmed", index=True),
     Column("day", Date),  # none: when the one that acts takes effect
-    Column("until", Date),  # the last day of a suspension, or of a part that ends
+    Column("until", Date),  # the last day of a suspension or amendment, or of a part that ends
     # The other act as it is cited. It may be imported later.
     Column("notation", Text, nullable=False, index=True),
     Column("year", Integer, nullable=False),  # 0: unknown
@@ -99,6 +99,10 @@ links = Table(
     Column("part", Text, nullable=False, server_default=""),  # "khoản 2 Điều 3"; empty: all of it
     Column("places", Text, nullable=False, server_default=""),  # see `encode_places`
     Column("origins", Text, nullable=False, server_default=""),  # see `encode_origins`
+    Column("area", Text, nullable=False, server_default=""),  # "xã Vinh Phong"; empty: everywhere
+    # A clerk's word on the other act's days: `STARTS`, `ENDS` or `KEEPS_DATES`. Empty: as read.
+    Column("redates", Text, nullable=False, server_default=""),
+    Column("new_day", Date),  # none with `ENDS`: it has no last day any more
     sqlite_autoincrement=True,
 )
 
@@ -108,6 +112,14 @@ link_passages = Table(
     office,
     Column("id", Integer, primary_key=True, autoincrement=False),  # the link's
     Column("text", Text, nullable=False),
+)
+
+# The library writes a `DateReading` with each text, without a log.
+date_provisions = Table(
+    "library_date_provisions",
+    office,
+    Column("act", Text, primary_key=True),
+    Column("reading", JSON, nullable=False),
 )
 
 # The library writes it, without a log. Force needs it for the articles of a chapter.

@@ -16,9 +16,10 @@ from office.kit.council.profile import COUNCIL
 from office.kit.council.store import read_profile
 from office.outgoing.operations import State
 from office.record.life.divisions import locate_divisions
-from office.record.life.force import History, force_of
+from office.record.life.force import History, days_of, force_of
 from office.record.life.issuers import territory_key
 from office.record.life.matching import Reference, absent_key, best_matches, law_name
+from office.record.life.redating import add_redatings
 from office.record.life.relation import Relation as Relation
 from office.record.life.rules import AMENDS, BASED_ON, OWN_DATES, LinkState
 from office.record.life.tables import links
@@ -44,7 +45,8 @@ KINDS = {"amends": "amended", "replaces": "replaced", "annuls": "annulled"}
 MAX_ROUNDS = 12  # of following relations outwards; then it is quicker to load them all
 _LINKS = select(
     *links.c["id", "resolution", "kind", "state", "day", "until", "part", "places", "target"],
-    *links.c["origins", "notation", "year", "issuer", "issued_on", "title"],
+    *links.c["origins", "area", "redates", "new_day"],
+    *links.c["notation", "year", "issuer", "issued_on", "title"],
 ).where(links.c.state != LinkState.REJECTED)
 _LOWER_BODY = re.compile(r"\b(?:xã|phường|huyện|quận|thị trấn|đặc khu)\b")
 
@@ -76,7 +78,7 @@ class Effects:
         self._upon: dict[str, list[Relation]] = defaultdict(list)
         loader = _Loader(connection, self.council, self.known)
         near = loader.load(wanted or set(self.known), cited)
-        every = _with_source_dates(locate_divisions(connection, loader.follow()))
+        every = _completed(connection, loader.follow())
         self.history = History(loader.acts.values(), every)
         for relation in every[:near]:
             if relation.kind in OWN_DATES:
@@ -123,6 +125,10 @@ class Effects:
     def state(self, act: IssuedResolution, day: date) -> str:
         """Return one of `STATUSES`."""
         return force_of(self.history, act.key, day).status
+
+    def days(self, act: IssuedResolution, day: date) -> tuple[date, date | None]:
+        """Return an act's first and last day, as later acts have left them."""
+        return days_of(self.history, act, day)
 
     def find_absent(self, reference: Reference, citing: str | None) -> str:
         """Return the key of a cited act that is known only by what others do to it, or nothing."""
@@ -205,7 +211,7 @@ def load_history(connection: Connection, register: Sequence[IssuedResolution]) -
     """Return the history of the whole register, without loading its acts again."""
     stored = _load_stored(connection, true(), links.c.kind != BASED_ON)
     identified = _identify(stored, ActIndex(register), read_profile(connection).name)
-    return History(register, _with_source_dates(locate_divisions(connection, identified)))
+    return History(register, _completed(connection, identified))
 
 
 def _identify(stored: Sequence[Relation], index: ActIndex, council: str) -> Iterator[Relation]:
@@ -230,6 +236,11 @@ def _identify(stored: Sequence[Relation], index: ActIndex, council: str) -> Iter
         yield replace(
             relation, by=by, to=to, candidates=candidates, ambiguous=len(found) > 1, meant=meant
         )
+
+
+def _completed(connection: Connection, identified: Iterable[Relation]) -> list[Relation]:
+    """Add to relations what the texts and dates of their acts mean for them."""
+    return add_redatings(connection, _with_source_dates(locate_divisions(connection, identified)))
 
 
 def _with_source_dates(identified: list[Relation]) -> list[Relation]:
@@ -258,7 +269,8 @@ def _load_recorded(connection: Connection, which: ColumnElement[bool]) -> Iterat
 
 
 def _from_link(row: Sequence[Any]) -> Relation:
-    id, source, kind, state, day, until, part, places, target, origins, *cited = row
+    id, source, kind, state, day, until, part, places, target, origins, *more = row
+    area, redates, new_day, *cited = more
     return Relation(
         id,
         source,
@@ -271,6 +283,9 @@ def _from_link(row: Sequence[Any]) -> Relation:
         part=part,
         places=tuple(map(_place, places.split())),
         target=target,
+        area=area,
+        redates=redates,
+        new_day=new_day,
         origins=tuple(
             (_place(own), _place(changed))
             for own, _, changed in (pair.partition(">") for pair in origins.split())

@@ -14,8 +14,10 @@ from office.kit.tables.cells import format_value
 from office.library.reading.citations import year_of_number
 from office.record.life.rules import (
     ACT_KINDS,
+    AMENDS,
     BASED_ON,
     ENDS,
+    KEEPS_DATES,
     OWN_DATES,
     STARTS,
     SUSPENDS,
@@ -31,8 +33,10 @@ if TYPE_CHECKING:
     from office.record.resolutions.effect import Name
 
 _YEAR = re.compile("(19|20)[0-9]{2}")
+_AREA_OPENING = re.compile(r"^(?:chỉ )?(?:(?:trên|tại|ở) )?(?:địa bàn )?", re.IGNORECASE)
 RELATIONS = {kind: f"resolutions.kind_{kind}" for kind in (*KINDS, SUSPENDS, BASED_ON)}
 RELATIONS |= {kind: f"life.kind_{kind}" for kind in OWN_DATES}
+REDATES = {name: f"life.redates_{name}" for name in (KEEPS_DATES, *OWN_DATES)}
 
 
 def _name(field: Field, year: str) -> Name:
@@ -108,6 +112,9 @@ class LinkForm(Form):
     part = TextField("life.field_part", longest=2000, width=6)
     day = DateField("life.field_since")
     until = DateField("life.field_until")
+    area = TextField("life.field_area", longest=300, width=6)
+    redates = ChoiceField("life.field_redates", REDATES, width=4)
+    new_day = DateField("life.field_new_day", width=2)
     other: Name
     effective = date.min  # of the act that makes the relation
 
@@ -127,7 +134,23 @@ class LinkForm(Form):
             raise Invalid(field, "resolutions.year_needed")
 
     def validate_until(self, field: Field) -> None:
-        if self.kind.data not in (SUSPENDS, ENDS):
+        if self.kind.data not in (SUSPENDS, AMENDS, ENDS):
             raise Invalid(field, "life.until_suspends")
         if field.data < (self.day.data or self.effective):
             raise Invalid(field, "life.until_early")
+
+    def validate_area(self, field: Field) -> None:
+        if self.kind.data in (BASED_ON, *OWN_DATES):
+            raise Invalid(field, "life.area_of_changes")
+        field.data = _AREA_OPENING.sub("", field.data) or field.data
+
+    def validate_redates(self, field: Field) -> None:
+        is_change = self.kind.data == AMENDS or self.part.data
+        if not is_change or self.kind.data in (BASED_ON, *OWN_DATES):
+            raise Invalid(field, "life.redates_of_changes")
+        if field.data == STARTS and not self.new_day.data:
+            raise Invalid(field, "life.new_day_needed")
+
+    def validate_new_day(self, field: Field) -> None:
+        if self.redates.data not in OWN_DATES:
+            raise Invalid(field, "life.new_day_of_what")

@@ -7,7 +7,9 @@ from typing import TYPE_CHECKING
 from msgspec import Struct
 
 from office.documents.compare.clauses import Place
+from office.library.acts import grounds_key
 from office.library.sections import Section, section_anchor
+from office.record.life.force import Force
 from office.record.life.relation import contains
 from office.record.life.rules import ENDED
 from office.record.resolutions.effect import Relation
@@ -25,6 +27,12 @@ class MarkedPiece(Struct, frozen=True):
     changes: list[Relation]
 
 
+class SectionStatus(Struct, frozen=True):
+    article: str
+    force: Force
+    grounds: str  # its `grounds_key`
+
+
 def mark_text(act: Act, sections: Sequence[Section]) -> dict[str, list[MarkedPiece]]:
     """Return each section's paragraphs and tables by its anchor."""
     return {
@@ -33,13 +41,15 @@ def mark_text(act: Act, sections: Sequence[Section]) -> dict[str, list[MarkedPie
     }
 
 
-def section_statuses(act: Act, sections: Sequence[Section]) -> dict[str, tuple[Section, str]]:
+def section_statuses(act: Act, sections: Sequence[Section]) -> dict[str, SectionStatus]:
     """A link opens the page at a section, where the act's own status is out of sight."""
     return {
-        section_anchor(position): (section, status)
+        section_anchor(position): SectionStatus(
+            section.article, act.force(place, section.annex), grounds_key(place, section.annex)
+        )
         for position, section in enumerate(sections)
         if section.article or section.annex
-        if (status := act.status_beside(Place(section.article), section.annex))
+        if act.status_beside(place := Place(section.article), section.annex)
     }
 
 

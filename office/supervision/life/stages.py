@@ -25,11 +25,12 @@ from office.tasks.store import COUNTED
 from office.tasks.tables import tasks
 
 if TYPE_CHECKING:
-    from collections.abc import Iterator
+    from collections.abc import Iterator, Mapping
 
     from sqlalchemy import ColumnElement, Connection, Row
 
     from office.documents.access import Reader
+    from office.library.acts import Act
     from office.record.life.queries import Life
 
     Marks = Iterator[tuple[Stage, "Mark"]]
@@ -50,6 +51,19 @@ class Mark(Struct, frozen=True):
     paper: str = ""
     path: str = ""
     id: int = 0
+    is_amended: bool = False  # a later act has put this day in place of the act's own
+
+
+def as_amended(marks: Mapping[Stage, Mark], life: Life, act: Act | None) -> dict[Stage, Mark]:
+    """Return the stages with the first and last day that later acts have given."""
+    marks = dict(marks)
+    if act and life.issued and act.effective and act.effective != life.issued.effective:
+        marks[Stage.IN_FORCE] = Mark(act.effective, is_amended=True)
+    if act and life.issued and act.expires != life.issued.expires:
+        marks.pop(Stage.EXPIRED, None)
+        if act.expires:
+            marks[Stage.EXPIRED] = Mark(act.expires + timedelta(days=1), is_amended=True)
+    return marks
 
 
 def course_of(connection: Connection, life: Life, reader: Reader) -> dict[Stage, Mark]:

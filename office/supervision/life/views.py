@@ -24,10 +24,12 @@ from office.kit.rendering import render
 from office.kit.rights import actor_of, may
 from office.kit.roles import RECORD_KEEPERS
 from office.kit.shortcuts import or_404
-from office.library.acts import describe_act
+from office.library.acts import Act, describe_act
 from office.library.doubts import load_unclear
+from office.library.grounds import Audience, Grounds, load_grounds
 from office.library.indexing import official_sections
 from office.library.review import load_passages
+from office.library.sections import section_anchor
 from office.library.texts import load_text
 from office.official.document import Official
 from office.outgoing.operations import State
@@ -52,7 +54,7 @@ from office.record.resolutions.store import path_of, rows_where, without_article
 from office.record.resolutions.tables import resolutions
 from office.supervision.life.lists import issuer_choices, matching_keys
 from office.supervision.life.marked_text import mark_text, section_statuses
-from office.supervision.life.stages import Mark, course_of, of_articles
+from office.supervision.life.stages import Mark, as_amended, course_of, of_articles
 from office.supervision.progress import StatusText
 from office.supervision.store import load_statuses
 from office.supervision.tables import supervisions
@@ -129,6 +131,7 @@ def every(request: PageRequest) -> Response:
     values |= {"paginator": paginator, "sums": _summed(tallies), "refusal": refusal}
     values |= {"statuses": STATUSES, "kinds": ACT_KINDS, "on": day, "today": request.today}
     values |= {"asked": request.query, "filtered": bool(request.query.keys() - {"done"})}
+    values["asked_day"] = day != request.today
     values["may_publish"] = bool(keys) and request.user.may(RECORD_KEEPERS)
     return render(request, "life/every.html", list_link=list_link, **values)
 
@@ -164,6 +167,8 @@ def index(request: PageRequest) -> Response:
         tallies = _tallies(connection, of_articles(life), today) if life.subject else []
         examining = load_statuses(connection, today, supervisions.c.resolution == life.key)
         publication = life.subject and publication_due(connection, Deadlines(connection), life)
+    enterable_now = open_stages(life, marks)
+    marks = as_amended(marks, life, values["act"])
     days = {stage: mark.day for stage, mark in marks.items()}
     values |= {
         "life": life,
@@ -171,7 +176,7 @@ def index(request: PageRequest) -> Response:
         "marks": marks,
         "now_at": latest_stage(days, today),
     }
-    values |= {"open": open_stages(life, marks), "stages": STAGES, "today": today, "done": done}
+    values |= {"open": enterable_now, "stages": STAGES, "today": today, "done": done}
     values |= {"may_keep": may(actor_of(request), KEEP, None), "sums": _summed(tallies)}
     annulled = life.issued and life.issued.state == State.ANNULLED
     owed = life.subject and not annulled and Stage.PUBLISHED not in marks
@@ -206,7 +211,14 @@ def _text(
 ) -> dict[str, Any]:
     """A draft or proposal shows no text."""
     if not life.issued:
-        return {"act": None, "refusal": None, "row": None, "original": None, "marked": {}}
+        return {
+            "act": None,
+            "refusal": None,
+            "row": None,
+            "original": None,
+            "marked": {},
+            "grounds": None,
+        }
     day, refusal = _requested_day(request)
     act = describe_act(effects, life.issued, day)
     values: dict[str, Any] = {"act": act, "refusal": refusal, "row": None, "original": None}
@@ -220,8 +232,19 @@ def _text(
         values["original"] = file_of(connection, life.key)
         values["doubts"] = connection.scalar(select(entered.c.doubts).filter_by(id=life.id))
         values["unclear"] = load_unclear(connection, life.key)
+    values |= {"asked_day": day != request.today, "grounds": _grounds(connection, request, act)}
     values["section_statuses"] = section_statuses(act, sections)
     return values | {"marked": mark_text(act, sections)}
+
+
+def _grounds(connection: Connection, request: PageRequest, act: Act) -> Grounds | None:
+    if "grounds" not in request.query:
+        return None
+    day = "" if act.on == request.today else f"?day={act.on}"
+    audience = Audience(
+        request.user.language, lambda key, it: f"{LIBRARY}/{key}{day}#{section_anchor(it.section)}"
+    )
+    return load_grounds(connection, act, request.query["grounds"], audience)
 
 
 def file_of(connection: Connection, key: str) -> Row[Any] | None:

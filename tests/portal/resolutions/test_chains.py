@@ -3,8 +3,10 @@
 import re
 
 import pytest
+from sqlalchemy import select
 
 from office.publishing.resolutions.shapes import RESOLUTIONS
+from office.record.life.tables import links
 from tests.office.publishing.plants.library import import_act
 from tests.portal.outcomes import publish, read
 from tests.portal.resolutions.test_statuses import CITED, KEY, PAGE, ask, change, text_at
@@ -52,6 +54,30 @@ def test_the_amendment_of_a_repealed_act_says_so(public, street):
     for shown in (*searches(public, street, "bàn cờ 250.000"), *pages):
         assert LAPSED in shown
         assert "01/2024/NQ-HĐND: Bị bãi bỏ bởi 78/2024/NQ-HĐND" in " ".join(shown.split())
+
+
+def test_a_badge_opens_only_published_sentences(public, street):
+    closing = "“2. Điều 2 của Nghị quyết này có hiệu lực từ ngày 01/01/2095.”"
+    change(street, 77, f"Sửa đổi khoản 2 Điều 3 {CITED} như sau:\n{closing}")
+    for path in ("/resolutions", PAGE, "/search?q=bàn cờ 100.000"):
+        assert f'href="{PAGE}?grounds=0' in public.guest().open(path).text
+    shown = text_at(public.guest(), f"{PAGE}?grounds=0", "grounds")
+    assert "có hiệu lực từ ngày 01/8/2024" in shown
+    assert "Được sửa đổi bởi một văn bản khác" in shown
+    assert "77/2024" not in shown
+    assert closing not in shown
+    publish(public, RESOLUTIONS, "77-2024-nq-hdnd-n2")
+    assert closing in text_at(public.guest(), f"{PAGE}?grounds=0-2", "grounds")
+
+
+def test_a_repeal_for_one_commune_is_the_same_everywhere(public, street):
+    change(street, 77, f"Bãi bỏ {CITED}.")
+    with street.change() as tx:
+        for id in tx.connection.scalars(select(links.c.id).filter_by(kind="annuls")).all():
+            tx.update(links, id, area="xã Vinh Phong")
+    pages = (read(public.guest(), path) for path in (PAGE, "/resolutions"))
+    for shown in (*searches(public, street, "bàn cờ 100.000"), *pages):
+        assert re.search("Hết hiệu lực một phần ?[,·] chỉ trên địa bàn xã Vinh Phong", shown)
 
 
 def test_a_search_for_an_absent_act_tells_of_its_repeal(public, street):

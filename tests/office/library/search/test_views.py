@@ -39,8 +39,8 @@ OFFICE_BOXES = "/office/search", "/office/documents/search"
 def hits(visitor, path, typed, **filters):
     """Return each result's text by its link."""
     page = visitor.open(f"{path}?{urlencode({'q': typed} | filters)}").raise_for_status()
-    rows = html.fromstring(page.text).xpath("//ul[@class='rows hits']//a")
-    return {row.get("href"): row.text_content() for row in rows}
+    rows = html.fromstring(page.text).xpath("//ul[@class='rows hits']/li")
+    return {row.find("a").get("href"): row.text_content() for row in rows}
 
 
 def on_tablet(visitor, typed):

@@ -63,4 +63,5 @@ def plant(council):
         tx.update(entered, add("zzchuadang")[0], notation="84/zzsohieu")
         editions.withdraw(tx, RESOLUTIONS, add("zzdago", now)[1])
         remove_act(tx, add("zzdaxoa", now)[0])
-    return [*paths, "/search?q=hoa+tang+the+nao", "/resolutions?q=hoa+tang+the+nao"]
+    grounds = [f"{paths[0]}?grounds={place}" for place in ("0", "0-1")]
+    return [*paths, *grounds, "/search?q=hoa+tang+the+nao", "/resolutions?q=hoa+tang+the+nao"]

@@ -3,6 +3,7 @@
 Days are small numbers. Article 0 stands for an act as a whole. Nothing here imports the product.
 """
 
+from collections.abc import Iterator
 from random import Random
 from typing import NamedTuple
 
@@ -28,6 +29,8 @@ class Link(NamedTuple):
     target: int
     article: int
     until: int
+    is_local: bool = False  # it acts in one commune only
+    last: int | None = None  # the last day that an amendment gives to the whole target
 
 
 class Chain(NamedTuple):
@@ -65,17 +68,62 @@ def random_chain(seed: int, *, void: bool = True) -> Chain:
     return Chain(acts, links)
 
 
+def with_limits(chain: Chain, seed: int) -> Chain:
+    """Return a chain in which some links hold in one place or for a time, or move a last day."""
+    random = Random(seed)
+
+    def limited(link: Link) -> Link:
+        begins = _first(chain.acts[link.source], link.own)
+        if random.random() < 0.15:
+            return link._replace(is_local=True)
+        if link.kind != "amends" or chain.acts[link.target].absent:
+            return link
+        if random.random() < 0.15:
+            return link._replace(until=random.choice(DAYS))
+        return link._replace(last=random.choice((NEVER, *range(begins, begins + 6))))
+
+    acts = [
+        act._replace(last=act.first + random.randrange(2, 8)) if random.random() < 0.4 else act
+        for act in chain.acts
+    ]
+    return Chain(acts, [limited(link) for link in chain.links])
+
+
+def first_doubt(chain: Chain) -> int:
+    """Return the first day on which a lawyer may have to say when an act of the chain ends."""
+    for day, now, done, earlier in _live(chain):
+        for link in (it for it in done if it.last is not None):
+            begins = _first(now.acts[link.source], link.own)
+            is_touched = any(it.target == link.source for it in done)
+            is_new = link not in earlier.links
+            is_late = is_new and (begins < day or earlier.acts[link.target].last < day - 1)
+            if is_touched or is_late:
+                return day
+    return NEVER
+
+
+def _live(chain: Chain) -> Iterator[tuple[int, Chain, set[Link], Chain]]:
+    """Yield each day, the chain with that day's dates, what is done, and the same of the eve."""
+    done: set[Link] = set()
+    acts = list(chain.acts)
+    for day in DAYS:
+        earlier, now = Chain(list(acts), list(done)), Chain(acts, chain.links)
+        done = {it for it in done if it.kind != "suspends" and day <= it.until}  # it stays done
+        for link in reversed(chain.links):  # the newest act has the first word
+            if day <= link.until and _applies(now, done, day, link.source, link.own):
+                done.add(link)
+            moves = [it for it in chain.links if it in done and it.last is not None]
+            for move in sorted(moves, key=lambda it: _first(acts[it.source], it.own)):
+                acts[move.target] = acts[move.target]._replace(last=move.last)
+        yield day, now, done, earlier
+
+
 def expected_statuses(chain: Chain) -> dict[tuple[int, int, int], str]:
     """Return the status of every article on every day, by day, act and article."""
-    done: set[Link] = set()
     statuses = {}
-    for day in DAYS:
-        done = {link for link in done if link.kind != "suspends"}  # the rest stays done
-        for link in reversed(chain.links):  # the newest act has the first word
-            if day <= link.until and _applies(chain, done, day, link.source, link.own):
-                done.add(link)
+    for day, now, done, _ in _live(chain):
         for index in range(len(chain.acts)):
-            statuses |= {(day, index, it): _status(chain, done, day, index, it) for it in ARTICLES}
+            statuses |= {(day, index, it): _status(now, done, day, index, it) for it in ARTICLES}
     return statuses
 
 
@@ -84,12 +132,13 @@ def _first(act: Act, article: int) -> int:
 
 
 def _kinds(done: set[Link], index: int, article: int) -> set[str]:
-    return {link.kind for link in done if link.target == index and link.article in (0, article)}
+    here = (link for link in done if link.target == index and link.article in (0, article))
+    return {f"{it.kind} locally" if it.is_local and it.kind != "amends" else it.kind for it in here}
 
 
 def _applies(chain: Chain, done: set[Link], day: int, index: int, article: int) -> bool:
     act = chain.acts[index]
-    is_stopped = act.void or _kinds(done, index, article) - {"amends"}
+    is_stopped = act.void or _kinds(done, index, article) & {"annuls", "replaces", "suspends"}
     return not is_stopped and _first(act, article) <= day <= act.ends.get(article, act.last)
 
 
@@ -113,6 +162,8 @@ def _status(
         "not_yet": known and day < _first(act, article),
         "suspended": "suspends" in kinds,
         "uncertain": act.absent,
+        "partly_suspended": "suspends locally" in kinds,
+        "partly_expired": kinds & {"annuls locally", "replaces locally"},
         "partly_lapsed": any(link in lapsed for link in here),
         "amended": "amends" in kinds,
     }

@@ -13,8 +13,15 @@ from office.outgoing.operations import State
 from office.record.life.force import History, force_of
 from office.record.life.matching import Reference
 from office.record.life.operations import mark
-from office.record.life.relation import Relation
-from office.record.life.rules import STATUSES, Stage, encode_origins, encode_places, entered_key
+from office.record.life.relation import Redating, Relation
+from office.record.life.rules import (
+    IN_FORCE,
+    STATUSES,
+    Stage,
+    encode_origins,
+    encode_places,
+    entered_key,
+)
 from office.record.life.tables import entered, links
 from office.record.resolutions.effect import Effects, load_history
 from office.record.resolutions.register import IssuedResolution, load_issued
@@ -26,7 +33,9 @@ from tests.office.record.life.chains import (
     Chain,
     Link,
     expected_statuses,
+    first_doubt,
     random_chain,
+    with_limits,
 )
 from tests.office.tasks.workshop import Workshop
 
@@ -48,6 +57,11 @@ def issued(number, act):
 
 def part(article):
     return {"part": f"Điều {article}", "places": (place(article),)} if article else {}
+
+
+def redatings(link):
+    day = on(link.last) or date.max if link.last is not None else None
+    return (Redating(place(link.article), "ends", day=day),) if day else ()
 
 
 def build(chain, offset=0):
@@ -73,6 +87,8 @@ def build(chain, offset=0):
             meant=(acts[link.target].key,),
             origins=((place(link.own), place(link.article)),) if link.own else (),
             source_dates=dates[link.source],
+            area="xã Vinh Phong" if link.is_local else "",
+            redatings=redatings(link),
             **part(link.article),
         )
         for id, link in enumerate(chain.links)
@@ -92,6 +108,26 @@ def test_random_chains_agree_with_the_model():
             seen[expected] += 1
     assert len(seen) == 12
     assert min(seen.values()) > 50
+
+
+def test_random_chains_with_limits_and_new_last_days_agree_with_the_model():
+    seen = Counter()
+    for seed in range(200):
+        chain = with_limits(random_chain(seed), seed)
+        history, doubt = History(*build(chain)), first_doubt(chain)
+        unmoved = expected_statuses(
+            Chain(chain.acts, [it._replace(last=None) for it in chain.links])
+        )
+        for (day, index, article), expected in expected_statuses(chain).items():
+            status = force_of(history, entered_key(index), on(day), place(article), 0).status
+            if day < doubt:
+                assert status == expected, (seed, day, index, article)
+                seen["moved"] += expected != unmoved[day, index, article]
+            else:
+                assert status not in IN_FORCE or expected in IN_FORCE, (seed, day, index, article)
+                seen["doubted"] += status == "uncertain" != expected
+            seen[expected] += 1
+    assert all(seen[it] > 50 for it in ("moved", "doubted", "partly_expired", "partly_suspended"))
 
 
 def test_an_act_is_plainly_in_force_only_if_all_its_articles_are():

@@ -1,0 +1,132 @@
+"""Reads where a text gives first and last days, and what it puts into other acts instead.
+
+Each text is read by itself, so the order in which acts are imported makes no difference.
+"""
+
+from __future__ import annotations
+
+import re
+from typing import TYPE_CHECKING
+
+from msgspec import to_builtins
+from msgspec.structs import replace
+
+from office.library.draft_check.amendments import Amendment, read_amendments
+from office.library.reading.dates import THIS_ACT
+from office.library.reading.force import read_force
+from office.library.reading.part_dates import PartDate, read_statements
+from office.library.reading.places import places_in
+from office.library.reading.sentences import Sentence, own_sentences
+from office.library.reading.timings import Days
+from office.library.sections import Section
+from office.record.life.matching import law_name
+from office.record.life.redating import ABOUT_TIME, DateProvision, DateReading, Rewording
+from office.record.life.rules import ENDS, STARTS
+from office.record.life.tables import date_provisions
+from office.record.resolutions.text.orders import Verb
+from office.record.resolutions.text.pieces import mark_in
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator, Sequence
+
+    from sqlalchemy import Connection
+
+    from office.documents.compare.clauses import Place
+
+_MAY_DATE = re.compile(
+    r"hiệu lực|(?:áp dụng|thực hiện|thi hành|bãi bỏ)[^.\n]{0,120}\b(?:từ|đến|trong|sau)\b[^.\n]*\d",
+    re.IGNORECASE,
+)
+_MAY_AMEND = re.compile(r"sửa|bổ sung|điều chỉnh|thay|bỏ", re.IGNORECASE)
+_TAKES_EFFECT = re.compile(rf"{THIS_ACT}.*có hiệu lực", re.IGNORECASE)
+_NEW_WORDS = re.compile(r'(?:như sau:?\s*[“"]?|[“"])(.*)', re.DOTALL)
+_QUOTED = re.compile(r'[“"]([^“”"]*)[”"]')
+_EXCHANGES = re.compile(r'(?:cụm )?từ:? [“"]', re.IGNORECASE)
+_A_DAY = re.compile(r"\d/\d|\b(?:19|20)\d\d\b|(?:ngày|tháng) \d|\d (?:năm|tháng|ngày)")
+
+
+def store_date_provisions(connection: Connection, act: str, sections: Sequence[Section]) -> None:
+    """Store what a text says about dates, in place of what an earlier one said."""
+    provisions = dict.fromkeys(provision for provision, _ in find_date_provisions(sections))
+    has_text = any(section.paragraphs for section in sections)
+    reading = DateReading(has_text, tuple(provisions), tuple(_read_rewordings(sections)))
+    connection.execute(date_provisions.delete().filter_by(act=act))
+    connection.execute(date_provisions.insert().values(act=act, reading=to_builtins(reading)))
+
+
+def sections_with_dates(sections: Sequence[Section]) -> list[Section]:
+    """Empty the sections that can give no date, since reading a whole law is slow."""
+    return [
+        it if _MAY_DATE.search("\n".join(it.paragraphs)) else replace(it, paragraphs=[])
+        for it in sections
+    ]
+
+
+def find_date_provisions(sections: Sequence[Section]) -> Iterator[tuple[DateProvision, Sentence]]:
+    """Yield each sentence that gives the act or a part of it a first or last day."""
+    for sentence in own_sentences(sections_with_dates(sections)):
+        at, annex = sentence.place, sentence.annex
+        statements = list(read_statements(sentence, sections, Days(None, None)))
+        if not statements and _TAKES_EFFECT.search(sentence.bare):
+            yield DateProvision(at, STARTS, annex=annex), sentence
+        for statement in statements:
+            subject, timing = statement.subject, statement.timing
+            is_whole = subject.kind == "whole"
+            if not (is_whole or subject.part):
+                continue
+            part, places = ("", ()) if is_whole else (subject.part, tuple(subject.places))
+            if timing.has_start and (timing.binding or not is_whole):
+                yield DateProvision(at, STARTS, part, places, annex), sentence
+            if timing.has_end:
+                yield DateProvision(at, ENDS, part, places, annex), sentence
+
+
+def _read_rewordings(sections: Sequence[Section]) -> Iterator[Rewording]:
+    lines = [line for section in sections if not section.annex for line in section.paragraphs]
+    for amendment in read_amendments(lines) if any(map(_MAY_AMEND.search, lines)) else ():
+        if cited := amendment.citation:
+            words = "\n".join(lines[at] for at in amendment.positions)
+            rewording = _read_rewording(amendment, words)
+            yield replace(rewording, number=cited.number, law=law_name(cited.name))
+
+
+def _read_rewording(amendment: Amendment, words: str) -> Rewording:
+    """`words` are the paragraphs that order the amendment."""
+    place, order = amendment.place, amendment.order
+    if order and order.verb in (Verb.REWRITE, Verb.ADD, Verb.REMOVE):
+        dates, is_unclear = _read_wording(place, order.new)
+        if amendment.attached and dates:  # they may be about the regulation or about its act
+            return Rewording(place, is_unclear=True)
+        return Rewording(place, is_read=not is_unclear, is_unclear=is_unclear, dates=dates)
+    new = _NEW_WORDS.search(words)
+    dates, is_unclear = _read_wording(place, new[1].rstrip('”".;') if new else "")
+    if dates or is_unclear:
+        return Rewording(place, is_unclear=True)
+    if _EXCHANGES.search(words):
+        quoted = " ".join(_QUOTED.findall(words))
+        return Rewording(
+            place, is_harmless=not (ABOUT_TIME.search(quoted) or _A_DAY.search(quoted))
+        )
+    return Rewording(place, is_harmless=not (place.article or ABOUT_TIME.search(words)))
+
+
+def _read_wording(place: Place, wording: str) -> tuple[tuple[DateProvision, ...], bool]:
+    """Return the days in a provision's new words, and whether any sentence is unclear."""
+    if not (_MAY_DATE.search(wording) or ABOUT_TIME.search(wording)):
+        return (), False
+    article, lines = place.article or "1", wording.split("\n")
+    above = [f"Điều {article}.", f"{place.clause}. …"][: max(place.level - 1, 0)]
+    if not above and mark_in(lines[0])[0] != 1:
+        above = [f"Điều {article}."]
+    # The reader doubts a date for an article that the text lacks.
+    named = {it.article for it in places_in(wording)} - {article}
+    sections = [Section(article, [*above, *lines]), *(Section(it, []) for it in sorted(named))]
+    force = read_force(sections, None)
+    whole = PartDate("", [], force.effective, force.expires, "")
+    dates = [
+        DateProvision(place, kind, it.part, tuple(it.places), day=day)
+        for it in (whole, *force.part_dates)
+        for kind, day in ((STARTS, it.starts), (ENDS, it.ends))
+        if day
+    ]
+    return tuple(dates), bool(force.unclear)

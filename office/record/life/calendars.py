@@ -1,0 +1,102 @@
+"""An act's first and last days, as later acts leave them. It reads no database or clock."""
+
+from __future__ import annotations
+
+from datetime import date, timedelta
+from typing import TYPE_CHECKING, NamedTuple
+
+from msgspec.structs import replace
+
+from office.record.life.matching import Reference
+from office.record.life.relation import Redating, Relation, own_days
+from office.record.life.rules import ENDS, STARTS
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable
+
+    from office.record.resolutions.register import IssuedResolution
+
+
+class Calendar(NamedTuple):
+    """The days of an act, and the `dates` of its parts. `date.max` stands for no end."""
+
+    first: date
+    last: date
+    period_end: date
+    dates: tuple[Relation, ...]
+
+    @classmethod
+    def as_issued(cls, act: IssuedResolution, dates: Iterable[Relation]) -> Calendar:
+        return cls(act.effective, act.expires or date.max, act.period_end or date.max, (*dates,))
+
+    def day_of(self, subject: Redating) -> date:
+        """Return the first or last day that a redating would replace."""
+        usual = self.first if subject.kind == STARTS else self.last
+        if subject.places:
+            return own_days(self.dates, subject.kind, usual, subject.places[0], None)[0]
+        same = (it for it in self.dates if (it.kind, it.part) == (subject.kind, subject.part))
+        return next((it.day or it.until or usual for it in same), usual)
+
+    def with_day(self, subject: Redating, day: date) -> Calendar:
+        """Return the calendar with another day. A part with no end of its own has the act's."""
+        if not subject.part:
+            return self._replace(first=day) if subject.kind == STARTS else self._replace(last=day)
+        dates = [rest for it in self.dates if (rest := _without(it, subject))]
+        own = Relation(0, "", subject.kind, Reference(""), part=subject.part, places=subject.places)
+        if subject.kind == STARTS:
+            dates.append(replace(own, day=day))
+        elif day < date.max:
+            dates.append(replace(own, until=day))
+        return self._replace(dates=tuple(dates))
+
+
+class Bounds(NamedTuple):
+    """The shortest and the longest life that an act can have. They are equal if all is certain."""
+
+    shortest: Calendar
+    longest: Calendar
+
+    def after(self, change: Redating, since: date, *, is_certain: bool) -> Bounds:
+        """Return the bounds after a redating that acts from `since`.
+
+        Unless it `is_certain`, the old day stays possible.
+        """
+        short, long = (calendar.day_of(change) for calendar in self)
+        eve = max(since, date.min + timedelta(days=1)) - timedelta(days=1)
+        if change.kind == STARTS:
+            is_past = long < since
+            if change.day is None and short < since:
+                return self  # it has begun, whatever becomes of the words that said so
+            days = [change.day] if change.day else [since, date.max]
+        else:
+            is_past = short < eve
+            days = [change.day] if change.day else [eve, date.max]
+        # Whether a day that has passed can still be moved is a question for a lawyer.
+        if not (is_certain and change.day and change.is_clear) or (is_past and not change.is_typed):
+            days += [short, long]
+        if set(days) == {short} == {long}:
+            return self
+        ordered = sorted(days, reverse=change.kind == STARTS)
+        shortest = self.shortest.with_day(change, ordered[0])
+        longest = self.longest.with_day(change, ordered[-1])
+        if change.kind == ENDS and not change.part:  # it outlasts the period in its title
+            shortest, longest = (
+                new._replace(period_end=date.max) if is_extended else new
+                for new, is_extended in ((shortest, len(days) == 1), (longest, True))
+            )
+        return Bounds(shortest, longest)
+
+    def in_doubt(self, change: Redating, since: date) -> Bounds:
+        """Return the bounds after a redating whose own words have been changed in turn."""
+        unknown = replace(change, day=None)
+        return self.after(change, since, is_certain=False).after(unknown, since, is_certain=False)
+
+
+def _without(own_date: Relation, subject: Redating) -> Relation | None:
+    """Return what is left of a part's own date when the subject gets another."""
+    if own_date.kind != subject.kind:
+        return own_date
+    if not (own_date.places and subject.places):
+        return None if own_date.part == subject.part else own_date
+    places = tuple(it for it in own_date.places if it not in subject.places)
+    return replace(own_date, places=places) if places else None
