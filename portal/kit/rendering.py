@@ -10,6 +10,7 @@ from starlette.responses import HTMLResponse, JSONResponse
 
 from hub.meeting.base import NOT_FOUND
 from hub.web.rendering import create_environment, error_message
+from office import library
 from office.kit.council.profile import module_on
 from office.kit.formats import format_number
 from office.kit.jobs import Retry
@@ -78,7 +79,8 @@ def error_response(request: PortalRequest, error: UserError) -> Response:
 @cache
 def templates() -> Environment:
     parts = {name: FileSystemLoader(folder) for name, folder in part_folders("templates").items()}
-    env = create_environment(PrefixLoader({**parts, "library": PackageLoader("office.library")}))
+    shared = PackageLoader(library.__name__)  # for the badge of force
+    env = create_environment(PrefixLoader({**parts, "library": shared}))
     env.auto_reload = False
     env.globals.update(link_on=link_on, module_on=module_on)
     env.globals.update(

@@ -11,7 +11,7 @@ from sqlalchemy import select
 from hub.clock import localtime
 from nghitruong.demo.office.portal import set_demo_look
 from nghitruong.demo.office.registers import CLERK
-from office.kit.changes import change
+from office.kit.changes import Change, change
 from office.library.adding import add_act
 from office.library.reading.acts import read_act
 from office.library.reading.paragraphs import paragraphs_of
@@ -43,9 +43,12 @@ def add_demo_library(site: Site) -> None:
         for act in toml.decode(source, type=dict[str, list[DemoAct]])["acts"]:
             key, _ = add_act(tx, read_act(paragraphs_of(act.text), act.file), act.file, None)
             if act.checked:
-                confirm_acts(tx, [int(key.removeprefix("n"))])
-                proposed = select(links.c.id).filter_by(resolution=key)
-                ids = tx.connection.scalars(proposed).all()
-                confirm_relations(tx, ids)
-                for id in ids if act.area else ():
-                    tx.update(links, id, area=act.area)
+                _confirm(tx, key, act.area)
+
+
+def _confirm(tx: Change, key: str, area: str) -> None:
+    confirm_acts(tx, [int(key.removeprefix("n"))])
+    ids = tx.connection.scalars(select(links.c.id).filter_by(resolution=key)).all()
+    confirm_relations(tx, ids)
+    for id in ids if area else ():
+        tx.update(links, id, area=area)

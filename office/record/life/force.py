@@ -375,6 +375,8 @@ class _Inquiry:
             return "lapsed", every
         here = [it for it in every if it.own == WHOLE or (not annex and overlaps(it.own, place))]
         affected = [it for it in here if it.lapses or it.doubts or it.dates_doubted]
+        if only_amends and all(it.lapses or it.dates_doubted for it in every):
+            affected = every  # all of it may have lapsed
         lapsed = [amendment for amendment in here if amendment.lapses]
         if not lapsed:
             return "in_force", affected

@@ -67,14 +67,14 @@ def test_a_mistyped_address_still_gives_grounds(library, asked):
 def test_what_no_sentence_shows_is_said(library):
     [old], clerk = add_confirmed(library, base()), library.house.clerk
     path = f"{LIBRARY}/{old}?grounds=0"
-    assert "clerk" not in grounds(clerk, path).text_content()
+    assert "cán bộ" not in grounds(clerk, path).text_content()
     with library.change() as tx:
         mark(tx, old, Stage.EXPIRED, date(2040, 1, 1), "")
-    new = add(library, "07/2022/NQ-HĐND", sections=[])
+    new = add(library, "07/2022/NQ-HĐND", issuer="HĐND tỉnh Hương Giang", sections=[])
     assert send(clerk, f"{LIFE}/{new}/relate", kind="annuls", notation=BASE)
     shown = grounds(clerk, path).text_content()
-    assert "A clerk typed 31/12/2039" in shown
-    assert "No text is stored" in shown
+    assert "Ngày 31/12/2039 do cán bộ ghi" in shown
+    assert "Không lưu toàn văn" in shown
 
 
 def test_a_repeal_for_one_commune_leaves_the_act_in_force_elsewhere(library):
@@ -85,8 +85,8 @@ def test_a_repeal_for_one_commune_leaves_the_act_in_force_elsewhere(library):
     label = status_label("en", load(library, old))
     assert label == f"{BASE}: Partly expired, only in xã Vinh Phong"
     badge = badges(clerk, f"{LIBRARY}/{old}")[0]
-    assert "only in xã Vinh Phong" in badge.text_content()
-    assert "A clerk has typed or corrected" in grounds(clerk, badge.get("href")).text_content()
+    assert "chỉ trên địa bàn xã Vinh Phong" in badge.text_content()
+    assert "Cán bộ đã ghi hoặc sửa" in grounds(clerk, badge.get("href")).text_content()
     assert BASE in clerk.open(f"{LIBRARY}?state=applying").text
 
 
