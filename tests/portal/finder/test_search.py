@@ -17,7 +17,7 @@ from tests.office.publishing.published import published
 
 def hits(citizen, **query: object) -> list[str]:
     answer = citizen.open(f"/search?{urlencode(query)}").raise_for_status()
-    return html.fromstring(answer.text).xpath("//ol[@class='rs']//a/@href")
+    return html.fromstring(answer.text).xpath("//ol[@class='rs']/li/a/@href")
 
 
 @pytest.mark.both_databases

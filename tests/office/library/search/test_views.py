@@ -87,6 +87,23 @@ def test_every_box_quotes_the_article_with_its_status_and_opens_it(office, paper
         assert delegate.browser.get(f"/shelf/acts/{unknown}").status_code == 404
 
 
+def test_a_delegates_badge_opens_its_grounds(office, papers):
+    key, repeal = add_checked(papers, TEA), add_checked(papers, REPEAL)
+    with papers.change() as tx:
+        confirm_relations(tx, tx.connection.scalars(select(links.c.id)).all())
+    delegate = office.opens().visitor("A5", Door.SEAT)
+    found = html.fromstring(delegate.open(f"/my/search?{urlencode({'q': QUESTION})}").text)
+    path = found.find_class("force")[0].get("href")
+    assert path == f"/my/acts/{key}?grounds=0-2#grounds"
+    grounds = html.fromstring(delegate.open(path).text).get_element_by_id("grounds")
+    assert grounds.xpath(".//a/@href") == [f"/my/acts/{repeal}#s1"]
+
+    provision = on_tablet(delegate, QUESTION)["passages"][0]["provision"]
+    answer = delegate.browser.get(f"/shelf/acts/{key}?grounds={provision}").json()
+    [quote] = answer["reasons"][-1]["quotes"]
+    assert (quote["key"], quote["text"]) == (repeal, REPEAL.strip().splitlines()[-1])
+
+
 def test_guests_find_no_act_and_delegates_no_paper_of_others(office, papers):
     key = add_checked(papers, TEA)
     papers.add([QUESTION], to=["A4"])
@@ -97,6 +114,7 @@ def test_guests_find_no_act_and_delegates_no_paper_of_others(office, papers):
     )
     assert on_tablet(guest, QUESTION) == {"hits": [], "passages": [], "capped": False}
     assert guest.browser.get(f"/shelf/acts/{key}").status_code == 404
+    assert guest.browser.get(f"/shelf/acts/{key}?grounds=0").status_code == 404
     for path in (f"/shelf/acts/{key}", f"/my/acts/{key}", "/shelf/search", "/my/search"):
         assert observer.browser.get(path).status_code == 403
     assert not hits(office.visitor("T1"), "/office/search", QUESTION)
