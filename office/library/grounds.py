@@ -139,6 +139,9 @@ class _Finder:
             found = [it for sentence in sentences for it in find_words(sections, sentence)]
             title = self._say(f"life.ground_{kind}")
             title += "" if day == UNDATED else f": {_day(day)}"
+            current = self._act.effective if kind == STARTS else self._act.expires
+            if act.key == self._act.key and day not in (current, UNDATED):
+                title = joined(title, self._say("life.ground_changed"))
             note = "" if day == in_text else self._source_of_day(act, day, in_text)
             yield self._ground(title, act.key, found, note)
 

@@ -129,7 +129,8 @@ class Force(Struct, frozen=True):
         # Only the latest new dates hold, and only the limits of what gives the status describe it.
         new_dates = next((it.new_dates for it in self.changes if it.new_dates), [])
         causes = (it for it in self.changes if self.status in _EFFECTS[it.kind])
-        limits = (limit for it in causes for limit in limits_of(it.until, it.area))
+        each = [limits_of(it.until, it.area) for it in causes]
+        limits = [limit for own in each for limit in own] if all(each) else []
         return list(dict.fromkeys([*limits, *new_dates]))
 
 

@@ -90,6 +90,13 @@ def test_a_repeal_for_one_commune_leaves_the_act_in_force_elsewhere(library):
     assert BASE in clerk.open(f"{LIBRARY}?state=applying").text
 
 
+def test_a_badge_names_no_area_if_a_part_is_repealed_everywhere(library):
+    of_article = later(f"Bãi bỏ Điều 2 Nghị quyết số {BASE}.", "8/2022/NQ-HĐND")
+    old, new, _ = add_confirmed(library, base(""), later(REPEAL), of_article)
+    assert send(library.house.clerk, f"{LIFE}/{new}/relations/1", area="xã Vinh Phong")
+    assert status_label("en", load(library, old)) == f"{BASE}: Partly expired"
+
+
 def test_a_pause_ends_on_the_day_that_a_clerk_gives(library):
     old, new = add_confirmed(library, base(""), later(f"Tạm dừng thực hiện Nghị quyết số {BASE}."))
     clerk = library.house.clerk
