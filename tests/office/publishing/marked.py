@@ -18,7 +18,8 @@ MARKED = {
     "resolution": "item",
     "resolution_text": "title notation",
     "resolution_entered": "title notation kind issuer text_digest",
-    "resolution_link": "resolution kind notation state issuer title target part places",
+    "resolution_link": "resolution kind notation state issuer title target part places area "
+    "redates",
     "resolution_relation": "kind notation",
     "outgoing_paper": "state notation",
     "ledger_promise": "question body",

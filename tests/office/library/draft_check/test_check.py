@@ -12,6 +12,7 @@ from office.library.draft_check.lookup import Library
 from office.library.draft_check.report import Reporter
 from office.library.tables import passages
 from office.places.tables import communes
+from office.record.life.tables import links
 from office.units.tables import mergers
 from tests.office.library.draft_check.samples import AID, AID_TEXT, add
 
@@ -51,6 +52,16 @@ def test_a_basis_is_warned_of_from_the_day_that_it_changes(office_db):
         assert entry.quotes == [[("Căn cứ ", False), (AID, True), (";", False)]]
     assert not warnings(office_db, f"Căn cứ khoản 1 Điều 2 {AID};", day=april)
     assert warnings(office_db, f"Căn cứ điểm a khoản 2 Điều 2 {AID};", day=april)
+
+
+def test_a_repeal_for_one_commune_leaves_the_wording_in_place(office_db):
+    add(office_db, 1, AID_TEXT)
+    add(office_db, 3, f"Điều 1. Bãi bỏ khoản 1 Điều 2 của {AID}.")
+    with write(office_db) as connection:
+        connection.execute(links.update().values(area="xã Vinh Phong"))
+    [entry] = entries(office_db, "citations", f"Căn cứ khoản 1 Điều 2 {AID};")
+    assert entry.note == "Partly expired by 03/2020/NQ-HĐND, only in xã Vinh Phong"
+    assert "500.000" in str(report(office_db, RAISE.format(1)))
 
 
 def test_unknown_unchecked_and_hidden_acts_are_never_valid(office_db):

@@ -16,6 +16,7 @@ from tests.hub.auth.hall import THE_HUB
 from tests.office.publishing.council import soon
 
 MARKED = {
+    "library_date_provisions": "act",
     "library_passage": "act article text",
     "library_passage_terms": "terms",
     "resolution_stage": "resolution stage",
