@@ -443,11 +443,12 @@ def _own_standing(
         long = _by_calendar(bounds.longest, day, place, annex)
     is_doubted = short.statuses != long.statuses
     statuses = ["void" if act.state == State.ANNULLED else "in_force"]
-    statuses += [it for it in short.statuses if it in long.statuses]
+    if act.checked and act.doubted:
+        statuses.append("uncertain")  # the words in question may qualify its own days
+    else:
+        statuses += [it for it in short.statuses if it in long.statuses]
     if not act.checked:
         statuses.append("unchecked")
-    elif act.doubted:
-        statuses.append("uncertain")
     dates = tuple(it for it in short.dates if it in long.dates)
     return _Standing(
         statuses, short.starts if short.starts == long.starts else None, dates, is_doubted

@@ -221,3 +221,12 @@ def test_any_cycles_end_in_a_status():
         back = [it._replace(source=it.target, target=it.source) for it in chain.links]
         history = History(*build(Chain(chain.acts, chain.links + random.sample(back, len(back)))))
         assert all(force_of(history, key, on(12)).status in STATUSES for key in history.acts)
+
+
+@pytest.mark.parametrize(("day", "status"), [(5, "not_yet"), (15, "in_force"), (25, "expired")])
+def test_a_doubt_found_after_the_check_outweighs_the_acts_own_days(day, status):
+    facts = "10/2020/NQ-HĐND", on(0), "Phí", True, on(10), on(20), State.ISSUED
+    act = IssuedResolution(1, *facts, kept=False)
+    assert force_of(History([act], []), act.key, on(day)).status == status
+    doubted = replace(act, doubted=True)
+    assert force_of(History([doubted], []), act.key, on(day)).status == "uncertain"
