@@ -100,7 +100,8 @@ class _ForceReader:
         days = (one.as_part_date() for one in self._parts if self._differs(one))
         asked = [self._question(*it) for it in self._with_findings()]
         readings = [self._reading(*it) for it in zip(self._sentences, asked, strict=True)]
-        questions = {it.sentence: it for it in asked if it.is_open or it.titles}
+        widened = (self._with_acts_at_stake(*it) for it in zip(self._sentences, asked, strict=True))
+        questions = {it.sentence: it for it in widened if it.is_open or it.titles}
         unread = {act for it in asked if it.has_words_beside_titles for act in it.acts}
         relations = (relation for group in self._relations.values() for relation in group)
         return Force(
@@ -140,6 +141,8 @@ class _ForceReader:
                     pass
                 elif only_ends:
                     relations = made
+                elif sentence.lead_in and (listed := _ending(led.get(sentence.lead_in.text, []))):
+                    relations = listed  # an item that names no act, in a list of acts that end
                 elif refers_to_change(words):
                     relations = [it for it in made or every if it.kind == kind_of(words[:40])]
                 elif not sentence.opens_paragraph or _BUT.match(words):
@@ -155,6 +158,28 @@ class _ForceReader:
         acts = list(dict.fromkeys(relation.citation.label for relation in findings.relations))
         question = Question(sentence.with_lead_in, is_unclear, words, titles, acts=acts)
         return question.with_titles(lambda _: ())
+
+    def _with_acts_at_stake(self, sentence: Sentence, question: Question) -> Question:
+        """Extend an open question that names no act to the relations that it may qualify.
+
+        Those are all of them if it is about the act's first day, and else those of its article.
+        """
+        if question.acts or not question.is_open:
+            return question
+        is_start = any(it.sentence == sentence and it.timing.has_start for it in self._whole)
+        article = sentence.annex, sentence.place.article
+        acts = [
+            relation.citation.label
+            for other in self._sentences
+            if is_start or (other.annex, other.place.article) == article
+            for relation in self._relations.get(other.text, ())
+        ]
+        if not acts:
+            return question
+        # A relation's row quotes only its own sentence and these words.
+        return replace(
+            question, acts=[*dict.fromkeys(acts)], words=question.words or [sentence.text]
+        )
 
     def _reading(self, sentence: Sentence, question: Question) -> Reading:
         relations = self._relations.get(sentence.text, [])

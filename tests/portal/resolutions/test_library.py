@@ -177,10 +177,10 @@ def test_the_demo_has_acts_of_each_status(public, street):
     press(street, "publish")
     run_jobs(street)
     assert "150.000.000" in read(public.guest(), "/resolutions/06-2022-nq-hdnd")
-    counts = {"in_force": 7, "amended": 4, "uncertain": 2, "suspended": 1, "period_ended": 1}
+    counts = {"in_force": 8, "amended": 4, "uncertain": 2, "suspended": 1, "period_ended": 1}
     counts["ended"] = 2
     for force, count in counts.items():
-        assert f"{count} văn bản trong 17" in read(public.guest(), f"/resolutions?force={force}")
+        assert f"{count} văn bản trong 18" in read(public.guest(), f"/resolutions?force={force}")
 
 
 def test_the_edit_form_warns_that_a_new_number_takes_the_act_off(public, street, gifts):

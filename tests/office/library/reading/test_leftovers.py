@@ -119,3 +119,27 @@ def test_a_title_ends_where_that_in_the_bases_does():
 )
 def test_the_title_of_an_unknown_act_needs_a_usual_ending(words, is_title):
     assert leftover(f"Bãi bỏ {C} {words}.") == ([] if is_title else [words])
+
+
+@pytest.mark.parametrize(
+    ("text", "words"),
+    [
+        (
+            f"Các nghị quyết sau hết hiệu lực:\na) {C};\n"
+            "b) Thời điểm hết hiệu lực của nghị quyết nêu tại điểm a là ngày 01/6/2027.",
+            "01/6/2027",
+        ),
+        (f"Các nghị quyết sau hết hiệu lực:\na) {C};\nb) Chỉ {COMMUNE}.", COMMUNE),
+        (f"{OWN} Bãi bỏ {C}. Việc bãi bỏ được thực hiện từ năm học 2027 - 2028.", "năm học"),
+        (f"Bãi bỏ {C}.\nĐiều 4. Nghị quyết này có hiệu lực từ ngày 20/7/2024 {COMMUNE}.", COMMUNE),
+    ],
+)
+def test_an_unread_sentence_that_names_no_act_puts_the_repeal_in_question(text, words):
+    [question] = [it for it in read(text).questions if words in it.sentence]
+    assert question.acts == ["93/2018/NQ-HĐND"]
+    assert words in " ".join(question.leftover)
+
+
+def test_an_unread_sentence_in_another_article_leaves_the_repeal_alone():
+    text = f"Bãi bỏ {C}.\nĐiều 4. Nghị quyết này hết hiệu lực khi có chính sách mới."
+    assert [it.acts for it in read(text).questions if it.is_open] == [[]]
