@@ -126,7 +126,7 @@ async def test_running_hubs_put_a_declared_result_back(cluster, form):
         assert "journal_async_replica" in cluster.health()
         await asyncio.to_thread(cluster.cut_replication)
         await cast(late, form, vote)
-        await all_see(late, "vote", await declare(desk, vote))
+        await all_see([desk, *late], "vote", await declare(desk, vote))
         result = desk.parts["vote"]["result"]
         await asyncio.to_thread(cluster.fail_over)
         loss = await loss_on(desk)
