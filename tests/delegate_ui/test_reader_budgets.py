@@ -123,6 +123,7 @@ async def test_amendments_and_verdicts_leave_the_page_its_share(hall: Hall) -> N
         tablet = await hall.tablet()
         page = tablet.page
         await page.goto(f"{hall.wire.url}/tablet?version={draft}")
+        await page.locator(".rd-pages [data-word]").first.wait_for(state="attached")
         wording = "Tăng tổng vốn lên 13.000 triệu đồng. " * 4
         amendment = ProposeAmendment(item=RESOLUTION, text=wording, place="Điều 1", body="Ban")
         about = Subject(kind=SubjectKind.AMENDMENT, of=str((await hall.ask(amendment))["number"]))

@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 from tests.browsing import grave, pictured
 from tests.delegate_ui.conftest import RESTED
 from tests.layout import layout_faults
+from tests.menus import choose
 
 if TYPE_CHECKING:
     from playwright.async_api import Locator, Page
@@ -44,8 +45,7 @@ async def opens_microphone(page: Page) -> None:
 
 
 async def from_menu(page: Page, words: str) -> None:
-    await page.locator("header .menu > button").click()
-    await page.get_by_role("menuitem", name=words).click()
+    await choose(page, words)
 
 
 async def reaches(page: Page, state: str) -> None:

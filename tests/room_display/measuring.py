@@ -116,13 +116,14 @@ async def readable(page: Page, *main: str) -> None:
     assert overlapping(found) == []
     assert [one for one in found if one.left < 0 or one.right > width or one.bottom > height] == []
     for selector in main:
-        caps = await page.locator(f".layer:last-child {selector}").evaluate_all(_CAPS)
+        # Found and measured in one step, since a layer that has just been replaced has no style.
+        caps = await page.evaluate(_CAPS, f".layer:last-child {selector}")
         assert caps, f"{selector} is not on the wall"
         assert min(caps) >= 0.05, f"{selector}: {caps}"
 
 
 _CAPS = """
-(elements) => elements.map((element) => {
+(selector) => [...document.querySelectorAll(selector)].map((element) => {
   const canvas = document.createElement("canvas").getContext("2d");
   const { fontWeight, fontSize, fontFamily } = getComputedStyle(element);
   canvas.font = `${fontWeight} ${fontSize} ${fontFamily}`;

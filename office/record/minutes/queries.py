@@ -118,6 +118,11 @@ def minutes_of(connection: Connection, account: Account, language: str) -> Minut
     return Minutes(account, language, course, layer, base, entries)
 
 
+def has_edition(connection: Connection, paper: int) -> bool:
+    """Return whether a paper's lines are stored, which they are if it was drafted here."""
+    return connection.scalar(select(editions.c.paper).filter_by(paper=paper)) is not None
+
+
 def edition(connection: Connection, paper: int) -> list[Entry]:
     kept = connection.scalar(select(editions.c.entries).filter_by(paper=paper))
     return msgspec.convert(kept, list[Entry])

@@ -14,7 +14,7 @@ from office.paperwork.facts import RecordLine, Rule
 from office.paperwork.rewording import Severity, gives_work, judge, kinds_named, tells_of_a_count
 from office.paperwork.store import get_edition
 from office.record.minutes.access import OPEN
-from office.record.minutes.queries import course_of, edition
+from office.record.minutes.queries import course_of, edition, has_edition
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -33,7 +33,7 @@ def signing_notes(request: PageRequest, paper: int) -> Iterator[SigningNote]:
             return
         if row.state not in UNISSUED or not request.user.roles_in(row.session):
             return
-        if any(
+        if not has_edition(connection, paper) or any(
             one.id == paper and one.withheld for one in course_of(connection, row.session).papers
         ):
             return
