@@ -15,7 +15,7 @@ from office.kit.changes import Change, change
 from office.library.adding import add_act
 from office.library.reading.acts import read_act
 from office.library.reading.paragraphs import paragraphs_of
-from office.library.review import confirm_acts, confirm_relations
+from office.library.review import confirm_acts, confirm_relation, confirm_relations
 from office.record.life.tables import links
 
 if TYPE_CHECKING:
@@ -52,3 +52,4 @@ def _confirm(tx: Change, key: str, area: str) -> None:
     confirm_relations(tx, ids)
     for id in ids if area else ():
         tx.update(links, id, area=area)
+        confirm_relation(tx, id)  # the area answers its question
