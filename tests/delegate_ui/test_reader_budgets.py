@@ -130,6 +130,9 @@ async def test_amendments_and_verdicts_leave_the_page_its_share(hall: Hall) -> N
 
         async def decide(in_favour: int, about: Subject | None = None) -> None:
             vote = await hall.vote(about=about, form=Form.HANDS)
+            desk = await hall.desk()  # a vote that is over gets no texts any more
+            await desk.until(lambda parts: parts.get("vote", {}).get("id") == vote)
+            await desk.until(lambda parts: parts["vote"].get("texts"))
             hands = EnterHands(vote=vote, in_favour=in_favour, against=0, abstain=0)
             await hall.ask(hands, SECRETARY)
             await hall.ask(DeclareResult(vote=vote))
