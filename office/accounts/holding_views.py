@@ -1,32 +1,41 @@
-"""The page of everything that a person holds."""
+"""The page of what a person holds. A clerk sees only the work that they cannot attend to."""
 
+from msgspec.structs import replace
+from sqlalchemy import Connection
 from starlette.responses import Response
 
 from hub.auth import accounts
 from hub.web.requests import PageRequest
 from office.kit.acts import run_idempotent
 from office.kit.changes import Change
-from office.kit.holdings import handover
+from office.kit.holdings import Departure, handover
 from office.kit.holdings.departure import departure_of
+from office.kit.roles import ADMINISTRATOR
 
 
 def page(request: PageRequest) -> Response:
-    """Show everything that somebody holds, whether or not they have left."""
-    person = accounts.find(request.site.auth, request.path["person"]).person
+    """Show what somebody holds, whether or not they have left."""
+    everything = request.user.may(ADMINISTRATOR)
     with request.site.office.connect() as connection:
-        departure = departure_of(connection, request, person)
-        listings = handover.list_holdings(connection, departure, everything=True)
+        departure = _departure(connection, request)
+        listings = handover.list_holdings(connection, departure, everything=everything)
     return handover.render_listings(departure, listings)
 
 
 def save(request: PageRequest) -> Response:
-    person = accounts.find(request.site.auth, request.path["person"]).person
+    everything = request.user.may(ADMINISTRATOR)
 
     def work(tx: Change) -> bool:
-        departure = departure_of(tx.connection, request, person)
-        handover.review(tx.connection, departure, everything=True)
-        handover.hand_over(tx, departure, everything=True)
+        departure = _departure(tx.connection, request)
+        handover.review(tx.connection, departure, everything=everything)
+        handover.hand_over(tx, departure, everything=everything)
         return True
 
     run_idempotent(request, work)
     return request.redirect(f"{request.user.path}?saved")
+
+
+def _departure(connection: Connection, request: PageRequest) -> Departure:
+    person = accounts.find(request.site.auth, request.path["person"]).person
+    departure = departure_of(connection, request, person)
+    return replace(departure, work_only=not request.user.may(ADMINISTRATOR))

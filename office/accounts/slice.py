@@ -7,7 +7,7 @@ from office.accounts.paths import DEVICES
 from office.kit.holdings.handover import FIELDS, with_review
 from office.kit.jobs import JobKind
 from office.kit.rights.closed_accounts import refresh_closed_accounts
-from office.kit.roles import ADMINISTRATOR, OFFICE, OPERATORS, TECHNICAL
+from office.kit.roles import ADMINISTRATOR, CARD_ISSUERS, OFFICE, OPERATORS, TECHNICAL
 from office.kit.shortcuts import redirect_to
 from office.kit.slice import Area, Entry, Page, Slice
 
@@ -16,7 +16,7 @@ SLICE = Slice(
         Page("/office/people/{person}/{act}", ADMINISTRATOR, post=account_views.act, fields=FIELDS),
         Page(
             "/office/people/{person}/holdings",
-            ADMINISTRATOR,
+            CARD_ISSUERS,
             holding_views.page,
             with_review(holding_views.save),
             FIELDS,

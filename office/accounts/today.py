@@ -1,18 +1,62 @@
-"""Locked devices on "Việc hôm nay": somebody sits before each and can't sign in."""
+"""Locked devices, and work whose holder cannot act, on Today."""
 
 from collections.abc import Iterator
+from datetime import date
+from functools import partial
+from itertools import islice
+from urllib.parse import quote
+
+from sqlalchemy import CompoundSelect, union
 
 from hub.auth import devices
 from hub.catalogue import text
 from hub.web.requests import PageRequest
 from office.accounts.paths import DEVICES
+from office.kit.council.cached_sql import cached_sql
+from office.kit.holdings.departure import departure_of
+from office.kit.holdings.handover import holdings
+from office.kit.roles import CARD_ISSUERS
 from office.kit.today import Todo
 
 NAMED = 10
+LISTED_PEOPLE = 5  # the next ones appear as these are dealt with
 
 
 def today(request: PageRequest) -> Iterator[Todo]:
-    """Yield one line for all that are locked."""
+    yield from _locked_devices(request)
+    if request.user.may(CARD_ISSUERS):
+        yield from islice(_unattended_work(request), LISTED_PEOPLE)
+
+
+def _unattended_work(request: PageRequest) -> Iterator[Todo]:
+    """Yield a line for each person who holds open work and cannot attend to it."""
+    t = partial(text, request.user.language)
+    with request.site.office.connect() as connection:
+        for person in sorted(connection.scalars(_holders(request.today))):
+            departure = departure_of(connection, request, person)
+            counts = {
+                holding.label: sum(thing.lost for thing in holding.find(connection, departure))
+                for holding in holdings()
+                if holding.unattended
+            }
+            if person in departure.names and any(counts.values()):
+                yield Todo(
+                    title=t("accounts.unattended", name=departure.names[person]),
+                    detail=" · ".join(
+                        f"{t(key)}: {count}" for key, count in counts.items() if count
+                    ),
+                    path=f"/office/people/{quote(person)}/holdings",
+                    act=t("holdings.hand_over"),
+                )
+
+
+@cached_sql
+def _holders(day: date) -> CompoundSelect[str]:
+    return union(*(holding.unattended(day) for holding in holdings() if holding.unattended))
+
+
+def _locked_devices(request: PageRequest) -> Iterator[Todo]:
+    """Yield one line for all that are locked: somebody sits before each and can't sign in."""
     if marks := devices.locked_short_ids(request.site.auth, request.now):
         yield Todo(
             title=text(request.user.language, "accounts.unlock", count=len(marks)),

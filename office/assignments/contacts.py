@@ -7,8 +7,8 @@ from typing import Any
 from sqlalchemy import Connection, literal, select
 
 from hub.clock import localtime
+from office.kit.rights.ability import Action, Obstacle, get_obstacle
 from office.kit.rights.actors import deputy_in_force, people_in_units, post_is_staffed
-from office.kit.rights.closed_accounts import account_is_open
 from office.kit.rights.departures import has_left, office_staff
 from office.kit.rights.tables import deputy, post, unit
 from office.units.addresses import address_of
@@ -17,10 +17,9 @@ from office.units.addresses import address_of
 def people_of_lead(connection: Connection, item: Mapping[Any, Any], now: int) -> list[str]:
     """Return the item's named `person` with their deputies, or else everybody in its `unit`."""
     members = people_in_units(connection, unit.c.id == item["unit"], now)
-    ended = select(post.c.id).filter_by(person=item["person"], unit=item["unit"])
-    if not item["person"] or (item["person"] not in members and connection.scalar(ended.limit(1))):
-        return members  # nobody is named, or that person has left the unit
-    return with_deputies(connection, item["person"], now) or members
+    if not item["person"]:
+        return members
+    return with_deputies(connection, item["person"], now, item["unit"]) or members
 
 
 def people_of_assigner(connection: Connection, item: Mapping[Any, Any], now: int) -> list[str]:
@@ -38,13 +37,19 @@ def is_reachable(connection: Connection, item: Mapping[Any, Any], now: int) -> b
     return bool(people_of_lead(connection, item, now) or address_of(connection, item["body"]))
 
 
-def with_deputies(connection: Connection, person: str, now: int) -> list[str]:
-    """Return those of a person and their deputies whose accounts are open."""
+def with_deputies(
+    connection: Connection, person: str, now: int, unit_id: int | None = None
+) -> list[str]:
+    """Return those of a person and their deputies who can act today, if given for a unit."""
+    today = localtime(now).date()
+    obstacle = get_obstacle(connection, Action.BE_NOTIFIED, person, today, unit_id)
+    if obstacle not in (None, Obstacle.CLOSED):  # a post that has ended or rests has no deputy
+        return []
     query = select(deputy.c.person).join_from(deputy, post).distinct()
-    query = query.where(post.c.person == person, deputy_in_force(localtime(now).date()))
-    deputies = list(connection.scalars(query.where(account_is_open(deputy.c.person))))
-    is_open = connection.scalar(select(account_is_open(literal(person))))
-    return [person, *deputies] if is_open else deputies
+    deputies = list(
+        connection.scalars(query.where(post.c.person == person, deputy_in_force(today)))
+    )
+    return deputies if obstacle else [person, *deputies]
 
 
 def heads_of(connection: Connection, item: Mapping[Any, Any], today: date) -> list[str]:

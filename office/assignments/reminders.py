@@ -7,6 +7,7 @@ Those that it records after that mail leave at once.
 from __future__ import annotations
 
 from datetime import timedelta
+from functools import cache
 from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import select
@@ -17,7 +18,9 @@ from office.assignments import mail
 from office.assignments.contacts import heads_of
 from office.assignments.kinds import Reminders, assignment_kinds
 from office.assignments.rules import CLOCK_LEAP, counts_as_sent, escalates, is_pressing
+from office.deadlines.calculator import Deadlines
 from office.deadlines.reminder_days import step_due
+from office.deadlines.rules import Works, last_day, reminder_day
 from office.kit.jobs import Job, JobKind
 from office.kit.jobs.queue import run_now
 from office.kit.notices import notify
@@ -33,6 +36,7 @@ if TYPE_CHECKING:
     from sqlalchemy import ColumnElement, Connection, Row, RowMapping, Select
 
 BATCH_SIZE = 5  # subjects that share their queries
+LONGEST_HOLIDAYS = timedelta(days=31)  # by which days off can bring a reminder forward
 
 
 def remind(
@@ -97,8 +101,10 @@ def next_reminder(connection: Connection, kind: Reminders, id: int, today: date)
     schedules = kind.steps(connection)
     steps = schedules.get(item["unit"], schedules[None])
     marks = _marks(connection, kind, query).get(id, [])
-    days = (max(today, item["due"] + timedelta(days=step)) for step in steps)
-    return next((day for day in days if _step_on(day, item, steps, marks) is not None), None)
+    works = Deadlines(connection).works
+    soonest = last_day(today, 0, working=False, works=works)
+    days = (max(soonest, reminder_day(item["due"], step, works)) for step in steps)
+    return next((day for day in days if _step_on(day, item, steps, marks, works) is not None), None)
 
 
 def _pending(
@@ -107,12 +113,14 @@ def _pending(
     schedules = kind.steps(connection)
     earliest = min((step for steps in schedules.values() for step in steps), default=0)
     columns = kind.items.selected_columns
-    query = kind.items.where(columns.due <= today - timedelta(days=earliest), *conditions)
+    latest_due = today - timedelta(days=earliest) + LONGEST_HOLIDAYS
+    query = kind.items.where(columns.due <= latest_due, *conditions)
     marks = _marks(connection, kind, query)
+    works = cache(Deadlines(connection).works)
     pending = []
     for item in connection.execute(query.order_by(columns.due, columns.id)).mappings():
         steps = schedules.get(item["unit"], schedules[None])
-        step = _step_on(today, item, steps, marks.get(item["id"], []))
+        step = _step_on(today, item, steps, marks.get(item["id"], []), works)
         if step is not None:
             pending.append((item, step))
     return pending
@@ -134,10 +142,19 @@ def _marks(
 
 
 def _step_on(
-    day: date, item: RowMapping, steps: Sequence[int], marks: Sequence[Row[Any, Any, Any]]
+    day: date,
+    item: RowMapping,
+    steps: Sequence[int],
+    marks: Sequence[Row[Any, Any, Any]],
+    works: Works,
 ) -> int | None:
-    sent = (mark.step for mark in marks if counts_as_sent(item["due"], mark.step, mark.day, day))
-    return step_due(steps, item["due"], item["told_on"], day, max(sent, default=None))
+    due = item["due"]
+    sent = [
+        mark.step
+        for mark in marks
+        if counts_as_sent(reminder_day(due, mark.step, works), mark.day, day)
+    ]
+    return step_due(steps, due, item["told_on"], day, works, max(sent, default=None))
 
 
 def _escalate(

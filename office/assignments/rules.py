@@ -21,14 +21,14 @@ def check_extension(wanted: date, due: date, today: date, *, pending: bool) -> N
         raise UserError("assignments.asked_already")
 
 
-def counts_as_sent(due: date, step: int, sent_on: date | None, today: date) -> bool:
+def counts_as_sent(step_day: date, sent_on: date | None, today: date) -> bool:
     """Return whether a stored reminder replaces its own step and the earlier ones.
 
     It does not before its step's day, so a clock that ran ahead suppresses no earlier step. From
     that day on it does, so a clock that is set back repeats none. Older petition reminders have
     no `sent_on`.
     """
-    return due + timedelta(days=step) <= today and (sent_on or today) <= today + CLOCK_LEAP
+    return step_day <= today and (sent_on or today) <= today + CLOCK_LEAP
 
 
 def escalates(step: int, steps: Sequence[int]) -> bool:

@@ -22,10 +22,12 @@ from office.kit.download import download, make_file
 from office.kit.formats import parse_id
 from office.kit.forms import with_ticks
 from office.kit.forms.views import render_form, save_form
+from office.kit.rights.ability import Action, find_unable
 from office.kit.shortcuts import get_row_or_404, or_404
 from office.meetings.queries import list_bodies
 from office.members.rules import roster_of
 from office.official.files import MAKERS
+from office.session.membership.queries import council_on
 
 
 def share(request: PageRequest) -> Response:
@@ -108,7 +110,9 @@ def _candidates(request: PageRequest) -> dict[str, str]:
     """Return the names of the bodies' members, the Standing Committee first, and all delegates."""
     with request.site.office.connect() as connection:
         bodies = list_bodies(connection, request.today).values()
-    delegates = {person.id: person.listed for person in roster_of(request.site.council_session())}
+        roster = roster_of(council_on(connection, request.site, request.today))
+        unable = find_unable(connection, request.site, Action.WORK, request.today)
+    delegates = {person.id: person.listed for person in roster}
     names = accounts.names(request.site.auth) | delegates
     people = (*(person for body in bodies for person in body.members), *delegates)
-    return {person: names[person] for person in people if person in names}
+    return {person: names[person] for person in people if person in names.keys() - unable}

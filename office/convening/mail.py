@@ -22,6 +22,7 @@ from office.convening.queries import Issue
 from office.convening.rules import Summons, cancelled_by
 from office.convening.signed import SIGNED_NAME, signed_file
 from office.convening.tables import issues, notices
+from office.deadlines.calculator import Deadlines
 from office.kit.files.content import read_stored_file
 from office.kit.files.tables import files
 from office.kit.jobs import Job, JobKind, Outcome, enqueue
@@ -135,10 +136,11 @@ def remind_when_due(job: Job) -> None:
     now = localtime(job.now)
     with write(job.office) as connection:
         days, today = queries.customs_of(connection).reminder_days, now.date()
+        works = Deadlines(connection).works
         for issue in queries.issues_where(connection, issues.c.last_day >= today):
             sent, letters = localtime(issue.sent_at).date(), mailing(issue)
             last = max(sent, letters.last_day(connection) or sent)
-            due = reminder_due(issue.summons.details.answer_by, days, last, now)
+            due = reminder_due(issue.summons.details.answer_by, days, last, now, works)
             if due and today < issue.summons.first_day:
                 to = silent(connection, issue)
                 letters.send(connection, job.settings, reminder_of(today), to, today)

@@ -2,9 +2,10 @@
 
 import re
 from collections.abc import Iterable, Mapping
-from datetime import date, timedelta
+from datetime import date
 from typing import Any
 
+from office.deadlines.rules import Works, reminder_day
 from office.kit.forms import Field, Invalid
 
 MOST_STEPS, FURTHEST_STEP = 10, 365
@@ -36,13 +37,18 @@ def steps_of(chosen: Mapping[Any, Any]) -> list[int]:
 
 
 def step_due(
-    steps: Iterable[int], due: date, told_on: date, today: date, last: int | None = None
+    steps: Iterable[int],
+    due: date,
+    told_on: date,
+    today: date,
+    works: Works,
+    last: int | None = None,
 ) -> int | None:
     """Return the latest step that has come since the body was told; missed ones are not made up.
 
-    `last` is the latest that was given for this deadline.
+    `last` is the latest that was given for this deadline. No step is due on a day off.
     """
-    left = (step for step in steps if last is None or step > last)
-    return max(
-        (value for value in left if told_on < due + timedelta(days=value) <= today), default=None
-    )
+    if not works(today):
+        return None
+    left = sorted((step for step in steps if last is None or step > last), reverse=True)
+    return next((step for step in left if told_on < reminder_day(due, step, works) <= today), None)

@@ -56,6 +56,23 @@ def last_day_before(event: date, days: int, *, working: bool, works: Works) -> d
     return event
 
 
+def reminder_day(due: date, step: int, works: Works) -> date:
+    """Return the working day of the reminder that comes `step` days after a deadline, or before.
+
+    Holidays are not counted, so that Tết does not use up a week. A reminder that falls on a day
+    off moves away from the deadline.
+    """
+    direction = DAY if step > 0 else -DAY
+    day, left = due, abs(step)
+    while left:
+        day += direction
+        if works(day) or is_weekend(day):
+            left -= 1
+    while not works(day):
+        day += direction
+    return day
+
+
 def _working_from(day: date, works: Works) -> date:
     while not works(day):
         day += DAY

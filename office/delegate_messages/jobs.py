@@ -11,6 +11,7 @@ from sqlalchemy import select
 from db.accounts import account
 from db.engine import write
 from hub.clock import localtime
+from office.deadlines.calculator import Deadlines
 from office.delegate_messages.queries import MESSAGES
 from office.delegate_messages.rules import OWN_PATH, State, reminder_due
 from office.delegate_messages.tables import messages, reminders, steps
@@ -18,6 +19,7 @@ from office.kit.database.live import read_live
 from office.kit.jobs import Job, JobKind
 from office.kit.notices import notify
 from office.kit.notices.rules import late_reminder_day
+from office.kit.rights.ability import Action, list_obstacles
 from office.publishing.sessions.public import delegate_key
 from office.submissions.tables import submissions
 
@@ -43,6 +45,8 @@ def send_notices(job: Job) -> None:
             return
     people = _people_by_key(job.settings)
     with write(job.office) as connection:
+        unable = list_obstacles(connection, Action.SERVE, today)
+        people = {key: person for key, person in people.items() if person not in unable}
         rows = [row for row in _due_for_notice(connection, today) if row.delegate in people]
         counts = Counter((people[row.delegate], row.day is None) for row in rows)
         for (person, is_new), count in counts.items():
@@ -55,8 +59,9 @@ def send_notices(job: Job) -> None:
 
 
 def _due_for_notice(connection: Connection, today: date) -> list[Row[Any]]:
-    rows = connection.execute(WAITING)
-    return [row for row in rows if row.day is None or reminder_due(row.due, row.day, today)]
+    rows = connection.execute(WAITING).all()
+    works = Deadlines(connection).works
+    return [row for row in rows if row.day is None or reminder_due(row.due, row.day, today, works)]
 
 
 def _people_by_key(settings: Settings) -> dict[str, str]:

@@ -9,8 +9,8 @@ from sqlalchemy import func, select
 from hub.clock import localtime
 from office.delegate_messages.rules import ANSWER_DAYS, OWED, TRACK, State
 from office.delegate_messages.tables import messages, steps, switches
-from office.kit.rights.actors import covers, suspended_on
-from office.kit.rights.tables import closed_account
+from office.kit.rights.ability import Action, list_obstacles
+from office.kit.rights.actors import covers
 from office.petitions.tables import petitions
 from office.publishing.sessions import public
 from office.roster.tables import mandates
@@ -69,9 +69,8 @@ def departed(connection: Connection, now: int, keys: set[str]) -> set[str]:
     if not serving:
         published = public.delegates(public.sessions(connection, now))
         serving = {delegate.key for delegate in published if delegate.in_office} or keys
-    barred = select(closed_account.c.person).union(suspended_on(today))
-    closed = set(map(public.delegate_key, connection.scalars(barred)))
-    return keys - (serving - closed)
+    unable = set(map(public.delegate_key, list_obstacles(connection, Action.SERVE, today)))
+    return keys - (serving - unable)
 
 
 def find(connection: Connection, message: int, *where: ColumnElement[bool]) -> Row[Any] | None:

@@ -1,16 +1,17 @@
 """The states of a message, and when its delegate is reminded."""
 
-from datetime import date, timedelta
+from datetime import date
 from enum import StrEnum, auto
 
 from hub.meeting.rules.time_limits import usual_days
+from office.deadlines.rules import Works, reminder_day
 
 TRACK = "delegate"
 PATH = "/office/delegate-messages"
 OWN_PATH = "/my/messages"
 ANSWER_DAYS = usual_days("voter_message")
-WARNING = timedelta(days=3)
-REPEAT = timedelta(days=7)
+WARNING_DAYS = 3
+REPEAT_DAYS = 7
 
 
 class State(StrEnum):
@@ -41,8 +42,10 @@ WITH_DELEGATE = (*OWED, State.ANSWERED, State.PETITION, State.QUESTION)
 CAN_BE_TAKEN_UP = (*OWED, State.ANSWERED)
 
 
-def reminder_due(due: date, last: date, today: date) -> bool:
-    """Remind shortly before the deadline, on the day after it, and then every week."""
+def reminder_due(due: date, last: date, today: date, works: Works) -> bool:
+    """Remind shortly before the deadline, on the working day after it, and then every week."""
+    if not works(today):
+        return False
     if today <= due:
-        return last < due - WARNING <= today
-    return last <= due or last + REPEAT <= today
+        return last < reminder_day(due, -WARNING_DAYS, works) <= today
+    return last <= due or reminder_day(last, REPEAT_DAYS, works) <= today

@@ -18,6 +18,7 @@ from office.kit.derived_columns import name_key
 from office.kit.forms.views import render_form, save_form
 from office.kit.registry import active_slices
 from office.kit.rights import actor_of, may
+from office.kit.rights.ability import Action, can_act, only_able
 from office.kit.rights.actors import post_is_staffed
 from office.kit.rights.departures import has_left
 from office.kit.rights.tables import INSIDE_KINDS, post, unit
@@ -58,7 +59,8 @@ def page(request: PageRequest) -> Response:
         stored = book.get_paper(connection, request)
         other = "" if stored["assignee"] else stored["handler"]
         form = OrderForm(request.user.language, request.form or None, {**stored, "handler": other})
-        form.assignee.choices, form.arrived = people, stored["arrived"]
+        form.assignee.choices = only_able(connection, request, Action.WORK, people)
+        form.arrived = stored["arrived"]
         return form
 
     def save(tx: Change, form: OrderForm) -> int:
@@ -109,7 +111,8 @@ def today(request: PageRequest) -> Iterator[Todo]:
     if may(actor, OVERSEE, None):
         chores["new"] = state == State.NEW
         left = has_left(incoming.c.assignee, incoming.c.passed_on, request.today)
-        chores["unowned"] = given & left
+        is_able = can_act(Action.BE_NOTIFIED, incoming.c.assignee, request.today)
+        chores["unowned"] = given & (left | ~is_able)
     if may(actor, KEEP, None):
         late = incoming.c.due < localtime(request.now).date()
         chores["late"] = given & late & (incoming.c.assignee != actor.person)

@@ -14,6 +14,7 @@ from office.invitations.rules import ATTENDING, Reply
 from office.invitations.tables import announcements, invitations
 from office.kit.fingerprints import fingerprint_of
 from office.kit.registry import active_slices
+from office.kit.rights.ability import Action, find_unable
 from office.kit.rights.actors import post_in_force
 from office.kit.rights.tables import post, unit
 from office.meetings.operations import host_of
@@ -85,6 +86,7 @@ def directory(request: PageRequest) -> dict[str, str]:
     with request.site.office.connect() as connection:
         highest = {row.person: row for row in connection.execute(query)}
         delegates = delegates_on(connection, request.today)
+        unable = find_unable(connection, request.site, Action.WORK, request.today)
     posts = {person: f" · {row.title}, {row.name}" for person, row in highest.items()}
     for person, delegate in delegates.items():
         if delegate.title and (person not in highest or highest[person].kind == "group"):
@@ -94,7 +96,7 @@ def directory(request: PageRequest) -> dict[str, str]:
     return {
         account.person: account.name + posts.get(account.person, "")
         for account in sorted(everybody, key=lambda account: sort_key(account.name))
-        if not account.closed
+        if account.person not in unable
         if account.person in posts or account.standing or schedule.council_roles(account.person)
     }
 

@@ -18,6 +18,7 @@ from office.kit.notices import notify
 from office.kit.paging import paginate
 from office.kit.periods import Period
 from office.kit.rendering import render
+from office.kit.rights.ability import Action, find_unable, require_able
 from office.kit.rights.departures import notices_of
 from office.kit.tables.cells import tidy
 from office.letters.permissions import has_permit, is_granted
@@ -55,6 +56,7 @@ def review(request: PageRequest) -> Response:
         theirs = select(letters).where(letters.c.writer.in_({row.writer for row in rows}))
         granted = connection.execute(select(permits).order_by(permits.c.at)).all()
         values = {
+            "unable": find_unable(connection, request.site, Action.WORK, request.today),
             "letters": {row.writer: row for row in connection.execute(theirs)},
             "permits": [row for row in granted if has_permit(connection, row.id, request.today)],
         }
@@ -111,6 +113,8 @@ def grant(request: PageRequest) -> Response:
         if is_granted(tx.connection, person) and not (has and wanted):
             tx.delete(permits, person)
         if wanted and not has:
+            if person in find_unable(tx.connection, request.site, Action.WORK, request.today):
+                require_able(tx.connection, Action.WORK, person, request.today)
             tx.insert(permits, id=person, granted_by=request.session.person, at=request.now)
             notify(tx.connection, person, "letters.granted", tx.now, link=notices_of(tx, person))
     return request.redirect(LOOKS)

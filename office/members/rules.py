@@ -2,7 +2,7 @@
 
 import re
 from collections.abc import Iterable, Sequence
-from datetime import date, datetime, timedelta
+from datetime import date, datetime
 
 from msgspec import Struct
 
@@ -10,6 +10,7 @@ from hub.meeting.people import Role
 from hub.meeting.sitting.names import sort_key
 from hub.meeting.sitting.namesakes import group_of, told_apart
 from hub.meeting.state.meeting import Meeting
+from office.deadlines.rules import Works, reminder_day
 from office.kit.fonts import clean_for_print
 from office.kit.notices.rules import DIGEST_HOUR
 from office.kit.tables.names import split_honorific
@@ -52,11 +53,13 @@ def roster_of(meeting: Meeting) -> list[Delegate]:
     ]
 
 
-def reminder_due(deadline: date, days: Iterable[int], last: date, now: datetime) -> bool:
+def reminder_due(
+    deadline: date, days: Iterable[int], last: date, now: datetime, works: Works
+) -> bool:
     """Say whether a reminder's day has come since the `last` letter; a missed one is made up."""
-    if now.hour < DIGEST_HOUR or now.date() > deadline:
+    if now.hour < DIGEST_HOUR or now.date() > deadline or not works(now.date()):
         return False
-    return any(last < deadline - timedelta(days=before) <= now.date() for before in days)
+    return any(last < reminder_day(deadline, -before, works) <= now.date() for before in days)
 
 
 def owner_of(line: str, roster: Sequence[Delegate]) -> Delegate | None:

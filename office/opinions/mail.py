@@ -11,6 +11,7 @@ from hub.catalogue import text
 from hub.clock import localtime
 from hub.settings import Settings
 from office.convening.queries import customs_of
+from office.deadlines.calculator import Deadlines
 from office.kit.council.profile import module_on
 from office.kit.jobs import Job, JobKind
 from office.members.mail import Letter, Mailing, letter_job, reminder_of, way_in
@@ -40,10 +41,12 @@ def remind_when_due(job: Job) -> None:
         if not module_on("opinions"):
             return
         today, running = localtime(job.now).date(), forms.c.deadline > job.now
+        works = Deadlines(connection).works
         for inquiry in queries.inquiries(connection, today, queries.SENT, running):
             sent = localtime(inquiry.sent_at or 0).date()
             last = mailing(inquiry).last_day(connection) or sent
-            if reminder_due(localtime(inquiry.deadline).date(), days, last, localtime(job.now)):
+            deadline = localtime(inquiry.deadline).date()
+            if reminder_due(deadline, days, last, localtime(job.now), works):
                 remind(connection, job.settings, inquiry, job.now)
 
 

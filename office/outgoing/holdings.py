@@ -1,13 +1,15 @@
 """The papers that wait for somebody's signature. They print the name, so nobody else can sign."""
 
 from collections.abc import Iterator
+from datetime import date
 
-from sqlalchemy import Connection, select
+from sqlalchemy import Connection, Select, select
 
 from hub.catalogue import text
 from office.kit.changes import Change
 from office.kit.holdings import Departure, Held, Holding
 from office.kit.notices import notify
+from office.kit.rights.ability import Action, can_act
 from office.kit.rights.departures import owner_or_clerks
 from office.outgoing.operations import State, give_back
 from office.outgoing.queries import heading_of, hidden
@@ -47,6 +49,12 @@ def _return(tx: Change, departure: Departure, id: str) -> None:
         )
 
 
+def _unattended(day: date) -> Select[str]:
+    waiting = select(signers.c.person).join_from(signers, outgoing)
+    waiting = waiting.where(outgoing.c.state == State.SIGNING, signers.c.signed_at.is_(None))
+    return waiting.where(signers.c.person != "", ~can_act(Action.WORK, signers.c.person, day))
+
+
 HOLDING = Holding(
     label="outgoing.held",
     find=_find,
@@ -54,4 +62,5 @@ HOLDING = Holding(
     end=_return,
     ending="outgoing.held_return",
     unowned="outgoing.held_waits",
+    unattended=_unattended,
 )

@@ -17,6 +17,7 @@ from hub.catalogue import text
 from hub.meeting.base import UserError
 from hub.meeting.people import Role
 from hub.meeting.personnel.offices import Office, offices_in
+from office.kit.rights.ability import Action, find_unable
 from office.kit.tables.words import normalize_text
 from office.official.document import Signer
 from office.outgoing.issuers import get_issuer, issuer_of
@@ -58,6 +59,7 @@ def heads_of(request: PageRequest, body: str) -> list[Candidate]:
         issuer = get_issuer(connection, body, request.site.council())
         unit = issuing_units(connection).get(key)
         members = members_on(connection, unit.id, request.today) if unit else []
+        unable = find_unable(connection, request.site, Action.WORK, request.today)
     people = request.site.council_session().people.values()
     presidium = {person.id: person for person in people if Role.PRESIDIUM in person.roles}
     names = accounts.names(request.site.auth)
@@ -68,7 +70,7 @@ def heads_of(request: PageRequest, body: str) -> list[Candidate]:
     deputies = {id for id, title in titles.items() if "pho" in normalize_text(title).split()[:2]}
     heads = []
     for id in sorted(titles, key=deputies.__contains__):
-        person = id if id in presidium or body == DELEGATION else ""
+        person = id if (id in presidium or body == DELEGATION) and id not in unable else ""
         signer = issuer.signer(names.get(id, id), person, deputy=id in deputies)
         heads.append(Candidate(signer, body, id))
     return heads

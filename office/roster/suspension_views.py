@@ -1,5 +1,6 @@
 """Suspend a delegate, reinstate them, and correct or delete a suspension."""
 
+from datetime import date
 from typing import Any
 
 from sqlalchemy import Connection, Row
@@ -10,6 +11,7 @@ from hub.web.requests import PageRequest
 from office.kit.acts import submission_key
 from office.kit.changes import Change
 from office.kit.formats import parse_id
+from office.kit.holdings.handover import leave_posts
 from office.kit.rights.tables import suspension
 from office.kit.roles import ADMINISTRATOR
 from office.kit.shortcuts import or_404
@@ -36,6 +38,8 @@ def edit(request: PageRequest) -> Response:
         days = form.day.data, last_day
         typed = Suspension(known.id if known else 0, *days, form.paper.data, form.back_paper.data)
         save_suspension(tx, mandate, typed)
+        if not known and max(form.day.data, request.today) <= (last_day or date.max):
+            leave_posts(tx, mandate.person, form.day.data)
         return int(mandate.id)
 
     return submit(request, form, "suspension" if known else "suspend", work, mandate=mandate)

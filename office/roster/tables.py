@@ -3,6 +3,7 @@
 from sqlalchemy import Column, Date, ForeignKey, Integer, Table, Text, UniqueConstraint
 
 from db.tables import office
+from office.kit.rights.tables import mandates as mandates
 
 terms = Table(
     "roster_term",
@@ -13,20 +14,6 @@ terms = Table(
     Column("first_day", Date, nullable=False),
     Column("last_day", Date),  # the day before the next term begins
     Column("election_day", Date),  # the last one, if the election was postponed or repeated
-    sqlite_autoincrement=True,
-)
-
-mandates = Table(
-    "roster_mandate",
-    office,
-    Column("id", Integer, primary_key=True),
-    Column("term", ForeignKey(terms.c.id), nullable=False, index=True),
-    Column("person", Text, nullable=False, index=True),
-    Column("name", Text, nullable=False),
-    Column("sex", Text, nullable=False),
-    Column("first_day", Date, nullable=False),
-    Column("last_day", Date),
-    Column("reason", Text, nullable=False),  # why it ended before the term did
     sqlite_autoincrement=True,
 )
 

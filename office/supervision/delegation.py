@@ -18,6 +18,7 @@ from office.kit.formats import parse_lines
 from office.kit.notices import notify
 from office.kit.rendering import render
 from office.kit.rights import actor_of
+from office.kit.rights.ability import Action, find_unable
 from office.kit.rights.actors import post_in_force
 from office.kit.rights.groups import OFFICE
 from office.kit.rights.tables import INSIDE_KINDS, post, unit
@@ -92,10 +93,11 @@ def _candidates(connection: Connection, request: PageRequest) -> dict[str, Membe
     for person in council_on(connection, request.site, request.today).people.values():
         if person.mandate and not for_delegation():
             titles[person.id] = post_in(person.title) or titles.get(person.id, "")
+    unable = find_unable(connection, request.site, Action.WORK, request.today)
     return {
         person: Member(person, account.name, titles.get(person, ""))
         for person, account in accounts_by_name(request).items()
-        if not account.closed and (person in titles or account.standing & OFFICE)
+        if person not in unable and (person in titles or account.standing & OFFICE)
     }
 
 

@@ -9,6 +9,7 @@ from sqlalchemy import select
 from hub.catalogue import text
 from office.kit.council.workspace import for_delegation
 from office.kit.rights import actor_of, may
+from office.kit.rights.ability import Action, find_unable
 from office.kit.rights.tables import unit
 from office.kit.workspaces import delegation_unit
 from office.paperwork.drafts import say
@@ -54,10 +55,13 @@ def body_choices(connection: Connection, request: PageRequest) -> dict[str, str]
 def delegate_choices(connection: Connection, request: PageRequest) -> dict[str, str]:
     """The office chooses among all delegates, and a delegate only themself."""
     for_all = may(actor_of(request), KEEP, {"unit": None})
+    unable = find_unable(connection, request.site, Action.SERVE, request.today)
     return {
         delegate_key(person.id): delegate_title(person.name)
         for person in council_on(connection, request.site, request.today).people.values()
-        if person.mandate and (for_all or person.id == request.session.person)
+        if person.mandate
+        and person.id not in unable
+        and (for_all or person.id == request.session.person)
     }
 
 

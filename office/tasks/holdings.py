@@ -1,14 +1,16 @@
 """The tasks that somebody has given, and those for which they are named."""
 
 from collections.abc import Iterator
+from datetime import date
 
 from msgspec.structs import replace
-from sqlalchemy import Connection, RowMapping, select
+from sqlalchemy import ColumnElement, Connection, RowMapping, Select, select
 
 from office.kit.changes import Change
 from office.kit.council.workspace import call_in_workspace
 from office.kit.holdings import Departure, Held, Holding
 from office.kit.rights import Actor, actor_of, may
+from office.kit.rights.ability import Action, can_act
 from office.kit.rights.bodies import Body
 from office.kit.text import gist
 from office.tasks import operations, store
@@ -28,15 +30,25 @@ def _given(connection: Connection, departure: Departure) -> Iterator[Held]:
 
 
 def _owed(connection: Connection, departure: Departure) -> Iterator[Held]:
-    query = select(tasks).where(tasks.c.person == departure.person, store.IS_OPEN)
+    query = select(tasks, _lead_is_unable(departure.day).label("is_unable"))
+    query = query.where(tasks.c.person == departure.person, store.IS_OPEN)
     was_inside, is_inside = (_reads(who) for who in (departure.before, departure.after))
     for task in connection.execute(query.order_by(tasks.c.id)).mappings().all():
         able = departure.members(task["unit"]) if task["unit"] else departure.able(READ)
         has_moved = task["unit"] in departure.left_units or (was_inside and not is_inside)
         is_member = any(post.unit == task["unit"] for post in departure.after.posts)
-        lost = not is_member and (has_moved or not departure.keeps(LEAD.allowed))
+        is_out = has_moved or (task["unit"] and task["is_unable"])
+        lost = not is_member and bool(is_out or not departure.keeps(LEAD.allowed))
         thing = _held(departure, task, able, departure.head(able, task["unit"]), lost=lost)
         yield replace(thing, otherwise="end")
+
+
+def _lead_is_unable(day: date) -> ColumnElement[bool]:
+    return ~can_act(Action.WORK, tasks.c.person, day, tasks.c.unit)
+
+
+def _unattended(day: date) -> Select[str]:
+    return select(tasks.c.person).where(tasks.c.person != "", store.IS_OPEN, _lead_is_unable(day))
 
 
 def _reads(actor: Actor) -> bool:
@@ -84,5 +96,6 @@ HOLDINGS = (
         hand_over=_name,
         end=_name,
         ending="holdings.to_body",
+        unattended=_unattended,
     ),
 )

@@ -9,6 +9,7 @@ from hub.clock import localtime
 from office.kit.changes import Change
 from office.kit.notices import notify
 from office.kit.rights import Policy
+from office.kit.rights.ability import Action, require_able
 from office.kit.rights.actors import deputy_in_force, post_in_force
 from office.kit.rights.departures import notices_of
 from office.kit.rights.tables import deputy, post, unit
@@ -36,7 +37,12 @@ def appoint(tx: Change, kind: Kind, values: Values) -> int:
     """Add an appointment and tell the person; at once by mail if it holds from today."""
     its_post = values if kind is POST else row_of(tx.connection, post, values["post"])
     first, last = values["first_day"], values.get("last_day")
-    id, today = int(tx.insert(kind.table, **values)), localtime(tx.now).date()
+    today = localtime(tx.now).date()
+    if kind is DEPUTY:
+        require_able(
+            tx.connection, Action.WORK, values["person"], max(first, today), its_post["unit"]
+        )
+    id = int(tx.insert(kind.table, **values))
     holds = select(post.c.id).join(unit).where(post_in_force(today))
     if kind is DEPUTY:
         holds = holds.join(deputy, deputy.c.post == post.c.id).where(deputy_in_force(today))

@@ -9,6 +9,7 @@ from hub.auth import accounts
 from hub.meeting.sitting.names import sort_key
 from hub.web.requests import PageRequest
 from office.kit.lists.page import parse_ids
+from office.kit.rights.ability import Action, can_act, only_able
 from office.kit.rights.tables import post
 from office.kit.shortcuts import or_404
 
@@ -31,13 +32,11 @@ def colleagues(
     connection: Connection, request: PageRequest, held: Mapping[Any, Any]
 ) -> dict[str, str]:
     """Return who can stand in for a post, with name and title."""
-    today = request.today
-    others = select(post).where(post.c.unit == held["unit"], post.c.person != held["person"])
-    staying = others.where(func.coalesce(post.c.last_day, today) >= today)
-    titles = {row.person: row.title for row in connection.execute(staying)}
+    other, today = post.alias(), request.today
+    others = select(other).where(other.c.unit == held["unit"], other.c.person != held["person"])
+    staying = others.where(func.coalesce(other.c.last_day, today) >= today)
+    able = can_act(Action.WORK, other.c.person, today, other.c.unit) | (other.c.first_day > today)
+    titles = {row.person: row.title for row in connection.execute(staying.where(able))}
     people = (account for account in accounts_by_name(request).values() if account.person in titles)
-    return {
-        account.person: f"{account.name}, {titles[account.person]}"
-        for account in people
-        if not account.closed
-    }
+    labels = {account.person: f"{account.name}, {titles[account.person]}" for account in people}
+    return only_able(connection, request, Action.BE_NOTIFIED, labels)

@@ -9,6 +9,7 @@ from office.centre.figures import classes_of
 from office.centre.rules import Work
 from office.centre.steps import step_of
 from office.centre.work_kinds import shape_of
+from office.deadlines.calculator import Deadlines
 from office.deadlines.reminder_days import step_due
 from office.feedback import store as feedback
 from office.feedback.screening.conditions import marks
@@ -40,6 +41,7 @@ from office.tasks.views.lists import has_status
 DUE, DAY = date(2027, 3, 10), timedelta(days=1)
 DAYS = [DUE - DAY, DUE, DUE + DAY]
 BEFORE, UNTIL, FROM, AFTER = DAYS[:1], DAYS[:2], DAYS[1:], DAYS[2:]
+WORKS = Deadlines(None).works
 THAT_DAY = object()  # in a row: the day that is being tried
 
 OPEN_TASK = {"status": "not_done", "due": DUE, "first_due": DUE, "given_on": DUE - 2 * DAY}
@@ -108,8 +110,8 @@ RULES = {
     ),
     "score: in time": (lambda day: in_time(DUE, day, day) == (1, 1), UNTIL),
     "score: missed": (lambda day: in_time(DUE, None, day) == (0, 1), AFTER),
-    "body reminded": (lambda day: step_due([0], DUE, DUE - 9 * DAY, day) == 0, FROM),
-    "member reminded": (lambda day: reminder_due(DUE, [0], DUE - DAY, noon(day)), [DUE]),
+    "body reminded": (lambda day: step_due([0], DUE, DUE - 9 * DAY, day, WORKS) == 0, FROM),
+    "member reminded": (lambda day: reminder_due(DUE, [0], DUE - DAY, noon(day), WORKS), [DUE]),
     "meeting untyped": (lambda day: meetings.look_of("planned", DUE, day) == "untyped", AFTER),
     "visit today": (lambda day: visits.look_of("open", DUE, day, awaited=False) == "today", [DUE]),
     "visit ahead": (lambda day: visits.hold_of(0, DUE, DUE, day, finished=True) == "ready", BEFORE),

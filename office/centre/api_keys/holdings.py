@@ -12,6 +12,8 @@ from office.kit.holdings import Departure, Held, Holding
 
 
 def _find(connection: Connection, departure: Departure) -> Iterator[Held]:
+    if departure.work_only:
+        return
     may_hand_over = departure.request.user.may(keys.KEEP.allowed)
     query = select(api_keys, keys.has_lapsed(departure.day).label("has_lapsed"))
     query = query.where(keys.holder() == departure.person, api_keys.c.revoked_on.is_(None))

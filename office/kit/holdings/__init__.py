@@ -5,7 +5,7 @@ from datetime import date
 from typing import Literal
 
 from msgspec import Struct
-from sqlalchemy import Column, Connection
+from sqlalchemy import Column, Connection, Select
 
 from hub.auth.posts import DELEGATION_POSTS, HEADS, INSIDE
 from hub.auth.service import DAY
@@ -18,14 +18,16 @@ __all__ = ["Departure", "Held", "Holding"]
 
 
 class Departure(Struct, frozen=True, kw_only=True):
-    """Somebody who loses their account, a role, a post or their mandate."""
+    """Somebody who loses their account, a role, a post or their mandate, or is suspended."""
 
     request: PageRequest  # of whoever records it
     day: date  # the first day without it; never a past one
     closing: bool
+    suspended: bool = False  # they may come back, so nothing changes hands unless it is chosen
+    work_only: bool = False  # their keys, permits and sign-ins are not touched
     before: Actor
     after: Actor
-    colleagues: Mapping[str, Actor]  # all other open accounts; those of the same unit come first
+    colleagues: Mapping[str, Actor]  # all others who can work; those of the same unit come first
     names: Mapping[str, str]
     without_password: frozenset[str]  # the colleagues who cannot open a staff page
 
@@ -104,5 +106,7 @@ class Holding(Struct, frozen=True, kw_only=True):
     end: Callable[[Change, Departure, str], None] | None = None
     ending: str = "holdings.end"
     unowned: str = ""  # where it goes if nobody takes it; without this it cannot stay undecided
+    # Selects, for Today, those who hold an open thing that they cannot attend to on a day.
+    unattended: Callable[[date], Select[str]] | None = None
     is_access: bool = False  # it opens something, so reopening an account must not bring it back
     on_devices: bool = False  # it also ends when a lost device is signed out

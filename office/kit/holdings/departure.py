@@ -9,12 +9,15 @@ from sqlalchemy import Connection, select
 from hub.auth import accounts, identities
 from hub.auth.posts import Post
 from hub.meeting.people import Role
+from hub.meeting.sitting.membership import STAFF
 from hub.meeting.sitting.names import sort_key
 from hub.meeting.sitting.schedule import DUTIES
+from hub.meeting.sitting.suspensions import WITHHELD
 from hub.web.requests import PageRequest
 from hub.web.users import Site
 from office.kit.holdings import Departure
-from office.kit.rights.actors import post_is_held, post_role
+from office.kit.rights.ability import Action, Obstacle, find_unable, get_obstacle
+from office.kit.rights.actors import post_in_force, post_role
 from office.kit.rights.rules import Actor
 from office.kit.rights.tables import post, unit
 
@@ -40,11 +43,21 @@ def departure_of(
     units = {held.unit for held in own}
     everybody.sort(key=lambda one: units.isdisjoint(held.unit for held in posts[one.person]))
     before = Actor(person, accounts.standing_roles(site.auth, person) | _listed(site, person), own)
-    remaining = Actor(person, before.roles if roles is None else roles, tuple(posts[person]))
+    kept_roles = before.roles if roles is None else roles
+    obstacle = get_obstacle(connection, Action.SERVE, person, day)
+    is_suspended = obstacle is Obstacle.SUSPENDED and not closing
+    if is_suspended:
+        kept_roles -= WITHHELD
+    elif obstacle is Obstacle.NO_MANDATE:  # the last session may still list them
+        kept_roles &= site.roles_today(person) | accounts.standing_roles(site.auth, person) | STAFF
+    remaining = Actor(person, kept_roles, tuple(posts[person]))
+    unable = find_unable(connection, site, Action.WORK, day)
     departure = Departure(
         request=request,
         day=day,
         closing=closing,
+        suspended=is_suspended,
+        work_only=is_suspended,
         before=before,
         after=Actor(person) if closing else remaining,
         colleagues={
@@ -52,7 +65,7 @@ def departure_of(
                 one.person, one.standing | _listed(site, one.person), tuple(posts[one.person])
             )
             for one in everybody
-            if not one.closed and one.person != person
+            if not one.closed and one.person not in (person, *unable)
         },
         names={one.person: one.name for one in everybody},
         without_password=frozenset(one.person for one in everybody if not one.has_password)
@@ -70,7 +83,7 @@ def _listed(site: Site, person: str) -> frozenset[Role]:
 
 
 def _posts_on(connection: Connection, day: date) -> defaultdict[str, list[Post]]:
-    query = select(post, unit.c.kind, unit.c.name).join_from(post, unit).where(post_is_held(day))
+    query = select(post, unit.c.kind, unit.c.name).join_from(post, unit).where(post_in_force(day))
     posts = defaultdict(list)
     for row in connection.execute(query.order_by(post.c.id)):
         role = post_role(row.kind, row.rank)

@@ -115,7 +115,7 @@ def hand_over(tx: Change, departure: Departure, *, everything: bool = False) -> 
                 holding.end(tx, departure, thing.id)
             elif choice.startswith(TO) and holding.hand_over:
                 holding.hand_over(tx, departure, thing.id, choice.removeprefix(TO))
-    if departure.keeps_nothing and not _is_later(departure):  # no office page opens any more
+    if departure.keeps_nothing and not _keeps_for_now(departure):  # no office page opens any more
         unread = notice.c.person == departure.person, notice.c.read_at.is_(None)
         tx.connection.execute(notice.delete().where(*unread, notice.c.link != ACCOUNT_PATH))
 
@@ -184,9 +184,15 @@ def _is_later(departure: Departure) -> bool:
     return departure.day > departure.request.today + timedelta(days=1)
 
 
+def _keeps_for_now(departure: Departure) -> bool:
+    return departure.suspended or _is_later(departure)
+
+
 def _find(
     connection: Connection, departure: Departure, holding: Holding, everything: bool
 ) -> list[Held]:
+    if departure.work_only and holding.is_access and not everything:
+        return []
     return [thing for thing in holding.find(connection, departure) if thing.lost or everything]
 
 
@@ -209,7 +215,7 @@ def _fields(holding: Holding, thing: Held) -> tuple[str, str]:
 def _options(departure: Departure, holding: Holding, thing: Held) -> dict[str, str]:
     t = partial(text, departure.request.user.language)
     options = {}
-    if not thing.lost or _is_later(departure):
+    if not thing.lost or _keeps_for_now(departure):
         options[KEEP] = t("holdings.keep")
     elif holding.unowned:
         options[KEEP] = t(holding.unowned)
@@ -226,6 +232,6 @@ def _choice(departure: Departure, holding: Holding, thing: Held) -> str:
     chosen = next((form[field] for field in _fields(holding, thing) if field in form), None)
     if chosen and chosen in _options(departure, holding, thing):
         return chosen
-    if not thing.lost or _is_later(departure):
+    if not thing.lost or _keeps_for_now(departure):
         return KEEP
     return TO + thing.heir if thing.heir else thing.otherwise

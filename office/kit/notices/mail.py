@@ -16,7 +16,7 @@ from office.kit.council.workspace import COUNCIL_WORK, DELEGATION_WORK, call_in_
 from office.kit.jobs import Job, JobKind, Outcome, Retry, enqueue
 from office.kit.jobs.tables import jobs
 from office.kit.notices.formatting import format_notice
-from office.kit.notices.readers import SignIn, sign_in_of
+from office.kit.notices.readers import SignIn, can_follow_links, sign_in_of
 from office.kit.notices.rules import mail_time, topic_of
 from office.kit.notices.sender import deliver_mail, mail_job, report_fault, send_all
 from office.kit.notices.tables import mailbox, notice
@@ -127,9 +127,12 @@ def _prepare_digest(
     # Notices are also shown in the office, so they do not wait for a server to be configured.
     box = receiving_mailbox(connection, job.args.person) if job.settings.sends_mail else None
     sign_in = sign_in_of(job.settings, box.person) if box else SignIn.STAFF
+    has_pages = box and can_follow_links(connection, job.settings, box.person, job.now)
     entries = []
     for row in rows:
         if box is None or row.read_at is not None or topic_of(row.key) in box.muted.split():
+            continue
+        if not (has_pages or row.link.startswith("/account")):
             continue
         try:
             if not (is_outdated(connection, row, job.now) or _mailed_with_link(job, row, sign_in)):

@@ -3,12 +3,18 @@
 from collections.abc import Collection
 from enum import Enum, auto
 
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 from sqlalchemy.exc import SQLAlchemyError
 
 from db.accounts import account, identity
+from hub.app.session_index import SessionIndex
+from hub.clock import localtime
+from hub.meeting.people import Role
+from hub.meeting.sitting.schedule import Schedule, Timing
+from hub.meeting.sitting.suspensions import WITHHELD
 from hub.settings import Settings
 from office.kit.database.live import read_live
+from office.kit.rights.ability import Action, Obstacle, get_obstacle
 
 
 class SignIn(Enum):
@@ -29,6 +35,25 @@ def sign_in_of(settings: Settings, person: str) -> SignIn:
     if has_pin is None:
         return SignIn.STAFF
     return SignIn.PIN if has_pin else SignIn.NONE
+
+
+def can_follow_links(connection: Connection, settings: Settings, person: str, now: int) -> bool:
+    """Return whether any page of work opens for somebody today.
+
+    A former or suspended delegate may have a role of their own: a clerk's or an outgoing leader's.
+    """
+    obstacle = get_obstacle(connection, Action.WORK, person, localtime(now).date())
+    if obstacle in (None, Obstacle.CLOSED):
+        return obstacle is None
+    with read_live(settings) as live:
+        if live.scalar(select(account.c.standing).filter_by(person=person)):
+            return True
+        schedule = Schedule(SessionIndex(live.engine).outlines(), localtime(now))
+    roles = set(schedule.council_roles(person))
+    for number, timing in schedule.timing.items():
+        if timing < Timing.CLOSED:
+            roles |= schedule.roles_in(person, number)
+    return bool(roles - (WITHHELD if obstacle is Obstacle.SUSPENDED else {Role.DELEGATE}))
 
 
 def able_to_sign_in(

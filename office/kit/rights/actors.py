@@ -77,7 +77,6 @@ def people_in_units(
     deputies = deputies.where(units, post_in_force(day), deputy_in_force(day))
     if not include_closed:
         holders = holders.where(account_is_open(post.c.person))
-        deputies = deputies.where(account_is_open(deputy.c.person))
     return sorted(connection.scalars(holders.union(deputies)))
 
 
@@ -126,7 +125,7 @@ def post_is_staffed(day: date) -> ColumnElement[bool]:
 def deputy_in_force(day: date) -> ColumnElement[bool]:
     """Return the condition, on `deputy` joined with `post`, that a deputy acts on a day.
 
-    The deputy must still hold a post of their own in the unit.
+    The deputy must have an open account, and still hold a post of their own in the unit.
     """
     own_post = post.alias()
     belongs = (
@@ -135,7 +134,8 @@ def deputy_in_force(day: date) -> ColumnElement[bool]:
         covers(own_post, day),
     )
     is_colleague = exists().where(*belongs).correlate_except(own_post)
-    return covers(deputy, day) & is_colleague & _may_act(deputy.c.person, day)
+    is_able = _may_act(deputy.c.person, day) & account_is_open(deputy.c.person)
+    return covers(deputy, day) & is_colleague & is_able
 
 
 def covers(table: FromClause, day: date) -> ColumnElement[bool]:

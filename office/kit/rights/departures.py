@@ -19,6 +19,7 @@ from office.kit.rights.actors import (
 )
 from office.kit.rights.closed_accounts import account_is_open
 from office.kit.rights.tables import INSIDE_KINDS, post, unit
+from office.kit.roles import OFFICE_AND_DESK
 
 ACCOUNT_PATH = "/account"
 # A group of delegates has no work of its own: who changes groups takes their work along.
@@ -95,4 +96,6 @@ def notices_of(tx: Change, person: str) -> str:
     """Return where a notice without a page leads. Without any duty, only the account page opens."""
     if tx.request is None or actor(tx.connection, person, tx.now).posts:
         return NOTICES_PATH
-    return NOTICES_PATH if roles_held(tx.request.site, person) else ACCOUNT_PATH
+    site = tx.request.site
+    roles = site.roles_today(person) | accounts.standing_roles(site.auth, person)
+    return NOTICES_PATH if roles & OFFICE_AND_DESK else ACCOUNT_PATH

@@ -1,5 +1,6 @@
-"""Units, their posts, and deputies. Date ranges are inclusive and in Vietnam's time zone.
+"""Units, posts, deputies, absences and mandates: who can act on a day.
 
+Date ranges are inclusive and in Vietnam's time zone.
 `person` is an account id. Accounts are in the live database, so it has no foreign key.
 """
 
@@ -51,6 +52,35 @@ deputy = Table(
     Column("person", Text, nullable=False, index=True),
     Column("first_day", Date, nullable=False),
     Column("last_day", Date, nullable=False),
+    sqlite_autoincrement=True,
+)
+
+# Rights come from the rows of `deputy` with the same days. No reason is asked for or kept.
+absences = Table(
+    "absence",
+    office,
+    Column("id", Integer, primary_key=True),
+    Column("person", Text, nullable=False, index=True),
+    Column("name", Text, nullable=False),
+    Column("first_day", Date, nullable=False),
+    Column("last_day", Date, nullable=False),
+    Column("deputy", Text, nullable=False),
+    Column("deputy_name", Text, nullable=False),
+    sqlite_autoincrement=True,
+)
+
+# The roster writes these.
+mandates = Table(
+    "roster_mandate",
+    office,
+    Column("id", Integer, primary_key=True),
+    Column("term", ForeignKey("roster_term.id"), nullable=False, index=True),
+    Column("person", Text, nullable=False, index=True),
+    Column("name", Text, nullable=False),
+    Column("sex", Text, nullable=False),
+    Column("first_day", Date, nullable=False),
+    Column("last_day", Date),
+    Column("reason", Text, nullable=False),  # why it ended before the term did
     sqlite_autoincrement=True,
 )
 

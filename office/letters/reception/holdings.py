@@ -1,11 +1,13 @@
 """The coming days on which a delegate receives citizens."""
 
 from collections.abc import Iterator
+from datetime import date
 
-from sqlalchemy import Connection, select
+from sqlalchemy import Connection, Select, select
 
 from office.kit.changes import Change
 from office.kit.holdings import Departure, Held, Holding
+from office.kit.rights.ability import Action, can_act, find_unable
 from office.kit.tables.cells import format_value
 from office.letters.reception import schedule
 from office.letters.reception.paths import SCHEDULE
@@ -25,7 +27,9 @@ def _find(connection: Connection, departure: Departure) -> Iterator[Held]:
     if not rows:
         return
     roster = roster_of(council_on(connection, departure.request.site, departure.day))
-    serving = [delegate.id for delegate in sorted(roster, key=lambda one: not one.leads)]
+    unable = find_unable(connection, departure.request.site, Action.SERVE, departure.day)
+    leaders_first = sorted(roster, key=lambda one: not one.leads)
+    serving = [delegate.id for delegate in leaders_first if delegate.id not in unable]
     able = [person for person in serving if person in departure.colleagues]
     for row in rows:
         yield Held(
@@ -43,10 +47,16 @@ def _hand_over(tx: Change, departure: Departure, id: str, person: str) -> None:
     schedule.amend(tx, int(id), person=person, host=schedule.host_named(council.people[person]))
 
 
+def _unattended(day: date) -> Select[str]:
+    coming = select(days.c.person).where(schedule.HELD, days.c.day > day)
+    return coming.where(~can_act(Action.SERVE, days.c.person, day))
+
+
 HOLDING = Holding(
     label="reception.title",
     find=_find,
     columns=[days.c.person],
     hand_over=_hand_over,
     unowned="reception.held_later",
+    unattended=_unattended,
 )

@@ -12,6 +12,7 @@ from hub.clock import localtime
 from hub.meeting.base import NotFound, UserError
 from office.deadlines.calculator import Deadlines
 from office.kit.notices import notify
+from office.kit.rights.ability import Action, get_obstacle, require_able
 from office.kit.tables.cells import format_value
 from office.letters.reception.paths import OWN
 from office.letters.reception.rules import State, recurring
@@ -44,11 +45,13 @@ def in_year(year: int) -> ColumnElement[bool]:
 
 
 def plan(tx: Change, values: Mapping[str, Any], repeat: str, until: date | None) -> list[int]:
-    """Add a day or a series. A day on which the same person receives at that hour is left out."""
+    """Add a day or a series, without the days on which the host cannot act or receives already."""
     first, works = values["day"], Deadlines(tx.connection).works
     same = days.c.person == values["person"], days.c.starts == values["starts"], HELD
     taken = set(tx.connection.scalars(select(days.c.day).where(*same)))
-    wanted = recurring(first, until or date(first.year, 12, 31), repeat, works)
+    _require_host(tx, values["person"], first)
+    series = recurring(first, until or date(first.year, 12, 31), repeat, works)
+    wanted = [day for day in series if _can_host(tx, values["person"], day)]
     if not (new := [day for day in wanted if day not in taken]):
         raise UserError("reception.planned_already")
     fresh = {"cancelled": False, "sequence": 0, "changed_at": tx.now}
@@ -73,12 +76,23 @@ def amend(tx: Change, id: int, **values: Any) -> None:
     _require_free(tx.connection, id, changed)
     if not changed:
         return
+    wanted = {**before, **values}
+    if changed & {"person", "day", "cancelled"} and not wanted["cancelled"]:
+        _require_host(tx, wanted["person"], wanted["day"])
     tx.update(days, id, **values, sequence=before["sequence"] + 1, changed_at=tx.now)
     after, handed_on = read(tx.connection, id), changed & {"person", "cancelled"}
     if handed_on and not before["cancelled"]:
         _notify_host(tx, "reception.relieved", before)
     if not after["cancelled"]:
         _notify_host(tx, "reception.planned" if handed_on else "reception.moved", after)
+
+
+def _can_host(tx: Change, person: str, day: date) -> bool:
+    return get_obstacle(tx.connection, Action.SERVE, person, day) is None
+
+
+def _require_host(tx: Change, person: str, day: date) -> None:
+    require_able(tx.connection, Action.SERVE, person, day)
 
 
 def _require_free(connection: Connection, id: int, changed: set[str]) -> None:
@@ -90,7 +104,8 @@ def _require_free(connection: Connection, id: int, changed: set[str]) -> None:
 
 
 def _notify_host(tx: Change, key: str, row: Mapping[Any, Any], count: int = 1) -> None:
-    if row["person"] != tx.by.actor and row["day"] >= localtime(tx.now).date():
+    today = localtime(tx.now).date()
+    if row["person"] != tx.by.actor and row["day"] >= today and _can_host(tx, row["person"], today):
         facts = {"day": format_value(row["day"]), "hour": row["starts"], "place": row["place"]}
         notify(
             tx.connection,

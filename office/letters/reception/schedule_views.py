@@ -17,6 +17,7 @@ from office.kit.forms.fields import YEARS
 from office.kit.ical import Appointment, build_calendar
 from office.kit.rendering import render
 from office.kit.rights import actor_of, may
+from office.kit.rights.ability import Action, only_able
 from office.letters.permissions import KEEP
 from office.letters.reception import papers, schedule
 from office.letters.reception.paths import OWN, PATH, SCHEDULE
@@ -163,7 +164,9 @@ def _council(request: PageRequest) -> Meeting:
 
 def _hosts(request: PageRequest) -> dict[str, str]:
     roster = sorted(roster_of(_council(request)), key=lambda delegate: not delegate.leads)
-    return {delegate.id: delegate.listed for delegate in roster}
+    names = {delegate.id: delegate.listed for delegate in roster}
+    with request.site.office.connect() as connection:
+        return only_able(connection, request, Action.SERVE, names)
 
 
 def _host_name(request: PageRequest, person: str) -> str:

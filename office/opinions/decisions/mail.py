@@ -9,6 +9,7 @@ from sqlalchemy import Connection, Row
 from hub.catalogue import text
 from hub.clock import localtime
 from hub.settings import Settings
+from office.deadlines.calculator import Deadlines
 from office.kit.jobs import Job
 from office.members.mail import Letter, Mailing, letter_job, reminder_of, way_in
 from office.members.rules import reminder_due
@@ -38,11 +39,11 @@ def tell_void(connection: Connection, settings: Settings, decision: Decision, no
 
 
 def remind_members(connection: Connection, job: Job, days: Iterable[int]) -> None:
-    now = localtime(job.now)
+    now, works = localtime(job.now), Deadlines(connection).works
     running = queries.UNDECIDED & (decisions.c.deadline > job.now)
     for decision in queries.list_decisions(connection, running):
         last = mailing(decision).last_day(connection) or localtime(decision.sent_at or 0).date()
-        if reminder_due(localtime(decision.deadline).date(), days, last, now):
+        if reminder_due(localtime(decision.deadline).date(), days, last, now, works):
             ask_members(connection, job.settings, decision, reminder_of(now.date()), job.now)
 
 

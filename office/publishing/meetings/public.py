@@ -3,16 +3,21 @@
 from __future__ import annotations
 
 from datetime import date, datetime, timedelta
+from functools import cache
 from typing import TYPE_CHECKING, Literal
 
 from msgspec import Struct
 from msgspec.structs import replace
 
 from hub.clock import localtime
+from office.kit.rights.ability import Action, list_obstacles
 from office.places.queries import gazetteer
 from office.publishing import editions
+from office.publishing.sessions.public import delegate_key
 
 if TYPE_CHECKING:
+    from collections.abc import Iterable
+
     from sqlalchemy import Connection
 
 HALF_A_WORKING_DAY = timedelta(hours=4)
@@ -47,7 +52,7 @@ def meetings(connection: Connection, now: int) -> list[Meeting]:
     """Return all public meetings in the order of time, past and cancelled ones too."""
     if not editions.kind_on(MEETINGS):
         return []
-    result = map(_read, editions.every(connection, MEETINGS, now, Meeting))
+    result = _read(connection, editions.every(connection, MEETINGS, now, Meeting), now)
     return sorted(result, key=lambda entry: (entry.day, entry.starts, entry.key))
 
 
@@ -70,7 +75,7 @@ def meetings_not_over(connection: Connection, now: int) -> list[Meeting]:
 
 def meeting(connection: Connection, key: str, now: int, version: int = 0) -> Meeting | None:
     edition = editions.one(connection, MEETINGS, key, now, Meeting, version)
-    return _read(edition) if edition else None
+    return _read(connection, [edition], now)[0] if edition else None
 
 
 def communes_meant(connection: Connection, raw_value: str, day: date) -> set[str]:
@@ -80,5 +85,19 @@ def communes_meant(connection: Connection, raw_value: str, day: date) -> set[str
     return {known.on(commune, day).title for commune in named}
 
 
-def _read(edition: editions.Edition[Meeting]) -> Meeting:
-    return replace(edition.content, version=edition.version, published=localtime(edition.shows_at))
+def _read(
+    connection: Connection, stored: Iterable[editions.Edition[Meeting]], now: int
+) -> list[Meeting]:
+    """Return the editions' meetings. A coming reception does not name a host who cannot hold it."""
+    today = localtime(now).date()
+    unable = cache(
+        lambda day: set(map(delegate_key, list_obstacles(connection, Action.SERVE, day)))
+    )
+    result = []
+    for edition in stored:
+        published = localtime(edition.shows_at)
+        meeting = replace(edition.content, version=edition.version, published=published)
+        if meeting.delegate and meeting.day >= today and meeting.delegate in unable(meeting.day):
+            meeting = replace(meeting, hosts="", delegate="")
+        result.append(meeting)
+    return result

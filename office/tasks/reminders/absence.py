@@ -7,11 +7,10 @@ from typing import TYPE_CHECKING, Any
 from sqlalchemy import and_, literal, select
 
 from hub.catalogue import text
-from office.kit.rights.actors import deputy_in_force, post_in_force
-from office.kit.rights.tables import deputy, post
+from office.kit.rights.actors import covers, deputy_in_force, post_in_force
+from office.kit.rights.tables import absences, deputy, post
 from office.kit.rights.tables import unit as units
 from office.kit.tables.cells import format_value
-from office.tasks.reminders.tables import absences
 from office.tasks.store import IS_OPEN
 from office.tasks.tables import tasks
 from office.units.mergers import merger_of
@@ -43,7 +42,7 @@ def clashes(person: str, first: date, last: date) -> Select[Any]:
 
 
 def stands_in(connection: Connection, absence: Row[Any], day: date) -> bool:
-    """Say that the deputy still has the rights: they can be revoked on the unit's page."""
+    """Return whether the deputy has the rights on a day, and can use them."""
     theirs = post.c.person == absence.person, deputy.c.person == absence.deputy
     query = select(deputy.c.id).join_from(deputy, post).where(*theirs, deputy_in_force(day))
     return connection.scalar(query.limit(1)) is not None
@@ -63,7 +62,10 @@ def _missed(unit: Any, person: ColumnElement[str], due: Any) -> ColumnElement[bo
 
 
 def _describe_absence(connection: Connection, language: str, absence: Row[Any], due: date) -> str:
-    key = "reminders.away_covered" if stands_in(connection, absence, due) else "reminders.away"
+    key = "reminders.away"
+    if stands_in(connection, absence, due):
+        away_too = select(A.id).where(A.person == absence.deputy, covers(absences, due)).limit(1)
+        key = "reminders.away_both" if connection.scalar(away_too) else "reminders.away_covered"
     days = {"first": format_value(absence.first_day), "last": format_value(absence.last_day)}
     names = {"name": absence.name, "deputy": absence.deputy_name}
     return text(language, key, day=format_value(due), **days, **names)

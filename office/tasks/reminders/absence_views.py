@@ -16,13 +16,12 @@ from office.kit.forms import DateField, Field, Invalid
 from office.kit.rendering import render
 from office.kit.rights import Policy, actor_of, may, require
 from office.kit.rights.actors import people_in_units
-from office.kit.rights.tables import deputy, post, unit
+from office.kit.rights.tables import absences, deputy, post, unit
 from office.kit.tables.cells import format_value
 from office.kit.today import Todo
 from office.tasks.reminders import leave
 from office.tasks.reminders.absence import A, clashes, stands_in
 from office.tasks.reminders.permissions import EVERYBODY, SET_DAYS, task_home
-from office.tasks.reminders.tables import absences
 from office.tasks.store import PATH as TASKS
 from office.tasks.tables import tasks
 from office.units import appointments
@@ -67,12 +66,6 @@ class AbsenceForm(DatedForm):
             days = {"first": format_value(row.first_day), "last": format_value(row.last_day)}
             raise Invalid(field, "reminders.overlaps", "", **days)
 
-    def validate_deputy(self, field: OfferedField) -> None:
-        first, last = self.first_day.data, self.last_day.data
-        if first and last and (row := leave.overlapping(self._connection, field.data, first, last)):
-            days = {"first": format_value(row.first_day), "last": format_value(row.last_day)}
-            raise Invalid(field, "reminders.deputy_away", "", **days)
-
 
 def page(request: PageRequest) -> Response:
     """Show one's own and one's colleagues' absences, and the deadlines that fall into them."""
@@ -89,7 +82,14 @@ def page(request: PageRequest) -> Response:
         query = clashes(actor.person, today, today + YEAR).order_by(tasks.c.due, tasks.c.id)
         values = {
             "absences": [
-                (row, stands_in(connection, row, max(today, row.first_day))) for row in rows
+                (
+                    row,
+                    stands_in(connection, row, max(today, row.first_day)),
+                    leave.overlapping(
+                        connection, row.deputy, max(today, row.first_day), row.last_day
+                    ),
+                )
+                for row in rows
             ],
             "clashes": connection.execute(query.limit(LISTED)).all(),
             "done": get_action_summary(connection, request, absences),

@@ -6,8 +6,7 @@ from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import func, select
 
-from office.kit.rights.tables import deputy, post, unit
-from office.tasks.reminders.tables import absences
+from office.kit.rights.tables import absences, deputy, post, unit
 from office.units import appointments
 from office.units.queries import row_of
 

@@ -5,7 +5,7 @@ from office.assignments.reminders import REMIND
 from office.kit.jobs import JobKind
 from office.kit.slice import Area, Entry, Page, Slice
 from office.tasks.permissions import GIVE
-from office.tasks.reminders import absence_views, by_hand, days, feed
+from office.tasks.reminders import absence_views, by_hand, days, feed, holdings
 from office.tasks.reminders.permissions import EVERYBODY, SET_DAYS
 
 SLICE = Slice(
@@ -29,6 +29,6 @@ SLICE = Slice(
     ],
     jobs=[JobKind("reminders.reminding", REMIND.run)],  # queued by older versions
     today=absence_views.today,
-    holdings=[feed.FEEDS.holding("reminders.held_feed")],
+    holdings=[feed.FEEDS.holding("reminders.held_feed"), holdings.DEPUTYSHIPS],
     manual="assignments",
 )

@@ -1,4 +1,4 @@
-"""The days of reminders, those that were given, absences, and who has a calendar feed."""
+"""The days of reminders, those that were given, and who has a calendar feed."""
 
 from sqlalchemy import Boolean, Column, Date, ForeignKey, Integer, Table, Text
 
@@ -33,19 +33,5 @@ reminded = Table(
 )
 
 mails = mail_table("task_reminder_mail", links)
-
-# Rights come from the rows of `deputy` with the same days. No reason is asked for or kept.
-absences = Table(
-    "absence",
-    office,
-    Column("id", Integer, primary_key=True),
-    Column("person", Text, nullable=False, index=True),
-    Column("name", Text, nullable=False),
-    Column("first_day", Date, nullable=False),
-    Column("last_day", Date, nullable=False),
-    Column("deputy", Text, nullable=False),
-    Column("deputy_name", Text, nullable=False),
-    sqlite_autoincrement=True,
-)
 
 feeds = subscription_table("task_feed")

@@ -10,8 +10,8 @@ from sqlalchemy import func, select
 from office.kit.council.cached_sql import cached_sql
 from office.kit.lists.listing import all_of
 from office.kit.rights import Actor, actor_of
+from office.kit.rights.ability import Action, can_act
 from office.kit.rights.actors import post_is_staffed
-from office.kit.rights.closed_accounts import account_is_open
 from office.kit.rights.tables import post, unit
 from office.tasks.doing.tables import links
 from office.tasks.permissions import decidable
@@ -54,7 +54,9 @@ def _to_nudge(actor: Actor, today: date) -> ColumnElement[bool]:
     staffed = select(post.c.unit).join(unit).where(post_is_staffed(today))
     theirs = links.c.task == tasks.c.id, links.c.body == tasks.c.body
     mailed = select(links.c.id).where(*theirs, links.c.address != "", links.c.revoked_at.is_(None))
-    named = (tasks.c.person != "") & account_is_open(tasks.c.person)
+    named = (tasks.c.person != "") & can_act(
+        Action.BE_NOTIFIED, tasks.c.person, today, tasks.c.unit
+    )
     has_address = tasks.c.body.in_(select(contacts.c.name).where(contacts.c.address != ""))
     known = named | has_address | tasks.c.unit.in_(staffed) | mailed.exists()
     return silent & known & decidable(actor, today) & ~lately_nudged(today)

@@ -39,8 +39,8 @@ DECIDED = {
         written_question.asker written_question.person
     """,
     "Is a post or a mandate, or counts only while its person has one": """
-        closed_account.person deputy.person post.person roster_mandate.person suspension.person
-        absence.deputy absence.person document_recipient.person task_link.person
+        closed_account.person post.person roster_mandate.person suspension.person
+        absence.person document_recipient.person task_link.person
     """,
     "Lists who takes part in something, and is edited with it or follows the roster": """
         body_rules.invited body_rules.secretary calendar_line.people convening_issue.roster

@@ -14,13 +14,20 @@ from office.tasks.reminders.tables import mails as task_mails
 from office.tasks.reminders.tables import reminded as task_marks
 from office.units.addresses import remember_address
 from tests.hub.auth.hall import CLERK, SON
-from tests.office.assignments.council import links_in
+from tests.office.assignments.council import Council, links_in
+from tests.office.deadlines.working_days import work_every_day
 from tests.office.kit.notices.test_mail import ADDRESS, MailServer
 from tests.office.tasks.workshop import DAY
 
 POWER = Body("Công ty Điện lực")
 # For a deadline on day 20.
 DAYS = {"petition": [15, 19, 21, 27], "task": [5, 13, 17, 21, 27, 35], "feedback": [18, 20, 21, 27]}
+
+
+@pytest.fixture
+def council(council):
+    work_every_day(council.house.office, council.today)
+    return council
 
 
 @pytest.fixture
@@ -55,6 +62,14 @@ def test_downtime_and_a_clock_that_is_set_back_double_nothing(council, kind):
     getattr(council, kind)(20)
     first = DAYS[kind][0]
     assert reminded_on(council, first, 24, 24, 23, 21, first, -900, 24, 27) == [first, 24, 27]
+
+
+def test_days_off_move_reminders_and_use_none_up(backoffice):
+    council = Council(backoffice)
+    council.task(20)  # a Sunday
+    saturdays_and_sundays = 5, 6, 12, 13, 26, 27
+    assert reminded_on(council, *saturdays_and_sundays) == []
+    assert reminded_on(council, 17, 20, 21, 27, 28) == [17, 21, 28]
 
 
 @pytest.mark.slow

@@ -19,9 +19,9 @@ def test_an_extension_must_gain_time(wanted, today):
 
 
 def test_a_reminder_counts_from_its_day_unless_the_clock_had_leapt():
-    assert not counts_as_sent(DUE, 1, None, DUE)
-    assert counts_as_sent(DUE, 0, DUE + 30 * DAY, DUE)
-    assert not counts_as_sent(DUE, 0, DUE + 31 * DAY, DUE)
+    assert not counts_as_sent(DUE + DAY, None, DUE)
+    assert counts_as_sent(DUE, DUE + 30 * DAY, DUE)
+    assert not counts_as_sent(DUE, DUE + 31 * DAY, DUE)
 
 
 def test_work_that_is_not_overdue_never_escalates():

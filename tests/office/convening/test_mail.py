@@ -174,10 +174,10 @@ def test_reminders_go_on_the_councils_days_to_the_silent(office_db, postbox, sen
         reply = {"session": 1, "person": "A1", "attends": True, "reason": "", "recorded_by": "A1"}
         connection.execute(replies.insert().values(**reply, at=1))
     reminded = []
-    for time in ("23T09", "24T09", "24T15", "25T09", "26T09", "28T09"):
+    for time in ("20T09", "23T09", "23T15", "24T09", "26T09", "28T09"):  # the 24th is a holiday
         work(f"11-{time}:00")
         reminded += [(time, who, mail["Subject"][:4]) for who, mail in postbox.take().items()]
-    assert reminded == [("24T09", "A2", "Nhắc"), ("26T09", "A2", "Nhắc")]
+    assert reminded == [("23T09", "A2", "Nhắc"), ("26T09", "A2", "Nhắc")]
 
 
 @on_sqlite

@@ -2,6 +2,7 @@
 
 from datetime import date
 
+from office.deadlines.calculator import Deadlines
 from office.delegate_messages.rules import reminder_due
 
 DUE = date(2027, 3, 16)
@@ -10,7 +11,7 @@ DUE = date(2027, 3, 16)
 def test_reminders_come_before_the_deadline_after_it_and_then_weekly():
     last, sent = date(2027, 3, 1), []
     for today in (date(2027, 3, day) for day in range(1, 32)):
-        if reminder_due(DUE, last, today):
+        if reminder_due(DUE, last, today, Deadlines(None).works):
             last = today
             sent.append(today.day)
-    assert sent == [13, 17, 24, 31]
+    assert sent == [12, 17, 24, 31]  # the 13th is a Saturday

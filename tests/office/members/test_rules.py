@@ -5,9 +5,12 @@ from datetime import date, datetime
 import pytest
 from msgspec.structs import replace
 
+from office.deadlines.calculator import Deadlines
 from office.members.rules import Delegate, is_heading, owner_of, reminder_due, roster_of
 from tests.hub.meeting.sentences import Sitting85
 from tests.office.members.council import council
+
+WORKS = Deadlines(None).works
 
 
 def test_the_roster_holds_delegates_only_and_tells_namesakes_apart():
@@ -34,7 +37,13 @@ def test_the_roster_holds_delegates_only_and_tells_namesakes_apart():
 )
 def test_reminders_come_three_days_and_one_day_before_the_twentieth(last, now, due):
     moment = datetime.fromisoformat(f"2026-11-{now}")
-    assert reminder_due(date(2026, 11, 20), (3, 1), date(2026, 11, last), moment) is due
+    assert reminder_due(date(2026, 11, 20), (3, 1), date(2026, 11, last), moment, WORKS) is due
+
+
+@pytest.mark.parametrize(("day", "due"), [(12, False), (13, True), (14, False), (15, False)])
+def test_the_reminder_for_a_monday_comes_on_friday(day, due):
+    moment = datetime.fromisoformat(f"2026-11-{day}T09")
+    assert reminder_due(date(2026, 11, 16), (1,), date(2026, 11, 1), moment, WORKS) is due
 
 
 @pytest.mark.parametrize(

@@ -77,7 +77,7 @@ def test_rights_begin_and_end_at_midnight_in_viet_nam(backoffice, admin, far_wes
     assert holders(backoffice, "mai", "02 00:00") == ["mai"]
     # The holder leaves, the deputy leaves, the unit is dissolved.
     for path, day, left in (("/posts/1", 7, ["khoi"]), ("/posts/2", 5, []), ("/1/edit", 3, [])):
-        send(admin, path, last_day=f"{day}/12/2026")
+        send(admin, path, last_day=f"{day}/12/2026", review=None)
         assert (khoi(f"0{day} 23:59:59"), khoi(f"0{day + 1} 00:00")) == (["khoi", "lam"], left)
 
 

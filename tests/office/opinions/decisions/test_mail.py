@@ -24,10 +24,10 @@ def test_only_the_silent_are_reminded_and_only_until_the_deadline(office_db, pos
         tx.insert(decisions, **to_builtins(sent))
         tx.insert(ballots, decision=7, person="0", choice="for", remark="", entered_by="", at=1)
     reminded = []
-    for time in ("18T09", "24T09", "24T15", "27T18"):
+    for time in ("18T09", "23T09", "23T15", "24T09", "27T18"):  # the 24th is a holiday
         work(f"11-{time}:00")
         reminded += [(time, who, mail["Subject"]) for who, mail in postbox.take().items()]
-    assert reminded == [("24T09", "1", "Nhắc biểu quyết bằng văn bản: ?")]
+    assert reminded == [("23T09", "1", "Nhắc biểu quyết bằng văn bản: ?")]
 
 
 @pytest.fixture

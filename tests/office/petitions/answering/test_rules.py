@@ -4,6 +4,7 @@ from datetime import date
 
 import pytest
 
+from office.deadlines.calculator import Deadlines
 from office.deadlines.reminder_days import days_in, step_due
 from office.petitions.answering.rules import end_of_period, takes_answer
 
@@ -22,10 +23,10 @@ def test_days_are_read_as_typed(typed: str, days: list[int] | None) -> None:
     assert days_in(typed) == days
 
 
-@pytest.mark.parametrize(("today", "step"), [(14, None), (15, -5), (18, -5), (30, 7)])
+@pytest.mark.parametrize(("today", "step"), [(12, None), (13, -5), (14, None), (18, -5), (30, 7)])
 def test_only_the_latest_step_since_the_letter_counts(today: int, step: int | None) -> None:
     told, due = date(2026, 3, 10), date(2026, 3, 20)
-    assert step_due([-10, -5, 1, 7], due, told, date(2026, 3, today)) == step
+    assert step_due([-10, -5, 1, 7], due, told, date(2026, 3, today), Deadlines(None).works) == step
 
 
 def test_a_month_or_a_quarter_stands_for_its_last_day() -> None:

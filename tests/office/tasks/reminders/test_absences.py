@@ -5,11 +5,10 @@ from datetime import date
 import pytest
 
 from hub.auth.service import Door
-from office.kit.rights.tables import deputy, post
+from office.kit.rights.tables import absences, deputy, post
 from office.kit.tables.cells import format_value
 from office.tasks.reminders.absence import warning
 from office.tasks.reminders.absence_views import PATH
-from office.tasks.reminders.tables import absences
 from tests.hub.auth.hall import HA, SON
 from tests.office.tasks.workshop import DAY, Workshop
 
@@ -72,9 +71,11 @@ def test_a_body_is_missed_without_its_head_or_all_its_people(shop: Workshop) -> 
         ((9, 10), {"deputy": "admin"}, "trong danh sách"),
     ):
         assert why in away(shop, son, *days, **more).text
-    assert "cũng vắng" in away(shop, ha, 5, 6, deputy=SON).text
-    away(shop, ha, 5, 6)
-    assert (warned(shop, "", 4), warned(shop, "", 5).count("vắng")) == ("", 2)
+    ha.follow(away(shop, ha, 5, 6, deputy=SON))
+    assert "Người làm thay cũng vắng" in ha.page
+    assert "hôm đó cũng vắng" in warned(shop, HA, 5)
+    assert "hôm đó cũng vắng" not in warned(shop, HA, 6)
+    assert (warned(shop, "", 4), warned(shop, "", 5).count("rơi vào lúc")) == ("", 2)
     with shop.change() as tx:
         tx.update(post, 1, rank="head")
     assert "Sơn vắng" in warned(shop, "", 4)

@@ -22,9 +22,16 @@ from office.tasks.reminders.tables import reminded
 from office.tasks.rules import Status
 from office.units.addresses import remember_address
 from tests.hub.auth.hall import SON
+from tests.office.deadlines.working_days import work_every_day
 from tests.office.forms import filled
 from tests.office.kit.notices.test_mail import ADDRESS, MailServer
 from tests.office.tasks.workshop import DAY, ROADS_OFFICIAL, Workshop
+
+
+@pytest.fixture
+def shop(shop):
+    work_every_day(shop.house.office, shop.today)
+    return shop
 
 
 def moment(shop: Workshop, day: int, hour: int = 0) -> int:
