@@ -7,7 +7,7 @@ from tempfile import TemporaryDirectory
 
 import msgspec
 
-from tests.simulation import busy_leaver, merged_answer
+from tests.simulation import busy_leaver, merged_answer, unable_people
 from tests.simulation.installation import STARTS
 from tests.simulation.routes import post_routes
 from tests.simulation.runs import Options, Runs
@@ -20,6 +20,7 @@ SHOWN_STEPS = 30
 SCENARIOS = {
     "busy-leaver": ("demo", busy_leaver.play),
     "merged-answer": ("empty", merged_answer.play),
+    "unable-people": ("empty", unable_people.play),
 }
 
 

@@ -19,7 +19,7 @@ HELD = {
     f" {IN_BODY.format('post.unit')} FROM deputy JOIN post ON post.id = deputy.post"
     " WHERE deputy.last_day >= :today",
     "a task": f"SELECT id, person, :today, {IN_BODY.format('task.unit')} FROM task"
-    " WHERE person != '' AND status IN ('not_done', 'in_progress', 'partly_done')",
+    " WHERE person != '' AND status IN ('not_done', 'partly_done', 'unsatisfactory')",
     "a reception day": "SELECT id, person, day, 1 FROM reception_day"
     " WHERE day > :today AND NOT cancelled",
 }

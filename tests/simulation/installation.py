@@ -20,16 +20,16 @@ from tests.simulation.server import Clock, Server, local_settings, seed_secrets
 STARTS = ("demo", "empty")
 STAFF = {"admin": Role.ADMINISTRATOR, "lan": Role.CLERK, "minh": Role.CLERK}
 ROSTER = """DANH SÁCH ĐẠI BIỂU HĐND TỈNH MẪU BÌNH KHÓA X, NHIỆM KỲ 2026-2031;;;;
-STT;Họ và tên;Chức vụ;Tổ đại biểu;Email
-1;Tôn Thất Khiêm;Chủ tịch HĐND tỉnh;1;khiem@example.test
-2;Lương Bích Ngà;Phó Chủ tịch HĐND tỉnh;1;nga@example.test
-3;Kiều Đình Toại;Trưởng Ban Pháp chế HĐND tỉnh;1;toai@example.test
-4;Đoàn Mỹ Duyên;Ủy viên Ban Pháp chế HĐND tỉnh;1;duyen@example.test
-5;Khúc Thụy Miên;Thư ký kỳ họp;2;mien@example.test
-6;Âu Dương Phát;Trưởng Ban Kinh tế - Ngân sách HĐND tỉnh;2;phat@example.test
-7;Lò Thị Sim;Ủy viên Ban Kinh tế - Ngân sách HĐND tỉnh;2;sim@example.test
-8;Giàng A Páo;Tổ trưởng;2;
-9;Từ Hải Yến;Đại biểu;2;yen@example.test
+STT;Họ và tên;Chức vụ;Tổ đại biểu;Email;Ngày sinh
+1;Tôn Thất Khiêm;Chủ tịch HĐND tỉnh;1;khiem@example.test;01/03/1971
+2;Lương Bích Ngà;Phó Chủ tịch HĐND tỉnh;1;nga@example.test;02/03/1972
+3;Kiều Đình Toại;Trưởng Ban Pháp chế HĐND tỉnh;1;toai@example.test;03/03/1973
+4;Đoàn Mỹ Duyên;Ủy viên Ban Pháp chế HĐND tỉnh;1;duyen@example.test;04/03/1974
+5;Khúc Thụy Miên;Thư ký kỳ họp;2;mien@example.test;05/03/1975
+6;Âu Dương Phát;Trưởng Ban Kinh tế - Ngân sách HĐND tỉnh;2;phat@example.test;06/03/1976
+7;Lò Thị Sim;Ủy viên Ban Kinh tế - Ngân sách HĐND tỉnh;2;sim@example.test;07/03/1977
+8;Giàng A Páo;Tổ trưởng;2;;08/03/1978
+9;Từ Hải Yến;Đại biểu;2;yen@example.test;09/03/1979
 """
 
 

@@ -13,6 +13,7 @@ HAPPENINGS = {
     "night": "The next working day begins.",
     "outage": "The next working day begins, and the mail server refuses everything.",
     "restart": "The server restarts.",
+    "term": "A new term begins, and its list is imported.",
 }
 SHOWN_VALUES = 6
 

@@ -19,7 +19,7 @@ class Sending(Struct, kw_only=True, omit_defaults=True):
 
 class Step(Struct, kw_only=True, omit_defaults=True):
     number: int
-    kind: Literal["form", "meeting", "night", "outage", "restart"]
+    kind: Literal["form", "meeting", "night", "outage", "restart", "term"]
     now: int
     person: str = ""
     page: str = ""

@@ -54,7 +54,7 @@ def test_all_invariants_hold_for_a_fixed_seed(tmp_path, bundled, seed, steps):
 @pytest.mark.slow
 @pytest.mark.no_cover
 @pytest.mark.timeout(280)
-@pytest.mark.parametrize("name", ["busy-leaver", "merged-answer"])
+@pytest.mark.parametrize("name", ["busy-leaver", "merged-answer", "unable-people"])
 def test_all_invariants_hold_in_a_rare_case(tmp_path, bundled, name):
     done = simulate(tmp_path, "--scenario", name)
     assert done.returncode == 0, done.stdout + done.stderr

@@ -7,17 +7,20 @@ from datetime import datetime, time, timedelta
 
 from hub.meeting.base import SECOND
 from hub.meeting.rules.day_count import HALL_ZONE
+from tests.simulation.ability import Appointments
 from tests.simulation.checks import Messages, audit
 from tests.simulation.council import Council
 from tests.simulation.meetings import Sitting, due_meetings
 from tests.simulation.server import seed_secrets
 from tests.simulation.steps import Fault, Step
+from tests.simulation.terms import change_term
 from tests.simulation.walker import Walker
 
 STEP_SECONDS = 3
 STEPS_A_DAY, VERIFIED_EVERY = 25, 100
 GAP_DAYS = (1, 1, 2, 3, 7, 13)  # between two working days, so that 2,000 steps are about a year
 OUTAGES, RESTARTS, MEETINGS = 0.05, 0.005, 0.015  # shares of the nights, and of the steps
+TERM_STEPS = 351, 551, 1451  # by seed: the step at which a new term begins
 # Much work is possible only before the council's session ends, and much only after it.
 SESSION_PACES = (0.15, 0.6, 0.3)
 
@@ -36,7 +39,9 @@ class Year:
     def __init__(self, council: Council, seed: int) -> None:
         self.council, self._seed = council, seed
         self._messages = Messages(council)
+        self._appointments = Appointments(council)
         self._session_pace = SESSION_PACES[seed % len(SESSION_PACES)]
+        self._term_step = TERM_STEPS[seed // len(SESSION_PACES) % len(TERM_STEPS)]
 
     def play(self, count: int, *, audits_each_step: bool) -> Iterator[Step]:
         """Take so many random steps, and yield each when it has been checked."""
@@ -57,6 +62,8 @@ class Year:
             day = clock.today + timedelta(days=chance.choice(GAP_DAYS))
             step.now = int(datetime.combine(day, time(8), HALL_ZONE).timestamp()) * SECOND
             step.kind = "outage" if chance.random() < OUTAGES else "night"
+        elif number == self._term_step:
+            step.kind = "term"
         elif chance.random() < RESTARTS:
             step.kind = "restart"
         elif chance.random() < MEETINGS and (due := due_meetings(self.council)):
@@ -104,6 +111,8 @@ class Year:
             council.send_all(step)
         elif step.kind == "meeting" and step.session in due_meetings(council):
             Sitting(council, step, random.Random(f"{self._seed} {step.number}")).hold()
+        elif step.kind == "term":
+            change_term(council, random.Random(f"{self._seed} {step.number}"))
         elif step.kind == "restart":
             server.restart()
         elif step.kind in ("night", "outage"):
@@ -116,6 +125,7 @@ class Year:
         council.report_errors()
         council.people.refresh()
         self._messages.check()
+        self._appointments.check(step)
         after = council.last_ids()
         council.secrets.note_rows(step.number, before, after)
         grown = (table for table in after if after[table] != before.get(table))
