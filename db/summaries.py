@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, NamedTuple
 
-from sqlalchemy import select, text
+from sqlalchemy import or_, select, text
 
 from db.journal import OUTLINE_EVENTS, SESSIONS, Row, event
 
@@ -31,6 +31,15 @@ def read_outline_rows(connection: Connection, meeting: int) -> list[Row]:
     """Return the events that a session's outline is built from, in order."""
     rows = connection.execute(_OUTLINE_QUERIES[connection.dialect.name], {"meeting": meeting})
     return [Row(*row) for row in rows]
+
+
+def read_respondent_rows(connection: Connection, meeting: int) -> list[Row]:
+    """Return the outline's events with those that list or unlist a respondent, in order."""
+    listing = event.c.name.in_(("OfficeHolderListed", "OfficeHolderUnlisted"))
+    query = select(*event.c[Row._fields]).where(
+        event.c.meeting == meeting, or_(text(OUTLINE_EVENTS), listing)
+    )
+    return [Row(*row) for row in connection.execute(query.order_by(event.c.number))]
 
 
 def read_item_rows(connection: Connection, meeting: int) -> list[Row]:

@@ -5272,7 +5272,7 @@ export const ALLOWED: { readonly [N in CommandName]: readonly Role[] } = {
   TellShown: ["behalf", "delegate", "invitee"],
   TurnKey: ["delegate"],
   Undo: ["group_secretary", "presiding", "secretary"],
-  UnlistOfficeHolder: ["clerk", "presiding", "secretary"],
+  UnlistOfficeHolder: ["clerk", "hub", "presiding", "secretary"],
   WipeKey: ["delegate"],
   WithdrawAgendaChange: ["clerk", "presiding", "secretary"],
   WithdrawAmendment: ["clerk", "delegate", "presiding", "secretary"],

@@ -8,9 +8,12 @@ from sqlalchemy import Connection, select
 from db import journal
 from db.journal import Row
 from hub.meeting.base import HALL, Stamp
+from hub.meeting.questioning.office_holders import OfficeHolderListed
 from hub.meeting.registry import decode_event
 from hub.meeting.sitting.rooms import PresidingHandedOver
+from hub.meeting.sitting.session import SessionPlanned
 from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.question_state import OfficeHolder
 from hub.meeting.step import apply_event
 
 
@@ -26,6 +29,17 @@ def sketch_in(rows: Iterable[Row]) -> Meeting | None:
     except (DecodeError, UnicodeDecodeError, LookupError):
         return None
     return meeting
+
+
+def respondents_in(rows: Iterable[Row]) -> list[OfficeHolder]:
+    """Return every entry that a session's list of respondents has had. The rows must be sound."""
+    holders: list[OfficeHolder] = []
+    for event in (decode_event(row.body) for row in rows):
+        if isinstance(event, SessionPlanned):
+            holders += event.plan.office_holders
+        elif isinstance(event, OfficeHolderListed):
+            holders.append(event.holder)
+    return list(dict.fromkeys(holders))
 
 
 class _Plan(Struct):

@@ -112,7 +112,7 @@ class ImportRecord:
         if placement.roster_day is None:
             return None
         with self._office.connect() as connection:
-            return roster_on(connection, placement.roster_day)
+            return roster_on(connection, placement.roster_day, accounts.names(self._doors))
 
     def store(self, plan: Plan, target: int) -> int:
         """Write a new session, or over the `target`, and let its people in; return its number."""

@@ -109,9 +109,7 @@ def _placements(site: Site, condition: ColumnElement[bool]) -> list[Placement]:
         rows = connection.execute(select(links).where(condition).order_by(links.c.id)).all()
     schedule = site.sessions.schedule()
     found = [
-        Placement(
-            row.subject, row.session, schedule.outlines[row.session].session.name, item, row.wording
-        )
+        Placement(row.subject, row.session, schedule.names[row.session], item, row.wording)
         for row in rows
         if row.session in schedule.outlines
         for item in site.sessions.items(row.session)

@@ -10,6 +10,7 @@ from sqlalchemy import select
 
 from hub.catalogue import text
 from hub.meeting.base import NotFound, UserError
+from hub.meeting.sitting.terms import distinct_names
 from office.consultations import drafts, operations, queries
 from office.consultations.access import PATH, get_consultation, is_organizer, visible
 from office.consultations.forms import DetailsForm, NewForm
@@ -66,7 +67,7 @@ def new(request: PageRequest) -> Response:
             "consultations.offer",
             title=row.title,
             number=row.number,
-            session=sessions[row.session].session.name,
+            session=distinct_names(sessions)[row.session],
         )
         for id, row in offered.items()
     }

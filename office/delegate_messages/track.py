@@ -81,11 +81,13 @@ def _with_question(
     session = public.session(connection, row.session, now)
     asked = [entry for entry in session.questions if entry.id == row.question] if session else []
     if session and asked:
-        words = t("delegate_messages.question_put", session=session.name)
+        words = t("delegate_messages.question_put", session=session.cited_name)
         label = t("delegate_messages.see_question")
         return replace(step, text=words, path=asked[0].path, label=label)
     if session and session.stage is Stage.CLOSED:
-        return replace(step, text=t("delegate_messages.question_not_put", session=session.name))
+        return replace(
+            step, text=t("delegate_messages.question_not_put", session=session.cited_name)
+        )
     return replace(step, text=t("delegate_messages.question_pending"))
 
 

@@ -189,7 +189,7 @@ def show(request: PageRequest) -> Response:
         dues=dues,
         revision=revision,
         board=notice.BOARD.format(session=target) if target else "",
-        session_name=schedule.outlines[target].session.name if target else "",
+        session_name=schedule.names[target] if target else "",
         dossier=item_path(row.session, row.item) if items and row.item in items else "",
         notice_path=paper_path(next_notice),
         may_change=may_change,

@@ -62,6 +62,7 @@ def render(
         percent=format_percent,
         office_file=static_url,
         load_dependents=partial(load_dependents, request),
+        name_of_session=lambda number: request.site.sessions.schedule().names.get(number, ""),
         now=request.now,
         # A refused form comes back with its old values.
         form_opened=(status >= 400 and request.form_opened) or request.now,

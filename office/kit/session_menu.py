@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 from msgspec import Struct
 
 from hub.catalogue import text
+from hub.meeting.sitting.terms import distinct_names
 from hub.web.rendering import may_see
 from office.kit.navigation import Link, active_entries, current_path, make_link, shown_session
 from office.kit.slice import MEETINGS, SESSION, Entry, Period
@@ -69,11 +70,9 @@ def _other_sessions(request: PageRequest, shown: int) -> list[Link]:
     """Link to the same page of each recent session, or else to its first."""
     outlines = request.site.sessions.outlines()
     page = request.user.path.removeprefix(SESSION.format(session=shown))
-    links = []
+    names, links = distinct_names(outlines), []
     for number in sorted(outlines.keys() - {shown}, reverse=True)[:MAX_OTHER_SESSIONS]:
         if paths := list(session_entries(request, number)):
             same = SESSION.format(session=number) + page
-            links.append(
-                Link(label=outlines[number].session.name, path=same if same in paths else paths[0])
-            )
+            links.append(Link(label=names[number], path=same if same in paths else paths[0]))
     return links

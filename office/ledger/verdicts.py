@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING, NamedTuple
 from sqlalchemy import select
 
 from hub.catalogue import text
+from hub.meeting.sitting.terms import distinct_names
 from office.kit.formats import format_number
 from office.kit.hooks import PromiseResult, PromiseResults
 from office.kit.tables.cells import format_value
@@ -55,8 +56,7 @@ def judged_promises(connection: Connection, today: date, session: int = 0) -> li
 
 def session_names(request: PageRequest) -> dict[int, str]:
     """Name the council's sessions, and by their day the hearings whose record is issued."""
-    outlines = request.site.sessions.outlines()
-    names = {number: outline.session.name for number, outline in outlines.items()}
+    names = distinct_names(request.site.sessions.outlines())
     hearings = select(*promises.c["session", "day"]).where(promises.c.id.contains(FROM_HEARING))
     with request.site.office.connect() as connection:
         for row in connection.execute(hearings.distinct()):

@@ -91,7 +91,7 @@ def unread_documents(connection: Connection, request: PageRequest) -> list[Unrea
     unread = (
         UnreadDocument(
             version=row,
-            meeting=schedule.outlines[row.session].session.name,
+            meeting=schedule.names[row.session],
             revised=row.number > row.first_issued,
             changes=changes.get(row.id),
         )

@@ -47,10 +47,11 @@ def own_questions(request: PageRequest) -> tuple[list[OwnQuestion], list[str]]:
         try:
             meeting = without_any_closed_period(request.site.sessions.meeting(number))
         except UserError:
-            unavailable.append(schedule.outlines[number].session.name)
+            unavailable.append(schedule.names[number])
             continue
         with request.site.office.connect() as connection:
-            questions += _asked_by(connection, number, meeting, request.session.person)
+            asked = _asked_by(connection, number, meeting, request.session.person)
+            questions += (it._replace(session=schedule.names[number]) for it in asked)
     return questions, unavailable
 
 

@@ -61,9 +61,9 @@ def propose(request: PageRequest, day: date | None) -> Proposal:
             day = date.fromisoformat(max([str(request.today), *map(first_day, outlines.values())]))
             term = nearest_term(connection, day)
             day = term.nearest(day) if term else day
-        roster = roster_on(connection, day)
-        later_terms = list_terms(connection)[:-1]
         names = known_names(connection, accounts.names(request.site.auth))
+        roster = roster_on(connection, day, names)
+        later_terms = list_terms(connection)[:-1]
         last_signer = load_details(connection, 0)["signer"]
         outgoing = outgoing_chair(connection, roster) if roster else None
         latest_day = first_session_due(connection, roster.term) if roster else None
@@ -125,7 +125,8 @@ def _plan(request: PageRequest, previous: SessionContext | None, roster: Roster 
     )
     plan = Plan(session=session, sittings=(), items=(), people=())
     if previous:
-        plan = for_later_session(with_people_of(plan, previous.meeting), by_roster=bool(roster))
+        plan = with_people_of(plan, previous.meeting, by_roster=bool(roster))
+        plan = for_later_session(plan, by_roster=bool(roster))
         # Somebody stands in for a delegate at one session only.
         plan = replace(
             plan, people=tuple(person for person in plan.people if not person.represents)

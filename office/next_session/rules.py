@@ -12,6 +12,8 @@ from hub.meeting.state.meeting import Session
 from office.kit.tables.words import normalize_text, parse_numeral
 from office.roster.rules import Delegate, parse_term
 from office.session.clerks import with_role, without_role
+from office.session.membership.seating import with_seats
+from office.session.reading.seat_plan import PRESIDIUM
 from office.session.reading.titles import parse_titles
 
 DIGITS = ("", "một", "hai", "ba", "bốn", "năm", "sáu", "bảy", "tám", "chín")
@@ -109,4 +111,9 @@ def with_signers(plan: Plan, chair: Person, secretary: str) -> Plan:
     secretaries = [person for person in people if Role.SECRETARY in person.roles]
     ordered = iter(sorted(secretaries, key=lambda person: person.id != secretary))
     listed = tuple(next(ordered) if person in secretaries else person for person in people)
-    return replace(plan, people=listed, presiding=chair.id)
+    signed = replace(plan, people=listed, presiding=chair.id)
+    # The proposal seated whoever presided last, before the form said who presides now.
+    on_stage = {seat.id for seat in plan.seats.seats if seat.section == PRESIDIUM}
+    seated = (with_role(it, Role.PRESIDIUM) if it.seat in on_stage else it for it in plan.people)
+    before = replace(plan, people=tuple(seated), presiding=None)
+    return with_seats(signed, before, is_new=False) if plan.seats.seats else signed

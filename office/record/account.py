@@ -158,6 +158,7 @@ class Account(Struct, frozen=True, kw_only=True, dict=True):
     undone: frozenset[int] = frozenset()  # starts and ends of items that the chair took back
     sheets: dict[str, dict[str, SheetWords]] = {}  # by language and vote
     nominees: dict[str, tuple[Nominee, ...]] = {}  # by the vote that adopted their list
+    elected: dict[str, tuple[str, ...]] = {}  # by person: the posts of results that stand
     unconfirmed: dict[str, tuple[str, ...]] = {}  # by ballot: posts left without their resolution
     amended: dict[str, tuple[str, ...]] = {}  # by vote: the adopted amendments in its text
     outages: dict[int, str] = {}  # by `VoteInterrupted`: the last moment recorded before it

@@ -9,6 +9,7 @@ from msgspec.structs import replace
 from hub.meeting.agenda.confirmations import without_resolution
 from hub.meeting.base import HALL
 from hub.meeting.kinds import SeriesKind, Stage, VoteStage
+from hub.meeting.personnel.sheet_results import Standing
 from hub.meeting.questioning.written_answers import words_of
 from hub.meeting.sitting.namesakes import apart, with_apart
 from hub.meeting.sitting.rooms import PresidingHandedOver
@@ -20,6 +21,7 @@ from hub.meeting.votes.drafts import deciding, drafts
 from hub.meeting.votes.effective_results import Results, results_of
 from hub.meeting.votes.vote_end import VoteInterrupted
 from hub.meeting.votes.vote_subjects import amendment_outcome, of_amendment, vote_about
+from hub.meeting.votes.votes import sheet_of
 from hub.record.chronicle import Chronicle
 from hub.record.export import export
 from hub.record.public import Reader
@@ -37,7 +39,7 @@ from office.record.count_records import counted_in, sheets_in
 from office.record.mandates import RollKeeper
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator
+    from collections.abc import Container, Iterable, Iterator
 
     from hub.meeting.state.loss_state import Loss
     from hub.meeting.state.meeting import Meeting
@@ -157,6 +159,7 @@ class Teller:
             },
             unboxed=frozenset(key for key, vote in meeting.votes.items() if vote.box_discarded),
             nominees=_nominees(meeting, reader.known, votes, told),
+            elected=elected_posts(meeting, votes),
             unconfirmed=_unconfirmed(meeting, votes),
             amended=_amended(meeting, votes, told),
             sheets=sheets_in(reader.known, result),
@@ -341,6 +344,20 @@ def _issues(meeting: Meeting, result: Export) -> Iterator[IssueRecord]:
             vote = vote_about(meeting, deciding(series, part))
             if series.item and vote and vote.id in told and vote.result:
                 yield IssueRecord(series.item, vote.id, part.title, vote.result.passed)
+
+
+def elected_posts(meeting: Meeting, told: Container[str]) -> dict[str, tuple[str, ...]]:
+    """Return the posts to which the `told` ballots elected each person, if the result stands."""
+    posts: dict[str, tuple[str, ...]] = {}
+    for vote in meeting.votes.values():
+        stands = vote.id in told and results_of(meeting).counts(vote.id)
+        if not (vote.election and vote.sheet_result and stands):
+            continue
+        for line, outcome in zip(sheet_of(vote).lines, vote.sheet_result.outcomes, strict=True):
+            if line.person and outcome == Standing.ELECTED:
+                post = meeting.elections[vote.election].post(line.part)
+                posts[line.person] = (*posts.get(line.person, ()), post.name)
+    return posts
 
 
 def _unconfirmed(meeting: Meeting, votes: set[str]) -> dict[str, tuple[str, ...]]:

@@ -1,7 +1,7 @@
 """Who is on the council, or in one of its bodies, on a day."""
 
 from collections import defaultdict
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from datetime import date, timedelta
 from typing import Any, NamedTuple
 
@@ -13,7 +13,7 @@ from office.kit.database.tables import changed_rows
 from office.kit.rights.actors import covers, post_in_force, post_is_held, suspended_on
 from office.kit.rights.tables import BODY_KINDS, post, suspension, unit
 from office.kit.tables.words import normalize_text
-from office.roster.rules import Delegate, Position, Roster, Term, is_same_term
+from office.roster.rules import Delegate, Officer, Position, Roster, Term, is_same_term
 from office.roster.tables import details, mandates, terms
 from office.roster.titles import current_title
 
@@ -64,13 +64,45 @@ def has_delegates(connection: Connection) -> bool:
     return connection.scalar(select(mandates.c.id).limit(1)) is not None
 
 
-def roster_on(connection: Connection, day: date) -> Roster | None:
-    """Return the roster of a day, or None if it lists nobody then."""
+def roster_on(
+    connection: Connection, day: date, names: Mapping[str, str] | None = None
+) -> Roster | None:
+    """Return the roster of a day, or None if it lists nobody then.
+
+    To plan a session with it, pass the accounts' `names`: a respondent need not be a delegate.
+    """
     term = term_on(connection, day)
     delegates = tuple(delegates_on(connection, day).values()) if term else ()
     if not (term and delegates):
         return None
-    return Roster(term, day, delegates, frozenset(connection.scalars(suspended_on(day))))
+    suspended = frozenset(connection.scalars(suspended_on(day)))
+    known = {**(names or {}), **{delegate.person: delegate.name for delegate in delegates}}
+    return Roster(term, day, delegates, suspended, _officers_until(connection, day), known)
+
+
+def _officers_until(connection: Connection, day: date) -> tuple[Officer, ...]:
+    """Return the posts in the People's Committee and its departments that have begun by a day."""
+    query = select(post, unit.c.kind, unit.c.name, unit.c.last_day.label("unit_last_day")).join(
+        unit
+    )
+    query = query.where(
+        unit.c.kind.in_(("peoples_committee", "department")), post.c.first_day <= day
+    )
+    officers = []
+    for row in connection.execute(query.order_by(post.c.id)):
+        last = min(row.last_day or date.max, row.unit_last_day or date.max)
+        officers.append(
+            Officer(
+                person=row.person,
+                kind=row.kind,
+                body=row.name,
+                title=row.title,
+                rank=row.rank,
+                since=row.first_day,
+                ended=last if last < day else None,
+            )
+        )
+    return tuple(officers)
 
 
 def is_complete(connection: Connection, roster: Roster, term: str, listed: int) -> bool:

@@ -3,10 +3,13 @@
 import re
 from collections.abc import Collection, Iterable, Mapping
 from datetime import date
+from functools import cached_property
 
 from msgspec import Struct
 from msgspec.structs import replace
 
+from hub.meeting.sitting.terms import parse_term as parse_term
+from hub.meeting.state.question_state import OfficeHolder
 from office.kit.tables.words import normalize_text, parse_numeral
 
 DETAILS = ("title", "constituency", "secretary", "born")
@@ -81,16 +84,36 @@ class Delegate(Struct, frozen=True, kw_only=True):
         return "secretary" if self.secretary else "delegate"
 
 
+class Officer(Struct, frozen=True, kw_only=True, dict=True):
+    """A post in the People's Committee or one of its departments, with who holds or held it."""
+
+    person: str
+    kind: str
+    body: str
+    title: str
+    rank: str
+    since: date
+    ended: date | None = None  # its last day, once that has passed
+
+    @cached_property
+    def wording(self) -> str:
+        """The title with the body: `Chủ tịch UBND xã Tân Phú`."""
+        holder = OfficeHolder(person=self.person, office=self.title, body=self.body)
+        return holder.in_one or f"{self.title} {self.body}"
+
+
 class Roster(Struct, frozen=True):
     """The delegates in office on a day, in the order in which they were entered.
 
-    Those who are `suspended` are among them.
+    Those who are `suspended` are among them. `names` are by person, delegate or not.
     """
 
     term: Term
     day: date
     delegates: tuple[Delegate, ...]
     suspended: frozenset[str] = frozenset()
+    officers: tuple[Officer, ...] = ()
+    names: Mapping[str, str] = {}
 
     @property
     def chair(self) -> Delegate | None:
@@ -179,13 +202,6 @@ def find_group(name: str, known: Iterable[str], *, redrawn: bool = False) -> str
         if number and number == its_number and not (redrawn and place and its_place)
     )
     return name if name in parsed else next(exact, None) or next(numbered, name)
-
-
-def parse_term(label: str) -> tuple[str, str]:
-    """Split `Khóa XI, nhiệm kỳ 2026 – 2031` into `XI` and `2026-2031`."""
-    years = re.findall(r"\b(?:19|20)[0-9]{2}\b", label)
-    name = re.search(r"\b([IVXL]+|[0-9]{1,2})\b", label.upper())
-    return name[0] if name else "", "-".join(years[:2])
 
 
 def is_same_term(label: str, other: str) -> bool:

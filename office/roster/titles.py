@@ -5,9 +5,11 @@ from collections.abc import Collection, Iterator, Mapping
 
 from msgspec.structs import replace
 
+from hub.meeting.personnel.offices import Office, office_of
 from office.kit.tables.words import normalize_text
 from office.roster import rules
-from office.roster.rules import Delegate, Position
+from office.roster.officers import is_outdated, is_same_post
+from office.roster.rules import Delegate, Officer, Position
 
 COMMITTEES = {
     "Ban Pháp chế": "pc",
@@ -23,14 +25,60 @@ _POST = re.compile(
     r"(?:^| )(?P<post>pho truong|truong|pho|uy vien|uv|thanh vien)"
     r"(?: ban)?(?: chuyen trach| kiem nhiem)? (?P<body>ban .*)"
 )
+_BETWEEN = re.compile(r"(\s*[,;]\s*| kiêm (?!nhiệm)| [-–] (?=Chủ|Phó|Quyền|Giám|Trưởng))")
+_LEADER = re.compile(r"(chu tich|\bp?ct)( thuong truc| tt)?( hdnd|$)|chu toa")
 _HEADS = {"truong": "Trưởng ban", "pho truong": "Phó Trưởng ban", "pho": "Phó Trưởng ban"}
 
 
-def shown_title(delegate: Delegate) -> str:
-    """A chair or vice-chair who was entered as a plain delegate is shown with the post."""
-    if normalize_text(delegate.title) in ("", "dai bieu"):
-        return rules.LEADER_TITLES.get(delegate.role, delegate.title)
-    return delegate.title
+def shown_title(delegate: Delegate, officers: Collection[Officer] = ()) -> str:
+    """Return a title with the leading posts that the typed one lacks, and without lost ones."""
+    title = with_offices(delegate.title, delegate.person, officers)
+    leader = rules.LEADER_TITLES.get(delegate.role)
+    if leader and not any(map(_LEADER.search, clauses_of(title))):
+        return _prefixed([leader], title)
+    return title
+
+
+def with_offices(title: str, person: str, officers: Collection[Officer]) -> str:
+    """Correct what a title says of posts in the People's Committee and its departments."""
+    if not officers:
+        return title
+    parts = _BETWEEN.split(title)
+    clauses = zip((", ", *parts[1::2]), parts[::2], strict=True)
+    kept = [it for it in clauses if not is_outdated(it[1], person, officers)]
+    own = (it for it in officers if it.person == person and not it.ended)
+    lacking = [
+        officer.wording
+        for officer in own
+        if _is_shown(officer) and not any(_states(part, officer) for _, part in kept)
+    ]
+    return _prefixed(lacking, "".join([piece for clause in kept for piece in clause][1:]))
+
+
+def split_title(title: str) -> list[str]:
+    """Return the posts in a title, as they are written."""
+    return _BETWEEN.split(title)[::2]
+
+
+def _is_shown(officer: Officer) -> bool:
+    """Say whether a post is elected or leads a department. The others are their staff's."""
+    if officer.kind == "department":
+        return officer.rank == "head"
+    return office_of(officer.wording) is not Office.OTHER
+
+
+def _states(clause: str, officer: Officer) -> bool:
+    """Say whether a clause names a post, perhaps with a shortened name of its department."""
+    words = f"{normalize_text(clause)} "
+    shortened = officer.kind == "department" and words.startswith(
+        f"{normalize_text(officer.title)} "
+    )
+    return shortened or is_same_post(clause, officer.wording)
+
+
+def _prefixed(posts: list[str], title: str) -> str:
+    plain = posts and normalize_text(title) == "dai bieu"
+    return ", ".join(filter(None, (*dict.fromkeys(posts), "" if plain else title)))
 
 
 def current_title(delegate: Delegate, ended: Collection[Position]) -> str:
@@ -40,7 +88,7 @@ def current_title(delegate: Delegate, ended: Collection[Position]) -> str:
     bodies = {post.body: post.kind for post in (*ended, *delegate.positions)}
     held = {_key(post.kind, _wording(post)): post for post in delegate.positions}
     gone = {_key(post.kind, _wording(post)) for post in ended} - held.keys()
-    parts = re.split(r"(\s*[,;]\s*| kiêm (?!nhiệm))", delegate.title)
+    parts = _BETWEEN.split(delegate.title)
     named = [_named(replace(delegate, title=part), bodies) for part in parts[::2]]
     if gone.isdisjoint(named):
         return delegate.title

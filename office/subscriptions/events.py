@@ -208,8 +208,8 @@ class PublicEvents:
         for question in session.questions:
             subjects = (Subject(Kind.DELEGATE, question.delegate),)
             key = "subscriptions.answered" if question.received else "subscriptions.asked"
-            summary = joined(self._t(key, name=question.asker), session.name, session.mark)
-            title = question.subject or session.name
+            summary = joined(self._t(key, name=question.asker), session.cited_name, session.mark)
+            title = question.subject or session.cited_name
             yield Event(_key(question.path, key), question.path, title, summary, subjects, title)
         spoke = Counter(speech.delegate for speech in session.speeches)
         voted = Counter(
@@ -224,4 +224,6 @@ class PublicEvents:
                 if count := counts[who.key]:
                     title = self._t(key, name=who.name, count=count)
                     name = _key(session.path, who.key, key, count)
-                    yield Event(name, who.path, title, joined(session.name, session.mark), subjects)
+                    yield Event(
+                        name, who.path, title, joined(session.cited_name, session.mark), subjects
+                    )

@@ -75,7 +75,7 @@ def _questioning_pages(request: PageRequest) -> dict[str, str]:
     schedule = request.site.sessions.schedule()
     last = schedule.last_opened(schedule.plenary)
     names = {
-        f"/office/sessions/{number}/questioning": schedule.outlines[number].session.name
+        f"/office/sessions/{number}/questioning": schedule.names[number]
         for number in schedule.latest_first
         if number == last or schedule.timing[number] is not Timing.CLOSED
     }

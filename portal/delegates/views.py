@@ -2,13 +2,12 @@
 
 from __future__ import annotations
 
-from collections import Counter
 from typing import TYPE_CHECKING
 
 from office.delegate_messages.queries import takes_messages
 from office.kit.shortcuts import truthy_or_404
 from office.publishing.promises.public import promises
-from office.publishing.sessions.public import current_term
+from office.publishing.sessions.public import by_term, current_term, record_of, terms_of
 from portal.council.paging import Paged
 from portal.delegates.meetings import as_file, attended_by, upcoming_meetings
 from portal.sessions.context import published_delegates, published_sessions, show_worded
@@ -30,23 +29,27 @@ def every(request: PortalRequest) -> Response:
     meetings = [meeting for meeting in upcoming_meetings(request) if not meeting.cancelled]
     delegate_search = search_delegates(request, serving)
     near = {person.group for people in delegate_search.found.values() for person in people}
-    counted_at = next((session.published for session in sessions if session.delegates), None)
+    record = record_of(by_term(sessions), _term(request))
+    counted_at = next((it.published for it in record.sessions if it.delegates), None)
     return show_worded(
         request,
         "delegates/list.html",
-        latest={"term": _term(request), "published": counted_at},
+        latest={"term": record.term, "published": counted_at},
         total=len(serving),
         groups=dict(sorted(groups.items(), key=lambda entry: entry[0] not in near)),
         sought=delegate_search,
-        spoke=Counter(speech.delegate for session in sessions for speech in session.speeches),
+        record=record,
         meetings=meetings,
         attended_by=attended_by,
     )
 
 
 def one(request: PortalRequest) -> Response:
-    sessions = published_sessions(request)
-    who = _get_delegate(request)
+    who, every_term = _get_delegate(request), by_term(published_sessions(request))
+    terms = terms_of(every_term, record_of(every_term, _term(request)), who)
+    chosen = request.query.get("term")
+    record = truthy_or_404(next((it for it in terms if not chosen or it.term == chosen), None))
+    sessions = record.sessions
     rolls = [session for session in sessions if who.key in session.delegate_by_key]
     votes = [
         vote
@@ -73,7 +76,8 @@ def one(request: PortalRequest) -> Response:
         "delegates/delegate.html",
         who=who,
         rolls=rolls,
-        latest={"term": _term(request) if who.in_office else rolls[0].term},
+        terms=terms,
+        record=record,
         votes=Paged(request, votes),
         speeches=Paged(request, said),
         minutes=round(sum(speech.seconds for _, speech in said) / 60),

@@ -35,7 +35,7 @@ def _calendar(public: PublicData, title: str, events: Iterable[Appointment]) -> 
 
 def _sittings(public: PublicData, session: Session) -> Iterator[Appointment]:
     """Until a sitting has a time, the session stands in the calendar as a whole."""
-    whole = _event(public, session, session.name, session.starts, session.ends)
+    whole = _event(public, session, session.cited_name, session.starts, session.ends)
     timed = [entry for entry in session.sittings if entry.starts or entry.opened_at]
     if session.starts and not timed:
         yield whole
@@ -44,7 +44,7 @@ def _sittings(public: PublicData, session: Session) -> Iterator[Appointment]:
         yield replace(
             whole,
             uid=public.url(f"{session.path}#sitting-{sitting.id}"),
-            summary=" · ".join(filter(None, (title, session.name, session.mark))),
+            summary=" · ".join(filter(None, (title, session.cited_name, session.mark))),
             starts=sitting.starts or _iso(sitting.opened_at),
             ends=_end_of(sitting),
         )

@@ -29,11 +29,14 @@ def sessions(public: PublicData) -> Iterator[News]:
         assert session.published
         day = session.starts and format_value(date.fromisoformat(session.starts[:10]))
         yield News(
-            session.path, session.name, joined(session.mark, day, session.venue), session.published
+            session.path,
+            session.cited_name,
+            joined(session.mark, day, session.venue),
+            session.published,
         )
         for vote in session.votes:
             form = notice(public.visit.language) if vote.box_code else ""
-            summary = joined(session.mark, _result(public, vote), session.name, form)
+            summary = joined(session.mark, _result(public, vote), session.cited_name, form)
             yield News(vote.path, vote.title, summary, vote.at)
 
 

@@ -59,14 +59,14 @@ _POPOLO = _object("popolo.json", "Popolo", popolo.popolo)
 DATASETS = {
     "sessions": [
         *_both("sessions", records.sessions, records.SESSION),
-        _csv("agenda", records.agenda, records.ITEM, "agenda"),
+        _csv("agenda", records.agenda, records.ITEM, "agenda", "term"),
         Download("/feeds/sittings.ics", "iCalendar"),
     ],
     "votes": [
         _json("votes", popolo.vote_events),
         _csv("votes", records.votes, records.VOTE, added=records.VOTE_ADDED),
         _csv("ballots", records.ballots, records.BALLOT, "ballots", records.BALLOT_ADDED),
-        _csv("candidates", records.candidates, records.CANDIDATE, "candidates"),
+        _csv("candidates", records.candidates, records.CANDIDATE, "candidates", "term"),
         _POPOLO,
     ],
     "resolutions": [
@@ -81,11 +81,15 @@ DATASETS = {
         _object("feedback.geojson", "GeoJSON", outcomes.feedback_map),
     ],
     "speeches": [
-        *_both("speeches", records.speeches, records.SPEECH),
+        *_both("speeches", records.speeches, records.SPEECH, "term"),
         _zip("debates", "Akoma Ntoso", texts.debates),
         _zip("captions", "WebVTT", texts.all_captions),
     ],
-    "delegates": [*_both("delegates", records.delegates, records.DELEGATE), _POPOLO],
+    "delegates": [
+        *_both("delegates", records.delegates, records.DELEGATE, records.DELEGATE_ADDED),
+        _csv("activity", records.activity, records.ACTIVITY, "activity"),
+        _POPOLO,
+    ],
     "meetings": [
         *_both("meetings", records.meetings, records.MEETING),
         Download("/feeds/meetings.ics", "iCalendar"),

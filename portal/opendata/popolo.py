@@ -75,6 +75,7 @@ def vote_event(public: PublicData, session: Session, vote: Vote) -> Record:
         "motion_id": motion["id"],
         "motion": {"id": motion["id"], "text": vote.title},
         "classification": vote.form,
+        "term": session.term,
         "end_date": vote.at,
         "counts": counts,
         "votes": [
@@ -113,6 +114,7 @@ def _event(public: PublicData, session: Session) -> Record:
     return {
         "id": f"session-{session.id}",
         "name": session.name,
+        "term": session.term,
         "description": session.mark or None,
         "classification": "meeting" if session.body else "legislative session",
         "organization_id": _organization_id(session.body),

@@ -19,7 +19,17 @@ from office.publishing.meetings.public import Meeting, meetings
 from office.publishing.petitions.public import Petition, petitions
 from office.publishing.promises.public import Promise, promises
 from office.publishing.resolutions.public import Resolution, resolutions
-from office.publishing.sessions.public import Delegate, Session, Vote, current_delegates, sessions
+from office.publishing.sessions.public import (
+    Delegate,
+    Session,
+    TermRecord,
+    Vote,
+    by_term,
+    current_delegates,
+    current_term,
+    record_of,
+    sessions,
+)
 from portal.opendata.formats import Record, pick_fields
 
 if TYPE_CHECKING:
@@ -68,6 +78,14 @@ class PublicData:
     @cached_property
     def delegates(self) -> list[Delegate]:
         return current_delegates(self.connection, self.now)
+
+    @cached_property
+    def terms(self) -> list[TermRecord]:
+        return by_term(self.sessions)
+
+    @cached_property
+    def current_term(self) -> TermRecord:
+        return record_of(self.terms, current_term(self.connection, self.now))
 
     @cached_property
     def resolutions(self) -> list[Resolution]:

@@ -6,13 +6,13 @@ from typing import TYPE_CHECKING
 
 from hub.meeting.kinds import Unreached
 from hub.verifiable.record import NOTICE
-from office.publishing.sessions.public import CHOICES
+from office.publishing.sessions.public import CHOICES, terms_of
 from portal.opendata.formats import Record, pick_fields
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
 
-    from office.publishing.sessions.public import Session, Vote
+    from office.publishing.sessions.public import Session, TermRecord, Vote
     from portal.opendata.published import PublicData
 
 SESSION = "id name council term number kind venue starts ends stage mark version published"
@@ -29,8 +29,10 @@ _VOTE = "session id item title form at rule rule_id total present needed passed 
 _COUNTS = (*CHOICES, "invalid")
 VOTE = " ".join((_VOTE, *_COUNTS))
 BOX = "unissued box_code notice"
-VOTE_ADDED = " ".join((BOX, *Unreached))
-BALLOT_ADDED = "unreached"
+VOTE_ADDED = " ".join((BOX, *Unreached, "term"))
+BALLOT_ADDED = "unreached term"
+DELEGATE_ADDED = "term term_attended term_sittings"
+ACTIVITY = "delegate name term attended sittings speeches votes"
 
 
 def session(public: PublicData, one: Session) -> Record:
@@ -47,15 +49,44 @@ def sessions(public: PublicData) -> list[Record]:
 
 
 def agenda(public: PublicData) -> list[Record]:
-    return [public.record(item, ITEM) for entry in public.sessions for item in entry.agenda]
+    return [
+        public.record(item, ITEM) | {"term": entry.term}
+        for entry in public.sessions
+        for item in entry.agenda
+    ]
 
 
 def speeches(public: PublicData) -> list[Record]:
-    return [public.record(speech, SPEECH) for entry in public.sessions for speech in entry.speeches]
+    return [
+        public.record(speech, SPEECH) | {"term": entry.term}
+        for entry in public.sessions
+        for speech in entry.speeches
+    ]
 
 
-def delegates(public: PublicData) -> list[Record]:
-    return [public.record(delegate, DELEGATE) for delegate in public.delegates]
+def delegates(public: PublicData) -> Iterator[Record]:
+    """Yield each delegate. `attended` and `sittings` count all terms, the others the last."""
+    for who in public.delegates:
+        last, *_ = terms_of(public.terms, public.current_term, who)
+        figures = {"term_attended": last.attended[who.key], "term_sittings": last.sittings[who.key]}
+        yield public.record(who, DELEGATE) | {"term": last.term} | figures
+
+
+def activity(public: PublicData) -> Iterator[Record]:
+    """Yield one record for each term of each delegate."""
+    for who in public.delegates:
+        for record in terms_of(public.terms, public.current_term, who):
+            own = {"delegate": who.key, "term": record.term}
+            yield public.record(who, "name") | own | _figures(record, who.key)
+
+
+def _figures(record: TermRecord, key: str) -> Record:
+    return {
+        "attended": record.attended[key],
+        "sittings": record.sittings[key],
+        "speeches": record.speeches[key],
+        "votes": record.votes[key],
+    }
 
 
 def meetings(public: PublicData) -> list[Record]:
@@ -63,11 +94,11 @@ def meetings(public: PublicData) -> list[Record]:
 
 
 def votes(public: PublicData) -> Iterator[Record]:
-    for _, vote in public.votes:
+    for one, vote in public.votes:
         counts = {count: vote.counts.get(count, 0) if vote.counts else None for count in _COUNTS}
         unreached = {why.value: vote.unreached.get(why, 0) for why in Unreached}
         box = dict.fromkeys(BOX.split()) | box_of(vote)
-        yield public.record(vote, _VOTE) | counts | box | unreached
+        yield public.record(vote, _VOTE) | counts | box | unreached | {"term": one.term}
 
 
 def box_of(vote: Vote) -> Record:
@@ -76,9 +107,9 @@ def box_of(vote: Vote) -> Record:
 
 
 def candidates(public: PublicData) -> Iterator[Record]:
-    for _, vote in public.votes:
+    for one, vote in public.votes:
         for candidate in vote.candidates:
-            who = _of_vote(public, vote) | pick_fields(candidate, "name posts outcome")
+            who = _of_vote(public, one, vote) | pick_fields(candidate, "name posts outcome")
             yield from (
                 who | {"mark": mark, "count": count} for mark, count in candidate.counts.items()
             )
@@ -86,7 +117,7 @@ def candidates(public: PublicData) -> Iterator[Record]:
 
 def ballots_of(public: PublicData, one: Session, vote: Vote) -> Iterator[Record]:
     """Yield nothing unless the names are public."""
-    shared = _of_vote(public, vote)
+    shared = _of_vote(public, one, vote)
     for key, choice in (vote.names or {}).items():
         who = pick_fields(one.delegate_by_key[key], "name group")
         own = {"delegate": key, "choice": choice, "unreached": vote.unreached_names.get(key)}
@@ -98,5 +129,10 @@ def ballots(public: PublicData) -> Iterator[Record]:
         yield from ballots_of(public, one, vote)
 
 
-def _of_vote(public: PublicData, vote: Vote) -> Record:
-    return {"session": vote.session, "vote": vote.id, "url": public.url(vote.path)}
+def _of_vote(public: PublicData, one: Session, vote: Vote) -> Record:
+    return {
+        "session": vote.session,
+        "term": one.term,
+        "vote": vote.id,
+        "url": public.url(vote.path),
+    }

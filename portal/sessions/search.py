@@ -30,7 +30,7 @@ def entries(visit: PortalRequest) -> Iterator[Entry]:
 
 
 def _prepared(session: Session) -> Iterator[Entry]:
-    name, day = session.name, day_of(session.starts)
+    name, day = session.cited_name, day_of(session.starts)
     notice = session.notice.number if session.notice else ""
     text = joined(notice, *(sitting.title for sitting in session.sittings))
     yield Entry("session", name, session.path, session.venue, text, day)
@@ -48,17 +48,17 @@ def _prepared(session: Session) -> Iterator[Entry]:
 def _session_entries(session: Session) -> Iterator[Entry]:
     for vote in session.votes:
         names = ", ".join(candidate.name for candidate in vote.candidates)
-        yield Entry("vote", vote.title, vote.path, session.name, names, vote.at.date())
+        yield Entry("vote", vote.title, vote.path, session.cited_name, names, vote.at.date())
     for speech in session.speeches:
         item = session.item_by_id.get(speech.item)
-        about = joined(item.title if item else "", session.name)
+        about = joined(item.title if item else "", session.cited_name)
         yield Entry("speech", speech.speaker, speech.path, about, speech.text, speech.at.date())
     for topic in session.topics:
-        about, path = joined(*topic.respondents, session.name), f"{session.path}/questioning"
+        about, path = joined(*topic.respondents, session.cited_name), f"{session.path}/questioning"
         yield Entry("question", topic.title, path, about, day=day_of(session.starts))
     for question in session.questions:
         about, day = (
-            joined(question.asker, respondent(question), session.name),
+            joined(question.asker, respondent(question), session.cited_name),
             day_of(session.starts),
         )
         text = joined(*(one.text for one in session.promises if one.question == question.id))

@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING, ClassVar
 
 from hub.meeting.base import Command, CommandContext, Event, Stamp, UserError
 from hub.meeting.conditions import refuse_closed_session, refuse_outside_hall, require_text
+from hub.meeting.people import Role
 from hub.meeting.questioning.question_stages import with_questioning
 from hub.meeting.speaking.speakers import ENTRY
 from hub.meeting.state.question_state import GroupStage, OfficeHolder
@@ -55,7 +56,7 @@ class OfficeHolderListed(Event, frozen=True):
 class UnlistOfficeHolder(Command, frozen=True):
     """Take somebody off the list again, whom no question and no group names."""
 
-    allowed: ClassVar = ENTRY
+    allowed: ClassVar = ENTRY | {Role.HUB}  # the hub, when a post has passed to somebody else
     person: str
 
     def decide(self, meeting: Meeting, context: CommandContext) -> list[Event]:

@@ -3,6 +3,7 @@
 from collections.abc import Iterable, Iterator, Mapping
 from datetime import datetime, timedelta
 from enum import IntEnum, auto
+from functools import cached_property
 
 from hub.meeting.base import SECOND
 from hub.meeting.kinds import Stage
@@ -11,6 +12,7 @@ from hub.meeting.sitting.bodies import council_sessions
 from hub.meeting.sitting.membership import STAFF
 from hub.meeting.sitting.outline import Outline
 from hub.meeting.sitting.session_changes import DAY
+from hub.meeting.sitting.terms import distinct_names
 from hub.meeting.state.host_state import account_roles_in
 
 RECENT_SECONDS = 3 * 24 * 3600  # after this, somebody has forgotten to close a session
@@ -64,6 +66,11 @@ class Schedule:
         self._now = now
         in_force = self.plenary & {*ahead, self.council}
         self._lists = [self.outlines[number].roles for number in self.order if number in in_force]
+
+    @cached_property
+    def names(self) -> dict[int, str]:
+        """The sessions' names, for wherever several terms can stand together."""
+        return distinct_names(self.outlines)
 
     def council_roles(self, person: str) -> frozenset[Role]:
         """Return the roles that count outside any one session.

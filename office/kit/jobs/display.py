@@ -81,11 +81,12 @@ def _is_gone(request: PageRequest, values: Mapping[str, Any]) -> bool:
 
 
 def recent_jobs(
-    connection: Connection, request: PageRequest, kinds: Iterable[JobKind]
+    connection: Connection, request: PageRequest, kinds: Iterable[JobKind], *, session: int = 0
 ) -> list[JobSummary]:
-    """Return the user's active and recently finished jobs of these kinds."""
+    """Return the user's active and recently finished jobs of these kinds, or one session's."""
     chosen = {"owner": request.session.person, "kinds": [kind.name for kind in kinds]}
-    rows = connection.execute(_RECENT, chosen | {"since": request.now - 5 * MINUTE})
+    query = _RECENT.where(jobs.c.args["session"].as_integer() == session) if session else _RECENT
+    rows = connection.execute(query, chosen | {"since": request.now - 5 * MINUTE})
     return [describe(request, job) for job in rows]
 
 

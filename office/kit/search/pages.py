@@ -6,6 +6,7 @@ from heapq import nlargest
 from itertools import pairwise
 
 from hub.catalogue import text
+from hub.meeting.sitting.terms import distinct_names
 from hub.web.requests import PageRequest
 from office.kit.navigation import active_entries, allowed_entries
 from office.kit.search.rules import Query, cached_terms, parse
@@ -85,5 +86,4 @@ def _named_words(query: Query, name: str) -> int:
 def _session_name(request: PageRequest, path: str) -> str:
     rule = request.site.pages.rule_for(path)
     number = rule.session_in(path) if rule else None
-    outline = request.site.sessions.outlines().get(number) if number else None
-    return outline.session.name if outline else ""
+    return distinct_names(request.site.sessions.outlines()).get(number, "") if number else ""

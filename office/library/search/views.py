@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 from msgspec.structs import replace
 
 from hub.meeting.base import UserError
+from hub.meeting.sitting.terms import distinct_names
 from hub.web.users import known_outlines
 from office.documents.access import findable, readable, reader_of
 from office.documents.fulltext.results import filter_choices, filters_of, hit_of, wider_search
@@ -113,7 +114,7 @@ def _result(
         return Result("library.act", match.hit(request.user.language))
     hit = hit_of(request.user.language, question.text, match)
     if match.session in outlines:
-        hit = replace(hit, origin=joined(hit.origin, outlines[match.session].session.name))
+        hit = replace(hit, origin=joined(hit.origin, distinct_names(outlines)[match.session]))
     return Result(f"documents.kind_{match.kind}", hit)
 
 

@@ -165,7 +165,7 @@ def _resolutions(connection: Connection, request: PageRequest) -> dict[str, list
         if number not in schedule.plenary:
             continue
         if rows := connection.execute(adopted.where(resolutions.c.session == number)).all():
-            name = schedule.outlines[number].session.name
+            name = schedule.names[number]
             heading = text(request.user.language, "briefing.resolutions", session=name)
             return {heading: [Item(row.notation or unnumbered, row.title) for row in rows]}
     return {}

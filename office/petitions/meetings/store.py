@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from datetime import timedelta
+from functools import partial
 from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import select
@@ -173,11 +174,16 @@ def usual_round(connection: Connection, request: PageRequest) -> str:
         return result
     if for_delegation():
         return ""
-    name, language = (
-        request.site.council_session().session.name,
-        request.site.auth.settings.language,
+    schedule, name = request.site.sessions.schedule(), request.site.council_session().session.name
+    before = partial(text, request.site.auth.settings.language, "meetings.round_before")
+    cited = schedule.names.get(schedule.council or 0, name)
+    # A round that this session got before the council had a second term keeps its name.
+    used = (
+        select(table.c.id).filter_by(round=before(session=name), session=schedule.council).limit(1)
+        for table in (meetings, petitions)
     )
-    return name and text(language, "meetings.round_before", session=name)
+    keeps_name = cited == name or any(map(connection.scalar, used))
+    return name and before(session=name if keeps_name else cited)
 
 
 def session_of(connection: Connection, request: PageRequest, round: str) -> int | None:

@@ -10,12 +10,14 @@ from msgspec.structs import replace
 from sqlalchemy import select
 
 from hub.catalogue import text
+from hub.meeting.sitting.terms import name_with_term
 from office.deadlines.calculator import Deadlines
 from office.deadlines.rules import rule_on
-from office.kit.council.workspace import current_workspace
+from office.kit.council.workspace import current_workspace, for_delegation
 from office.kit.formats import parse_id
 from office.kit.rights import actor_of, may
 from office.kit.tables.cells import format_value
+from office.kit.tables.words import normalize_text
 from office.official.document import Annex, Signer, Table
 from office.outgoing.issuers import get_issuer
 from office.outgoing.operations import active_edition
@@ -31,6 +33,7 @@ from office.petitions.sending.choices import get_choice, waiting_petitions
 from office.petitions.sending.letter import outdated_petitions, warnings_about
 from office.petitions.sending.texts import WORDING, addressee_of
 from office.petitions.tables import petitions
+from office.roster.queries import list_terms
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
@@ -117,12 +120,27 @@ def word_letter(
     )
 
 
+def _rounds(connection: Connection, rows: Sequence[RowMapping], today: date) -> list[str]:
+    """Return the petitions' rounds. If one is of an earlier term, sessions get their terms."""
+    terms = [] if for_delegation() else list_terms(connection)
+
+    def term_of(day: date) -> str:
+        return next((term.label for term in terms if term.first_day <= day), "")
+
+    rounds = [(row["round"], term_of(row["received"])) for row in rows if row["round"]]
+    is_mixed = any(term not in ("", term_of(today)) for _, term in rounds)
+    return [
+        name_with_term(name, term) if is_mixed and "ky hop" in normalize_text(name) else name
+        for name, term in rounds
+    ]
+
+
 def _values(
     connection: Connection, choice: Choice, rows: Sequence[RowMapping], council: str, today: date
 ) -> dict[str, str]:
     code = deadline_code(Level.CENTRAL if choice.central else Level.PROVINCE)
     rule = rule_on(Deadlines(connection).rules, code, today)
-    rounds = dict.fromkeys(it[:1].lower() + it[1:] for row in rows if (it := row["round"]))
+    rounds = dict.fromkeys(it[:1].lower() + it[1:] for it in _rounds(connection, rows, today))
     issuer = get_issuer(connection, own_issuer(), council)
     return {
         "body": choice.body,

@@ -48,7 +48,7 @@ def by_roster(
         delegate = Delegate(
             key=delegate_key(member.person),
             name=member.name,
-            title=shown_title(member),
+            title=shown_title(member, roster.officers),
             group=member.group,
             constituency=(member.constituency,) if member.constituency else (),
         )

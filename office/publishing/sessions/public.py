@@ -32,6 +32,7 @@ from office.publishing.sessions.shapes import (
     Topic,
     Vote,
 )
+from office.publishing.sessions.terms import TermRecord, by_term, record_of, terms_of
 from office.publishing.tables import annulled_votes
 from office.roster.rules import Roster, is_same_term
 
@@ -43,10 +44,34 @@ if TYPE_CHECKING:
 
 __all__ = [
     "ANNULLED_PAPERS",
-    "CHOICES", "SESSIONS", "Candidate", "Delegate", "Document", "Item", "Notice", "Promise",
-    "Question", "Session", "Sitting", "Speech", "Topic", "Vote", "annulled_results",
-    "current_delegates", "current_term", "delegate_key", "delegates", "find_pages", "session",
-    "sessions", "versions", "was_annulled",
+    "CHOICES",
+    "SESSIONS",
+    "Candidate",
+    "Delegate",
+    "Document",
+    "Item",
+    "Notice",
+    "Promise",
+    "Question",
+    "Session",
+    "Sitting",
+    "Speech",
+    "TermRecord",
+    "Topic",
+    "Vote",
+    "annulled_results",
+    "by_term",
+    "current_delegates",
+    "current_term",
+    "delegate_key",
+    "delegates",
+    "find_pages",
+    "record_of",
+    "session",
+    "sessions",
+    "terms_of",
+    "versions",
+    "was_annulled",
 ]  # fmt: skip
 
 SESSIONS = "sessions"

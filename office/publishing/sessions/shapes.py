@@ -10,6 +10,7 @@ from functools import cached_property
 from msgspec import Struct
 
 from hub.meeting.kinds import Form, ItemKind, ItemStage, RequestKind, Stage
+from hub.meeting.sitting.terms import name_with_term
 
 CHOICES = ("for", "against", "abstain", "not_voted", "absent")  # in the legal order
 
@@ -276,6 +277,11 @@ class Session(Struct, frozen=True, kw_only=True, dict=True):
     @property
     def path(self) -> str:
         return f"/sessions/{self.id}"
+
+    @property
+    def cited_name(self) -> str:
+        """The name with the term, for wherever it is read away from the session's own pages."""
+        return self.name if self.body else name_with_term(self.name, self.term)
 
     @cached_property
     def item_by_id(self) -> dict[str, Item]:

@@ -11,6 +11,7 @@ from db.engine import write
 from hub.catalogue import text
 from hub.meeting.base import UserError
 from hub.meeting.kinds import ItemStage
+from hub.meeting.sitting.terms import distinct_names
 from hub.meeting.votes.effective_results import results_of
 from hub.web.users import known_outlines
 from office.convening.queries import agenda_of
@@ -233,10 +234,11 @@ def _offers(request: PageRequest) -> Iterator[Offer]:
     with request.site.office.connect() as connection:
         late = behind(connection, request.now)
         prepared = set(connection.scalars(select(choices.c.session)))
+    names = distinct_names(outlines)
     for number in sorted(accessible_sessions(request, outlines), reverse=True):
         if outlines[number].host and number not in prepared:
             continue  # a body starts from its meeting's page
-        yield _offer(number, outlines[number].session.name, is_behind=number in late)
+        yield _offer(number, names[number], is_behind=number in late)
 
 
 KIND = Kind(SESSIONS, "publishing.sessions", _offers)

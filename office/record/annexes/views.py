@@ -78,7 +78,7 @@ def _of_extracts(request: PageRequest, context: SessionContext, account: Account
         dossiers = {(item, vote): item_path(context.number, item) for item, vote in there}
         papers, jobs = (
             papers_of(connection, account, source),
-            recent_jobs(connection, request, [SUBMIT]),
+            recent_jobs(connection, request, [SUBMIT], session=context.number),
         )
     sent = {decision for decision, paper in papers.items() if paper.state in STANDING}
     wanted = account.decisions if source.paper and context.roles & RECORD_KEEPERS else ()

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 from msgspec.structs import replace
 
 from hub.meeting.people import Role
+from hub.meeting.personnel.offices import Office, office_of, offices_in
 from office.official.document import Style
 from office.record.drafting import boxes, floor, sittings, votes
 from office.record.drafting.lines import DraftLine, Wording, as_clause, join_clauses
@@ -85,8 +86,15 @@ def _presidium(account: Account) -> list[PersonRecord]:
 
 
 def _with_post(account: Account, wording: Wording, person: PersonRecord, block: str) -> str:
-    """Leave out the part of a title that the line says anyway: "Thư ký kỳ họp"."""
-    posts = (post.strip() for post in person.title.split(","))
+    """Name a person with their title and the posts to which this session elected them.
+
+    The part that the line says anyway is left out: "Thư ký kỳ họp".
+    """
+    stated = set(offices_in(person.title)) - {Office.OTHER}
+    elected = [post for post in account.elected.get(person.id, ()) if office_of(post) not in stated]
+    posts = [*elected, *(post.strip() for post in person.title.split(","))]
+    if Office.CHAIR in map(office_of, elected):  # who was perhaps a vice-chair until then
+        posts = [post for post in posts if office_of(post) is not Office.VICE_CHAIR]
     name, line = account.polite_name(person.id, wording.language), wording.block(block)
     return ", ".join((name, *(post for post in posts if post not in line)))
 

@@ -72,8 +72,9 @@ def _step(request: PageRequest, course: Course, due: date) -> str:
 
 
 def _todo(request: PageRequest, number: int, outline: Outline, step: str, due: date | None) -> Todo:
+    name = request.site.sessions.schedule().names.get(number, outline.session.name)
     return Todo(
-        title=text(request.user.language, f"minutes.todo_{step}", session=outline.session.name),
+        title=text(request.user.language, f"minutes.todo_{step}", session=name),
         path=OPEN.format(session=number),
         act=text(request.user.language, "minutes.open"),
         due=due if due and due.year > date.min.year else None,

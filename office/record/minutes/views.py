@@ -56,7 +56,8 @@ def index(request: PageRequest, refusal: UserError | None = None) -> Response:
         request, get_session(request).number
     )  # first, so that it is never ahead of the lines
     context = visit(request)
-    jobs = [] if context.closed else _jobs(request)  # before the papers, which they add
+    # Before the papers, which the jobs add.
+    jobs = [] if context.closed else _jobs(request, context.held.number)
     minutes, key = (
         read(request, context),
         request.form.get("line") or request.query.get("line", ""),
@@ -107,13 +108,13 @@ def _around(request: PageRequest, context: MinutesContext, minutes: Minutes) -> 
     }
 
 
-def _jobs(request: PageRequest) -> list[JobSummary]:
+def _jobs(request: PageRequest, session: int) -> list[JobSummary]:
     """Return the unfinished jobs of the submission that led to this page."""
     if "job" not in request.query:
         return []
     with request.site.office.connect() as connection:
-        own = recent_jobs(connection, request, [SUBMIT])[:1]
-        along = recent_jobs(connection, request, [SUBMIT_RESOLUTIONS])[:1]
+        own = recent_jobs(connection, request, [SUBMIT], session=session)[:1]
+        along = recent_jobs(connection, request, [SUBMIT_RESOLUTIONS], session=session)[:1]
     if not own or str(own[0].id) != request.query["job"]:
         return []
     return [job for job in (*own, *along) if job.state != "done"]

@@ -10,6 +10,7 @@ from sqlalchemy import select
 
 from hub.catalogue import text
 from hub.meeting.base import NotFound, UserError
+from hub.meeting.sitting.terms import distinct_names
 from hub.web.rendering import may_see
 from hub.web.users import known_outlines
 from office.kit.changes import change
@@ -57,7 +58,7 @@ def page(request: PageRequest) -> Response:
         "recordings/retention.html",
         days=days,
         meetings=[(number, list(own)) for number, own in by_meeting],
-        names={number: outline.session.name for number, outline in outlines.items()},
+        names=distinct_names(outlines),
         chosen=chosen,
         warning_days=retention.WARNING.days,
     )

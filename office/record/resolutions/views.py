@@ -49,7 +49,7 @@ LONGEST_MARKED = 3000  # letters; a longer paragraph is marked as a whole, which
 def every(request: PageRequest) -> Response:
     result = visit(request)
     with request.site.office.connect() as connection:
-        jobs = recent_jobs(connection, request, [SUBMIT])
+        jobs = recent_jobs(connection, request, [SUBMIT], session=result.held.number)
     values = {"found": result, "jobs": jobs, "here_path": list_path(result.held.number)}
     return render(request, "resolutions/list.html", 200, held=result.held, **values)
 

@@ -57,8 +57,11 @@ def parse_plan_form(form: Mapping[str, str], before: Meeting | None, language: s
     return for_later_session(with_people_of(plan, before)) if before else plan
 
 
-def with_people_of(plan: Plan, before: Meeting) -> Plan:
-    """Return a plan with the people, groups, rooms, seats and settings of an earlier session."""
+def with_people_of(plan: Plan, before: Meeting, *, by_roster: bool = False) -> Plan:
+    """Return a plan with the people, groups, rooms, seats and settings of an earlier session.
+
+    `by_roster` keeps the posts of respondents who have left, for the roster to fill.
+    """
     serving = {
         key: person
         for key, person in before.people.items()
@@ -80,7 +83,7 @@ def with_people_of(plan: Plan, before: Meeting) -> Plan:
         office_holders=tuple(
             holder
             for holder in before.questioning.office_holders.values()
-            if holder.person in serving
+            if by_roster or holder.person in serving
         ),
         presiding=_presiding(before, serving),
     )

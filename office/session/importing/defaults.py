@@ -50,7 +50,7 @@ def _from_sessions(
     by_roster: bool,
 ) -> Plan:
     if lender:
-        plan = _with_people(plan, lender)
+        plan = _with_people(plan, lender, by_roster=by_roster)
         if placed.lender != placed.target:
             plan = for_later_session(plan, by_roster=by_roster)
     if before is None or not placed.target:
@@ -92,9 +92,9 @@ def with_item_ids(plan: Plan, before: Meeting) -> Plan:
     return replace(plan, items=tuple(items), issue_groups=tuple(issues))
 
 
-def _with_people(plan: Plan, lender: Meeting) -> Plan:
+def _with_people(plan: Plan, lender: Meeting, *, by_roster: bool) -> Plan:
     """Guests of the file come in addition; being named as one takes no delegate's vote."""
-    lent = with_people_of(plan, lender)
+    lent = with_people_of(plan, lender, by_roster=by_roster)
     people = {person.id: person for person in (*lent.people, *plan.people)}
     people |= {person.id: person for person in lent.people if person.mandate}
     holders = {

@@ -130,7 +130,7 @@ def prepare_import(request: PageRequest, work: Work) -> PreparedImport:
         day = placed.roster_day or request.today
         with request.site.office.connect() as connection:
             existing_persons = known_people(connection, names, placed.plan, day, recent)
-            roster = roster_on(connection, day) if placed.from_roster else None
+            roster = roster_on(connection, day, names) if placed.from_roster else None
     work = find_doubts(work, existing_persons)
     try:
         match, error = match_people(placed.plan, existing_persons, work.who, work.doubts), None

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 from msgspec.structs import replace
 
 from db.journal import meeting_of
+from hub.auth import accounts
 from hub.auth.service import DAY
 from hub.catalogue import LANGUAGES, text
 from hub.meeting.base import UserError
@@ -184,12 +185,13 @@ def _from_roster(request: PageRequest, plan: Plan) -> Plan:
     """Take the delegates from the roster, and guests, rooms and seats from the last session."""
     day = session_day(plan.session, plan.sittings, request.today)
     with request.site.office.connect() as connection:
-        roster = roster_on(connection, day)
+        roster = roster_on(connection, day, accounts.names(request.site.auth))
     if roster is None:
         raise UserError("membership.nobody_then", day=f"{day:%d/%m/%Y}")
     before = council_session(request)
     if before:
-        plan = by_hand.for_later_session(by_hand.with_people_of(plan, before), by_roster=True)
+        plan = by_hand.with_people_of(plan, before, by_roster=True)
+        plan = by_hand.for_later_session(plan, by_roster=True)
     plan = with_roster(plan, roster)
     refuse_more_rights(plan, request.session.person, request.user.roles, before)
     return plan

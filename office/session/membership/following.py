@@ -1,28 +1,34 @@
 """Until it opens, a session of the council has the delegates that the roster has on its day."""
 
 import secrets
+from collections.abc import Iterable
 from datetime import date
 
 from msgspec import json
 from msgspec.structs import replace
 from sqlalchemy import Connection
 
-from db.summaries import read_outline_rows
+from db.journal import Row
+from db.summaries import read_outline_rows, read_respondent_rows
+from hub.auth import accounts
 from hub.clock import localtime
 from hub.meeting.base import HUB_ACTOR, CommandContext, UserError
 from hub.meeting.kinds import Convener
 from hub.meeting.people import Person
+from hub.meeting.questioning.office_holders import UnlistOfficeHolder
 from hub.meeting.sitting.bodies import names_a_body
 from hub.meeting.sitting.membership import without_mandate
 from hub.meeting.sitting.schedule import JOBS, Schedule, Timing
 from hub.meeting.sitting.session import Plan, ReplanMeeting
 from hub.meeting.sitting.suspensions import reinstate
 from hub.meeting.state.meeting import Meeting
-from hub.record.sketch import sketch_in
+from hub.meeting.state.question_state import GroupStage, OfficeHolder
+from hub.record.sketch import respondents_in, sketch_in
 from hub.web.users import OPEN_SECONDS, Site
 from office.roster.queries import is_complete, roster_on, term_on
 from office.roster.rules import Delegate, Roster, is_same_term
 from office.session.membership.plans import plan_of_meeting, session_day, with_roster
+from office.session.membership.respondents import has_left_post
 from office.session.membership.rules import delegate_of
 
 
@@ -66,19 +72,36 @@ def followed_roster(site: Site, number: int) -> Roster | None:
 def is_behind(site: Site, number: int) -> bool:
     """Say whether a session differs from the roster that it follows, without loading it."""
     roster = followed_roster(site, number)
-    if roster is None or (meeting := sketch_of(site, number)) is None:
+    if roster is None:
         return False
-    return bool(_differing(meeting, _plan_by_roster(meeting, roster)))
+    rows = _respondent_rows(site, number)
+    meeting = site.sessions.meetings().get(number) or sketch_in(rows)
+    return bool(meeting and _newer_plan(site, meeting, roster, rows))
 
 
 def follow_roster(site: Site, number: int) -> None:
-    """Give an unopened session the roster's delegates."""
+    """Give an unopened session the roster's delegates, and the present holders of its posts."""
     meeting = site.sessions.meeting(number, OPEN_SECONDS)
     roster = followed_roster(site, number)
-    if roster and _differing(meeting, plan := _plan_by_roster(meeting, roster)):
-        command = ReplanMeeting(plan=plan, after=meeting.number)
-        context = CommandContext(HUB_ACTOR, site.now())
-        site.sessions.ask(number, context, [(secrets.token_hex(16), command)])
+    plan = roster and _newer_plan(site, meeting, roster, _respondent_rows(site, number))
+    if not plan:
+        return
+    # A new plan leaves somebody among the respondents for as long as it lists the person.
+    unlisted = meeting.questioning.office_holders.keys() & {person.id for person in plan.people}
+    unlisted -= {holder.person for holder in plan.office_holders}
+    commands = [
+        ReplanMeeting(plan=plan, after=meeting.number),
+        *(UnlistOfficeHolder(person=person) for person in sorted(unlisted)),
+    ]
+    context = CommandContext(HUB_ACTOR, site.now())
+    site.sessions.ask(number, context, [(secrets.token_hex(16), it) for it in commands])
+
+
+def refuse_former_holder(site: Site, number: int, holder: OfficeHolder) -> None:
+    """Refuse a respondent whom the roster would replace a moment later."""
+    roster = followed_roster(site, number)
+    if roster and has_left_post(holder, _with_names(site, roster)):
+        raise UserError("follows_roster")
 
 
 def refuse_off_roster(site: Site, number: int, meeting: Meeting, person: Person) -> None:
@@ -100,14 +123,34 @@ def sketch_of(site: Site, number: int) -> Meeting | None:
         return sketch_in(read_outline_rows(connection, number))
 
 
-def _plan_by_roster(meeting: Meeting, roster: Roster) -> Plan:
-    plan = plan_of_meeting(meeting)
+def _respondent_rows(site: Site, number: int) -> list[Row]:
+    with site.auth.engine.connect() as connection:
+        return read_respondent_rows(connection, number)
+
+
+def _with_names(site: Site, roster: Roster) -> Roster:
+    return replace(roster, names={**accounts.names(site.auth), **roster.names})
+
+
+def _newer_plan(site: Site, meeting: Meeting, roster: Roster, rows: list[Row]) -> Plan | None:
+    """Return the plan that the roster asks for, unless the session has it already."""
+    plan = _plan_by_roster(meeting, _with_names(site, roster), respondents_in(rows))
+    same_respondents = set(plan.office_holders) == set(meeting.questioning.office_holders.values())
+    return None if same_respondents and not _differing(meeting, plan) else plan
+
+
+def _plan_by_roster(meeting: Meeting, roster: Roster, earlier: Iterable[OfficeHolder] = ()) -> Plan:
+    plan, groups = plan_of_meeting(meeting), meeting.questioning.groups
+    by_hand = [
+        it for it in groups.values() if it.id.isdecimal() and it.stage is not GroupStage.DROPPED
+    ]
     kept = _leavers_with_business(meeting, roster)
     same_term = is_same_term(plan.session.term, roster.term.label)
     plan = replace(
         plan,
         session=plan.session if same_term else replace(plan.session, term=roster.term.label),
         people=tuple((meeting.people | kept).values()),
+        issue_groups=(*plan.issue_groups, *by_hand),
         presiding=None if plan.presiding in kept else plan.presiding,
         rooms=tuple(
             replace(
@@ -118,7 +161,10 @@ def _plan_by_roster(meeting: Meeting, roster: Roster) -> Plan:
             for room in plan.rooms
         ),
     )
-    return with_roster(plan, roster, keep_duties=True)
+    questioned = {question.to for question in meeting.questioning.questions.values()}
+    plan = with_roster(plan, roster, keep_duties=True, questioned=questioned, earlier=earlier)
+    # Groups that were entered by hand outlast a plan, so it only holds those that it changes.
+    return replace(plan, issue_groups=tuple(it for it in plan.issue_groups if it not in by_hand))
 
 
 def _leavers_with_business(meeting: Meeting, roster: Roster) -> dict[str, Person]:
@@ -140,10 +186,15 @@ def _leavers_with_business(meeting: Meeting, roster: Roster) -> dict[str, Person
 
 
 def _differing(meeting: Meeting, after: Plan) -> set[str]:
-    """Return the delegates whom a plan adds, changes or drops. A group's spelling is no change."""
+    """Return the delegates whom a plan adds, changes or drops, and the guests whom it retitles.
+
+    A group's spelling is no change.
+    """
     names = {group.id: group for group in after.groups}
     before = replace(plan_of_meeting(meeting), groups=tuple((meeting.groups | names).values()))
-    return {delegate.person for delegate, _ in _delegates(before) ^ _delegates(after)}
+    titles = {person.id: person.title for person in before.people}
+    retitled = {it.id for it in after.people if titles.get(it.id, it.title) != it.title}
+    return retitled | {delegate.person for delegate, _ in _delegates(before) ^ _delegates(after)}
 
 
 def _delegates(plan: Plan) -> set[tuple[Delegate, bool]]:

@@ -1,6 +1,6 @@
 """Put the roster's delegates into the plan of a session."""
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Collection, Iterable, Mapping
 from datetime import date
 from itertools import count
 
@@ -12,10 +12,12 @@ from hub.meeting.sitting.schedule import JOBS
 from hub.meeting.sitting.session import Plan
 from hub.meeting.sitting.suspensions import reinstate, suspend
 from hub.meeting.state.meeting import Meeting, Session, Sitting
+from hub.meeting.state.question_state import OfficeHolder
 from office.kit.derived_columns import text_key
-from office.roster.rules import LEADER_TITLES, Delegate, Roster, find_group, parse_group
-from office.roster.titles import shown_title
-from office.session.seats.rules import generated
+from office.roster.rules import LEADER_TITLES, Delegate, Officer, Roster, find_group, parse_group
+from office.roster.titles import shown_title, with_offices
+from office.session.membership.respondents import with_respondents, without_former_guests
+from office.session.membership.seating import with_seats
 
 
 def session_day(session: Session, sittings: Iterable[Sitting], today: date) -> date:
@@ -27,24 +29,35 @@ def session_day(session: Session, sittings: Iterable[Sitting], today: date) -> d
         return today
 
 
-def with_roster(plan: Plan, roster: Roster, *, keep_duties: bool = False) -> Plan:
-    """Replace a plan's delegates and groups. Its guests, staff, rooms and seats stay.
+def with_roster(
+    plan: Plan,
+    roster: Roster,
+    *,
+    keep_duties: bool = False,
+    questioned: Collection[str] = (),
+    earlier: Iterable[OfficeHolder] = (),
+) -> Plan:
+    """Replace a plan's delegates and groups, and let titles, respondents and seats follow posts.
 
-    With `keep_duties`, so do the secretaries and the presiding member chosen for this session.
+    `keep_duties` is for a stored session: the guests, secretaries, presiding member and seats that
+    were chosen for it stay. `questioned` and `earlier` are for `with_respondents`.
     """
+    before, is_new = plan, not keep_duties
     was_suspended = {person.id for person in plan.people if person.suspended}
     plan = replace(plan, people=tuple(map(reinstate, plan.people)))
     listed = {person.id: person for person in plan.people}
     groups = groups_of(roster.delegates, plan.groups)
     own_roles = _own_roles(plan, roster, keep_duties=keep_duties)
     people = {
-        delegate.person: _merge(as_person(delegate, groups), listed, own_roles)
+        delegate.person: _merge(as_person(delegate, groups, roster.officers), listed, own_roles)
         for delegate in roster.delegates
     }
     group_ids = {group.id for group in groups.values()}
     for person in plan.people:
         if person.id not in people and (other := _without_vote(person, people)):
-            people[other.id] = other if other.group in group_ids else replace(other, group=None)
+            group = other.group if other.group in group_ids else None
+            title = with_offices(other.title, other.id, roster.officers)
+            people[other.id] = replace(other, group=group, title=title)
     presiding = None if plan.presiding in roster.suspended else people.get(plan.presiding or "")
     chair = presiding.id if presiding else None
     if roster.chair and roster.chair.person in was_suspended:
@@ -58,7 +71,10 @@ def with_roster(plan: Plan, roster: Roster, *, keep_duties: bool = False) -> Pla
         groups=tuple(groups.values()),
         presiding=chair,
     )
-    plan = _seated(_without_leavers(plan))
+    plan = with_respondents(plan, roster, questioned=questioned, earlier=earlier)
+    if is_new:
+        plan = without_former_guests(plan, before, roster)
+    plan = with_seats(_without_leavers(plan), before, is_new=is_new)
     seated = (suspend(it) if it.id in roster.suspended else it for it in plan.people)
     return _without_leavers(replace(plan, people=tuple(seated)))
 
@@ -83,7 +99,9 @@ def groups_of(delegates: Iterable[Delegate], known: Iterable[Group]) -> dict[str
     return {name: Group(id=ids[name], name=name) for name in names}
 
 
-def as_person(delegate: Delegate, groups: Mapping[str, Group]) -> Person:
+def as_person(
+    delegate: Delegate, groups: Mapping[str, Group], officers: Collection[Officer] = ()
+) -> Person:
     roles = [Role.DELEGATE]
     if delegate.role != "delegate":
         roles.append(Role.PRESIDIUM if delegate.role in LEADER_TITLES else Role.SECRETARY)
@@ -92,7 +110,7 @@ def as_person(delegate: Delegate, groups: Mapping[str, Group]) -> Person:
         name=delegate.name,
         roles=tuple(roles),
         mandate=True,
-        title=shown_title(delegate),
+        title=shown_title(delegate, officers),
         group=groups[delegate.group].id if delegate.group else None,
         sex=Sex(delegate.sex) if delegate.sex else None,
         constituency=delegate.constituency or None,
@@ -191,28 +209,3 @@ def _without_leavers(plan: Plan) -> Plan:
         office_holders=tuple(holder for holder in plan.office_holders if holder.person in ids),
         issue_groups=tuple(group for group in issues if group.respondents),
     )
-
-
-def _seated(plan: Plan) -> Plan:
-    """Seat the newcomers and move nobody. A hall without a plan gets one."""
-    rooms = {room.id: room for room in plan.rooms}
-    rooms[HALL] = replace(rooms[HALL], presiding=plan.presiding)
-    order = sorted(plan.people, key=lambda person: person.id != plan.presiding)
-    # Guests count as delegates here, so that their seats are drawn and not given away.
-    sitting = {
-        person.id: replace(person, mandate=True)
-        for person in order
-        if person.mandate or person.seat
-    }
-    drawn, changes = generated(Meeting(people=sitting, rooms=rooms))
-    seats = {change.person.id: change.person.seat for change in changes}
-    existing = {seat.id for seat in plan.seats.seats}
-    if any(person.seat for person in plan.people if person.mandate) or len(existing) >= len(
-        sitting
-    ):
-        drawn = plan.seats
-        taken = {*seats.values(), *(person.seat for person in plan.people)}
-        free = (seat.id for seat in reversed(drawn.seats) if seat.id not in taken)
-        seats = {id: seat if seat in existing else next(free, None) for id, seat in seats.items()}
-    people = (replace(person, seat=seats.get(person.id, person.seat)) for person in plan.people)
-    return replace(plan, people=tuple(people), seats=drawn)

@@ -12,6 +12,7 @@ from hub.auth.audit import AuditAction, record_audit
 from hub.meeting.base import Command, NotFound, UserError
 from hub.meeting.kinds import ItemKind, ItemStage
 from hub.meeting.public_record import public_record
+from hub.meeting.questioning.office_holders import ListOfficeHolder
 from hub.meeting.questioning.question_groups import AdoptGroups, ProposeGroup
 from hub.meeting.questioning.question_report import report
 from hub.meeting.questioning.question_stages import known_question
@@ -20,7 +21,7 @@ from hub.meeting.questioning.written_answers import SETTLED, ReceiveAnswer
 from hub.meeting.rules.day_count import day_of, read_day
 from hub.meeting.sitting.names import sort_key
 from hub.meeting.sitting.namesakes import told_apart
-from hub.meeting.state.question_state import GroupStage, InWriting, QuestionStage
+from hub.meeting.state.question_state import GroupStage, InWriting, OfficeHolder, QuestionStage
 from hub.meeting.votes.effective_results import results_of
 from office.deadlines.calculator import Deadlines
 from office.kit.doubles import ask_if_listed, wording
@@ -28,6 +29,7 @@ from office.kit.hooks import PromiseResults, Slot
 from office.kit.registry import active_slices, load_sections
 from office.kit.rendering import render
 from office.session.access import SessionContext, get_session, require_unchanged, run_commands
+from office.session.membership.following import refuse_former_holder
 from office.session.paper.sheets import PrintRequest
 from office.session.paper.views import includes_closed, render_printout, send_pdf
 from office.session.questioning.paper import FIGURES, KEY, form_day, name_of, paper, result, who
@@ -64,12 +66,15 @@ def change(request: PageRequest) -> Response:
 
 
 def _check_against_saved(request: PageRequest, context: SessionContext, command: Command) -> None:
-    """Ask about a group that is there, and refuse to undo a colleague's sorting."""
+    """Ask about a group that is there; refuse to undo a colleague's sorting or the roster."""
     questioning = context.meeting.questioning
     if isinstance(command, ProposeGroup):
         groups = (one for one in questioning.groups.values() if one.stage is not GroupStage.DROPPED)
         titles = {wording(group.title) for group in groups}
         ask_if_listed(command.title, wording(command.title) in titles)
+    elif isinstance(command, ListOfficeHolder):
+        holder = OfficeHolder(person=command.person, office=command.office, body=command.body)
+        refuse_former_holder(request.site, context.number, holder)
     elif isinstance(command, SortQuestion) and "seen" in request.form:
         require_unchanged(request, known_question(context.meeting, command.question).group or "")
 

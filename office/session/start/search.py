@@ -9,6 +9,7 @@ from urllib.parse import quote
 from hub.catalogue import text
 from hub.meeting.kinds import ItemStage
 from hub.meeting.people import Role
+from hub.meeting.sitting.terms import distinct_names
 from office.kit.rendering import format_iso_date
 from office.kit.roles import OFFICE
 from office.kit.search.sources import Hit, joined
@@ -26,6 +27,7 @@ if TYPE_CHECKING:
 def sessions(request: PageRequest) -> Iterator[Hit]:
     """Yield the visitor's sessions. A chair has no overview, and is led to the documents."""
     outlines = request.site.sessions.outlines()
+    names = distinct_names(outlines)
     for number, roles in roles_by_session(request, outlines).items():
         if roles & (OFFICE | {Role.PRESIDING}):
             session = outlines[number].session
@@ -33,7 +35,7 @@ def sessions(request: PageRequest) -> Iterator[Hit]:
                 session.council, session.term, format_iso_date(session.starts), session.venue
             )
             path = f"/office/sessions/{number}{'' if roles & OFFICE else '/documents'}"
-            yield Hit(session.name, path, about, day=day_and_hour(session.starts)[0])
+            yield Hit(names[number], path, about, day=day_and_hour(session.starts)[0])
 
 
 def meetings(request: PageRequest) -> Iterator[Hit]:

@@ -102,7 +102,7 @@ def hearings_and_questioning(
         units = {holder.unit for holder in host.bodies if holder.kind != "team"} if host else ()
         if body.kind != STANDING_COMMITTEE and body.unit not in units:
             continue
-        holder = host.name if host else outline.session.name
+        holder = host.name if host else schedule.names[number]
         if host and host.purpose is MeetingPurpose.HEARING:
             yield day, "hearing", holder
         elif any(item.kind is ItemKind.QUESTIONING for item in site.sessions.items(number)):
@@ -148,6 +148,6 @@ def _appraisals(connection: Connection, site: Site, period: Period) -> Iterator[
             continue
         by = row.body or assigned.get((row.session, row.item), "")
         named = (one.id for one in committees if normalize_text(one.name) in normalize_text(by))
-        name = schedule.outlines[row.session].session.name
+        name = schedule.names[row.session]
         title = say("year.paper_appraisal", number=row.document_number, session=name)
         yield SupervisionWork(day, " ".join(title.split()), by, max(named, default=None))

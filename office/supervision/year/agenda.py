@@ -64,7 +64,7 @@ def unreported_changes(site: Site, programme: Programme) -> Unreported | None:
         outline = schedule.outlines[number]
         is_ahead = is_coming(schedule, number)
         if number in schedule.plenary and is_ahead and outline.mark is not Mark.REHEARSAL:
-            return Unreported(rounds, number, outline.session.name)
+            return Unreported(rounds, number, schedule.names[number])
     return None
 
 
@@ -93,7 +93,7 @@ def filing_of(request: PageRequest, programme: Programme) -> Filing | None:
         return None
     schedule = request.site.sessions.schedule()
     choices = {
-        number: outline.session.name
+        number: schedule.names[number]
         for number in schedule.order
         if number in schedule.plenary
         and (outline := schedule.outlines[number]).session.stage is not Stage.CLOSED

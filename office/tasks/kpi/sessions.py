@@ -14,6 +14,7 @@ from db.engine import write
 from hub.catalogue import LANGUAGES, text
 from hub.meeting.base import UserError
 from hub.meeting.kinds import Form, ItemKind, RequestKind, Stage, VoteStage
+from hub.meeting.sitting.terms import name_with_term
 from hub.meeting.state.question_state import QuestionStage
 from hub.record.sketch import council_journals
 from office.documents.access import secrets_of
@@ -85,7 +86,7 @@ def _read(office: Engine, settings: Settings, session: int) -> dict[str, Any] | 
     }
     began = min((sitting.opened_at for sitting in export.sittings if sitting.opened_at), default="")
     return {
-        "name": export.session.name,
+        "name": name_with_term(export.session.name, export.session.term),
         "day": to_local_time(began).date() if began and not rehearsed else None,
         "closed": export.session.stage is Stage.CLOSED,
         "counts": counts_of(account),

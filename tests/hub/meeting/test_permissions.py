@@ -36,10 +36,11 @@ GRANTED = {
         Admit SendOut MoveItem SendMessage PrepareVote RepeatVote
         PrepareSeries DropSeries MoveAmendment
         ProposeAgendaChange WithdrawAgendaChange AttendFromHome
-        ListOfficeHolder UnlistOfficeHolder ProposeGroup ChangeGroup DropGroup EnterQuestion
+        ListOfficeHolder ProposeGroup ChangeGroup DropGroup EnterQuestion
         SortQuestion RegisterQuestionFor DeferAnswer PrepareRating PrepareConfidenceVote
         ChooseCommittee PlanElection CloseCandidates PrepareElection RecordApproval
         BeginSealing DischargeKeys WriteNote RemoveNote""",
+    "presiding secretary clerk hub": "UnlistOfficeHolder",
     "presiding secretary clerk delegate": """
         Nominate WithdrawCandidate TakeOut PutBack ProposeAmendment WithdrawAmendment""",
     "presiding secretary clerk presidium":

@@ -13,6 +13,7 @@ from office.personnel import roster
 from office.personnel.following import ResultFollower
 from office.personnel.queries import Business
 from office.personnel.tables import entries
+from office.record.account_builder import elected_posts
 from tests.hub.auth.hall import THE_HUB
 from tests.office.personnel.council import COUNCIL_CHAIR, PAGE, Hall, chairs, roster_of, serve
 from tests.office.personnel.test_pages import press
@@ -95,3 +96,10 @@ def test_a_rehearsal_changes_no_post(backoffice):
     hall.meeting = replace(hall.meeting, mark=Mark.REHEARSAL)
     follow(backoffice, hall)
     assert chairs(backoffice) == ["A1"]
+
+
+def test_the_minutes_know_who_was_elected_by_a_result_that_stands():
+    hall, votes = three_elections()
+    hall.annuls(votes["A9"])
+    posts = elected_posts(hall.meeting, {votes["A7"], votes["A9"]})
+    assert posts == {"A7": (COUNCIL_CHAIR.name,)}

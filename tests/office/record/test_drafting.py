@@ -218,3 +218,13 @@ def test_the_digest_is_in_the_text_only_if_the_office_words_it_so() -> None:
     own = stored_form("vi", "journal", original, spelled("vi", original + " {digest}"))
     lines = draft(account, Wording(changed={"journal": own}))
     assert any(account.export.head.digest in line.text for line in lines)
+
+
+def test_the_heading_names_the_post_that_the_session_gave_its_chair() -> None:
+    account = account_of(discussing())
+    chair = msgspec.structs.replace(account.people[CHAIR], title="Bí thư, Phó Chủ tịch HĐND xã")
+    export = msgspec.structs.replace(account.export, people=(chair,))
+    account = msgspec.structs.replace(
+        account, export=export, elected={CHAIR: ("Chủ tịch HĐND xã",)}
+    )
+    assert "Chủ tọa kỳ họp: Nguyễn Văn A1, Chủ tịch HĐND xã, Bí thư." in worded(account)

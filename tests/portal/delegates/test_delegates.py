@@ -1,5 +1,6 @@
 """A citizen finds their delegates, reads what they did, and learns where to meet them."""
 
+import csv
 from datetime import date, datetime, time, timedelta
 
 import pytest
@@ -159,3 +160,30 @@ def test_a_day_of_reception_is_its_hosts_alone_and_passes(reader):
     assert "Phòng 2" not in reader.read("/meetings")
     street.pass_days(1)
     assert "đã qua" in reader.read("/meetings/reception-1")
+
+
+def test_figures_are_counted_by_term_and_released_columns_over_all(reader):
+    first, key = reader.session, delegate_key("A5")
+    spoke = sum(speech.delegate == key for speech in first.speeches)
+    assert spoke
+    who = replace(first.delegate_by_key[key], attended=1, sittings=1)
+    reader.publish(name="Kỳ họp thứ 5", term="I (2021-2026)")
+    later = {"id": 2, "name": "Kỳ họp thứ nhất", "term": "Khóa II", "speeches": (), "votes": ()}
+    reader.publish(**later, questions=(), promises=(), delegates=(replace(who, sittings=3),))
+    assert reader.read("/delegates", "//td[@class='r']") == "1/3 0"
+    assert reader.read(ASKER, "//dl[@class='kp']//b") == "1 0 0 0"
+    (earlier,) = reader.all("//p[@class='terms']/a/@href")
+    assert reader.read(earlier, "//dl[@class='kp']//b").split()[1] == str(spoke)
+    assert all("term=I" in link for link in reader.all("//dt/a[contains(@href, 'all=')]/@href"))
+    assert reader.status(f"{ASKER}?term=IX") == 404
+    assert "Kỳ họp thứ 5 khóa I" in reader.read("/sessions")
+
+    def rows(name, column):
+        table = csv.DictReader(reader.guest.open(name).content.decode("utf-8-sig").splitlines())
+        return [row for row in table if row[column] == key]
+
+    (row,) = rows("/data/delegates.csv", "key")
+    total = 3 + first.delegate_by_key[key].sittings
+    assert (row["sittings"], row["term"], row["term_sittings"]) == (str(total), "Khóa II", "3")
+    activity = [(row["term"], row["speeches"]) for row in rows("/data/activity.csv", "delegate")]
+    assert activity == [("Khóa II", "0"), ("I (2021-2026)", str(spoke))]

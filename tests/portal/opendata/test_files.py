@@ -48,7 +48,7 @@ def test_an_empty_installation_serves_every_file_of_its_catalogue(public) -> Non
         assert catalogue.value(file, DCAT.mediaType).endswith(headers["content-type"].split(";")[0])
         assert headers["access-control-allow-origin"] == "*"
     assert browser.get("/data/votes.json").json() == []
-    assert browser.get("/data/ballots.csv").text.endswith("group,choice,url,unreached\r\n")
+    assert browser.get("/data/ballots.csv").text.endswith("group,choice,url,unreached,term\r\n")
 
 
 @pytest.mark.slow

@@ -31,7 +31,8 @@ def index(request: PageRequest) -> Response:
     context = get_session(request)
     with request.site.office.connect() as connection:
         order = _order(connection, request, context)
-        members, last = members_of(connection, order), recent_jobs(connection, request, [PACK])[:1]
+        members = members_of(connection, order)
+        last = recent_jobs(connection, request, [PACK], session=context.number)[:1]
     values = {
         "order": order,
         "count": len({member.version.id for member in members}),

@@ -54,10 +54,10 @@ def test_a_planned_session_takes_the_roster_of_its_day_and_follows_its_changes(o
     after = voters(office.meeting(2))
     assert {id: one.seat for id, one in after.items()} == {
         "DB001": "CT1",
-        "DB002": "A01",
+        "DB002": "CT2",
         "DB004": "A03",
         "DB005": "TK1",
-        "DB006": "A02",
+        "DB006": "A01",
     }
     assert Role.PRESIDIUM in after["DB002"].roles
     clerk.follow(by_hand(clerk, "08/07/2077"))
@@ -159,3 +159,13 @@ def test_the_proposal_dates_changes_by_the_councils_sessions(office):
         {"A81"},
         {"A83"},
     ]
+
+
+@pytest.mark.slow
+def test_the_list_of_sessions_names_their_terms(office):
+    earlier = replace(plan().session, name="Kỳ họp thứ 5", term="I (2021-2026)")
+    office.hub.prepare(plan(session=earlier))
+    later = replace(earlier, name="Kỳ họp thứ nhất", term="II")
+    page = office.opens(plan(session=later)).visitor(CLERK).open("/office/sessions/").text
+    assert "<b>Kỳ họp thứ 5 khóa I</b>" in page
+    assert "Kỳ họp thứ nhất khóa II" in page
