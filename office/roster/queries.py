@@ -89,7 +89,7 @@ def _officers_until(connection: Connection, day: date) -> tuple[Officer, ...]:
         unit.c.kind.in_(("peoples_committee", "department")), post.c.first_day <= day
     )
     officers = []
-    for row in connection.execute(query.order_by(post.c.id)):
+    for row in connection.execute(query.where(post.c.title != "").order_by(post.c.id)):
         last = min(row.last_day or date.max, row.unit_last_day or date.max)
         officers.append(
             Officer(

@@ -31,7 +31,7 @@ GRANTED = {
     "presiding group_secretary": "SendSummary",
     "presiding secretary clerk administrator ": "AppointGroupSecretary",
     "presiding secretary clerk administrator hub": "ChangeItem",
-    "presiding secretary clerk hub": "InsertItem DropItem",
+    "presiding secretary clerk hub": "InsertItem DropItem UnlistOfficeHolder",
     "presiding secretary clerk": """
         Admit SendOut MoveItem SendMessage PrepareVote RepeatVote
         PrepareSeries DropSeries MoveAmendment
@@ -40,7 +40,6 @@ GRANTED = {
         SortQuestion RegisterQuestionFor DeferAnswer PrepareRating PrepareConfidenceVote
         ChooseCommittee PlanElection CloseCandidates PrepareElection RecordApproval
         BeginSealing DischargeKeys WriteNote RemoveNote""",
-    "presiding secretary clerk hub": "UnlistOfficeHolder",
     "presiding secretary clerk delegate": """
         Nominate WithdrawCandidate TakeOut PutBack ProposeAmendment WithdrawAmendment""",
     "presiding secretary clerk presidium":

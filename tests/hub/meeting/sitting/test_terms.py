@@ -2,8 +2,10 @@
 
 import pytest
 
+from hub.clock import localtime
 from hub.meeting.sitting.outline import Outline
-from hub.meeting.sitting.terms import distinct_names, name_with_term
+from hub.meeting.sitting.schedule import Schedule
+from hub.meeting.sitting.terms import name_with_term
 from hub.meeting.state.meeting import Session
 
 
@@ -25,7 +27,7 @@ def test_a_name_gets_its_term_once(name: str, term: str, added: str) -> None:
 def test_lists_name_terms_once_there_are_two() -> None:
     def names(*terms: str) -> list[str]:
         outlines = (Outline(session=Session(name="Kỳ họp", term=term)) for term in terms)
-        return list(distinct_names(dict(enumerate(outlines))).values())
+        return list(Schedule(dict(enumerate(outlines)), localtime(0)).names.values())
 
     assert names("I", "Khóa I (2021-2026)", "") == ["Kỳ họp"] * 3
     assert names("I", "II", "") == ["Kỳ họp khóa I", "Kỳ họp khóa II", "Kỳ họp"]

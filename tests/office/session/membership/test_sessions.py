@@ -166,6 +166,6 @@ def test_the_list_of_sessions_names_their_terms(office):
     earlier = replace(plan().session, name="Kỳ họp thứ 5", term="I (2021-2026)")
     office.hub.prepare(plan(session=earlier))
     later = replace(earlier, name="Kỳ họp thứ nhất", term="II")
-    page = office.opens(plan(session=later)).visitor(CLERK).open("/office/sessions/").text
+    page = office.opens(plan(session=later)).visitor(CLERK).open("/office/prepare").text
     assert "<b>Kỳ họp thứ 5 khóa I</b>" in page
     assert "Kỳ họp thứ nhất khóa II" in page
