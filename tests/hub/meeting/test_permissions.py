@@ -31,12 +31,12 @@ GRANTED = {
     "presiding group_secretary": "SendSummary",
     "presiding secretary clerk administrator ": "AppointGroupSecretary",
     "presiding secretary clerk administrator hub": "ChangeItem",
-    "presiding secretary clerk hub": "InsertItem DropItem",
+    "presiding secretary clerk hub": "InsertItem DropItem UnlistOfficeHolder",
     "presiding secretary clerk": """
         Admit SendOut MoveItem SendMessage PrepareVote RepeatVote
         PrepareSeries DropSeries MoveAmendment
         ProposeAgendaChange WithdrawAgendaChange AttendFromHome
-        ListOfficeHolder UnlistOfficeHolder ProposeGroup ChangeGroup DropGroup EnterQuestion
+        ListOfficeHolder ProposeGroup ChangeGroup DropGroup EnterQuestion
         SortQuestion RegisterQuestionFor DeferAnswer PrepareRating PrepareConfidenceVote
         ChooseCommittee PlanElection CloseCandidates PrepareElection RecordApproval
         BeginSealing DischargeKeys WriteNote RemoveNote""",
