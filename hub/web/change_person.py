@@ -66,7 +66,9 @@ def submit(request: PageRequest) -> Response:
             person = sign_in.identify(auth, number, request.user.visit, request.now).person
         if not (_ways(request, person) or desks.is_leader(request, person)):
             is_outgoing = has_handed_over(_meeting(request), person)
-            raise UserError("doors.handed_over" if is_outgoing else "doors.leads_nothing")
+            if is_outgoing:
+                raise UserError("doors.handed_over")
+            raise request.site.leaver_refusal(person) or UserError("doors.leads_nothing")
     except UserError as error:
         return index(request, error)
     return _change_to(request, person) if "caller" in form else _ask_pin(request, person)

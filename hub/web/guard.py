@@ -201,6 +201,8 @@ class GuardMiddleware:
         audit_denial(self._site, user)
         has_no_rights = rights.grants_posts(user.session) and not user.may(ACCOUNT_HOLDERS)
         error = UserError("doors.no_rights" if has_no_rights else "doors.not_allowed")
+        if user.session.door is Door.SEAT or not (user.roles or user.posts()):
+            error = self._site.leaver_refusal(user.session.person) or error
         if not user.roles and has_handed_over(self._site.council_session(), user.session.person):
             error = UserError("doors.handed_over")
         if self._site.is_suspended(user.session.person):

@@ -54,8 +54,18 @@ def submit_number(request: PageRequest) -> Response:
             request.site.auth, request.form.get("number", ""), request.user.visit, request.now
         )
     except UserError as error:
-        return _render_number_form(request, error)
+        return _render_number_form(request, _explained(request, error))
     return _render_pin_form(request, caller.person, caller.name)
+
+
+def _explained(request: PageRequest, error: UserError) -> UserError:
+    """Tell a former delegate why their card is no longer known. The day is public."""
+    if error.reason != "doors.no_such_number":
+        return error
+    with request.site.auth.engine.connect() as connection:
+        row = accounts.row_by_identifier(connection, request.form.get("number", ""))
+    leaver = row and row["closed"] and row["pin"] and request.site.leaver_refusal(row["person"])
+    return leaver or error
 
 
 def submit_pin(request: PageRequest) -> Response:

@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Callable, Collection
+from datetime import date
 from functools import cache
 
 from msgspec import Struct, field, structs
@@ -84,6 +85,12 @@ class Site(Struct, frozen=True, kw_only=True):
     faults: Callable[[], HubFaults] = HubFaults
     roles_by_roster: rights.RolesOf | None = None  # `roles_of`, corrected by mandates and posts
     is_suspended: Callable[[str], bool] = lambda _: False  # by today's roster
+    mandate_ended: Callable[[str], date | None] = lambda _: None  # a former delegate's last day
+
+    def leaver_refusal(self, person: str) -> UserError | None:
+        """Return the error that tells a former delegate when their mandate ended."""
+        last_day = self.mandate_ended(person)
+        return UserError("doors.mandate_ended", day=f"{last_day:%d/%m/%Y}") if last_day else None
 
     def roles_today(self, person: str) -> frozenset[Role]:
         """Return a person's roles on the council outside its sittings."""

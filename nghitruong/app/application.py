@@ -64,7 +64,7 @@ from nghitruong.app.worker_process import WorkerProcess
 from office.kit.council.store import last_profile
 from office.kit.rights.actors import posts_of
 from office.kit.stored_settings.store import follow_stored
-from office.roster.in_office import is_suspended, roles_by_roster
+from office.roster.in_office import is_suspended, mandate_ended, roles_by_roster
 
 if TYPE_CHECKING:
     from collections.abc import Awaitable, Callable, Sequence
@@ -146,6 +146,7 @@ class Application:
             sessions=self.pages,
             faults=self._faults,
             is_suspended=lambda person: is_suspended(self.record.office, person, self.clock.now()),
+            mandate_ended=lambda who: mandate_ended(self.record.office, who, self.clock.now()),
             roles_by_roster=lambda person: roles_by_roster(
                 self.record.office, self.opened.schedule(), person, self.clock.now()
             ),

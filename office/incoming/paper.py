@@ -21,6 +21,7 @@ from office.kit.lists import ListColumn
 from office.kit.register.history import format_history
 from office.kit.registry import erase_subjects, load_sections
 from office.kit.rendering import render
+from office.kit.rights.departures import has_left
 from office.kit.tables.cells import format_value
 from office.registers.books import IN, count_of
 from office.registers.permissions import KEEP
@@ -47,6 +48,9 @@ def page(request: PageRequest, refusal: UserError | None = None) -> Response:
         row = book.get_paper(connection, request)
         story = format_history(connection, request, incoming, row["id"], TOLD)
         in_tasks = count_of(connection, incoming, incoming.c.id == row["id"], has_open_work())
+        left = has_left(incoming.c.assignee, incoming.c.passed_on, request.today)
+        waits = incoming.c.id == row["id"], incoming.c.state == State.ASSIGNED
+        handler_has_left = count_of(connection, incoming, *waits, left)
     files = FILES.panel(request, row)
     subject = f"document:{row['id']}"
     return render(
@@ -60,6 +64,7 @@ def page(request: PageRequest, refusal: UserError | None = None) -> Response:
         refusal=refusal,
         mine=row["assignee"] == request.session.person,
         in_tasks=in_tasks,
+        handler_has_left=handler_has_left,
         arrival=load_sections(request, Slot.INCOMING_ARRIVAL, subject),
         sections=load_sections(request, Slot.INCOMING, subject),
     )

@@ -28,6 +28,7 @@ class Slot(Enum):
     PEOPLE = auto()  # session:3; above the session's list of people
     GROUPS = auto()  # session:3; below the session's discussion groups
     ROSTER = auto()  # no subject; above the roster and the import of a session
+    TERM_END = auto()  # the ISO day from which the new list counts; below the term's hand-over
     UNITS = auto()  # no subject; below the list of bodies
     UNIT_ROWS = auto()  # no subject; the macro is called for each body of that list, and gets it
     UNIT = auto()  # unit:12

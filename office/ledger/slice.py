@@ -2,7 +2,7 @@
 
 from office.kit.hooks import Section, Slot
 from office.kit.slice import Area, Entry, Page, Slice
-from office.ledger import articles, tasks, views
+from office.ledger import articles, tasks, term_end, views
 from office.ledger.sync import FOLLOW, WATCH
 from office.ledger.verdicts import promise_results
 from office.petitions.permissions import KEEP, READ
@@ -25,6 +25,7 @@ SLICE = Slice(
     source_tables={"promise": ["ledger_promise"]},
     promise_results=promise_results,
     sections=[
+        Section(Slot.TERM_END, "ledger/term_end.html", "still_owed", term_end.still_owed),
         Section(Slot.PROMISES, "giving/parts.html", "promise_cell", tasks.promise_tasks),
         Section(Slot.TASK_ORIGIN, "ledger/task_origin.html", "thread_steps", tasks.thread_steps),
     ],

@@ -87,8 +87,15 @@ class NextSessionForm(DayForm):
     secretary = PersonField("next_session.secretary", required=True)
     signer = PersonField("next_session.signer", required=True)
 
-    def __init__(self, language: str, sent: Mapping[str, str] | None, proposal: Proposal) -> None:
+    def __init__(
+        self,
+        language: str,
+        sent: Mapping[str, str] | None,
+        proposal: Proposal,
+        first_programme: str = "",
+    ) -> None:
         super().__init__(language, sent)
+        self._first_programme = first_programme
         self.proposal = proposal
         self._proposed: dict[str, str] = {}
         self.outgoing_chair = proposal.outgoing_chair or self._typed_chair()
@@ -142,6 +149,7 @@ class NextSessionForm(DayForm):
         self._propose(self.number, named or max(self._used_numbers(), default=0) + 1)
         number = self.number.data or 1
         self._propose(self.kind, "first" if number == 1 else "regular")
+        self._propose(self.programme, self._first_programme if number == 1 else "")
         style = previous.session.name if previous else ""
         self._propose(self.name, name_like(style, number, self.council_name, self.term.data))
 
@@ -152,7 +160,9 @@ class NextSessionForm(DayForm):
             field.raw_data = None
 
     def _is_changed(self, field: Field) -> bool:
-        return self._sent.get(field.name) not in (None, self._sent.get(f"was:{field.name}"))
+        typed, shown = self._sent.get(field.name), self._sent.get(f"was:{field.name}")
+        # A browser may send the line breaks of a text area and of a hidden field differently.
+        return typed is not None and (shown is None or typed.splitlines() != shown.splitlines())
 
     def _used_numbers(self) -> set[int]:
         return used_numbers(self.proposal.sessions, self.term.data, self.proposal.term_began)

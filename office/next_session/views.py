@@ -16,14 +16,16 @@ from office.convening.mail import keep_details
 from office.convening.queries import load_details
 from office.convening.rules import signer_fields
 from office.kit.changes import change
+from office.kit.council.profile import current_profile
 from office.kit.doubles import check_new_name
 from office.kit.rendering import format_iso_date, render
 from office.kit.tables.isolation import read_in_child
 from office.kit.tables.messages import format_problem
 from office.kit.tables.problems import Unreadable
+from office.next_session.first_programme import first_programme
 from office.next_session.forms import DayForm, NextSessionForm
 from office.next_session.programme import read_programme
-from office.next_session.proposal import propose
+from office.next_session.proposal import Proposal, propose
 from office.next_session.rules import with_signers
 from office.session.convener import set_convener
 from office.session.importing.by_hand import MOST_DAYS
@@ -38,13 +40,13 @@ def index(request: PageRequest) -> Response:
     proposal = propose(request, None)
     if not proposal.delegates:
         return render(request, "next_session/empty.html")
-    return _page(request, NextSessionForm(request.user.language, None, proposal))
+    return _page(request, _form(request, None, proposal))
 
 
 def create(request: PageRequest) -> Response:
     language = request.user.language
     proposal = propose(request, DayForm(language, request.form).starts.data)
-    form = NextSessionForm(language, request.form, proposal)
+    form = _form(request, request.form, proposal)
     if not form.accepted():
         return _page(request, form)
     if request.form.get("sessions") not in (None, str(len(proposal.sessions))):
@@ -65,6 +67,14 @@ def create(request: PageRequest) -> Response:
     if not proposal.sessions:
         path = guide_or(request.site.auth, request.user.roles, path)
     return after_storing(request, number, path)
+
+
+def _form(request: PageRequest, sent: dict[str, str] | None, proposal: Proposal) -> NextSessionForm:
+    programme = ""
+    if proposal.roster and proposal.is_first and not proposal.is_mid_term:
+        with request.site.office.connect() as connection:
+            programme = first_programme(connection, current_profile(), proposal.roster.day)
+    return NextSessionForm(request.user.language, sent, proposal, programme)
 
 
 def _page(request: PageRequest, form: NextSessionForm, error: UserError | None = None) -> Response:

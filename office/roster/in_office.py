@@ -4,7 +4,7 @@ import logging
 from collections.abc import Collection
 from datetime import date
 
-from sqlalchemy import ColumnElement, Connection, Engine, literal, select
+from sqlalchemy import ColumnElement, Connection, Engine, func, literal, select
 from sqlalchemy.exc import SQLAlchemyError
 
 from hub.clock import localtime
@@ -59,6 +59,30 @@ def is_suspended(office: Engine, person: str, now: int) -> bool:
     except SQLAlchemyError:
         log.warning("the roster could not be read")
         return False
+
+
+def former_delegates(connection: Connection, day: date) -> dict[str, date]:
+    """Return the last day in office of those who are no delegates on a day, nor will be later.
+
+    A day without any delegate says nothing: its list has yet to be entered.
+    """
+    if connection.scalar(select(mandates.c.id).where(covers(mandates, day)).limit(1)) is None:
+        return {}
+    last_day = func.max(mandates.c.last_day)
+    all_ended = func.count(mandates.c.last_day) == func.count()
+    query = select(mandates.c.person, last_day).group_by(mandates.c.person)
+    rows = connection.execute(query.having(all_ended, last_day < day))
+    return {person: last for person, last in rows if last}
+
+
+def mandate_ended(office: Engine, person: str, now: int) -> date | None:
+    """Return a former delegate's last day in office. Without the database, nobody has left."""
+    try:
+        with office.connect() as connection:
+            return former_delegates(connection, localtime(now).date()).get(person)
+    except SQLAlchemyError:
+        log.warning("the roster could not be read")
+        return None
 
 
 def has_left_council(person: ColumnElement[str], day: date) -> ColumnElement[bool]:

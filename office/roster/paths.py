@@ -10,6 +10,7 @@ from office.kit.acts import submission_key
 from office.kit.formats import to_iso_date
 
 PATH = "/office/roster"
+HANDOVER = f"{PATH}/handover"
 
 
 def parse_day(raw_value: str) -> date | None:

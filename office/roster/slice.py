@@ -8,8 +8,17 @@ from office.kit.roles import ADMINISTRATOR
 from office.kit.search.sources import ListSearch
 from office.kit.shortcuts import redirect_to
 from office.kit.slice import Area, Entry, Page, Slice
-from office.roster import body_views, delegate_views, person_views, search, suspension_views, views
-from office.roster.paths import PATH
+from office.roster import (
+    body_views,
+    delegate_views,
+    person_views,
+    search,
+    suspension_views,
+    term_end,
+    term_end_views,
+    views,
+)
+from office.roster.paths import HANDOVER, PATH
 from office.roster.permissions import KEEPERS, READERS
 from office.units.permissions import KEEP
 from office.units.register import UNITS
@@ -44,6 +53,7 @@ SLICE = Slice(
         Page("/office/people/{person}", READERS, person_views.detail, person_views.detail),
         Page(f"{PATH}/bodies/heads", KEEP.allowed, post=body_views.appoint_heads),
         Page(f"{PATH}/bodies/add", KEEPERS, post=body_views.add_bodies),
+        Page(HANDOVER, KEEPERS, term_end_views.page, term_end_views.save, term_end_views.FIELDS),
         Page(f"{PATH}/close", KEEPERS, post=views.close, fields=2000),
         Page(f"{PATH}/undo", KEEPERS, post=views.undo),
         Page(f"{PATH}/{{id}}", READERS, get=delegate_views.to_person),
@@ -79,6 +89,8 @@ SLICE = Slice(
         Entry(Area.SETTINGS, "doors.new_account", f"{PATH}/staff", action=True),
         Entry(Area.SETTINGS, "roster.form_join", f"{PATH}/new", action=True),
         Entry(Area.SETTINGS, "roster.form_new_term", f"{PATH}/terms/new", action=True),
+        Entry(Area.SETTINGS, "roster.end_title", HANDOVER, action=True),
     ],
+    today=term_end.today,
     search=[ListSearch("accounts.account", search.people)],
 )

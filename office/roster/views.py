@@ -1,4 +1,4 @@
-"""The list of people on a day, the terms, and leavers' accounts."""
+"""The list of people on a day, and the terms."""
 
 import logging
 from datetime import date
@@ -30,6 +30,7 @@ from office.roster.paths import PATH, requested_day, to_roster
 from office.roster.permissions import KEEPERS
 from office.roster.rules import Term
 from office.roster.tables import details, mandates, phones, terms
+from office.roster.term_end import ends_a_term
 from office.units.queries import row_of
 
 log = logging.getLogger(__name__)
@@ -64,7 +65,7 @@ def index(request: PageRequest, error: UserError | None = None) -> Response:
         context = _term_context(request)
     except SQLAlchemyError:  # accounts must be manageable even then
         log.warning("the roster could not be read")
-        context = {"shown": request.today, "term": None, "done": "", "leavers": {}, "moves": []}
+        context = {"shown": request.today, "term": None, "done": "", "moves": []}
     everybody = load_directory(request, context["shown"]).values()
     roles = [entry.delegate.role for entry in everybody if entry.delegate]
     seated = find_by_seat(request.site.council_session(), asked)
@@ -107,7 +108,8 @@ def _term_context(request: PageRequest) -> dict[str, Any]:
             "shown": term.nearest(day) if term else day,
             "terms": queries.list_terms(connection),
             "moves": _moves(connection, term) if term else [],
-            "leavers": leavers(connection, request),
+            "to_hand_over": bool(leavers(connection, request))
+            or ends_a_term(connection, request.today, date.max),
             "done": undoable(connection, request),
         }
 
@@ -148,6 +150,7 @@ def edit_term(request: PageRequest) -> Response:
 
 
 def close(request: PageRequest) -> Response:
+    """Close leavers' accounts for a form of an earlier version. The hand-over does it now."""
     left_open = close_leavers(request, request.form_lists.get("close", []))
     return to_roster(request, request.today, left_open=left_open)
 

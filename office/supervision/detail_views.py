@@ -28,6 +28,7 @@ from office.supervision.permissions import (
 from office.supervision.progress import StatusText
 from office.supervision.rules import Kind, Step, conclusion_subject, outline_subject, paper_subject
 from office.supervision.tables import supervisions
+from office.supervision.teams import leavers_in
 from office.supervision.time_limits import replies_due
 from office.supervision.visits.overview import overview
 from office.supervision.year.overlaps import Plans
@@ -66,6 +67,7 @@ def page(request: PageRequest) -> Response:
             "addressees": replies.addressees(connection, id),
             "dossier": dossier_of(connection, row, request.today),
             "editions": last_editions(connection, [paper_subject(id, kind) for kind in Kind]),
+            "leavers": [] if row["closed_on"] else leavers_in(connection, id, request.today),
             "resolution": resolution,
             "keeps": holds(connection, id, managed_by(actor)),
             "works": holds(connection, id, worked_on_by(actor)),

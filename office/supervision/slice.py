@@ -5,6 +5,7 @@ from functools import partial
 from sqlalchemy import select
 
 from hub.web.access import ANYBODY
+from office.kit.hooks import Section, Slot
 from office.kit.live.sockets import changes_page
 from office.kit.rights.groups import LEADERS, OFFICE
 from office.kit.slice import Area, Entry, Page, Slice
@@ -26,7 +27,7 @@ from office.supervision import (
 )
 from office.supervision.permissions import KEEP, PATH, READ
 from office.supervision.tables import papers
-from office.supervision.teams import list_teams
+from office.supervision.teams import list_teams, teams_with_leavers
 from office.tasks.doing.links import LINKS
 from office.tasks.doing.pages import work_pages
 
@@ -72,6 +73,7 @@ SLICE = Slice(
     papers={"supervision": drafts.load_draft},
     manual="supervision",
     teams=list_teams,
+    sections=[Section(Slot.TERM_END, "supervision/term_end.html", "teams", teams_with_leavers)],
     merged=mergers.merged,
     typed_numbers=select(papers.c.notation, papers.c.day).filter_by(outgoing=None),
     issued=amending.issued,

@@ -1,16 +1,19 @@
-"""Offers the team of each open supervision as a body that can meet."""
+"""Offers the team of each open supervision as a body that can meet, and finds its leavers."""
 
 from collections.abc import Iterator
 from datetime import date
 from itertools import groupby
+from typing import NamedTuple
 
 from sqlalchemy import Connection, Select, select
 
 from hub.catalogue import text
 from hub.meeting.state.host_state import Body, BodyKind
+from hub.web.requests import PageRequest
 from office.kit.council.cached_sql import cached_sql
 from office.kit.council.workspace import DELEGATION_WORK
 from office.roster.in_office import has_left_council
+from office.supervision.permissions import readable
 from office.supervision.tables import members, supervisions
 
 
@@ -44,3 +47,35 @@ def list_teams(connection: Connection, day: date) -> Iterator[Body]:
             members=tuple(ranks),
             heads=tuple(person for person, rank in ranks.items() if rank != "member"),
         )
+
+
+def leavers_in(connection: Connection, supervision: int, day: date) -> list[str]:
+    """Return the names of a team's members who have left the council."""
+    query = select(members.c.name).filter_by(supervision=supervision).order_by(members.c.id)
+    return list(connection.scalars(query.where(has_left_council(members.c.person, day))))
+
+
+class ThinnedTeam(NamedTuple):
+    id: int
+    title: str
+    leavers: list[str]
+    loses_head: bool
+
+
+def teams_with_leavers(request: PageRequest, day: str) -> list[ThinnedTeam] | None:
+    """Return the open supervisions whose team names somebody who has left by an ISO day."""
+    query = (
+        select(supervisions.c.id, supervisions.c.title, members.c.name, members.c.rank)
+        .join_from(supervisions, members)
+        .where(supervisions.c.closed_on.is_(None), supervisions.c.id.in_(readable(request)))
+        .where(has_left_council(members.c.person, date.fromisoformat(day)))
+        .order_by(supervisions.c.id, members.c.id)
+    )
+    with request.site.office.connect() as connection:
+        rows = connection.execute(query).all()
+    teams = []
+    for (id, title), group in groupby(rows, lambda row: row[:2]):
+        gone = list(group)
+        loses_head = any(row.rank == "head" for row in gone)
+        teams.append(ThinnedTeam(id, title, [row.name for row in gone], loses_head))
+    return teams or None

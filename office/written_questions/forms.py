@@ -73,3 +73,9 @@ class RulingForm(DatedForm):
 
 class WithdrawalForm(DatedForm):
     reason = TextField("office.reason", required=True, width=6, longest=500)
+
+
+class RecipientForm(DatedForm):
+    recipient = SelectField(
+        "written_questions.recipient", optional_hint="written_questions.recipient_hint", width=6
+    )

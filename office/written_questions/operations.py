@@ -24,6 +24,7 @@ from office.tasks.operations import NewTask
 from office.tasks.requests import load_requests, request_origin, request_work, withdraw_requests
 from office.tasks.rules import Status
 from office.written_questions.queries import FILES, find
+from office.written_questions.recipients import Recipients
 from office.written_questions.rules import Answer, Question, Stage
 from office.written_questions.tables import answers, questions
 
@@ -161,4 +162,16 @@ def enter_answer(
 
 
 def tell_delegate(tx: Change, question: Question, key: str) -> None:
-    notify(tx.connection, question.person, key, tx.now, link=question.own_path, code=question.code)
+    if person := Recipients(tx.connection, localtime(tx.now).date()).of(question).person:
+        notify(tx.connection, person, key, tx.now, link=question.own_path, code=question.code)
+
+
+def change_recipient(tx: Change, question: Question, person: str) -> None:
+    """Name who gets the answer once the asker has left. Nobody means the Standing Committee."""
+    if person == question.recipient:
+        return
+    tx.update(questions, question.id, recipient=person)
+    recipient = Recipients(tx.connection, localtime(tx.now).date()).of(question)
+    if recipient.asker_left:
+        withdraw_paper(tx, question.letter_subject, say("written_questions.why_recalled"))
+        tell_delegate(tx, replace(question, recipient=person), "written_questions.notice_taken")

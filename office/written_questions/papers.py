@@ -10,10 +10,13 @@ from hub.meeting.rules import laws
 from office.kit.rights import actor_of, may
 from office.kit.tables.cells import format_value
 from office.kit.text import gist
+from office.outgoing.operations import State
 from office.paperwork.drafts import Draft, say
+from office.paperwork.store import last_editions
 from office.written_questions.hooks import question_of
 from office.written_questions.operations import answer_due
 from office.written_questions.queries import READ, keeps, load
+from office.written_questions.recipients import Recipient, Recipients
 from office.written_questions.rules import LETTER, RULING, Question, Ruling, Stage
 
 if TYPE_CHECKING:
@@ -28,7 +31,23 @@ def _load(request: PageRequest, subject: str) -> Question | None:
         return stored and load(connection, request, stored.key)
 
 
-def _values(request: PageRequest, question: Question) -> dict[str, object]:
+def _recipient(request: PageRequest, question: Question, subject: str) -> Recipient:
+    """Return whom a paper names. An issued one is judged by its own day, so it stays true."""
+    with request.site.office.connect() as connection:
+        edition = last_editions(connection, [subject]).get(subject)
+        issued_on = edition.day if edition and edition.state == State.ISSUED else None
+        return Recipients(connection, issued_on or request.today).of(question)
+
+
+def _copy_for(recipient: Recipient) -> tuple[str, ...]:
+    return (say("written_questions.to_asker", asker=recipient.name),) if recipient.person else ()
+
+
+def _values(request: PageRequest, question: Question, recipient: Recipient) -> dict[str, object]:
+    reader = say("written_questions.reader_asker")
+    if recipient.asker_left:
+        key = "reader_delegate" if recipient.person else "reader_standing"
+        reader = say(f"written_questions.{key}", name=recipient.name)
     with request.site.office.connect() as connection:
         days = answer_due(connection, localtime(request.now).date()).rule.days
     return {
@@ -38,6 +57,7 @@ def _values(request: PageRequest, question: Question) -> dict[str, object]:
         "topic": question.topic or gist(question.text),
         "day": format_value(question.day),
         "days": days,
+        "reader": reader,
     }
 
 
@@ -50,17 +70,22 @@ def letter(request: PageRequest, key: str) -> Draft | None:
     question = _load(request, f"{LETTER}:{key}")
     if question is None:
         return None
-    values = _values(request, question)
+    recipient = _recipient(request, question, question.letter_subject)
+    values = _values(request, question, recipient)
+    facts = say("written_questions.letter_facts", **values, text=question.text)
+    if recipient.asker_left:
+        last_day = format_value(recipient.asker_left)
+        facts += "\n" + say("written_questions.letter_left", **values, last_day=last_day)
     return Draft(
         type="letter",
         title=say("written_questions.letter_title", **values),
         issuer="office",
-        facts=say("written_questions.letter_facts", **values, text=question.text),
+        facts=facts,
         text=say("written_questions.letter_text", **values),
         recipients=(
             question.respondent,
             say("written_questions.to_standing"),
-            say("written_questions.to_asker", **values),
+            *_copy_for(recipient),
         ),
         parent=_parent(request, question),
         may_edit=keeps(request),
@@ -76,7 +101,8 @@ def ruling(request: PageRequest, key: str) -> Draft | None:
     answer = next((one for one in question.answers if one.ruling_subject == subject), None)
     if answer is None or not answer.ruling:
         return None
-    values = _values(request, question)
+    recipient = _recipient(request, question, subject)
+    values = _values(request, question, recipient)
     facts = say(
         "written_questions.ruling_facts",
         **values,
@@ -92,7 +118,7 @@ def ruling(request: PageRequest, key: str) -> Draft | None:
         title=say("written_questions.ruling_title", **values),
         facts=facts,
         text=say("written_questions.ruling_closing"),
-        recipients=(question.respondent, say("written_questions.to_asker", **values)),
+        recipients=(question.respondent, *_copy_for(recipient)),
         parent=_parent(request, question),
         may_edit=keeps(request),
     )

@@ -23,6 +23,7 @@ from office.roster.queries import acting_delegates
 from office.session.access import FORM_TIMEOUT
 from office.tasks.doing.evidence import evidence_of
 from office.tasks.tables import reports
+from office.written_questions.recipients import Recipients
 from office.written_questions.rules import Answer, Question, Stage
 from office.written_questions.tables import answers, questions
 
@@ -57,7 +58,14 @@ def find(connection: Connection, *conditions: ColumnElement[bool]) -> list[Quest
 
 
 def asked_by(connection: Connection, request: PageRequest) -> list[Question]:
-    return find(connection, visible(request), questions.c.person == request.session.person)
+    """Return a delegate's own questions, and those that they have taken over."""
+    person = request.session.person
+    theirs = (questions.c.person == person) | (questions.c.recipient == person)
+    found = find(connection, visible(request), theirs)
+    if all(question.person == person for question in found):
+        return found
+    recipients = Recipients(connection, request.today)
+    return [one for one in found if person in (one.person, recipients.of(one).person)]
 
 
 def with_answers(connection: Connection, rows: Sequence[Row[Any]]) -> list[Question]:

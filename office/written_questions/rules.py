@@ -89,6 +89,7 @@ class Question(Struct, frozen=True, kw_only=True):
     day: date
     stage: str = Stage.SUBMITTED
     remark: str = ""
+    recipient: str = ""
     session: int | None = None
     journal_id: str = ""
     item: str = ""
@@ -124,6 +125,9 @@ class Question(Struct, frozen=True, kw_only=True):
         if self.stage == Stage.ANSWERED and self.answers[-1].object_by < today:
             return Stage.CLOSED
         return Stage(self.stage)
+
+    def is_open(self, today: date) -> bool:
+        return self.stage_on(today) not in (Stage.CLOSED, Stage.WITHDRAWN, Stage.ERASED)
 
 
 def open_steps(question: Question, today: date, *, by_office: bool) -> list[str]:

@@ -4,7 +4,7 @@ from hub.web.access import SEAT_DOOR
 from office.kit.hooks import Section, Slot
 from office.kit.roles import DELEGATES
 from office.kit.slice import Area, Entry, Page, Slice
-from office.written_questions import agenda, hooks, papers, reporting, views
+from office.written_questions import agenda, holdings, hooks, papers, reporting, views
 from office.written_questions.queries import KEEP, READ
 from office.written_questions.rules import LETTER, OWN_PATH, PATH, RULING
 from office.written_questions.today import today
@@ -42,6 +42,7 @@ SLICE = Slice(
         )
     ],
     today=today,
+    holdings=[holdings.HOLDING],
     manual="questioning",
     papers={LETTER: papers.letter, RULING: papers.ruling},
     sections=[Section(Slot.QUESTIONING, "written_questions/parts.html", "section", views.section)],

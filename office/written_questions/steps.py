@@ -69,6 +69,8 @@ def step_form(
 ) -> forms.DatedForm:
     if step == "edit":
         return question_form(connection, request, question, by_office=by_office)
+    if step == "recipient":
+        return _recipient_form(connection, request, question)
     last = question.answers[-1] if question.answers else None
     stored: dict[str, Any] | None = None
     corrects = step == "answer" and question.stage == Stage.ANSWERED
@@ -90,6 +92,16 @@ def step_form(
     return form
 
 
+def _recipient_form(
+    connection: Connection, request: PageRequest, question: Question
+) -> forms.RecipientForm:
+    choices = {key: label for key, (_, label) in delegates(connection, request).items()}
+    stored = {"recipient": question.recipient if question.recipient in choices else ""}
+    form = forms.RecipientForm(request.user.language, request.form or None, stored)
+    form.recipient.choices = choices
+    return form
+
+
 def save_step(
     tx: Change, question: Question, step: str, data: dict[str, Any], today: date, files: StoredFiles
 ) -> None:
@@ -100,6 +112,8 @@ def save_step(
     match step:
         case "delivery":
             operations.count_from(tx, question, day)
+        case "recipient":
+            operations.change_recipient(tx, question, data["recipient"] or "")
         case "withdraw":
             operations.withdraw(tx, question, data["reason"])
         case "answer" if question.stage == Stage.OWED:
@@ -134,5 +148,6 @@ FORMS: dict[str, type[forms.DatedForm]] = {
     "answer": forms.AnswerForm,
     "accept": forms.DatedForm,
     "object": forms.ObjectionForm,
+    "recipient": forms.RecipientForm,
     "rule": forms.RulingForm,
 }

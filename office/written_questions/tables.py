@@ -1,6 +1,6 @@
 """Written questions, and each answer with the delegate's objection and the ruling on it."""
 
-from sqlalchemy import Column, Date, ForeignKey, Integer, Table, UniqueConstraint
+from sqlalchemy import Column, Date, ForeignKey, Integer, Table, Text, UniqueConstraint
 
 from db.tables import office
 from office.kit.derived_columns import text_column, text_columns
@@ -17,6 +17,8 @@ questions = Table(
     Column("day", Date, nullable=False),
     text_column("stage", index=True),
     text_column("remark"),  # why it was withdrawn
+    # The delegate who gets the answer once the asker's mandate has ended.
+    Column("recipient", Text, nullable=False, server_default=""),
     Column("session", Integer),
     *text_columns("journal_id", "item"),
     UniqueConstraint("session", "journal_id"),

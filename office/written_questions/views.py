@@ -23,6 +23,7 @@ from office.session.access import FORM_TIMEOUT, SessionContext, get_session, run
 from office.tasks.requests import load_requests
 from office.written_questions import agenda, operations, queries, steps
 from office.written_questions.forms import DatedForm, QuestionForm
+from office.written_questions.recipients import Recipient, Recipients
 from office.written_questions.rules import OWN_PATH, PATH, Question, open_steps
 from office.written_questions.tables import questions
 
@@ -41,15 +42,22 @@ def _is_own(request: PageRequest) -> bool:
 
 def _get(connection: Connection, request: PageRequest) -> Question:
     question = or_404(queries.load(connection, request, request.path["key"]))
-    if _is_own(request) and question.person != request.session.person:
+    recipient = Recipients(connection, request.today).of(question)
+    if _is_own(request) and request.session.person not in (question.person, recipient.person):
         raise NotFound
     return question
 
 
-def _steps(request: PageRequest, question: Question) -> list[str]:
-    if not (_is_own(request) or queries.keeps(request)):
+def _steps(request: PageRequest, question: Question, recipient: Recipient) -> list[str]:
+    """Return the user's steps. Who takes a question over reads it, but never acts as its asker."""
+    if _is_own(request):
+        is_asker = question.person == request.session.person
+        return open_steps(question, request.today, by_office=False) if is_asker else []
+    if not queries.keeps(request):
         return []
-    return open_steps(question, request.today, by_office=not _is_own(request))
+    needs_recipient = recipient.asker_left and question.is_open(request.today)
+    offered = open_steps(question, request.today, by_office=True)
+    return [*offered, "recipient"] if needs_recipient else offered
 
 
 def index(request: PageRequest) -> Response:
@@ -58,11 +66,13 @@ def index(request: PageRequest) -> Response:
         rows, paginator = paginate(connection, request, query)
         listed = queries.with_answers(connection, rows)
         owed = load_requests(connection, [question.request_key for question in listed])
+        recipients = Recipients(connection, request.today)
     return render(
         request,
         "written_questions/list.html",
         questions=listed,
         owed=owed,
+        recipients=recipients,
         paginator=paginator,
         sessions=_questioning_pages(request),
         keeps=queries.keeps(request),
@@ -101,6 +111,7 @@ def detail(
 ) -> Response:
     with request.site.office.connect() as connection:
         question = _get(connection, request)
+        recipient = Recipients(connection, request.today).of(question)
         subjects = [question.letter_subject, *(one.ruling_subject for one in question.answers)]
         values = {
             "editions": last_editions(connection, subjects),
@@ -118,7 +129,8 @@ def detail(
         "in_journal": meeting and meeting.questioning.questions[question.journal_id].answer,
         "obsolete": agenda.obsolete_items_of(request, question) if keeps else [],
         "place": agenda.next_meetings(request, [question]).get(question.id),
-        "steps": _steps(request, question),
+        "steps": _steps(request, question, recipient),
+        "recipient": recipient,
         "keeps": keeps,
         "step": request.path.get("step") if form is not None else "",
         "today": request.today,
@@ -136,7 +148,8 @@ def take_step(request: PageRequest) -> Response:
         question = _get(connection, request)
         if request.form and is_resubmission(connection, request):
             return request.redirect(origin)
-        if step not in _steps(request, question):
+        recipient = Recipients(connection, request.today).of(question)
+        if step not in _steps(request, question, recipient):
             or_404(step in ("edit", *steps.FORMS) or None)
             moved_on = UserError("written_questions.moved_on")
             return detail(request, refusal=moved_on) if request.form else request.redirect(origin)

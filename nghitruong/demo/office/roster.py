@@ -13,6 +13,7 @@ from office.session.membership.plans import plan_of_meeting
 from office.session.membership.rules import merge_list
 
 STANDING = "Thường trực HĐND tỉnh"
+LEAVER, LEAVER_NAME = "HG900", "Lương Thế Kiệt"
 
 
 def add_demo_roster(tx: Change, meeting: Meeting, first_day: date) -> None:
@@ -25,7 +26,7 @@ def add_demo_roster(tx: Change, meeting: Meeting, first_day: date) -> None:
     ]
     by_election = first_day + timedelta(days=120)
     rows[-1]["first_day"] = by_election
-    leaver = {"person": "HG900", "name": "Lương Thế Kiệt", "sex": "male"}
+    leaver = {"person": LEAVER, "name": LEAVER_NAME, "sex": "male"}
     departure = {"last_day": by_election - ONE_DAY, "reason": "Chuyển công tác khỏi địa phương"}
     rows.append({**whole_term, **leaver, **departure})
     added = {row["person"]: row for row in tx.insert_all(mandates, rows)}

@@ -1,12 +1,16 @@
-"""A delegate's written question, whose forwarding letter is still a draft."""
+"""Two written questions to forward: a delegate's, and one that a leaver has left behind."""
 
 from datetime import timedelta
+
+from msgspec.structs import replace
 
 from hub.auth.audit import ActingUser
 from hub.clock import localtime
 from hub.web.users import Site
+from nghitruong.demo.office.roster import LEAVER, LEAVER_NAME
 from office.kit.changes import change
 from office.members.rules import roster_of
+from office.roster.in_office import former_delegates
 from office.written_questions.operations import submit
 from office.written_questions.rules import Question
 
@@ -31,3 +35,13 @@ def add_demo_question(site: Site) -> None:
     )
     with change(site.office, ActingUser(delegate.id, ""), now) as tx:
         submit(tx, question)
+        if last_day := former_delegates(tx.connection, localtime(now).date()).get(LEAVER):
+            left_behind = replace(
+                question,
+                person=LEAVER,
+                asker=LEAVER_NAME,
+                topic="Xe cấp cứu cho các xã vùng cao",
+                text="Đề nghị cho biết khi nào các xã vùng cao được bố trí xe cấp cứu.",
+                day=last_day,
+            )
+            submit(tx, left_behind)

@@ -97,11 +97,11 @@ def review(connection: Connection, departure: Departure, *, everything: bool = F
     if REVIEW not in form and REVIEWED not in form:
         return
     listings = list_holdings(connection, departure, everything=everything)
-    lines = [line for listing in listings for line in listing.lines if _can_act(listing.holding)]
+    to_choose = [listing for listing in listings if _can_act(listing.holding)]
     if REVIEWED in form:
-        is_needed = any(form.get(line.field) not in line.options for line in lines)
+        is_needed = not is_answered(departure.request, to_choose)
     else:
-        is_needed = bool(lines) or departure.closing
+        is_needed = bool(to_choose) or departure.closing
     if is_needed:
         raise ReviewNeeded(departure, listings)
 
@@ -110,14 +110,65 @@ def hand_over(tx: Change, departure: Departure, *, everything: bool = False) -> 
     """Carry out the form's choices, and the default for whatever has none."""
     for holding in filter(_can_act, holdings()):
         for thing in _find(tx.connection, departure, holding, everything):
-            choice = _choice(departure, holding, thing)
-            if choice == END and holding.end:
-                holding.end(tx, departure, thing.id)
-            elif choice.startswith(TO) and holding.hand_over:
-                holding.hand_over(tx, departure, thing.id, choice.removeprefix(TO))
+            _apply(tx, departure, holding, thing, _choice(departure, holding, thing))
     if departure.keeps_nothing and not _is_later(departure):  # no office page opens any more
         unread = notice.c.person == departure.person, notice.c.read_at.is_(None)
         tx.connection.execute(notice.delete().where(*unread, notice.c.link != ACCOUNT_PATH))
+
+
+def list_work(connection: Connection, departure: Departure, *, propose: bool) -> list[Listing]:
+    """Return the work that somebody cannot keep, for a form that several people share.
+
+    Every line can be left for later, and is unless `propose`. Devices end with the account.
+    """
+    return [
+        Listing(
+            holding, [_shared(departure, it, propose) for it in _lines(departure, holding, things)]
+        )
+        for holding in holdings()
+        if _can_act(holding) and not holding.on_devices
+        if (things := _find(connection, departure, holding, everything=False))
+    ]
+
+
+def _shared(departure: Departure, line: Line, propose: bool) -> Line:
+    request, field = departure.request, f"{line.field}@{departure.person}"
+    options = {KEEP: text(request.user.language, "holdings.later")} | line.options
+    chosen = request.form.get(field, "")
+    if chosen not in options:
+        chosen = line.chosen if propose and line.chosen in options else KEEP
+    return Line(field, line.things, options, chosen)
+
+
+def is_answered(request: PageRequest, listings: Sequence[Listing]) -> bool:
+    """Return whether the form has a choice that is still offered for every line."""
+    lines = (line for listing in listings for line in listing.lines)
+    return all(request.form.get(line.field) in line.options for line in lines)
+
+
+def choices_of(listings: Sequence[Listing]) -> dict[str, str]:
+    """Return the chosen options as the fields of one person's form."""
+    return {
+        _fields(holding, thing)[0]: line.chosen
+        for holding, lines in listings
+        for line in lines
+        for thing in line.things
+    }
+
+
+def carry_out(tx: Change, departure: Departure, listings: Sequence[Listing]) -> None:
+    """Carry out the listed choices, except where another person's has settled the thing."""
+    choices = choices_of(listings)
+    for holding, _ in listings:
+        for thing in _find(tx.connection, departure, holding, everything=False):
+            _apply(tx, departure, holding, thing, choices.get(_fields(holding, thing)[0], KEEP))
+
+
+def _apply(tx: Change, departure: Departure, holding: Holding, thing: Held, choice: str) -> None:
+    if choice == END and holding.end:
+        holding.end(tx, departure, thing.id)
+    elif choice.startswith(TO) and holding.hand_over:
+        holding.hand_over(tx, departure, thing.id, choice.removeprefix(TO))
 
 
 def sign_out_devices(request: PageRequest, person: str) -> None:

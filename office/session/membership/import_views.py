@@ -12,7 +12,7 @@ from hub.auth.service import DAY
 from hub.meeting.base import UserError
 from hub.meeting.sitting.plan_checks import refuse_wrong_plan
 from hub.web.requests import PageRequest
-from office.kit.acts.idempotency import is_resubmission
+from office.kit.acts.idempotency import is_resubmission, submission_key
 from office.kit.changes import Change
 from office.kit.council.profile import current_profile
 from office.kit.fingerprints import fingerprint_of
@@ -24,8 +24,9 @@ from office.kit.tables.isolation import read_in_child
 from office.kit.tables.review import Decisions
 from office.roster import operations, queries
 from office.roster.accounts import change_roster, closable, close_leavers
-from office.roster.paths import parse_day, requested_day, to_roster
+from office.roster.paths import HANDOVER, parse_day, requested_day, to_roster
 from office.roster.rules import Delegate, Differences, Term, compare, first_term, is_same_term
+from office.roster.term_end import ends_a_term
 from office.session.importing.contacts import contact_changes, save_contact_changes
 from office.session.importing.labels import labels_in
 from office.session.importing.placement import Placement
@@ -225,7 +226,15 @@ def _save(request: PageRequest, prepared: Preview) -> Response:
     UPLOADS.delete(request)
     if not prepared.term.id and first_run.is_guided(request.site.auth, request.user.roles):
         return request.redirect(first_run.GUIDE)
+    if _ends_a_term(request, work.day) and not left_open:
+        return request.redirect(f"{HANDOVER}?done={submission_key(request)}")
     return to_roster(request, work.day, left_open=left_open)
+
+
+def _ends_a_term(request: PageRequest, day: date) -> bool:
+    """Return whether the hand-over follows this list, and so closes the leavers' accounts."""
+    with request.site.office.connect() as connection:
+        return ends_a_term(connection, request.today, day)
 
 
 def _page(request: PageRequest, prepared: Preview, error: UserError | None = None) -> Response:
@@ -246,7 +255,9 @@ def _page(request: PageRequest, prepared: Preview, error: UserError | None = Non
         again="again" in request.query,
         view=View(reading.review, reading.problems, work.decisions, labels, request.query),
         other_term="" if is_same_term(stated, prepared.term.label) else stated,
-        closable=closable(request) if work.day <= request.today else {},
+        closable=closable(request)
+        if work.day <= request.today and not _ends_a_term(request, work.day)
+        else {},
     )
 
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from sqlalchemy import select
+from sqlalchemy import literal, select
 
 from hub.auth import accounts
 from hub.catalogue import text
@@ -14,6 +14,8 @@ from office.kit.hooks import Slot
 from office.kit.registry import load_sections
 from office.kit.rendering import render
 from office.kit.rights import actor_of, may
+from office.kit.rights.departures import has_left
+from office.roster.in_office import has_left_council, has_mandate
 from office.tasks import store
 from office.tasks.detail import origin, rules
 from office.tasks.detail.history import task_history
@@ -32,6 +34,8 @@ from office.tasks.rules import OPEN, UNDECIDED, ReportState
 from office.tasks.tables import extensions, reports, tasks
 
 if TYPE_CHECKING:
+    from datetime import date
+
     from sqlalchemy import Connection, RowMapping
     from starlette.responses import Response
 
@@ -61,6 +65,7 @@ def one(request: PageRequest) -> Response:
             "giver_has_left": connection.scalar(
                 select(giver_has_left(request.today)).where(tasks.c.id == task["id"])
             ),
+            "person_has_left": _person_has_left(connection, task, request.today),
             "works": connection.scalar(query) is not None,
             "is_correctable": store.is_correctable(connection, task),
         }
@@ -78,6 +83,15 @@ def one(request: PageRequest) -> Response:
     }
     values |= {"body_link": body_link, "list_link": list_link, "pictures": IMAGE_TYPES}
     return render(request, "detail/task.html", 200, **values)
+
+
+def _person_has_left(connection: Connection, task: RowMapping, today: date) -> bool:
+    """A re-elected delegate who waits for new posts has not left."""
+    if not task["person"] or has_mandate(connection, task["person"], today):
+        return False
+    person = literal(task["person"])
+    gone = has_left(person, task["given_on"], today) | has_left_council(person, today)
+    return bool(connection.scalar(select(gone)))
 
 
 def _decisions(

@@ -51,3 +51,6 @@ def test_a_day_in_the_new_term_refreshes_what_the_clerk_has_not_changed(office, 
         shown = [page.input_value(f"#field-{name}") for name in ("number", "chair", "venue")]
         assert shown == ["1", "N1", "Hội trường mới"]
         assert "Hà Văn Mới" in page.inner_text("#people")
+        assert "Bầu Chủ tịch HĐND xã\n" in page.input_value("#field-programme")
+        page.fill("#field-number", "2")
+        expect(page.locator("#field-programme")).to_have_value("", timeout=PATIENCE_MS)

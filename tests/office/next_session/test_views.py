@@ -100,6 +100,7 @@ def test_a_day_in_the_next_term_takes_its_roster_and_begins_at_one(office):
     assert (meeting.session.name, meeting.session.term) == ("Kỳ họp thứ nhất", "II")
     assert [person.id for person in meeting.people.values() if person.mandate] == ["N1", "A5"]
     assert (meeting.rooms["hall"].presiding, len(meeting.sittings)) == ("N1", 2)
+    assert "Bầu Chủ tịch UBND xã" in [item.title for item in meeting.items.values()]
     notice = words_of(clerk.browser.get(f"{TWO}/convening/file?person=A5").content)
     for words in ("Tân Phú, ngày", "Nhà văn hóa", "Hà Văn Mới", "Đại biểu Nguyễn Văn A5\n"):
         assert words in notice
@@ -247,3 +248,4 @@ def test_a_council_that_starts_in_mid_term_is_told_to_check_the_number(backoffic
         save_list(tx, begin_term(tx, "II", "", first_day), first_day, [chair])
     assert backoffice.clerk.open(PATH).status_code == 200
     assert ("máy chưa lưu kỳ họp nào" in backoffice.clerk.text()) == warned
+    assert ("Bầu Chủ tịch HĐND" in backoffice.clerk.page) != warned

@@ -1,4 +1,4 @@
-"""On an empty installation, gold alone leads two chairs through a term's first session."""
+"""On an empty installation, gold alone leads two chairs through the proposed first session."""
 
 import asyncio
 from concurrent.futures import ThreadPoolExecutor
@@ -22,7 +22,7 @@ from office.kit.changes import change
 from office.kit.council.store import save
 from office.paperwork.signers import certifier, is_council_chair
 from office.record.loader import account_in
-from office.roster.operations import begin_term, save_list
+from office.roster.operations import begin_term, get_or_create_unit, save_list
 from office.roster.queries import roster_on
 from office.roster.rules import Delegate
 from tests.browsing import faults
@@ -34,16 +34,18 @@ from tests.office.documents.dossiers.sittings import wait_until
 from tests.office.next_session.test_views import new_clerk
 from tests.pace import PATIENCE, PATIENCE_MS
 
-pytestmark = [pytest.mark.long, pytest.mark.timeout(300)]
+pytestmark = [pytest.mark.long, pytest.mark.timeout(600)]
 NAMES = ("Trần Thị Bình", "Vũ Văn Cường", "Lý Thị Dung", "Hồ Văn Em", "Mai Thị Giang", "Đỗ Văn Hải")
 DELEGATES = {f"DB{number:03}": name for number, name in enumerate(NAMES, 1)}
 NEW, VICE, SECRETARY, *COUNTERS = DELEGATES
 STANDING = {
     "Chủ tịch HĐND xã": DELEGATES[NEW],
     "Phó Chủ tịch HĐND xã": DELEGATES[VICE],
+    "Trưởng Ban Kinh tế - Ngân sách": DELEGATES[SECRETARY],
     "Chủ tịch UBND xã": "Ngô Văn Khoa",
+    "Phó Chủ tịch UBND xã": "Đinh Thị Liên",
+    "Ủy viên UBND xã": "Tạ Văn Minh",
 }
-PROGRAMME = "\n".join(("Khai mạc", *(f"Bầu {post}" for post in STANDING), "Bế mạc"))
 CLOSING = "close:B1"
 COUNTED = "() => /:all$|^confirm:|^sheets:/.test(document.querySelector('.edge .gold').dataset.act)"
 
@@ -98,7 +100,7 @@ def press_gold(office, desk, until):
     """Press only gold until it does this act. Return the acts."""
     acts = []
     while not (acts and acts[-1].startswith(until)):
-        assert len(acts) < 60, f"it goes in circles: {acts}"
+        assert len(acts) < 150, f"it goes in circles: {acts}"
         if hall_does_its_part(office):
             desk.wait_for_function(COUNTED)
         desk.evaluate("() => { window.meant = null }")
@@ -135,6 +137,7 @@ def test_from_the_form_to_the_next_session(office, chromium):
     with office.tables() as engine, change(engine, THE_HUB, office.hub.clock.now()) as tx:
         save(tx, level="commune", name="Hội đồng nhân dân xã Tân Phú")
         save_list(tx, begin_term(tx, "II", "", today), today, listed)
+        get_or_create_unit(tx, "committee", "Ban Kinh tế - Ngân sách", today)
 
     def roster_chair():
         with office.tables() as engine, engine.connect() as connection:
@@ -150,7 +153,6 @@ def test_from_the_form_to_the_next_session(office, chromium):
         form = at_office.new_page()
         form.goto("/office/next-session")
         form.get_by_label("Ngày bắt đầu").fill(day_ahead(0))
-        form.locator("textarea").fill(PROGRAMME)
         form.fill("#field-outgoing", "Ông Phan Văn Cựu")
         expect(form.locator("#field-chair option:checked")).to_have_text(
             "Phan Văn Cựu", timeout=PATIENCE_MS
@@ -187,7 +189,7 @@ def test_from_the_form_to_the_next_session(office, chromium):
     print(f"{len(acts)} presses of gold:", *acts)
     wait_until(lambda: office.meeting().session.stage is Stage.CLOSED, PATIENCE)
     chair, *others = confirmations(office.meeting())
-    assert [bool(each.vote) for each in (chair, *others)] == [True] * 3
+    assert [bool(each.vote) for each in (chair, *others)] == [True] * len(STANDING)
 
     def resolution():
         clerk.open(f"/office/sessions/1/resolutions/items/{chair.item}")

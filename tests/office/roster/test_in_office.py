@@ -80,6 +80,7 @@ def test_the_roster_gives_and_ends_a_delegates_pages(office, engine):
     end(engine, "A2", today())
     end(engine, "A4", today() + timedelta(days=1))
     assert former.open("/my/messages").status_code == 403
+    assert f"đã kết thúc ngày {today() - timedelta(days=1):%d/%m/%Y}" in former.text()
     assert "/my/messages" not in former.open("/my").text
     assert former.open("/tablet").status_code == 200
     assert vice_chair.open("/office/petitions").status_code == 403
@@ -91,6 +92,7 @@ def test_the_roster_gives_and_ends_a_delegates_pages(office, engine):
     assert 'href="/tablet"' not in newcomer.page
     assert "/my/comments" not in newcomer.page
     assert newcomer.open("/tablet").status_code == 403
+    assert "đã kết thúc" not in newcomer.text()
     assert office.meeting().number == journal
 
 
@@ -145,6 +147,8 @@ def test_a_leaver_is_off_a_supervisions_team_and_its_visits(office, engine):
     assert leaver.open(travelling.OWN).status_code == 200
     end(engine, "A5", today())
     assert leaver.open(travelling.OWN).status_code == 404
+    for path in ("/office/supervision/1", "/office/roster/handover"):
+        assert "Thôi làm đại biểu: A5" in clerk.open(path).text
     with engine.connect() as connection:
         assert [team.members for team in list_teams(connection, today())] == [("A4",)]
 

@@ -119,7 +119,8 @@ def test_changes_by_hand_apply_from_their_day(backoffice, clerk):
     assert members(backoffice, "committee", "2024-03-01") == [("DB003", "Ủy viên")]
     assert submit(clerk, f"{ROSTER}/3/leave", day="01/01/2025", reason="Chuyển công tác")
     assert members(backoffice, "committee", "2025-01-01") == []
-    clerk.follow(clerk.fill_in(f"{ROSTER}/close", close="DB003"))
+    assert f'href="{ROSTER}/handover"' in clerk.page
+    clerk.follow(clerk.send(f"{ROSTER}/close", close="DB003"))  # a released form
     assert accounts.find(backoffice.doors, "DB003").closed
 
 

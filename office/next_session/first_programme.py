@@ -1,0 +1,30 @@
+"""The usual programme of a term's first session, worded so that the desk can lead through it."""
+
+from datetime import date
+
+from sqlalchemy import Connection
+
+from hub.catalogue import text
+from office.kit.council.profile import Profile
+from office.roster.bodies import usual_bodies
+from office.roster.queries import bodies_on
+
+
+def first_programme(connection: Connection, profile: Profile, day: date) -> str:
+    """Return one item a line. Only a province's or city's council elects lay assessors."""
+    usual = [
+        body.name for body in usual_bodies(profile) if body.kind == "committee" and body.ticked
+    ]
+    committees = [row.name for row in bodies_on(connection, day, "committee")] or usual
+    names = (
+        name.partition(" ")[2] if name.lower().startswith("ban ") else name for name in committees
+    )
+    level = profile.level_word
+    lines = [
+        text("vi", "next_session.first_opening", level=level),
+        *(text("vi", "next_session.first_head", committee=name) for name in names),
+        text("vi", "next_session.first_executive", level=level),
+        *([] if profile.is_commune else [text("vi", "next_session.first_assessors")]),
+        text("vi", "next_session.first_closing", level=level),
+    ]
+    return "\n".join(lines)
