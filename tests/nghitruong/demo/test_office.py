@@ -3,9 +3,11 @@
 from contextlib import closing
 from importlib.util import find_spec
 
+import httpx
 import pytest
 from sqlalchemy import select
 
+from hub.auth.service import Door
 from hub.clock import localtime
 from nghitruong.demo.office import registry
 from office.kit.registry import job_kinds, slices
@@ -13,7 +15,8 @@ from office.kit.slice import Slice
 from office.outgoing.series import TYPE_CODES, USUAL_CODES, next_number
 from office.outgoing.tables import outgoing
 from office.registers.notation import number_key
-from tests.pictures.council import Council, prepared
+from tests.pace import PATIENCE
+from tests.pictures.council import CLERK, Council, prepared, serving
 
 
 def test_all_data_and_jobs_belong_to_a_slice():
@@ -51,3 +54,14 @@ def test_no_number_is_used_twice_or_offered_again(tmp_path, bundled):
     keys = [(it.day.year, number_key(it.notation, USUAL_CODES.values())) for it in used + offered]
     assert len(used) > 20
     assert [key for key in keys if keys.count(key) > 1] == []
+
+
+@pytest.mark.slow
+def test_the_hand_over_shows_a_leavers_question(tmp_path, bundled):
+    council = Council(tmp_path / "data", lambda send, now: prepared(send, now)[1])
+    with serving(council):
+        cookies = council.cookies(CLERK, Door.DESK)
+        with httpx.Client(base_url=council.url, cookies=cookies, timeout=PATIENCE) as clerk:
+            page = clerk.get("/office/roster/handover").text
+    assert "Xe cấp cứu cho các xã vùng cao" in page
+    assert "Chưa có người nhận" in page

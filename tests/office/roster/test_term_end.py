@@ -199,7 +199,9 @@ def test_a_leavers_answer_goes_to_the_chosen_delegate_who_only_reads_it(backoffi
 def test_the_new_terms_list_leads_to_the_page(backoffice):
     clerk = backoffice.clerk
     import_list(clerk, FIRST)
-    assert submit(clerk, f"{ROSTER}/terms/new", first_day="20/11/2026", name="XI", years="2026-2031")
+    assert submit(
+        clerk, f"{ROSTER}/terms/new", first_day="20/11/2026", name="XI", years="2026-2031"
+    )
     path = preview(clerk, SECOND)
     assert 'name="close"' not in clerk.page
     assert clerk.follow(clerk.fill_in(path)).startswith(f"{HANDOVER}?done=")

@@ -13,6 +13,7 @@ from office.roster.tables import mandates
 from office.tasks.giving.bodies import Bodies
 from office.units.forms import UnitForm
 from tests.hub.auth.hall import CLERK, THE_HUB
+from tests.office.forms import filled
 from tests.office.roster.lists import (
     FIRST,
     ROSTER,
@@ -120,7 +121,9 @@ def test_changes_by_hand_apply_from_their_day(backoffice, clerk):
     assert submit(clerk, f"{ROSTER}/3/leave", day="01/01/2025", reason="Chuyển công tác")
     assert members(backoffice, "committee", "2025-01-01") == []
     assert f'href="{ROSTER}/handover"' in clerk.page
-    clerk.follow(clerk.send(f"{ROSTER}/close", close="DB003"))  # a released form
+    clerk.open(f"{ROSTER}/handover")
+    released = filled(clerk.page, f"{ROSTER}/handover") | {"close": "DB003"}
+    assert clerk.browser.post(f"{ROSTER}/close", data=released).status_code == 303
     assert accounts.find(backoffice.doors, "DB003").closed
 
 
