@@ -13,6 +13,7 @@ SLICES = (
     "office.deleting",
     "office.session.people",
     "office.roster",
+    "office.parting",
     "office.session.membership",
     "office.guests",
     "office.session.seats",

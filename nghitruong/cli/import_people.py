@@ -29,15 +29,15 @@ def with_known_ids(
     placement: Placement, existing_persons: list[ExistingPerson], arguments: Namespace
 ) -> Plan:
     """Return the plan under the ids its people have here; Stopped while a doubt is left."""
-    plan = placement.plan
+    plan, years = placement.plan, placement.birth_years
     answers = dict(pair.partition("=")[::2] for pair in arguments.same)
     answers = {row: id for row, id in answers.items() if id} | dict.fromkeys(arguments.new, NEW)
-    match = match_people(plan, existing_persons, answers)
+    match = match_people(plan, existing_persons, answers, years=years)
     if unasked := answers.keys() - {doubt.row for doubt in match.doubts}:
         raise CommandError("cli.import_who_unasked", rows=", ".join(sorted(unasked)))
     for doubt in match.open:
         answers |= _asked(doubt, accept=arguments.accept, updating=bool(placement.target))
-    match = match_people(plan, existing_persons, answers, match.doubts)
+    match = match_people(plan, existing_persons, answers, match.doubts, years)
     if match.open:
         raise CommandError("cli.import_who_open", count=len(match.open))
     for person, id in match.moved:
@@ -69,7 +69,10 @@ def _told(doubt: Doubt) -> dict[str, str]:
             "cli.import_who_is", number=number, who=existing_person.said, row=doubt.row, id=id
         )
     print_message("cli.import_who_is_new", row=doubt.row)
-    print_message("cli.import_who_likely", number=list(choices.values()).index(doubt.likely or NEW))
+    if doubt.likely is None:
+        print_message("office.match_undecided")
+    else:
+        print_message("cli.import_who_likely", number=list(choices.values()).index(doubt.likely))
     return choices
 
 

@@ -92,7 +92,9 @@ class ImportRecord:
             latest = sketch_in(read_outline_rows(connection, number))
         names = accounts.names(self._doors)
         if not self.roster_days.spans:
-            return existing_people(names, filter(None, (latest, *nearer)))
+            return existing_people(
+                names, filter(None, (latest, *nearer)), placement.plan.session.term
+            )
         day = placement.roster_day or self.roster_days.today
         with self._office.connect() as connection:
             return known_people(connection, names, placement.plan, day, (latest, *nearer))

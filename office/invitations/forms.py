@@ -6,7 +6,7 @@ from typing import Any, NamedTuple
 
 from hub.meeting.state.host_state import MeetingPurpose
 from office.invitations.rules import OUTSIDE_PREFIX, Holidays, Repeat, occurrence
-from office.kit.doubles import same_name, wording
+from office.kit.doubles import wording
 from office.kit.formats import parse_lines
 from office.kit.forms import (
     CheckboxesField,
@@ -22,6 +22,7 @@ from office.kit.forms import (
     TextField,
 )
 from office.kit.forms.fields import normalize_email
+from office.kit.same_person import same_name
 from office.kit.tables.names import names_several
 from office.next_session.forms import HourField
 

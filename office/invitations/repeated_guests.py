@@ -9,7 +9,7 @@ from hub.web.requests import PageRequest
 from office.invitations.forms import MeetingForm
 from office.invitations.operations import Occurrence, outside_guests
 from office.invitations.rules import ATTENDING
-from office.kit.doubles import same_name
+from office.kit.same_person import same_name
 from office.meetings.operations import plan_meeting
 
 

@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-import re
 from contextvars import ContextVar
 from typing import TYPE_CHECKING
 
 from msgspec import Struct
 from sqlalchemy import select
 
+from office.kit.same_person import same_name
 from office.kit.tables.words import canonical_words, normalize_text
 
 if TYPE_CHECKING:
@@ -19,7 +19,6 @@ if TYPE_CHECKING:
     Ended = Callable[[Table], ColumnElement[bool]]
 
 CONFIRMED = "_another"  # the field with which the user says that this is another one
-_HONORIFIC = re.compile(r"^(?:ông|bà|đồng chí|đ c) (?=\S+ \S)")
 
 # The form that is being handled, unless the user has confirmed it.
 unconfirmed_form: ContextVar[Mapping[str, str]] = ContextVar("unconfirmed_form")
@@ -54,11 +53,6 @@ def listed_once(
 def wording(value: object) -> str:
     """Return a text without its case, punctuation and placing of tones (Hòa, Hoà)."""
     return " ".join(filter(None, map(canonical_words, str(value or "").split())))
-
-
-def same_name(first: str, second: str) -> bool:
-    """Compare people's names as typed, with or without "ông" or "bà"."""
-    return _HONORIFIC.sub("", wording(first)) == _HONORIFIC.sub("", wording(second))
 
 
 def ask_if_listed(typed: str, is_listed: bool) -> None:

@@ -29,8 +29,9 @@ def preferred_signers(request: PageRequest, name: str, capacity: str) -> tuple[S
     heads = [head.signer for head in heads_of(request, own_leaders())]
     if not (name := name or next((head.name for head in heads), "")):
         return ()
-    accounts = {normalize_text(known): id for id, known in leader_names(request).items()}
-    person = accounts.get(normalize_text(name), "")
+    leaders = leader_names(request).items()
+    named = [id for id, known in leaders if normalize_text(known) == normalize_text(name)]
+    person = named[0] if len(named) == 1 else ""  # a name that two leaders bear means neither
     deputy = Issuer(own_leaders(), "", "").signer(name, person, deputy=bool(heads))
     same = (head for head in heads if normalize_text(head.name) == normalize_text(name))
     first = next(same, deputy)

@@ -20,6 +20,7 @@ from hub.meeting.rules.thresholds import TWO_THIRDS_OF_TOTAL, passes
 from hub.meeting.sitting.namesakes import told_apart
 from hub.meeting.votes.effective_results import results_of
 from hub.meeting.votes.votes import frozen_of, sheet_of, tally_of_sheet
+from office.kit.same_person import Evidence, compare_births, spelt
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -135,11 +136,14 @@ def parse_relief(title: str) -> Relief | None:
     return Relief(_ACTIONS[match["verb"].lower()], match["post"], names)
 
 
-def find_person(meeting: Meeting, name: str) -> Person | None:
-    """Return the one person of a session whom a typed name means. Hùng is not Hưng."""
-    typed = normalize("NFC", name).casefold()
+def find_person(meeting: Meeting, name: str, born: str = "") -> Person | None:
+    """Return the one person of a session whom a typed name means. Hùng is not Hưng.
+
+    Somebody with another date of birth is a namesake.
+    """
     people = told_apart(meeting).values()
-    matches = [person for person in people if normalize("NFC", person.name).casefold() == typed]
+    named = (person for person in people if spelt(person.name) == spelt(name))
+    matches = [it for it in named if compare_births(it.born, born) is not Evidence.DIFFERENT]
     return meeting.people[matches[0].id] if len(matches) == 1 else None
 
 
@@ -182,7 +186,7 @@ def _elected(meeting: Meeting, vote: Vote, outcomes: tuple[str, ...]) -> Iterato
             action=Action.ELECT,
             post=post.name,
             name=name,
-            person=meeting.people.get(line.person or "") or find_person(meeting, name),
+            person=meeting.people.get(line.person or "") or find_person(meeting, name, line.born),
             present_posts=line.posts,
             in_favour=counted.counts[SheetMark.CHOSEN],
             total=frozen_of(vote).total,

@@ -1,6 +1,6 @@
 """One delegate: joining, changes from a day, posts, and leaving."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from datetime import date
 from typing import Any
 from urllib.parse import urlencode
@@ -20,13 +20,14 @@ from office.kit.changes import Change
 from office.kit.derived_columns import text_key
 from office.kit.formats import parse_id
 from office.kit.holdings.handover import leave_posts
+from office.kit.same_person import Evidence, compare_births, format_birth, spelt
 from office.kit.shortcuts import or_404
 from office.roster import operations, queries, rules
 from office.roster.accounts import change_roster, close_leavers, known_names, leavers
 from office.roster.forms import DatedForm, DelegateForm, EndForm, LeaveForm, PostForm
-from office.roster.paths import PATH, requested_day, to_roster
-from office.roster.person_views import detail, move_form, person_path
-from office.roster.rules import Delegate, Position
+from office.roster.paths import PATH, person_path, requested_day, to_roster
+from office.roster.person_views import detail, move_form
+from office.roster.rules import Delegate, Position, Term
 from office.roster.tables import mandates
 from office.roster.titles import COMMITTEE_TITLES, move_committee
 from office.roster.views import render_form
@@ -52,20 +53,18 @@ def join(request: PageRequest) -> Response:
         term = queries.nearest_term(connection, day)
         names = known_names(connection, accounts.names(request.site.auth))
         serving = queries.delegates_on(connection, day)
+        ever = queries.last_known(connection)
         groups = queries.bodies_on(connection, day, "group")
     if term is None:
         return request.redirect(f"{PATH}/terms/new")
     form.first = term.first_day
     if not request.form:
         form.day.data = term.nearest(day) if serving else term.first_day
-    namesakes = {
-        person: text(form.language, "office.match_same", who=f"{name} ({person})")
-        for person, name in names.items()
-        if fold(name) == fold(form.name.data)
-    }
-    form.person.choices = namesakes | {NEW_PERSON: text(form.language, "office.match_new")}
-    if not namesakes:
-        del form["person"]
+    if _ask_who(form, names, ever) and "person" not in request.form:
+        form.person.data = NEW_PERSON
+        return render_form(
+            request, form, "join", UserError("office.match_born_apart"), groups=groups
+        )
 
     def work(tx: Change) -> int:
         person = form.data.get("person", NEW_PERSON)
@@ -80,6 +79,31 @@ def join(request: PageRequest) -> Response:
     return submit(request, form, "join", work, groups=groups)
 
 
+def _ask_who(
+    form: DelegateForm, names: Mapping[str, str], ever: Mapping[str, tuple[Term, Delegate]]
+) -> bool:
+    """Offer the namesakes with their facts. Return whether all have another date of birth."""
+    born = str(form.born.data or "")
+    choices = {}
+    for person, name in names.items():
+        if fold(name) != fold(form.name.data):
+            continue
+        facts = [f"{name} ({person})"]
+        evidence = Evidence.NONE
+        if person in ever:
+            term, known = ever[person]
+            evidence = compare_births(born, known.born)
+            label = term.label and text(form.language, "roster.term", label=term.label)
+            facts += [format_birth(known.born), known.title, known.constituency, label]
+        key = "roster.who_born_apart" if evidence is Evidence.DIFFERENT else "office.match_same"
+        choices[person] = text(form.language, key, who=" · ".join(filter(None, facts))), evidence
+    labels = {person: label for person, (label, _) in choices.items()}
+    form.person.choices = labels | {NEW_PERSON: text(form.language, "office.match_new")}
+    if not choices:
+        del form["person"]
+    return {evidence for _, evidence in choices.values()} == {Evidence.DIFFERENT}
+
+
 def edit(request: PageRequest) -> Response:
     with request.site.office.connect() as connection:
         mandate = get_mandate(connection, request)
@@ -87,13 +111,15 @@ def edit(request: PageRequest) -> Response:
         groups = queries.bodies_on(connection, request.today, "group")
     day = rules.clamp(request.today, mandate.first_day, mandate.last_day)
     stored = asdict(shown) | {"group": shown.group, "role": shown.role, "day": day}
-    stored["born"] = date.fromisoformat(shown.born) if shown.born else None
+    stored["born"] = date.fromisoformat(shown.birthday) if shown.birthday else None
     form = DelegateForm(request.user.language, request.form or None, stored)
     limit_days(form, request, mandate)
     # A successor typed over a leaver would inherit the card and the PIN.
-    same = text(form.language, "office.match_same", who=f"{shown.name} ({shown.person})")
+    facts = (f"{shown.name} ({shown.person})", format_birth(shown.born))
+    same = text(form.language, "office.match_same", who=" · ".join(filter(None, facts)))
     form.person.choices = {"same": same}
-    if form.name.data.casefold() == shown.name.casefold():
+    evidence = compare_births(str(form.born.data or ""), shown.born)
+    if spelt(form.name.data) == spelt(shown.name) and evidence is not Evidence.DIFFERENT:
         del form["person"]
 
     def work(tx: Change) -> int:
@@ -115,7 +141,7 @@ def _apply(tx: Change, form: DelegateForm, shown: Delegate, delegate: Delegate) 
         for field in ("name", "sex", "title", "constituency", "group", "role")
         if form.data[field] != getattr(shown, field)
     }
-    if (born := str(form.born.data or "")) != shown.born:
+    if (born := str(form.born.data or "")) != shown.birthday:
         changed["born"] = born
     bodies = queries.body_kinds(tx.connection, form.day.data)
     if "group" in changed:

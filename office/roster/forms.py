@@ -97,6 +97,10 @@ class EndForm(DatedForm):
     day = DateField("roster.end_day", required=True)
 
 
+class PartingForm(Form):
+    day = DateField("roster.part_day", required=True, width=6)
+
+
 class LeaveForm(EndForm):
     reason = TextField("roster.reason", width=6)
 

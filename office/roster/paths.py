@@ -1,6 +1,7 @@
 """The roster's address, and the day that its query names."""
 
 from datetime import date
+from urllib.parse import quote
 
 from starlette.responses import Response
 
@@ -28,3 +29,7 @@ def to_roster(request: PageRequest, day: date, *, left_open: int = 0) -> Respons
     """Show the roster after a change from `day`, with the offer to undo it."""
     query = f"day={max(day, request.today)}&done={submission_key(request)}"
     return request.redirect(f"{PATH}?{query}" + ("&left_open" if left_open else ""))
+
+
+def person_path(person: str) -> str:
+    return f"/office/people/{quote(person)}"

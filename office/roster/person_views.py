@@ -2,7 +2,6 @@
 
 import logging
 from typing import Any
-from urllib.parse import quote
 
 from sqlalchemy import Connection, Row, select
 from sqlalchemy.exc import SQLAlchemyError
@@ -21,15 +20,13 @@ from office.roster import queries, rules
 from office.roster.contacts import Contact, protected_people, save_contacts
 from office.roster.directory import DirectoryEntry, load_directory
 from office.roster.forms import ContactForm, MoveForm
+from office.roster.partings import list_partings
+from office.roster.paths import person_path
 from office.roster.permissions import KEEPERS
 from office.roster.tables import details, mandates
 from office.roster.views import undoable
 
 log = logging.getLogger(__name__)
-
-
-def person_path(person: str) -> str:
-    return f"/office/people/{quote(person)}"
 
 
 def detail(
@@ -40,9 +37,10 @@ def detail(
     try:
         with request.site.office.connect() as connection:
             context = _mandate_context(connection, request, person)
+            parted = list_partings(connection, person)
     except SQLAlchemyError:  # accounts must be manageable even then
         log.warning("the roster could not be read")
-        context = {}
+        context, parted = {}, []
     on_roster = [person] if context else []
     entry = or_404(load_directory(request, request.today, *on_roster).get(person))
     editable = _may_edit_contact(request, entry, context.get("mandate"))
@@ -73,6 +71,7 @@ def detail(
         card_session=request.site.sessions.schedule().council if listed else None,
         contact_saved="saved" in request.query,
         today=request.today,
+        partings=[parting for parting in parted if not parting.rejoined],
         **context,
     )
 

@@ -117,6 +117,25 @@ def delegates_on(connection: Connection, day: date) -> dict[str, Delegate]:
     return delegates
 
 
+def last_known(connection: Connection) -> dict[str, tuple[Term, Delegate]]:
+    """Return everybody who was ever a delegate, as of their last mandate, without posts.
+
+    A date of birth may come from an earlier mandate.
+    """
+    values: dict[int, dict[str, Any]] = defaultdict(dict)
+    for row in connection.execute(select(details).order_by(details.c.first_day)):
+        values[row.mandate][row.field] = row.value
+    by_id = {term.id: term for term in list_terms(connection)}
+    known: dict[str, tuple[Term, Delegate]] = {}
+    for row in connection.execute(select(mandates).order_by(mandates.c.first_day)):
+        delegate = Delegate(person=row.person, name=row.name, sex=row.sex, **values[row.id])
+        earlier = known[row.person][1].born if row.person in known else ""
+        if earlier.startswith(delegate.born):
+            delegate = replace(delegate, born=earlier)
+        known[row.person] = by_id[row.term], delegate
+    return known
+
+
 def acting_delegates(connection: Connection, day: date) -> dict[str, Delegate]:
     """Return `delegates_on` without those who are suspended."""
     suspended = set(connection.scalars(suspended_on(day)))

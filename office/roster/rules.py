@@ -56,11 +56,16 @@ class Delegate(Struct, frozen=True, kw_only=True):
     person: str
     name: str
     sex: str = ""
-    born: str = ""  # an ISO day
+    born: str = ""  # an ISO day, or only the year
     title: str = ""
     constituency: str = ""
     secretary: str = ""  # "yes" for the usual secretary of sessions
     positions: tuple[Position, ...] = ()
+
+    @property
+    def birthday(self) -> str:
+        """The ISO day of birth; empty if only the year is known."""
+        return self.born if "-" in self.born else ""
 
     @property
     def group(self) -> str:

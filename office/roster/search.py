@@ -6,8 +6,8 @@ from hub.web.requests import PageRequest
 from office.kit.roles import ADMINISTRATOR
 from office.kit.search.sources import Hit, joined
 from office.roster.directory import load_directory
+from office.roster.paths import person_path
 from office.roster.permissions import READERS
-from office.roster.person_views import person_path
 
 
 def people(request: PageRequest) -> Iterator[Hit]:

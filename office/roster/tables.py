@@ -1,6 +1,16 @@
 """Terms and mandates. A delegate's group, committees and posts are rows of the kit's `post`."""
 
-from sqlalchemy import Column, Date, ForeignKey, Integer, Table, Text, UniqueConstraint
+from sqlalchemy import (
+    BigInteger,
+    Boolean,
+    Column,
+    Date,
+    ForeignKey,
+    Integer,
+    Table,
+    Text,
+    UniqueConstraint,
+)
 
 from db.tables import office
 
@@ -40,6 +50,21 @@ details = Table(
     Column("value", Text, nullable=False),
     Column("first_day", Date, nullable=False),
     UniqueConstraint("mandate", "field", "first_day"),
+    sqlite_autoincrement=True,
+)
+
+# Two people who were taken for one; see `partings.Parting`.
+partings = Table(
+    "roster_parting",
+    office,
+    Column("id", Integer, primary_key=True),
+    Column("earlier", Text, nullable=False),
+    Column("later", Text, nullable=False),
+    Column("day", Date, nullable=False),
+    Column("at", BigInteger, nullable=False),
+    Column("change", Integer, nullable=False),  # its log has the contact details that it removed
+    Column("needs_review", Boolean, nullable=False),  # the chair has yet to see doubtful ballots
+    Column("rejoined", Boolean, nullable=False),
     sqlite_autoincrement=True,
 )
 

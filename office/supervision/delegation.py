@@ -12,7 +12,7 @@ from office.kit.acts import run_idempotent, submission_key
 from office.kit.council.workspace import (
     for_delegation,
 )
-from office.kit.doubles import check_new_name, same_name, wording
+from office.kit.doubles import check_new_name, wording
 from office.kit.fingerprints import fingerprint_of
 from office.kit.formats import parse_lines
 from office.kit.notices import notify
@@ -21,6 +21,7 @@ from office.kit.rights import actor_of
 from office.kit.rights.actors import post_in_force
 from office.kit.rights.groups import OFFICE
 from office.kit.rights.tables import INSIDE_KINDS, post, unit
+from office.kit.same_person import same_name
 from office.kit.tables.cells import tidy
 from office.kit.tables.words import normalize_text
 from office.session.membership.queries import council_on

@@ -77,6 +77,31 @@ class Notebook:
                 held = {"version": edit.version or None, "revision": revision, "sealed": sealed}
                 connection.execute(notes.insert().values(**row, **held))
 
+    def lock(self, connection: Connection, mark: str) -> None:
+        """Put all notes out of everybody's reach, until `unlock` is called with the same mark."""
+        marked = {"id": mark + notes.c.id, "owner": mark + notes.c.owner}
+        connection.execute(notes.update().where(self._own).values(marked))
+
+    def unlock(self, connection: Connection, mark: str) -> None:
+        """Bring back the notes that were locked."""
+        self._adopt(connection, self, notes.c.owner.in_([mark + it for it in self._owners]))
+
+    def take_over(self, connection: Connection, other: Notebook) -> None:
+        """Move another notebook's notes into this one."""
+        self._adopt(connection, other, other._own)
+
+    def _adopt(self, connection: Connection, writer: Notebook, which: ColumnElement[bool]) -> None:
+        """Seal rows anew as this person's. A damaged one, or one whose id is taken, stays."""
+        revision = self.next_revision(connection)
+        for row in connection.execute(select(notes).where(which)).all():
+            if (plain := writer.unseal(row.sealed)) is None:
+                continue
+            ids = self._row_ids(row.version or 0, json.decode(plain, type=Saved).id)
+            if connection.scalar(select(notes.c.id).where(notes.c.id.in_(ids))) is None:
+                own = {"id": ids[0], "owner": self._owners[0], "sealed": self._key.seal(plain)}
+                update = notes.update().where(notes.c.id == row.id)
+                connection.execute(update.values(**own, revision=revision))
+
     @property
     def _own(self) -> ColumnElement[bool]:
         return notes.c.owner.in_(self._owners)

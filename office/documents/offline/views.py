@@ -24,12 +24,14 @@ from office.kit.files.content import read_stored_file
 from office.kit.formats import parse_id
 from office.kit.responses import json_errors, json_response
 from office.kit.sessions import screen_session
+from office.roster.partings import list_partings
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Iterator, Sequence
 
     from sqlalchemy import Row
 
+    from hub.auth.keys import Key
     from hub.web.requests import PageRequest
 
 PACK = 4  # pages: about half a megabyte
@@ -73,11 +75,19 @@ class Turns:
 _TURNS = Turns()
 
 
+def _key(request: PageRequest) -> Key:
+    """Return the key for copies. A parting changes it, so that older copies open for nobody."""
+    key = request.site.auth.key
+    with request.site.office.connect() as connection:
+        partings = list_partings(connection, request.session.person)
+    return key.derive("parted", str(partings[-1].id).encode()) if partings else key
+
+
 @json_errors
 def lease(request: PageRequest) -> Response:
     """Hand out the key, and say for how many seconds copies may be kept."""
     site = request.site
-    set_copies_cookie(site, request.user, offline_keys.unlocked(site.auth.key, request.session))
+    set_copies_cookie(site, request.user, offline_keys.unlocked(_key(request), request.session))
     terms = {
         "person": request.session.person,
         "session": screen_session(request),

@@ -16,6 +16,7 @@ from office.outgoing.operations import State
 from office.outgoing.tables import outgoing
 from office.publishing import editions
 from office.publishing.sessions.members import by_roster, delegate_key, public_roster
+from office.publishing.sessions.parted import key_changes, with_key_changes
 from office.publishing.sessions.removals import within, without_documents, without_overturned
 from office.publishing.sessions.shapes import (
     CHOICES,
@@ -165,9 +166,10 @@ def _roster(connection: Connection, published: Sequence[Session], now: int) -> R
 
 def _read(connection: Connection, *stored: editions.Edition[Session]) -> list[Session]:
     results, papers = annulled_results(connection), set(connection.scalars(ANNULLED_PAPERS))
+    changes = key_changes(connection)
     read = []
     for edition in stored:
         it = without_overturned(edition.content, results.get(edition.content.id, ()))
-        it = without_documents(it, papers)
+        it = with_key_changes(without_documents(it, papers), edition.day, changes)
         read.append(replace(it, version=edition.version, published=localtime(edition.shows_at)))
     return read

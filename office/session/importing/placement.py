@@ -53,6 +53,12 @@ class Placement(Struct, frozen=True):
     from_roster: bool = False  # then the lender gives only guests, staff, rooms and seats
 
     @property
+    def birth_years(self) -> dict[str, str]:
+        """The delegates' years of birth, by their ids in the file."""
+        rows = self.reading.plan.delegates
+        return {row.id: str(row.birth_year) for row in rows if row.birth_year}
+
+    @property
     def people_from(self) -> int:
         return ROSTER if self.from_roster else self.lender
 

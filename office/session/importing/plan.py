@@ -124,7 +124,7 @@ def prepare_import(request: PageRequest, work: Work) -> PreparedImport:
     latest = [meeting for _, meeting in served if not (meeting.deleted or meeting.host)][-1:]
     names = accounts.names(request.site.auth)
     recent = [meeting for meeting in (*latest, lender, before) if meeting]
-    existing_persons = existing_people(names, recent)
+    existing_persons = existing_people(names, recent, placed.plan.session.term)
     roster = None
     if roster_days(request).spans:
         day = placed.roster_day or request.today
@@ -132,10 +132,12 @@ def prepare_import(request: PageRequest, work: Work) -> PreparedImport:
             existing_persons = known_people(connection, names, placed.plan, day, recent)
             roster = roster_on(connection, day) if placed.from_roster else None
     work = find_doubts(work, existing_persons)
+    years = placed.birth_years
     try:
-        match, error = match_people(placed.plan, existing_persons, work.who, work.doubts), None
+        match = match_people(placed.plan, existing_persons, work.who, work.doubts, years)
+        error = None
     except UserError as twice:
-        match, error = match_people(placed.plan, existing_persons, {}, work.doubts), twice
+        match, error = match_people(placed.plan, existing_persons, {}, work.doubts, years), twice
     plan = mark_plan(request, complete_plan(match.plan, placed, before, lender, roster))
     prepared = PreparedImport(
         work, with_profile(plan), target, before, lender, match, error, roster
@@ -160,16 +162,16 @@ def _refusal(request: PageRequest, prepared: PreparedImport) -> UserError | None
 
 def find_doubts(work: WorkT, existing_persons: Sequence[ExistingPerson]) -> WorkT:
     """Return the work with the rows that may be somebody known."""
-    plan = work.placed.plan
-    mark = fingerprint_of((plan.people, plan.groups, existing_persons))
+    plan, years = work.placed.plan, work.placed.birth_years
+    mark = fingerprint_of((plan.people, plan.groups, years, existing_persons))
     if mark == work.doubted_for:
         return work
-    few = comparisons(plan, existing_persons) <= FEW_COMPARISONS
+    few = comparisons(plan, existing_persons, years) <= FEW_COMPARISONS
     with reading_files():
         doubts = (
-            doubts_about(plan, existing_persons)
+            doubts_about(plan, existing_persons, years)
             if few
-            else read_in_child(doubts_about, plan, existing_persons)
+            else read_in_child(doubts_about, plan, existing_persons, years)
         )
     return replace(with_doubts(work, doubts), doubted_for=mark)
 

@@ -1,9 +1,12 @@
-"""People of a file are known by name, group and title; their ids may be mere row numbers."""
+"""Match the people of a file with those who are known. Their ids may be mere row numbers.
+
+An equal name needs evidence beside it: an equal date of birth, or an unchanged place on the list
+of the same term. Without either, somebody is asked.
+"""
 
 from __future__ import annotations
 
 import re
-import unicodedata
 from collections import Counter, defaultdict
 from difflib import SequenceMatcher, get_close_matches
 from itertools import count
@@ -16,16 +19,18 @@ from hub.meeting.base import UserError
 from hub.meeting.people import Person
 from hub.meeting.sitting.names import fold
 from hub.meeting.sitting.session import Plan
+from office.kit.same_person import Evidence, compare_births, format_birth, spelt
+from office.roster.rules import is_same_term
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Hashable, Iterable, Mapping, Sequence
+    from collections.abc import Callable, Collection, Hashable, Iterable, Mapping, Sequence
 
     from hub.meeting.people import Group
     from hub.meeting.state.meeting import Meeting
 
 NEW = ""  # the answer "nobody we know"
 ALIKE, ALIKE_WITH_ID = 0.88, 0.7  # how much of two names is the same before anybody is asked
-_TONE = re.compile("[\u0300\u0309\u0303\u0301\u0323]")
+NO_YEARS: Mapping[str, str] = {}
 _NUMBER = re.compile(r"[0-9]{1,8}$")
 _TRAITS: tuple[Callable[[Person], Hashable], ...] = (
     lambda person: (
@@ -36,12 +41,28 @@ _TRAITS: tuple[Callable[[Person], Hashable], ...] = (
 )
 
 
+class Facts(Struct, frozen=True):
+    """What a question shows of one person."""
+
+    name: str = ""
+    born: str = ""
+    title: str = ""
+    group: str = ""
+    constituency: str = ""
+    term: str = ""
+
+
 class ExistingPerson(Struct, frozen=True):
-    """Somebody the house knows; of who is not `listed` in a recent session, only the name."""
+    """Somebody who is known; of who is not `listed` in a session or the roster, only the name.
+
+    `person.born` may be only a year.
+    """
 
     person: Person
     said: str
     listed: bool
+    former: bool = False  # was a delegate, but not in the term that the file is for
+    facts: Facts = Facts()
 
 
 class Doubt(Struct, frozen=True):
@@ -52,6 +73,8 @@ class Doubt(Struct, frozen=True):
     among: tuple[ExistingPerson, ...]
     name: str
     likely: str | None = None  # none where a guess could hand somebody another's card
+    facts: Facts = Facts()
+    born_apart: bool = False  # all of them have another date of birth
 
 
 class MatchResult(Struct, frozen=True):
@@ -64,37 +87,46 @@ class MatchResult(Struct, frozen=True):
     unsure: frozenset[str]  # the ids that the rows of open doubts have meanwhile
 
 
-def existing_people(accounts: Mapping[str, str], recent: Iterable[Meeting]) -> list[ExistingPerson]:
-    """Return who holds each id: by the accounts' names, and what recent sessions say of them."""
-    bare = (Person(id=id, name=name) for id, name in accounts.items())
-    known = {entry.id: ExistingPerson(entry, _describe_with_id(entry, ()), False) for entry in bare}
+def existing_people(
+    accounts: Mapping[str, str], recent: Iterable[Meeting], term: str = ""
+) -> list[ExistingPerson]:
+    """Return who holds each id, for a list of a `term`. A later session overrules an earlier."""
+    known = {
+        id: _existing(Person(id=id, name=name), (), "", listed=False)
+        for id, name in accounts.items()
+    }
+    serving = set()
     for meeting in recent:
         for person in meeting.people.values():
-            if spelt(accounts.get(person.id, person.name)) == spelt(person.name):
-                known[person.id] = ExistingPerson(
-                    person, _describe_with_id(person, meeting.groups.values()), True
-                )
+            if spelt(accounts.get(person.id, person.name)) != spelt(person.name):
+                continue
+            if is_same_term(meeting.session.term, term):
+                serving.add(person.id)
+            earlier = known[person.id].person.born if person.id in known else None
+            dated = replace(person, born=person.born or earlier)
+            entry = _existing(dated, meeting.groups.values(), meeting.session.term, listed=True)
+            was_delegate = person.mandate or bool(person.suspended)
+            known[person.id] = replace(entry, former=was_delegate and person.id not in serving)
     return list(known.values())
 
 
-def doubts_about(plan: Plan, existing_persons: Sequence[ExistingPerson]) -> tuple[Doubt, ...]:
-    """Return the rows that may be somebody known; slow where there are many `comparisons`."""
+def doubts_about(
+    plan: Plan, existing_persons: Sequence[ExistingPerson], years: Mapping[str, str] = NO_YEARS
+) -> tuple[Doubt, ...]:
+    """Return the rows that may be somebody known; slow where there are many `comparisons`.
+
+    `years` has the rows' years of birth, for which a plan has no place.
+    """
+    plan = _with_years(plan, years)
     sure = _sure(plan.people, existing_persons)
     taken = set(sure.values())
-    doubts = _doubts(
-        plan,
-        sure,
-        [
-            existing_person
-            for existing_person in existing_persons
-            if existing_person.person.id not in taken
-        ],
-    )
+    free = [known for known in existing_persons if known.person.id not in taken]
+    doubts = _doubts(plan, sure, free)
     offered = Counter(
-        existing_person
+        known
         for doubt in doubts
-        for existing_person in doubt.among
-        if fold(existing_person.person.name) == fold(doubt.name)
+        for known in doubt.among
+        if fold(known.person.name) == fold(doubt.name)
     )
     rows = {person.id: person for person in plan.people}
     return tuple(
@@ -102,9 +134,11 @@ def doubts_about(plan: Plan, existing_persons: Sequence[ExistingPerson]) -> tupl
     )
 
 
-def comparisons(plan: Plan, existing_persons: Sequence[ExistingPerson]) -> int:
+def comparisons(
+    plan: Plan, existing_persons: Sequence[ExistingPerson], years: Mapping[str, str] = NO_YEARS
+) -> int:
     """Return how many pairs of names have to be compared letter by letter."""
-    sure = len(_sure(plan.people, existing_persons))
+    sure = len(_sure(_with_years(plan, years).people, existing_persons))
     return (len(plan.people) - sure) * (len(existing_persons) - sure)
 
 
@@ -113,10 +147,11 @@ def match_people(
     existing_persons: Sequence[ExistingPerson],
     answers: Mapping[str, str],
     doubts: tuple[Doubt, ...] | None = None,
+    years: Mapping[str, str] = NO_YEARS,
 ) -> MatchResult:
     """Give everybody the id they had, and newcomers one that nobody ever had."""
-    ids = _sure(plan.people, existing_persons)
-    doubts = doubts_about(plan, existing_persons) if doubts is None else doubts
+    ids = _sure(_with_years(plan, years).people, existing_persons)
+    doubts = doubts_about(plan, existing_persons, years) if doubts is None else doubts
     unanswered = []
     for doubt in doubts:
         answer = answers.get(doubt.row)
@@ -137,14 +172,23 @@ def match_people(
     return MatchResult(_under(plan, ids), doubts, tuple(unanswered), tuple(moved), unsure)
 
 
-def spelt(name: str) -> str:
-    """Return a name as it is compared: `Hoà` is `HÒA`, but `Hùng` is not `Hưng`."""
-    words = unicodedata.normalize("NFD", name.casefold()).split()
-    return " ".join(_TONE.sub("", word) + "".join(_TONE.findall(word)) for word in words)
+def _with_years(plan: Plan, years: Mapping[str, str]) -> Plan:
+    people = (replace(person, born=person.born or years.get(person.id)) for person in plan.people)
+    return replace(plan, people=tuple(people))
 
 
-def _describe_with_id(person: Person, groups: Iterable[Group]) -> str:
-    return _described(f"{person.name} ({person.id})", person, groups)
+def _existing(
+    person: Person, groups: Collection[Group], term: str, *, listed: bool
+) -> ExistingPerson:
+    name = f"{person.name} ({person.id})"
+    facts = _facts(name, person, groups, term)
+    return ExistingPerson(person, _described(name, person, groups), listed, facts=facts)
+
+
+def _facts(name: str, person: Person, groups: Iterable[Group], term: str) -> Facts:
+    group = next((entry.name for entry in groups if entry.id == person.group), "")
+    born = format_birth(person.born)
+    return Facts(name, born, person.title, group, person.constituency or "", term)
 
 
 def _quoted(row: Person, plan: Plan) -> str:
@@ -155,8 +199,8 @@ def _quoted(row: Person, plan: Plan) -> str:
 
 
 def _described(name: str, person: Person, groups: Iterable[Group]) -> str:
-    group = next((entry.name for entry in groups if entry.id == person.group), "")
-    return " · ".join(filter(None, (name, person.title, group, person.seat)))
+    facts = _facts(name, person, groups, "")
+    return " · ".join(filter(None, (name, facts.born, facts.title, facts.group, person.seat)))
 
 
 def _by(
@@ -169,36 +213,41 @@ def _by(
 
 
 def _sure(rows: Iterable[Person], existing_persons: Sequence[ExistingPerson]) -> dict[str, str]:
-    def name(person: Person) -> str:
-        return spelt(person.name)
-
-    listed = _by(
-        name,
-        (existing_person.person for existing_person in existing_persons if existing_person.listed),
-    )
-    others = _by(
-        name,
-        (
-            existing_person.person
-            for existing_person in existing_persons
-            if not existing_person.listed
-        ),
-    )
+    """Return the ids of the rows for which there is evidence."""
+    by_name = defaultdict(list)
+    for known in existing_persons:
+        by_name[spelt(known.person.name)].append(known)
     ids: dict[str, str] = {}
-    for called, namesakes in _by(name, rows).items():
-        ids |= _told_apart(namesakes, listed[called] or others[called])
+    for name, namesakes in _by(lambda person: spelt(person.name), rows).items():
+        dated = _by_birth(namesakes, [known.person for known in by_name[name]])
+        free = [known for known in by_name[name] if known.person.id not in dated.values()]
+        listed = [known for known in free if known.listed] or free
+        left = [row for row in namesakes if row.id not in dated]
+        ids |= dated | _by_place(left, [known.person for known in listed if not known.former])
     return ids
 
 
-def _told_apart(rows: list[Person], people: list[Person]) -> dict[str, str]:
-    """Pair people of one name where something more than the name leaves no choice."""
+def _by_birth(rows: list[Person], people: list[Person]) -> dict[str, str]:
+    """Pair people of one name whose date of birth fits nobody else."""
+    pairs = [
+        (row.id, person.id)
+        for row in rows
+        for person in people
+        if compare_births(row.born, person.born) is Evidence.SAME
+    ]
+    of_rows, of_people = Counter(row for row, _ in pairs), Counter(id for _, id in pairs)
+    return {row: id for row, id in pairs if of_rows[row] == of_people[id] == 1}
+
+
+def _by_place(rows: list[Person], people: list[Person]) -> dict[str, str]:
+    """Pair people of one name and term whose place on the list leaves no choice."""
     ids: dict[str, str] = {}
-    # Where only one of two lists names groups, the post has to tell.
+    # Where only one of two lists names groups, the post has to tell namesakes apart.
     comparable = any(person.group for person in rows) == any(person.group for person in people)
-    for trait in _TRAITS if comparable else (_post,):
+    for trait in _TRAITS if comparable else (_mandate, _post):
         had = _by(trait, people)
         for value, same in _by(trait, rows).items():
-            if len(same) == len(had[value]) == 1:
+            if len(same) == len(had[value]) == 1 and not _born_apart(same[0], had[value][0]):
                 ids[same[0].id] = had[value][0].id
     left = {person for person in rows if person.id not in ids}
     free = {person for person in people if person.id not in ids.values()}
@@ -207,6 +256,14 @@ def _told_apart(rows: list[Person], people: list[Person]) -> dict[str, str]:
     if left == free or bare:
         ids |= {person.id: person.id for person in left}
     return ids
+
+
+def _born_apart(row: Person, person: Person) -> bool:
+    return compare_births(row.born, person.born) is Evidence.DIFFERENT
+
+
+def _mandate(person: Person) -> Hashable:
+    return person.mandate or _post(person)
 
 
 def _post(person: Person) -> Hashable:
@@ -227,31 +284,26 @@ def _doubts(
             if other in close or (existing_person.person.id == row.id and _resembles(name, other))
         )
         if among:
-            doubts.append(Doubt(row.id, _quoted(row, plan), among, row.name))
+            facts = _facts(row.name, row, plan.groups, plan.session.term)
+            apart = all(_born_apart(row, known.person) for known in among)
+            doubts.append(Doubt(row.id, _quoted(row, plan), among, row.name, None, facts, apart))
     return tuple(doubts)
 
 
 def _likely(
     row: Person, among: Sequence[ExistingPerson], offered: Mapping[ExistingPerson, int]
 ) -> str | None:
-    """Guess the same person only one to one, where the name or all but its marks has stayed."""
-    alike = [
-        existing_person
-        for existing_person in among
-        if _TRAITS[-1](existing_person.person) == _TRAITS[-1](row)
-    ]
-    existing_persons = [
-        existing_person
-        for existing_person in among
-        if fold(existing_person.person.name) == fold(row.name)
-    ]
-    if not existing_persons:
-        return None if alike else NEW
-    listed = [existing_person for existing_person in existing_persons if existing_person.listed]
+    """Propose an answer only on evidence. An equal name alone gets none."""
+    possible = [known for known in among if not _born_apart(row, known.person)]
+    dated = [it for it in possible if compare_births(row.born, it.person.born) is Evidence.SAME]
+    placed = [it for it in possible if not it.former and _TRAITS[-1](it.person) == _TRAITS[-1](row)]
+    named = [known for known in possible if fold(known.person.name) == fold(row.name)]
+    if not named:
+        return None if dated or placed else NEW
+    listed = [known for known in named if known.listed]
     if len(listed) != 1 or offered[listed[0]] > 1:
         return None
-    was = listed[0].person
-    return was.id if spelt(was.name) == spelt(row.name) or listed[0] in alike else None
+    return listed[0].person.id if listed[0] in (*dated, *placed) else None
 
 
 def _resembles(name: str, other: str) -> bool:

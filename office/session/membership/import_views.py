@@ -158,7 +158,7 @@ def _filled_in(request: PageRequest, work: ListWork) -> ListWork:
 
 
 def _prepare(request: PageRequest, work: ListWork) -> Preview:
-    plan = work.placed.plan
+    plan, years = work.placed.plan, work.placed.birth_years
     names = accounts.names(request.site.auth)
     council = request.site.council_session()
     with request.site.office.connect() as connection:
@@ -166,9 +166,9 @@ def _prepare(request: PageRequest, work: ListWork) -> Preview:
     work = find_doubts(work, known)
     likely = {doubt.row: doubt.likely for doubt in work.doubts if doubt.likely is not None}
     refusal = None
-    match = match_people(plan, known, {}, work.doubts)
+    match = match_people(plan, known, {}, work.doubts, years)
     try:
-        match = match_people(plan, known, likely | work.who, work.doubts)
+        match = match_people(plan, known, likely | work.who, work.doubts, years)
         if work.placed.reading.acceptable:
             refuse_wrong_plan(match.plan)
     except UserError as error:
@@ -186,13 +186,14 @@ def _compare(
     if work.day < term.first_day:
         refusal = UserError("roster.too_early", day=f"{term.first_day:%d/%m/%Y}")
     before = queries.delegates_on(connection, work.day)
-    rows = zip(match.plan.people, work.placed.reading.plan.delegates, strict=True)
+    rows = list(zip(match.plan.people, work.placed.reading.plan.delegates, strict=True))
     session = replace(session, council=session.council or current_profile().name)
     delegates = merge_list(
         replace(match.plan, session=session),
         stored_delegates(connection, work.day),
         queries.body_kinds(connection, work.day),
         {person.id: row.committee for person, row in rows},
+        years={person.id: str(row.birth_year) for person, row in rows if row.birth_year},
         redrawn=not before and len(queries.list_terms(connection)) > 1,
     )
     # Nobody is called new or gone while it is open who a row means.

@@ -96,7 +96,7 @@ def as_person(delegate: Delegate, groups: Mapping[str, Group]) -> Person:
         group=groups[delegate.group].id if delegate.group else None,
         sex=Sex(delegate.sex) if delegate.sex else None,
         constituency=delegate.constituency or None,
-        born=delegate.born or None,
+        born=delegate.birthday or None,
     )
 
 

@@ -1,6 +1,7 @@
 """The roster's delegates in the shapes that sessions and the matching of names use."""
 
-from collections.abc import Iterable
+from collections import defaultdict
+from collections.abc import Iterable, Mapping
 from datetime import date
 
 from msgspec.structs import replace
@@ -12,8 +13,15 @@ from hub.meeting.state.meeting import Meeting
 from hub.web.users import Site
 from office.roster.accounts import known_names
 from office.roster.operations import ONE_DAY
-from office.roster.queries import delegates_on, nearest_term, positions_on, roster_on
-from office.roster.rules import Delegate
+from office.roster.queries import (
+    delegates_on,
+    last_known,
+    list_terms,
+    nearest_term,
+    positions_on,
+    roster_on,
+)
+from office.roster.rules import Delegate, Term, is_same_term
 from office.session.matching.rules import ExistingPerson, existing_people
 from office.session.membership.plans import as_person, groups_of
 
@@ -25,14 +33,44 @@ def known_people(
     day: date,
     recent: Iterable[Meeting | None],
 ) -> list[ExistingPerson]:
-    """Return whom a plan's rows may mean. The first list of a term is compared with the last."""
+    """Return whom a plan's rows may mean: the roster's delegates of all terms, and the others."""
     term = nearest_term(connection, day)
-    delegates: dict[str, Delegate] = {}
-    if term:
-        delegates = delegates_on(connection, term.nearest(day))
-        delegates = delegates or delegates_on(connection, term.first_day - ONE_DAY)
-    listed = _as_meeting(list(delegates.values()), plan.groups)
-    return existing_people(known_names(connection, names), filter(None, (*recent, listed)))
+    label = plan.session.term
+    sessions = [meeting for meeting in recent if meeting]
+    names = known_names(connection, names)
+    if term is None:
+        return existing_people(names, sessions, label)
+    if any(is_same_term(label, stored.label) for stored in list_terms(connection)):
+        label = term.label
+    ever = last_known(connection)
+    births = {person: delegate.born for person, (_, delegate) in ever.items()}
+    serving = delegates_on(connection, term.nearest(day))
+    last = delegates_on(connection, term.first_day - ONE_DAY)
+    by_term = defaultdict(list)
+    for person, (its_term, delegate) in ever.items():
+        if person not in serving:
+            by_term[its_term].append(last.get(person, delegate))
+    lists = [
+        _as_term(its_term, delegates, plan.groups, births)
+        for its_term, delegates in (*by_term.items(), (term, list(serving.values())))
+    ]
+    known = existing_people(names, (*lists[:-1], *sessions, lists[-1]), label)
+    # Neither a roster without a term's name nor a session's old list makes a leaver current.
+    leavers = {
+        person
+        for person, (its_term, _) in ever.items()
+        if person not in serving and (serving or is_same_term(its_term.label, label))
+    }
+    return [replace(it, former=True) if it.person.id in leavers else it for it in known]
+
+
+def _as_term(
+    term: Term, delegates: list[Delegate], known: Iterable[Group], births: Mapping[str, str]
+) -> Meeting:
+    """Return a term's delegates for matching, with days or years of birth."""
+    listed = _as_meeting(delegates, known)
+    people = {id: replace(it, born=births[id] or None) for id, it in listed.people.items()}
+    return replace(listed, people=people, session=replace(listed.session, term=term.label))
 
 
 def stored_delegates(connection: Connection, day: date) -> dict[str, Delegate]:

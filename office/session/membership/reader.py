@@ -14,7 +14,7 @@ from office.session.reading.headings import SCHEMA
 from office.session.reading.mandates import DELEGATES, LISTS
 
 _SESSION_FIELDS = ("seat", "room", "discussion_group")
-_NOT_KEPT = (*_SESSION_FIELDS, "birth_year", "note", "body")
+_NOT_KEPT = (*_SESSION_FIELDS, "note", "body")
 
 
 def read_list(
@@ -41,9 +41,7 @@ def read_list(
         rows=tuple(row for row in review.rows if row.id not in others),
         questions=tuple(question for question in review.questions if question.at not in others),
     )
-    has_birthdays = any(delegate.born for delegate in reading.plan.delegates)
-    not_kept = _columns_not_kept(review, has_birthdays=has_birthdays)
-    findings = Findings(SCHEMA, decisions, [*problems, *not_kept])
+    findings = Findings(SCHEMA, decisions, [*problems, *_columns_not_kept(review)])
     committees = CommitteeQuestions(findings, bodies or {}, reading.plan.session.council or council)
     rows = [row for row in review.rows if row.table == DELEGATES and not row.why]
     for row in rows:
@@ -73,13 +71,12 @@ def _read_delegates(sources: tuple[Source, ...], decisions: Decisions) -> Readin
     return reading if as_list.plan.delegates and not decisions.answers else as_list
 
 
-def _columns_not_kept(review: Review, *, has_birthdays: bool) -> list[Problem]:
+def _columns_not_kept(review: Review) -> list[Problem]:
     headings = dict.fromkeys(
         column.heading or column.letter
         for table in review.tables
         for column in table.columns
         if table.table == DELEGATES and column.field in _NOT_KEPT and column.sample
-        if not (column.field == "birth_year" and has_birthdays)
     )
     note = Problem(key="office.import.not_in_roster", values={"columns": ", ".join(headings)})
     return [note] if headings else []

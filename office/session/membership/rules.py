@@ -45,11 +45,12 @@ def merge_list(
     bodies: Mapping[str, str],
     committees: Mapping[str, str],
     *,
+    years: Mapping[str, str] | None = None,
     redrawn: bool = False,
 ) -> list[Delegate]:
     """Return a list's delegates. They keep what is `stored` wherever the list says nothing.
 
-    `committees` has the cells of that column by person, and `redrawn` is for `find_group`.
+    `committees` and `years` (of birth) have those columns by person; `redrawn` is for `find_group`.
     """
     groups = [name for name, kind in bodies.items() if kind == "group"]
     listed = [delegate_of(person, plan) for person in plan.people if person.mandate]
@@ -61,6 +62,9 @@ def merge_list(
         stated = {
             key: getattr(row, key) for key in ("name", "sex", "born", "title", "constituency")
         }
+        year = (years or {}).get(row.person, "")
+        if not (row.born or before.born.startswith(year)):
+            stated["born"] = year
         after = replace(before, **{key: value for key, value in stated.items() if value})
         if row.group:
             after = rules.with_group(after, rules.find_group(row.group, groups, redrawn=redrawn))

@@ -18,6 +18,7 @@ from office.kit.hooks import Slot
 from office.kit.registry import load_sections
 from office.kit.rendering import render
 from office.kit.roles import ADMINISTRATOR, CARD_ISSUERS
+from office.kit.same_person import spelt
 from office.session.access import (
     SessionContext,
     command_id,
@@ -26,7 +27,6 @@ from office.session.access import (
     run_commands,
 )
 from office.session.clerks import office_clerks, with_role
-from office.session.matching.rules import spelt
 from office.session.people import rules
 from office.session.start.rules import has_both
 

@@ -32,7 +32,7 @@ if TYPE_CHECKING:
     from office.kit.tables.blocks import Block
     from office.kit.tables.rows import Row
 
-_TELLING = ("id", "birth_year", "delegation_no", "district", "seat", "sex")
+_TELLING = ("id", "birth_year", "born", "delegation_no", "district", "seat", "sex")
 
 
 @dataclass(frozen=True)

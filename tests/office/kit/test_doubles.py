@@ -2,9 +2,10 @@
 
 import pytest
 
-from office.kit.doubles import is_alike, same_name
+from office.kit.doubles import is_alike
 from office.kit.edit_conflicts import Clash, EditConflict, merged_text, merged_ticks
 from office.kit.fingerprints import fingerprint_of
+from office.kit.same_person import same_name
 
 
 def test_a_name_is_the_same_without_its_honorific_but_not_without_its_tones() -> None:

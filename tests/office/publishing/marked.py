@@ -34,6 +34,7 @@ MARKED = {
     "letter_step": "act",
     "roster_term": "name years",
     "roster_mandate": "person name",
+    "roster_parting": "earlier later",
     "roster_detail": "field value",
     "post": "person title rank",
     "unit": "kind name",

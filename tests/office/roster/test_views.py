@@ -146,6 +146,9 @@ def test_a_new_term_ends_the_old_one_and_the_re_elected_keep_their_ids(backoffic
     preview(clerk, FIRST)
     assert "sẽ được lưu vào khóa XI (2026-2031)" in clerk.page
     path = preview(clerk, SECOND)
+    assert clerk.fill_in(path).status_code == 400  # no dates of birth, so only names are equal
+    same = {"who-DB001": "DB001", "who-DB002": "DB002", "who-DB003": "DB004", "who-DB004": "DB005"}
+    clerk.follow(clerk.fill_in(path, **same))
     assert "DB003" in panel(clerk, "gone")
     clerk.follow(clerk.fill_in(path))
     old, new = (serving(backoffice.office, day) for day in ("2025-12-31", "2026-01-01"))

@@ -14,7 +14,7 @@ def person(id: str, name: str, group: str) -> Person:
 @pytest.mark.parametrize(
     ("rows", "likely"),
     [
-        ([("Cương", "T2")], ["A1"]),
+        ([("Cương", "T2")], [None]),
         ([("Cường", "T1")], ["A1"]),
         ([("Cường", "T2")], [None]),
         ([("Dương", "T1")], [None]),

@@ -8,7 +8,7 @@ from msgspec.structs import replace
 from hub.meeting.base import UserError
 from hub.meeting.people import Person
 from hub.meeting.sitting.plan_checks import refuse_wrong_plan
-from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.meeting import Meeting, Session
 from office.session.matching.rules import NEW, MatchResult, existing_people, match_people
 from office.session.reading import read_session
 from office.session.reading.commands import plan_of
@@ -54,10 +54,50 @@ def test_a_name_alike_or_another_group_is_asked_about(written: str) -> None:
         assert (match.open, match.plan.people[0].id) == ((), id)
 
 
-def test_the_post_tells_who_is_who_when_only_one_list_has_groups() -> None:
+def test_a_changed_post_makes_nobody_else_when_only_one_list_has_groups() -> None:
     before, now = (replace(rows(it)[0], title="Giám đốc") for it in ("Lê Hùng", "Lê Hùng/2"))
     assert again((before,), (now,)).doubts == ()
-    assert again((before,), (replace(now, title="Bí thư"),)).open
+    assert again((before,), (replace(now, title="Bí thư"),)).doubts == ()
+
+
+def next_term(before: tuple[Person, ...], now: tuple[Person, ...], **years: str) -> MatchResult:
+    last = Meeting(session=Session(term="I"), people={one.id: one for one in before})
+    return match_people(plan(people=now), existing_people({}, [last], "II"), {}, years=years)
+
+
+@pytest.mark.parametrize("group", ["1", "2"])
+@pytest.mark.parametrize(
+    ("stored", "born", "year", "proposed"),
+    [
+        ("1963-02-01", "1963-02-01", "", []),
+        ("1963-02-01", None, "1963", []),
+        ("1963-02-01", "1994-02-01", "", [NEW]),
+        ("1963-02-01", "1963-02-02", "", [NEW]),
+        ("1963", None, "1994", [NEW]),
+        ("1963-02-01", None, "", [None]),
+        (None, None, "", [None]),
+    ],
+)
+def test_in_a_new_term_only_the_date_of_birth_is_evidence(group, stored, born, year, proposed):
+    before, now = rows("Trần Thị Bình/1")[0], rows(f"Trần Thị Bình/{group}")[0]
+    match = next_term((replace(before, born=stored),), (replace(now, born=born),), DB001=year)
+    assert [doubt.likely for doubt in match.open] == proposed
+    assert (match.plan.people[0].id == "DB001") == (not proposed)
+
+
+def test_an_unchanged_row_of_the_same_term_does_not_outweigh_another_date_of_birth() -> None:
+    [before] = rows("Trần Thị Bình/1")
+    match = again((replace(before, born="1963-02-01"),), (replace(before, born="1994-02-01"),))
+    assert [doubt.likely for doubt in match.open] == [NEW]
+
+
+def test_85_re_elected_namesakes_with_dates_of_birth_raise_no_question() -> None:
+    listed = enumerate(rows(*["Lê Hùng/1"] * 85), 1910)
+    before = tuple(replace(one, born=f"{year}-01-01") for year, one in listed)
+    pairs = zip(before, reversed(before), strict=True)
+    match = next_term(before, tuple(replace(one, id=row.id, group="2") for row, one in pairs))
+    assert match.doubts == ()
+    assert {one.id: one.born for one in match.plan.people} == {one.id: one.born for one in before}
 
 
 def test_namesakes_are_quoted_by_their_order_and_not_by_made_up_ids() -> None:

@@ -71,7 +71,7 @@ def test_a_groups_cell_may_say_two_things():
     ("cell", "heading", "key"),
     [
         ("Trưởng Ban Văn hóa, Xã hội", "Chức vụ", "membership.title_unclear"),
-        ("1970", "Năm sinh", "office.import.not_in_roster"),
+        ("Đã nghỉ hưu", "Ghi chú", "office.import.not_in_roster"),
         ("Kinh", "Quê quán", "office.import.column_unknown"),
     ],
 )

@@ -1,0 +1,1 @@
+"""Part two people who were taken for one, and join them again."""

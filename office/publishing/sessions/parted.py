@@ -1,0 +1,75 @@
+"""Give a frozen version's votes and speeches to the right one of two parted people."""
+
+from collections.abc import Iterable, Mapping
+from datetime import date
+from typing import NamedTuple
+
+from msgspec.structs import replace
+from sqlalchemy import Connection, select
+
+from office.publishing.sessions.members import delegate_key
+from office.publishing.sessions.shapes import Delegate, Session
+from office.roster.partings import list_partings
+from office.roster.tables import mandates
+
+
+class KeyChange(NamedTuple):
+    """In the sessions from `first_day` and before `end`, the key `old` means `new`."""
+
+    old: str
+    new: str
+    first_day: date
+    end: date = date.max
+
+
+def key_changes(connection: Connection) -> list[KeyChange]:
+    """Return what the partings change, in the order in which it applies."""
+    changes = []
+    for parting in list_partings(connection):
+        earlier, later = delegate_key(parting.earlier), delegate_key(parting.later)
+        if parting.rejoined:
+            changes.append(KeyChange(later, earlier, date.min))
+            continue
+        # The earlier person may be elected again.
+        days = connection.scalars(select(mandates.c.first_day).filter_by(person=parting.earlier))
+        end = min((day for day in days if day > parting.day), default=date.max)
+        changes.append(KeyChange(earlier, later, parting.day, end))
+    return changes
+
+
+def with_key_changes(session: Session, day: date, changes: Iterable[KeyChange]) -> Session:
+    """Return a session of a day under the keys that its delegates have now."""
+    for change in changes:
+        if change.first_day <= day < change.end and change.old in session.delegate_by_key:
+            session = _rekeyed(session, change.old, change.new)
+    return session
+
+
+def _rekeyed(session: Session, old: str, new: str) -> Session:
+    def key(value: str) -> str:
+        return new if value == old else value
+
+    def keyed(values: Mapping[str, str]) -> dict[str, str]:
+        return {key(delegate): value for delegate, value in values.items()}
+
+    roll: dict[str, Delegate] = {}
+    for delegate in session.delegates:
+        entry = replace(delegate, key=key(delegate.key))
+        if other := roll.get(entry.key):  # the id was corrected while the session sat
+            sittings = max(entry.sittings, other.sittings, entry.attended + other.attended)
+            sittings = min(sittings, len(session.sittings))
+            attended = min(entry.attended + other.attended, sittings)
+            in_office = entry.in_office or other.in_office
+            entry = replace(entry, attended=attended, sittings=sittings, in_office=in_office)
+        roll[entry.key] = entry
+    votes = (
+        replace(it, names=it.names and keyed(it.names), unreached_names=keyed(it.unreached_names))
+        for it in session.votes
+    )
+    return replace(
+        session,
+        delegates=tuple(roll.values()),
+        votes=tuple(votes),
+        speeches=tuple(replace(it, delegate=key(it.delegate)) for it in session.speeches),
+        questions=tuple(replace(it, delegate=key(it.delegate)) for it in session.questions),
+    )
