@@ -114,7 +114,7 @@ def as_person(
         group=groups[delegate.group].id if delegate.group else None,
         sex=Sex(delegate.sex) if delegate.sex else None,
         constituency=delegate.constituency or None,
-        born=delegate.born or None,
+        born=delegate.birthday or None,
     )
 
 
