@@ -12,7 +12,7 @@ from tests.office.secretariat import Visitor
 from tests.simulation.council import Council
 from tests.simulation.people import Person
 
-NUMERALS = "I II III IV V VI VII VIII IX X XI XII XIII XIV XV XVI XVII XVIII XIX XX".split()
+NUMERALS = "XI", "XII", "XIII", "XIV", "XV", "XVI"
 YOUNG = date(1999, 2, 1)  # the namesakes' birthday
 HEADING = "Mã đại biểu;Họ và tên;Ngày sinh;Chức vụ;Tổ đại biểu"
 
@@ -33,7 +33,7 @@ def change_term(council: Council, chance: random.Random) -> None:
     clerk = visitor_for(council, council.people.with_role("administrator")[0])
     if len(before) < 6 or terms[0].first_day >= today:
         return
-    name = next(it for it in NUMERALS[10:] if it not in {term.name for term in terms})
+    name = next(it for it in NUMERALS if it not in {term.name for term in terms})
     years, first_day = f"{today.year}-{today.year + 5}", f"{today:%d/%m/%Y}"
     if not submit(clerk, f"{ROSTER}/terms/new", name=name, years=years, first_day=first_day):
         return  # somebody has entered a change for a later day

@@ -1,4 +1,4 @@
-"""Plays what a random year seldom reaches: people with work are suspended, closed or not re-elected."""
+"""Plays a rare case: deputies are suspended or closed, and then the term changes."""
 
 from datetime import timedelta
 
@@ -40,3 +40,5 @@ def play(council: Council) -> None:
     admin.follow(admin.fill_in(f"/office/people/{CLOSED}/close", review=None))
     check(3)
     check(4, "term", DAY)
+    with council.server.office.connect() as connection:
+        assert connection.scalar(text("SELECT count(*) FROM roster_term")) == 2

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING, Any
 from sqlalchemy import and_, literal, select
 
 from hub.catalogue import text
+from office.kit.rights.ability import Action, Obstacle, get_obstacle
 from office.kit.rights.actors import covers, deputy_in_force, post_in_force
 from office.kit.rights.tables import absences, deputy, post
 from office.kit.rights.tables import unit as units
@@ -28,6 +29,8 @@ def warning(connection: Connection, language: str, unit: int | None, person: str
     if merger := merger_of(connection, unit):
         names = {"old": merger.old_name, "heir": merger.heir_name}
         return text(language, "units.merged", day=format_value(merger.day), **names)
+    if person and get_obstacle(connection, Action.WORK, person, due, unit) is Obstacle.SUSPENDED:
+        return text(language, "reminders.suspended", day=format_value(due))
     away = select(absences).where(_missed(unit, literal(person), due))
     rows = connection.execute(away.order_by(A.id)).all()
     return " ".join(_describe_absence(connection, language, row, due) for row in rows)

@@ -150,6 +150,7 @@ def test_a_suspension_lists_the_work_and_today_shows_it_until_somebody_has_it(co
     }
     clerk.follow(clerk.fill_in(path))
     assert house.rows(tasks, "person") == house.rows(days, "person") == [(NGA,)]
+    assert "người phụ trách bị tạm đình chỉ" in clerk.open("/office/tasks/1").text
     assert UNATTENDED in clerk.open("/office").text
     holdings = f"/office/people/{NGA}/holdings"
     assert f'href="{holdings}"' in clerk.page
