@@ -13,7 +13,7 @@ from tests.simulation.council import Council, opens
 from tests.simulation.steps import Step
 
 IN_BODY = "(SELECT kind IN ('standing', 'committee', 'group') FROM unit WHERE id = {})"
-# Each selects a row's id, its person, the first day that they are needed, and whether as a delegate.
+# Each selects an id, a person, the first day that they are needed, and whether as a delegate.
 HELD = {
     "a deputyship": f"SELECT deputy.id, deputy.person, max(deputy.first_day, :today),"
     f" {IN_BODY.format('post.unit')} FROM deputy JOIN post ON post.id = deputy.post"
