@@ -5,6 +5,7 @@ from starlette.responses import Response
 
 from hub.auth import accounts
 from hub.meeting.base import UserError
+from hub.meeting.people import Role
 from hub.meeting.sitting.schedule import Timing
 from hub.web.requests import PageRequest
 from office.kit.changes import change
@@ -67,7 +68,7 @@ def detail(request: PageRequest, error: UserError | None = None) -> Response:
         number: outline.session.name
         for number, outline in schedule.outlines.items()
         if outline.begun and schedule.timing[number] <= Timing.UPCOMING
-        if outline.roles.get(dropped) and number not in hidden
+        if Role.DELEGATE in outline.roles.get(dropped, ()) and number not in hidden
     }
     return render(
         request,

@@ -57,6 +57,7 @@ ROWS = {
     "recording_period": {"days": 365},
     "recording_warning": {},
     "saved_view": {"path": "/office/tasks", "owner": "VP01"},
+    "roster_parting": {"earlier": "HG901", "later": "HG902", "needs_review": True},
     "session_draft": {"kind": "resolution", "state": "open", "owner": "VP01", "session": 1},
     "signing_certificate": {"person": "HG001"},
     "suspension": {"person": "HG900"},

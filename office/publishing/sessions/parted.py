@@ -24,14 +24,21 @@ class KeyChange(NamedTuple):
 
 def key_changes(connection: Connection) -> list[KeyChange]:
     """Return what the partings change, in the order in which it applies."""
+    partings = list_partings(connection)
+    if not partings:
+        return []
+    begun = select(mandates.c.person, mandates.c.first_day)
+    rows = connection.execute(
+        begun.where(mandates.c.person.in_(it.earlier for it in partings))
+    ).all()
     changes = []
-    for parting in list_partings(connection):
+    for parting in partings:
         earlier, later = delegate_key(parting.earlier), delegate_key(parting.later)
         if parting.rejoined:
             changes.append(KeyChange(later, earlier, date.min))
             continue
         # The earlier person may be elected again.
-        days = connection.scalars(select(mandates.c.first_day).filter_by(person=parting.earlier))
+        days = (day for person, day in rows if person == parting.earlier)
         end = min((day for day in days if day > parting.day), default=date.max)
         changes.append(KeyChange(earlier, later, parting.day, end))
     return changes

@@ -214,7 +214,7 @@ def _by(
 
 def _sure(rows: Iterable[Person], existing_persons: Sequence[ExistingPerson]) -> dict[str, str]:
     """Return the ids of the rows for which there is evidence."""
-    by_name = defaultdict(list)
+    by_name: dict[Hashable, list[ExistingPerson]] = defaultdict(list)
     for known in existing_persons:
         by_name[spelt(known.person.name)].append(known)
     ids: dict[str, str] = {}

@@ -81,3 +81,16 @@ def test_a_clerk_is_asked_parts_and_rejoins_in_a_browser(chromium, voted):
         press(browser, "form[action$=rejoin] button")
         look_at(browser, "parting-rejoined")
         assert browser.locator("form[action$=rejoin]").count() == 0
+
+
+@pytest.mark.slow
+def test_the_second_person_can_take_the_seat_in_a_running_session(voted):
+    clerk, people = voted.visitor(CLERK), "/office/sessions/1/people"
+    assert "add A7" in submit(clerk, PART)
+    submit(clerk, f"{people}/A5", f"{people}/A5/mandate", reason="Gộp nhầm")
+    page(clerk, people)
+    new = {"id": "A7", "name": "Nguyễn Văn A5", "role": "delegate", "reason": "Gộp nhầm"}
+    assert clerk.fill_in(people, **new, mandate="on", _another="yes").status_code == 303
+    listed = voted.meeting().people
+    assert (listed["A5"].mandate, listed["A7"].mandate) == (False, True)
+    assert "add A7" not in page(clerk, PARTING)

@@ -3,12 +3,15 @@
 import pytest
 from msgspec.structs import replace
 
+from hub.meeting.people import Person
 from hub.meeting.state.election_state import Post
+from hub.meeting.state.meeting import Meeting
 from office.personnel.rules import (
     Action,
     Office,
     authority_of,
     files_for,
+    find_person,
     office_of,
     parse_relief,
     ratifier_of,
@@ -131,3 +134,10 @@ def test_who_ratifies_at_each_level():
     assert ratifier_of(replace(chair, post="Ủy viên UBND", approved_by="Thủ tướng")) == ""
     other = Post(id="x", name="Chánh Văn phòng", approved_by="Tỉnh ủy")
     assert authorities(post=other.name, approved_by=other.approved_by) == ["Tỉnh ủy"] * 2
+
+
+def test_a_candidate_born_on_another_day_is_not_the_listed_namesake():
+    listed = Person(id="A1", name="Lê Thị Hòa", born="1963-02-01")
+    meeting = Meeting(people={"A1": listed})
+    assert find_person(meeting, "Lê Thị Hoà", "1963-02-01") == listed
+    assert find_person(meeting, "Lê Thị Hòa", "1994-02-01") is None

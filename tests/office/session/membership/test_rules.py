@@ -69,3 +69,11 @@ def test_a_vice_chair_holds_one_post_and_keeps_it_where_a_list_is_silent():
     assert sorted(held.kind for held in stored[1].positions) == ["committee", "standing"]
     assert stored[1].role == "vice_chair"
     assert delegates_in("b.csv", f"{chair}\n".encode(), stored) == stored
+
+
+@pytest.mark.parametrize(("year", "born"), [("1963", "1963-02-01"), ("1964", "1964")])
+def test_a_bare_year_replaces_only_a_date_of_birth_in_another_year(year, born):
+    _, reading = read_list((), [("ds.csv", "STT;Họ và tên\n1;Trần Thị Bình".encode())], Decisions())
+    stored = {"DB001": Delegate(person="DB001", name="Trần Thị Bình", born="1963-02-01")}
+    (after,) = merge_list(plan_of(reading.plan), stored, {}, {}, years={"DB001": year})
+    assert after.born == born
