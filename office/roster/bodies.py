@@ -42,6 +42,7 @@ class ProposedHead(NamedTuple):
     person: str
     name: str
     title: str
+    replaces: tuple[str, ...] = ()  # the others who hold the post
 
 
 def usual_bodies(profile: Profile) -> list[Body]:
@@ -99,6 +100,32 @@ def proposed_heads(connection: Connection, day: date) -> list[ProposedHead]:
         if (row.id, delegate.person) not in former
         and names_head(delegate.title, row.kind, current_profile())
     ]
+
+
+def disputed_heads(connection: Connection, day: date) -> list[ProposedHead]:
+    """Return the delegates whose title says that they head a body, while another has that post."""
+    query = select(post).join(unit).where(unit.c.kind.in_(DEFAULT_KINDS), post.c.rank == "head")
+    posts = connection.execute(query).all()
+    delegates = delegates_on(connection, day).values() if posts else ()
+    disputed = []
+    for body in bodies_on(connection, day, *DEFAULT_KINDS) if delegates else ():
+        title = _HEADS[body.kind][0]
+        own = [row for row in posts if row.unit == body.id and is_head_title(row.title, body.kind)]
+        holders = [row.person for row in own if day <= (row.last_day or day)]
+        former = {row.person for row in own}.difference(holders)  # they may still have the title
+        for delegate in delegates:
+            others = tuple(person for person in holders if person != delegate.person)
+            is_named = others and names_head(delegate.title, body.kind, current_profile())
+            if is_named and delegate.person not in former:
+                head = ProposedHead(body.id, body.name, delegate.person, delegate.name, title)
+                disputed.append(head._replace(replaces=others))
+    return disputed
+
+
+def is_head_title(title: str, kind: str) -> bool:
+    """Say whether the title of a post in one of these bodies is its head's, not a deputy's."""
+    words = normalize_text(title).removeprefix("quyen ")
+    return words.startswith(normalize_text(_HEADS[kind][0]))
 
 
 def names_head(title: str, kind: str, profile: Profile) -> bool:

@@ -1,8 +1,11 @@
 """The list of bodies with their heads, and the bodies and heads that are proposed."""
 
 from collections import defaultdict
+from collections.abc import Iterator
+from datetime import date
+from functools import partial
 
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 from starlette.responses import Response
 
 from hub.auth import accounts
@@ -12,6 +15,7 @@ from hub.web.requests import PageRequest
 from office.kit.acts import get_action_summary, run_idempotent
 from office.kit.changes import Change
 from office.kit.council.profile import current_profile
+from office.kit.holdings.handover import leave_posts
 from office.kit.hooks import Slot
 from office.kit.jobs.display import recent_jobs
 from office.kit.lists import ListPage
@@ -19,8 +23,9 @@ from office.kit.registry import load_sections
 from office.kit.rendering import render
 from office.kit.rights.actors import post_in_force
 from office.kit.rights.tables import post, unit
-from office.roster.bodies import missing_bodies, proposed_heads
-from office.roster.operations import get_or_create_unit
+from office.kit.today import Todo
+from office.roster.bodies import ProposedHead, disputed_heads, missing_bodies, proposed_heads
+from office.roster.operations import end_post, get_or_create_unit
 from office.roster.permissions import KEEPERS
 from office.roster.queries import seniority
 from office.units.appointments import POST, appoint
@@ -38,7 +43,7 @@ def index(request: PageRequest) -> Response:
             "done": get_action_summary(connection, request, unit),
             "drafts": UNITS.importer.waiting(connection, request),
             "missing": keeps and missing_bodies(connection, current_profile(), request.today),
-            "heads": keeps and proposed_heads(connection, request.today),
+            "heads": keeps and _heads(connection, request.today),
         }
         for row in sorted(connection.execute(query), key=seniority):
             posts[row.unit].append(row)
@@ -70,11 +75,44 @@ def add_bodies(request: PageRequest) -> Response:
 
 def appoint_heads(request: PageRequest) -> Response:
     def work(tx: Change) -> bool:
-        for head in proposed_heads(tx.connection, request.today):
+        for head in _heads(tx.connection, request.today):
             if f"{head.unit}:{head.person}" in request.form_lists.get("head", []):
-                values = {"unit": head.unit, "person": head.person, "title": head.title}
-                appoint(tx, POST, {**values, "rank": "head", "first_day": request.today})
+                _appoint_head(tx, head, request.today)
         return True
 
     run_idempotent(request, work)
     return request.redirect(guide_or(request.site.auth, request.user.roles, UNITS.path))
+
+
+def today(request: PageRequest) -> Iterator[Todo]:
+    """Ask who heads a body, where a delegate's title and the body's posts disagree."""
+    if not request.user.may(KEEPERS):
+        return
+    with request.site.office.connect() as connection:
+        disputed = disputed_heads(connection, request.today)
+    t = partial(text, request.user.language)
+    for head in disputed:
+        yield Todo(
+            title=t("roster.head_disputed", title=head.title, body=head.body),
+            detail=t("roster.head_disputed_why", name=head.name),
+            path=f"{UNITS.path}#heads",
+            act=t("roster.head_check"),
+        )
+
+
+def _heads(connection: Connection, day: date) -> list[ProposedHead]:
+    return [*proposed_heads(connection, day), *disputed_heads(connection, day)]
+
+
+def _appoint_head(tx: Change, head: ProposedHead, day: date) -> None:
+    """Give somebody the post from a day on, and end it for those whom they replace."""
+    lasting = post.c.last_day.is_(None) | (post.c.last_day >= day)
+    query = select(post).filter_by(unit=head.unit, rank="head").where(lasting)
+    held = tx.connection.execute(query).all()
+    for row in held:
+        if row.person in head.replaces:
+            end_post(tx, row, day)
+            leave_posts(tx, row.person, day)
+    if not any(row.person == head.person and row.title == head.title for row in held):
+        values = {"unit": head.unit, "person": head.person, "title": head.title}
+        appoint(tx, POST, {**values, "rank": "head", "first_day": day})

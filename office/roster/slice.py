@@ -91,6 +91,6 @@ SLICE = Slice(
         Entry(Area.SETTINGS, "roster.form_new_term", f"{PATH}/terms/new", action=True),
         Entry(Area.SETTINGS, "roster.end_title", HANDOVER, action=True),
     ],
-    today=term_end.today,
+    today=lambda request: (*term_end.today(request), *body_views.today(request)),
     search=[ListSearch("accounts.account", search.people)],
 )

@@ -65,7 +65,13 @@ def index(request: PageRequest, error: UserError | None = None) -> Response:
         context = _term_context(request)
     except SQLAlchemyError:  # accounts must be manageable even then
         log.warning("the roster could not be read")
-        context = {"shown": request.today, "term": None, "done": "", "moves": []}
+        context = {
+            "shown": request.today,
+            "term": None,
+            "done": "",
+            "moves": [],
+            "to_hand_over": False,
+        }
     everybody = load_directory(request, context["shown"]).values()
     roles = [entry.delegate.role for entry in everybody if entry.delegate]
     seated = find_by_seat(request.site.council_session(), asked)

@@ -18,7 +18,7 @@ from hub.meeting.people import Role
 from hub.web.requests import PageRequest
 from hub.web.users import Site
 from office.kit.council.cached_sql import cached_sql
-from office.kit.rights.actors import covers, post_in_force, post_is_held, suspended_on
+from office.kit.rights.actors import Day, covers, post_in_force, post_is_held, suspended_on
 from office.kit.rights.closed_accounts import account_is_open
 from office.kit.rights.tables import absences, closed_account, mandates, post, suspension, unit
 
@@ -42,7 +42,7 @@ class Obstacle(StrEnum):
 def obstacle_to(
     action: Action,
     person: ColumnElement[str],
-    day: date,
+    day: Day,
     in_unit: ColumnElement[int] | None = None,
 ) -> ColumnElement[str]:
     """Return the `Obstacle` that keeps somebody from an action on a day as SQL, or NULL.
@@ -56,7 +56,9 @@ def obstacle_to(
     own_mandates = own_mandates.correlate_except(mandates)
     is_suspended = person.in_(suspended_on(day))
     # A day without any delegate says nothing: the new term's list may not be there yet.
-    has_roster = exists(select(mandates.c.id).where(covers(mandates, day)).correlate(None))
+    has_roster = exists(
+        select(mandates.c.id).where(covers(mandates, day)).correlate_except(mandates)
+    )
 
     reasons = [(~account_is_open(person), Obstacle.CLOSED)]
     if action is Action.SERVE:
@@ -81,7 +83,7 @@ def obstacle_to(
 def can_act(
     action: Action,
     person: ColumnElement[str],
-    day: date,
+    day: Day,
     in_unit: ColumnElement[int] | None = None,
 ) -> ColumnElement[bool]:
     """Return the condition that nothing keeps somebody from an action on a day."""

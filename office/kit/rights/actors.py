@@ -29,6 +29,8 @@ from office.kit.rights.tables import BODY_KINDS, RIGHTS_OF, deputy, post, suspen
 
 log = logging.getLogger(__name__)
 
+Day = date | ColumnElement[date]
+
 
 def actor_of(request: PageRequest) -> Actor:
     """Return the request's actor. Posts are loaded once per request."""
@@ -91,24 +93,24 @@ def posts_of(office: Engine, person: str, now: int) -> tuple[Post, ...]:
 
 
 @cached_sql
-def post_is_held(day: date) -> ColumnElement[bool]:
+def post_is_held(day: Day) -> ColumnElement[bool]:
     """Return the condition, on `post` joined with `unit`, that both exist on a day."""
     return covers(post, day) & covers(unit, day)
 
 
 @cached_sql
-def post_in_force(day: date) -> ColumnElement[bool]:
+def post_in_force(day: Day) -> ColumnElement[bool]:
     """Return `post_is_held` for the posts that no suspension keeps their holder from."""
     return post_is_held(day) & _may_act(post.c.person, day)
 
 
 @cached_sql
-def suspended_on(day: date) -> Select[str]:
+def suspended_on(day: Day) -> Select[str]:
     """Select the delegates who are suspended on a day."""
-    return select(suspension.c.person).where(covers(suspension, day)).correlate(None)
+    return select(suspension.c.person).where(covers(suspension, day)).correlate_except(suspension)
 
 
-def _may_act(person: ColumnElement[str], day: date) -> ColumnElement[bool]:
+def _may_act(person: ColumnElement[str], day: Day) -> ColumnElement[bool]:
     """Return the condition, on `post`, that no suspension keeps a person from its unit."""
     body = unit.alias()
     bodies = select(body.c.id).where(body.c.kind.in_(BODY_KINDS))
@@ -138,7 +140,7 @@ def deputy_in_force(day: date) -> ColumnElement[bool]:
     return covers(deputy, day) & is_colleague & is_able
 
 
-def covers(table: FromClause, day: date) -> ColumnElement[bool]:
+def covers(table: FromClause, day: Day) -> ColumnElement[bool]:
     """Return the condition that a day lies between a row's `first_day` and `last_day`."""
     first = table.c.first_day
     last = table.c.last_day

@@ -12,14 +12,14 @@ from hub.clock import localtime
 from hub.meeting.base import NotFound, UserError
 from office.deadlines.calculator import Deadlines
 from office.kit.notices import notify
-from office.kit.rights.ability import Action, get_obstacle, require_able
+from office.kit.rights.ability import Action, can_act, get_obstacle, require_able
 from office.kit.tables.cells import format_value
 from office.letters.reception.paths import OWN
 from office.letters.reception.rules import State, recurring
 from office.letters.reception.tables import days, visits
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping, Sequence
+    from collections.abc import Iterable, Mapping, Sequence
 
     from sqlalchemy import ColumnElement, Connection, RowMapping
 
@@ -38,6 +38,13 @@ def read(connection: Connection, id: int) -> RowMapping:
 
 def days_where(connection: Connection, *which: ColumnElement[bool]) -> Sequence[RowMapping]:
     return connection.execute(select(days).where(*which).order_by(*IN_ORDER)).mappings().all()
+
+
+def without_host(connection: Connection, rows: Iterable[RowMapping], today: date) -> set[int]:
+    """Return the ids of the coming days whose host cannot act on them."""
+    coming = [row["id"] for row in rows if row["day"] >= today]
+    is_able = can_act(Action.SERVE, days.c.person, days.c.day)
+    return set(connection.scalars(select(days.c.id).where(days.c.id.in_(coming), HELD, ~is_able)))
 
 
 def in_year(year: int) -> ColumnElement[bool]:

@@ -50,6 +50,7 @@ def year(request: PageRequest) -> Response:
         rows = schedule.days_where(connection, schedule.in_year(asked))
         values: dict[str, Any] = {"done": get_action_summary(connection, request, days)}
         values["visits"] = dict(connection.execute(counted.group_by(visits.c.day)).all())
+        values["without_host"] = schedule.without_host(connection, rows, today)
         values["coming"] = connection.execute(coming.limit(1)).mappings().first()
     values["months"] = [
         (entry, [*its]) for entry, its in groupby(rows, lambda row: row["day"].month)
@@ -118,7 +119,9 @@ def undo(request: PageRequest) -> Response:
 def as_file(request: PageRequest) -> Response:
     asked, month = year_asked(request), parse_id(request.query.get("month", ""))
     with request.site.office.connect() as connection:
-        rows = schedule.days_where(connection, schedule.in_year(asked))
+        stored = schedule.days_where(connection, schedule.in_year(asked))
+        unnamed = schedule.without_host(connection, stored, request.today)
+    rows: list[Any] = [{**row, "host": ""} if row["id"] in unnamed else row for row in stored]
     if request.query.get("format") == "ics":
         return _calendar(request, rows, SCHEDULE)
     month = month if month <= 12 else 0

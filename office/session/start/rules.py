@@ -55,13 +55,22 @@ def checklist(
     carded = sum(has_both(accounts, person.id) for person in attending)
     seats = {seat.id for seat in meeting.plan.seats}
     seated = sum(person.seat in seats for person in delegates)
-    known = sum(person in accounts for person in meeting.people)
+    expected = [person for person in meeting.people.values() if person.roles]
+    known = [person for person in expected if person.id in accounts]
+    closed = [person.name for person in known if accounts[person.id].closed]
     items = len(agenda_items(meeting))
     return (
         Step("agenda", items, max(items, 1), "/office/import"),
         *_days(meeting, path),
         _people(meeting, len(delegates), path),
-        Step("accounts", known, len(meeting.people), f"{path}/people"),
+        Step(
+            "accounts",
+            len(known) - len(closed),
+            len(expected),
+            f"{path}/people",
+            "closed" if closed else "how",
+            ", ".join(closed),
+        ),
         Step("seats", seated, len(delegates), f"{path}/seats"),
         *_groups(meeting, path),
         Step("cards", carded, len(attending), f"{path}/cards"),

@@ -5,7 +5,7 @@ from datetime import date
 from itertools import groupby
 from typing import NamedTuple
 
-from sqlalchemy import Connection, Select, select
+from sqlalchemy import Connection, Select, func, select
 
 from hub.catalogue import text
 from office.kit.changes import Change
@@ -32,6 +32,7 @@ def _deputyships(connection: Connection, departure: Departure) -> dict[str, list
     period = post.c.person, deputy.c.first_day, deputy.c.last_day
     query = select(*period, deputy.c.id, deputy.c.post, post.c.unit).join_from(deputy, post)
     query = query.where(deputy.c.person == departure.person, deputy.c.last_day >= departure.day)
+    query = query.where(func.coalesce(post.c.last_day, departure.day) >= departure.day)
     rows = [Deputyship(*row) for row in connection.execute(query.order_by(*period, deputy.c.id))]
     groups = [list(group) for _, group in groupby(rows, lambda row: row[:3])]
     return {str(group[0].id): group for group in groups}
@@ -81,6 +82,7 @@ def _absences(connection: Connection, covered: Deputyship, person: str) -> Seque
 def _unattended(day: date) -> Select[str]:
     covered = post.alias()
     query = select(deputy.c.person).join_from(deputy, covered).where(deputy.c.last_day >= day)
+    query = query.where(func.coalesce(covered.c.last_day, day) >= day)
     return query.where(~can_act(Action.WORK, deputy.c.person, day, covered.c.unit))
 
 

@@ -189,6 +189,14 @@ def test_the_peoples_committee_and_the_office_exist_and_their_head_is_proposed(b
     admin.follow(admin.fill_in(f"{ROSTER}/bodies/heads"))
     assert (1, "DB003", "head") in backoffice.rows(post, "unit", "person", "rank")
     assert 'id="heads"' not in admin.page
+    assert "Ai là Chủ tịch" not in admin.open("/office").text
+    assert submit(admin, f"{ROSTER}/4/edit", title="Chủ tịch UBND xã")
+    assert "Ai là Chủ tịch, UBND xã Tân Phú?" in admin.open("/office").text
+    admin.open("/office/units")
+    admin.follow(admin.fill_in(f"{ROSTER}/bodies/heads"))
+    assert ("DB004", "head") not in backoffice.rows(post, "person", "rank")
+    admin.follow(admin.fill_in(f"{ROSTER}/bodies/heads", head="1:DB004"))
+    assert [row for row in backoffice.rows(post, "unit", "person") if row[0] == 1] == [(1, "DB004")]
 
 
 @pytest.mark.parametrize(

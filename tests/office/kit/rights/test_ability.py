@@ -1,6 +1,8 @@
 """Who can act on a day, and what follows when the answer changes."""
 
 from datetime import date, timedelta
+from io import BytesIO
+from zipfile import ZipFile
 
 import pytest
 from lxml import html
@@ -16,7 +18,7 @@ from office.kit.notices.readers import can_follow_links
 from office.kit.rights.ability import Action, get_obstacle
 from office.kit.rights.actors import people_in_units
 from office.kit.rights.closed_accounts import copy_closed_accounts
-from office.kit.rights.tables import absences, deputy, post, unit
+from office.kit.rights.tables import absences, deputy, post, suspension, unit
 from office.letters.reception import schedule
 from office.letters.reception.tables import days
 from office.publishing import editions
@@ -158,7 +160,8 @@ def test_a_suspension_lists_the_work_and_today_shows_it_until_somebody_has_it(co
     clerk.fill_in(holdings, **{f"held:reception.title:{day}": f"to:{TOAI}"})
     assert house.rows(days, "person") == [(TOAI,)]
     assert UNATTENDED in clerk.open("/office").text
-    assert submit(clerk, f"{ROSTER}/2/suspensions/1/end", day="01/06/2024", paper="14")
+    ((id,),) = house.rows(suspension, "id")
+    assert submit(clerk, f"{ROSTER}/2/suspensions/{id}/end", day="01/06/2024", paper="14")
     assert UNATTENDED not in clerk.open("/office").text
 
 
@@ -170,7 +173,7 @@ def test_a_clerk_cannot_take_anything_from_somebody_who_can_act(backoffice):
     assert office.works("nt_1111")
 
 
-def test_the_portal_does_not_name_a_host_who_cannot_receive(council):
+def test_the_portal_and_the_notice_do_not_name_a_host_who_cannot_receive(council):
     council.plan_reception(NGA)
     with council.change() as tx:
         (meeting,) = offers.planned_meetings(tx.connection, tx.now)
@@ -183,7 +186,12 @@ def test_the_portal_does_not_name_a_host_who_cannot_receive(council):
         return [one.hosts for one in shown]
 
     assert hosts() == ["Bà Ngà"] * 2
+    clerk = council.house.clerk
+    assert "Cần người tiếp khác" not in clerk.open("/office/reception?year=").text
     council.suspend()
+    assert "Cần người tiếp khác" in clerk.open("/office/reception?year=").text
+    notice = clerk.open("/office/reception/schedule/file?format=docx").content
+    assert "Bà Ngà" not in ZipFile(BytesIO(notice)).read("word/document.xml").decode()
     assert hosts() == [""] * 2
 
 
@@ -218,3 +226,5 @@ def test_a_deputy_whose_account_an_older_version_closed_does_not_stand_in(counci
         said = warning(connection, "vi", council.group, TOAI, council.today)
     assert "chưa có người làm thay" in said
     assert UNATTENDED in council.house.clerk.open("/office").text
+    assert submit(council.house.clerk, f"{ROSTER}/3/leave", day="01/01/2025", review=None)
+    assert UNATTENDED not in council.house.clerk.open("/office").text

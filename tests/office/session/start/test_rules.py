@@ -49,6 +49,8 @@ def test_the_list_goes_from_the_agenda_to_the_displays() -> None:
     assert next_of(Meeting(), [], 0) == "agenda"
     assert next_of(Meeting(items={"1": ITEM}, agenda=("1",)), [], 0) == "people"
     assert next_of(READY, [account("A1")], 0) == "accounts"
+    closed = [replace(account(person), closed=person == "C1") for person in READY.people]
+    assert next_of(READY, closed, 0) == "accounts"
     unseated = replace(READY, people={"A1": replace(AN, seat="S9"), "C1": CLERK})
     assert next_of(unseated, both, 0) == "seats"
     assert next_of(READY, [account("A1", pin=False), both[1]], 0) == "cards"
