@@ -1,4 +1,4 @@
-"""Flags names, addresses, numbers and matters of health. The clerk decides what to do."""
+"""Flags names, addresses, numbers, illnesses and hardships. The clerk decides what to do."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from office.privacy.addresses import address_spans
 from office.privacy.names import name_spans, without_listed_places
 from office.privacy.redaction import MASK
 from office.privacy.reporters import NUMBER
-from office.privacy.strangers import PLATE
+from office.privacy.strangers import PLATE, without_people
 from office.privacy.vocabulary import Clause, clauses
 
 if TYPE_CHECKING:
@@ -29,11 +29,12 @@ _NUMBERS = (
     ),
     re.compile(r"(?i)(?<!h[ọo]c )\b(?:sinh (?:ng[àa]y|n[ăa]m)|ng[àa]y sinh):? \d[\d/.-]{2,8}\d"),
 )
+_SUM = re.compile(r"(?i)(?: (?:hơn|gần|khoảng))? \d[\d.,]* ?(?:triệu|trieu|tr|t[ỷỉy]|nghìn|đồng)\b")
 
 
 class Segment(NamedTuple):
     text: str
-    kind: str = ""  # name, address, number or health; empty for ordinary text
+    kind: str = ""  # name, address, number or health (also a hardship); empty for ordinary text
 
 
 def segments(text: str) -> list[Segment]:
@@ -47,7 +48,8 @@ def segments(text: str) -> list[Segment]:
         (*match.span(), "number") for pattern in _NUMBERS for match in pattern.finditer(text)
     ]
     if results or MASK in text or any(_phrases(parsed, "individuals")):
-        results += [(*span, "health") for span in _phrases(parsed, "conditions")]
+        private = (*_phrases(parsed, "conditions"), *_hardships(text, parsed))
+        results += [(*span, "health") for span in private]
     return _split(text, results)
 
 
@@ -77,6 +79,11 @@ def mask_flagged(text: str) -> str:
     return _masked(segments(text))
 
 
+def mask_everybody(text: str, name: str = "", phone: str = "") -> str:
+    """Mask a reporter, the others whom the text names, and whatever else is flagged."""
+    return mask_flagged(without_people(text, name, phone))
+
+
 def mask_addresses(text: str) -> str:
     spans = [(*span, "address") for span in address_spans(text)]
     return _masked(_split(text, spans)) if spans else text
@@ -91,6 +98,24 @@ def _phrases(parsed: Iterable[Clause], name: str) -> Iterator[tuple[int, int]]:
         for at in range(len(clause.words)):
             if (length := clause.phrase_length(name, at)) and not clause.has("groups", at - 1, 2):
                 yield clause.span(at, length)
+
+
+def _hardships(text: str, parsed: Iterable[Clause]) -> Iterator[tuple[int, int]]:
+    """Yield the spans of one person's debt, poverty and the like, with a sum that follows."""
+    for clause in parsed:
+        at = 0
+        while at < len(clause.words):
+            length = _hardship_length(clause, at)
+            if length and not (clause.follows("policies", at) or clause.word(at - 1).isdigit()):
+                start, end = clause.span(at, length)
+                yield start, amount.end() if (amount := _SUM.match(text, end)) else end
+            at += length or 1
+
+
+def _hardship_length(clause: Clause, at: int) -> int:
+    accented = clause.phrase_length("accented_hardships", at)
+    is_bare = "".join(clause.words[at : at + accented]).isascii()
+    return clause.phrase_length("hardships", at) or (0 if is_bare else accented)
 
 
 def _split(text: str, result: Iterable[tuple[int, int, str]]) -> list[Segment]:

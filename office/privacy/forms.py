@@ -1,17 +1,47 @@
-"""Holds back an answer to a citizen until its writer has seen the personal data in it."""
+"""Holds back a typed text until its writer has seen the personal data in it."""
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 from hub.catalogue import text
-from office.privacy.detection import is_confirmed
+from office.kit.forms import Form, LongTextField, TextField
+from office.privacy.detection import flagged_kinds, is_confirmed
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping
+    from collections.abc import Mapping, Sequence
 
-    from office.kit.forms import Form
+    from office.kit.forms import Field
     from office.privacy.readers import Reader
+
+
+class ScreenedForm(Form):
+    """A form whose texts others will read. It refuses flagged personal data without the tick.
+
+    Every text field is screened unless `unscreened` names it, so a new field cannot be forgotten.
+    The macro `warning` draws the tick for `texts`.
+    """
+
+    unscreened: Sequence[str] = ()
+    beside: Sequence[str] = ()  # other texts that the same tick confirms
+
+    def screened_fields(self) -> list[Field]:
+        typed = (it for it in self.fields.values() if isinstance(it, TextField | LongTextField))
+        return [field for field in typed if field.name not in self.unscreened]
+
+    @property
+    def texts(self) -> list[str]:
+        return [*(field.data or "" for field in self.screened_fields()), *self.beside]
+
+    def validate(self, extra_validators: Any = None) -> bool:
+        is_valid = super().validate(extra_validators)
+        # A field that is checked on leaving it has no tick beside it yet.
+        if "check" in self._sent or is_confirmed(self.texts, self._sent):
+            return is_valid
+        flagged = [field for field in self.screened_fields() if flagged_kinds([field.data or ""])]
+        for field in flagged:
+            field.errors = field.errors or [text(self.language, "privacy.unconfirmed_field")]
+        return is_valid and not flagged
 
 
 def may_send(form: Form, name: str, sent: Mapping[str, str], reader: Reader | None = None) -> bool:

@@ -21,6 +21,9 @@ Cử tri <name:Đặng Hữu Phúc> đề nghị
 <name:Nguyễn Thị Bưởi> chưa nhận tiền
 Ông <name:Tuấn> đổ rác cạnh nhà bà <name:Lan>
 Tôi tên là <name:Sính>
+Ông <name:Lê Văn Tám> đang <health:nợ ngân hàng 200 triệu> và thuộc <health:hộ nghèo>
+Tôi <health:vay nóng 1,5 tỷ>, vợ tôi <health:thất nghiệp>
+Bà <name:Trần Thị Lan> đã <health:ly hôn>, hỏi về chính sách cho hộ nghèo và các hộ cận nghèo
 Vợ tôi nhiễm <health:HIV>
 Ngập <address:số nhà 12/3A> và <address:căn hộ B1204>
 Tôi <address:ở 45> đường Trần Phú, <address:thửa đất số 218>
@@ -39,12 +42,14 @@ Do Thành phố thu của <name:Do Thanh> và <name:Đỗ Thành> phố Huế
 Gồm các xã, phường: Bồ Đề, Phúc Lợi, Tương Mai, Hoàng Mai, Vĩnh Hưng. Gặp <name:Hoàng Mai>
 Đại diện các xã: Long Biên, Bồ Đề, <name:Lê Hoa>, <name:Hoàng Mai>, <name:Trần Lan>
 Gồm các xã Bồ Đề, Phúc Lợi, Tương Mai, Vĩnh Hưng, Long Biên, bà <name:Hoàng Mai>
+Anh […] <health:nợ 50 triệu>, con trai <health:đi tù>; con no di tu nha ra cho, ăn no rồi
 Đề nghị giúp nha ba <name:tran thi lan>
 """
 ORDINARY = """
 Sửa đường Nguyễn Văn Cừ và Trường THCS Lê Hồng Phong
 Bà con đề nghị chú trọng khu đô thị Nam Sơn, cụ thể là nhà văn hóa
 Tăng trợ cấp cho người khuyết tật và bệnh nhân ung thư
+Hộ nghèo khó vay ngân hàng, nhiều người thất nghiệp
 Cử tri Cao Bằng, Hà Giang và thành phố Hồ Chí Minh
 Đường ống nước vỡ ba lần, ảnh hưởng 12 hộ dân ở xã Anh Sơn
 Chi 150.000.000 đồng theo Nghị quyết số 12/2025/NQ-HĐND tại Km 12+300
