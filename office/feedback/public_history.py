@@ -21,7 +21,9 @@ if TYPE_CHECKING:
 TOLD = (
     *(Step.ROUTED, Step.PASSED_ON, Step.HANDED_BACK, Step.REJECTED, Step.MERGED, Step.ASKED),
     *(Step.RESUMED, Step.EXTENDED, Step.PUBLISHED, Step.CONFIRMED, Step.REOPENED, Step.DISPUTED),
+    Step.RESTORED,
 )
+TOLD_TO_REPORTER = Step.ADDED, Step.PHOTO_ADDED, Step.RELAYED
 
 
 class PublicEvent(Struct, frozen=True):
@@ -41,7 +43,9 @@ def public_history(
         select(steps).filter_by(feedback=case["id"]).order_by(steps.c.id)
     ):
         reason = row.text if row.step == Step.EXTENSION_ASKED else reason
-        if row.step in TOLD:
+        if row.step == Step.RECEIVED and story[-1].step in (Step.MERGED, Step.REJECTED):
+            story.append(PublicEvent(localtime(row.at).date(), Step.RESTORED))  # its former name
+        elif row.step in TOLD or (viewer == ViewerKind.REPORTER and row.step in TOLD_TO_REPORTER):
             names = row.step in (Step.ROUTED, Step.PASSED_ON) and is_open_to(case, viewer)
             said = (
                 {Step.ASKED: row.text, Step.EXTENDED: reason}

@@ -9,8 +9,11 @@ from office.feedback.tables import answers
 
 
 def barred(connection: Connection, case: RowMapping, person: str, now: int) -> str:
-    """Return why a person may not answer, or nothing."""
-    if not case["reopened_on"]:
+    """Return why a person may not answer, or nothing.
+
+    The centre may name whoever answered before, where the body has no other account.
+    """
+    if not case["reopened_on"] or case["person"] == person:
         return ""
     authors = select(answers.c.owner).filter_by(feedback=case["id"], state=AnswerState.PUBLISHED)
     if connection.scalar(authors.order_by(answers.c.id.desc()).limit(1)) == person:

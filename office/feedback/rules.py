@@ -96,10 +96,15 @@ class Step(StrEnum):
     REMINDED = auto()
     HANDED_BACK = auto()
     RELAYED = auto()  # the centre tells the lead what the reporter has said
+    WITHHELD = auto()  # the centre has read it, and passes nothing on
+    RESTORED = auto()  # after a merger or a rejection
     PROOF_ASKED = auto()
     PROOF_SENT = auto()
     PROOF_ACCEPTED = auto()
-    UNIT_MERGED = auto()  # never a case's `last_step`, which says what it waits for
+    # These are never a case's `last_step`, which says what it waits for.
+    UNIT_MERGED = auto()
+    ADDED = auto()  # a remark of the reporter, with or without photos
+    PHOTO_ADDED = auto()
 
 
 class Mark(StrEnum):

@@ -18,7 +18,7 @@ from office.kit.shortcuts import get_row_or_404
 if TYPE_CHECKING:
     from datetime import date
 
-    from sqlalchemy import ColumnElement, Connection, RowMapping, Table
+    from sqlalchemy import ColumnElement, Connection, RowMapping, Select, Table
 
     from office.kit.changes import Change
     from office.maps.shapes import Point
@@ -41,6 +41,13 @@ def read(connection: Connection, id: int, table: Table = cases) -> RowMapping:
 
 def by_code(connection: Connection, raw_value: str) -> RowMapping | None:
     return connection.execute(select(cases).filter_by(code=code_in(raw_value))).mappings().first()
+
+
+def with_merged(case: int) -> Select[int]:
+    """Select the ids of a case and of all that were merged into it, at any depth."""
+    family = select(cases.c.id).filter_by(id=case).cte(recursive=True)
+    family = family.union(select(cases.c.id).where(cases.c.same_as == family.c.id))
+    return select(family.c.id)
 
 
 def near(
@@ -77,6 +84,12 @@ def move(
     payload = {"actor": tx.by.actor, "body": row["body"], "text": text, "day": day}
     tx.insert(steps, feedback=case, at=tx.now, step=step, **payload)
     return row
+
+
+def add_step(tx: Change, case: int, step: Step) -> None:
+    """Add a step to the story that leaves the case, and what it waits for, as it is."""
+    payload = {"actor": tx.by.actor, "body": "", "text": ""}
+    tx.insert(steps, feedback=case, at=tx.now, step=step, **payload)
 
 
 def has_step(connection: Connection, case: int, step: Step) -> bool:

@@ -11,7 +11,7 @@ from hub.meeting.base import UserError
 from hub.web.typed_text import within
 from office.citizen_inbox.receipts import checked_case, reader_of_report
 from office.deadlines.calculator import Deadlines
-from office.feedback import answers, dispatch, identity, store
+from office.feedback import additions, answers, dispatch, identity, store
 from office.feedback.intake import CITIZEN, LONGEST_WORDS, MOST_PHOTOS, add_photos, clean_input
 from office.feedback.links import holder, key_in
 from office.feedback.photos.storage import store_photo
@@ -49,6 +49,8 @@ def act(request: PortalRequest) -> Response:
         return reporter_page(request, reporter, key, UserError("following.only_first"))
     if name == "doubt" and may_judge(row):
         return _objection_page(request, row, reporter, key)
+    if name == "add":
+        return _add(request, reporter, key)
     try:
         message = _do(request, row, name) if name in ACTS else ""
     except UserError as error:
@@ -56,6 +58,21 @@ def act(request: PortalRequest) -> Response:
             return _objection_page(request, row, reporter, key, error)
         return reporter_page(request, reporter, key, error)
     return reporter_page(request, reporter, key, told=message)
+
+
+def _add(request: PortalRequest, reporter: RowMapping, key: str) -> Response:
+    case = reporter["feedback"]
+    try:
+        request.limit("acting", ACTS_AN_HOUR)
+        if request.photos:  # or a refused photo would still fill the disk
+            with request.office.connect() as connection:
+                additions.check_room(connection, case)
+        photos = _store_photos(request)
+        with change(request.office, CITIZEN, request.now) as tx:
+            additions.add(tx, case, request.form.get("words", ""), photos)
+    except UserError as error:
+        return reporter_page(request, reporter, key, error)
+    return reporter_page(request, reporter, key, told="add")
 
 
 def _choose_zalo(request: PortalRequest, reporter: RowMapping, key: str, name: str) -> Response:
@@ -76,7 +93,10 @@ def _choose_zalo(request: PortalRequest, reporter: RowMapping, key: str, name: s
 def _do(request: PortalRequest, row: RowMapping, name: str) -> str:
     request.limit("acting", ACTS_AN_HOUR)
     within(request.form.get("words", ""), LONGEST_WORDS)
-    photos = _store_photos(request) if name == "object" and may_judge(row) else ()
+    photos: tuple[str, ...] = ()
+    if name == "object" and may_judge(row):
+        _ground(request.form)
+        photos = _store_photos(request)
     with change(request.office, CITIZEN, request.now) as tx:
         if ACTS[name](tx, request.form, store.read(tx.connection, row["id"])):
             add_photos(tx, row["id"], photos)
@@ -85,7 +105,6 @@ def _do(request: PortalRequest, row: RowMapping, name: str) -> str:
 
 
 def _store_photos(request: PortalRequest) -> tuple[str, ...]:
-    _ground(request.form)
     if len(request.photos) > MOST_PHOTOS:
         raise UserError("kit.many_photos", most=MOST_PHOTOS)
     return tuple(

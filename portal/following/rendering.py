@@ -10,6 +10,7 @@ from office.citizen_inbox import receipts
 from office.citizen_inbox.status import status_of_moved_case
 from office.deadlines.calculator import Deadlines
 from office.feedback import identity, store, switches
+from office.feedback.additions import LONGEST_REMARK, MOST_ADDITIONS
 from office.feedback.links import holder, key_in
 from office.feedback.previews import new_pass
 from office.feedback.public import ViewerKind, main_case, public_case
@@ -136,7 +137,8 @@ def reporter_page(
     if not reporter["decides"]:
         return case_page(request, row, ViewerKind.PUBLIC, error, own=own)
     own |= {value: row[value] for value in ("reason", "verdict", "rating")}
-    own["may_judge"] = may_judge(row)
+    own |= {"may_judge": may_judge(row), "may_add": row["state"] in OPEN}
+    own |= {"most_additions": MOST_ADDITIONS, "longest_remark": LONGEST_REMARK}
     return case_page(request, row, ViewerKind.REPORTER, error, reporter, own=own)
 
 

@@ -15,7 +15,7 @@ from nghitruong.demo.office.feedback_past import add_past, centre_of
 from nghitruong.demo.office.feedback_pictures import picture
 from nghitruong.demo.office.registers import CLERK
 from nghitruong.demo.office.units import ASSISTANT
-from office.feedback import answers, dispatch, identity, store, switches
+from office.feedback import additions, answers, dispatch, identity, store, switches
 from office.feedback.intake import CITIZEN, Report, add_photos, receive
 from office.feedback.tables import photos
 from office.kit.changes import change
@@ -30,6 +30,7 @@ if TYPE_CHECKING:
 
 Line = dict[str, str]
 HOME = "Ưu Lộc"
+ADDED = "Sáng nay nước lại tràn qua đường. Bố tôi, Trần Văn Bảy, bị tai biến, không ra trạm được."
 ANSWERED = ("reviewing", "answered", "confirmed", "reopened")
 
 
@@ -44,6 +45,9 @@ def add_demo_feedback(site: Site) -> None:
         if line["body"]:
             with change(site.office, CLERK, at) as tx:
                 _screen(tx, case, line)
+        if line["upto"] == "extension":
+            with change(site.office, CITIZEN, site.now()) as tx:
+                additions.add(tx, case, ADDED)
         if line["upto"] in ANSWERED:
             _answer(site, case, line, at + 3 * DAY)
 

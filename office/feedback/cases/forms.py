@@ -2,6 +2,7 @@
 
 from office.feedback.intake import LONGEST_WORDS
 from office.kit.forms import ChoiceField, DateField, Form, LongTextField, TextField
+from office.privacy.forms import ScreenedForm
 
 DECLINED = "declined"
 
@@ -33,9 +34,10 @@ class NotOursForm(Form):
     text = LongTextField("cases.why_not_ours", required=True, longest=LONGEST_WORDS)
 
 
-class RelayForm(Form):
+class RelayForm(ScreenedForm):
     text = LongTextField("cases.relay_text", required=True, longest=LONGEST_WORDS)
 
 
-class ReviewForm(WordingForm):
+class ReviewForm(WordingForm, ScreenedForm):
+    unscreened = ("text", "team")  # the body's own words, which are confirmed for publishing
     why = LongTextField("cases.why_returned", longest=LONGEST_WORDS)

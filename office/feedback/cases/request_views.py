@@ -1,25 +1,20 @@
-"""The short forms between a lead and the centre: more time, a question, "not ours", a reply."""
+"""The short forms between a lead and the centre: more time, a question and "not ours"."""
 
 from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from sqlalchemy import select
-
 from hub.meeting.base import UserError
-from office.feedback import answers, dispatch, notifications, store
-from office.feedback.cases.forms import ExtensionForm, NotOursForm, QuestionForm, RelayForm
+from office.feedback import answers, dispatch, store
+from office.feedback.cases.forms import ExtensionForm, NotOursForm, QuestionForm
 from office.feedback.cases.roles import hold_of
-from office.feedback.rules import State, Step, check_state, days_late
-from office.feedback.tables import reporters
+from office.feedback.rules import days_late
 from office.kit.acts import run_idempotent
 from office.kit.rendering import render
-from office.privacy.strangers import without_people
 
 if TYPE_CHECKING:
     from collections.abc import Callable
 
-    from sqlalchemy import Connection, RowMapping
     from starlette.responses import Response
 
     from hub.web.requests import PageRequest
@@ -27,12 +22,6 @@ if TYPE_CHECKING:
     from office.kit.forms import Form
 
     Work = Callable[[Change, int, dict[str, Any]], None]
-
-
-def _relay(tx: Change, case: int, said: dict[str, Any]) -> None:
-    check_state(store.read(tx.connection, case), State.HANDLING)
-    row = store.move(tx, case, Step.RELAYED, said["text"])
-    notifications.notify_lead(tx, row, "cases.notice_relayed")
 
 
 ACTS: dict[str, tuple[type[Form], Work]] = {
@@ -45,15 +34,13 @@ ACTS: dict[str, tuple[type[Form], Work]] = {
         NotOursForm,
         lambda tx, case, entry: dispatch.return_case(tx, case, entry["text"]),
     ),
-    "relay": (RelayForm, _relay),
 }
 
 
 def page(name: str, request: PageRequest) -> Response:
     with request.site.office.connect() as connection:
         hold = hold_of(request, connection)
-        heard = {"text": _last_word(connection, hold.case)} if name == "relay" else None
-    form, error = ACTS[name][0](request.user.language, request.form or heard), None
+    form, error = ACTS[name][0](request.user.language, request.form or None), None
     if request.form and form.accepted():
         try:
             run_idempotent(request, lambda tx: _do(tx, request, name, form), hold.author)
@@ -75,11 +62,3 @@ def _do(tx: Change, request: PageRequest, name: str, form: Form) -> str:
         raise UserError("cases.no_longer_open")
     ACTS[name][1](tx, hold.case["id"], form.data)
     return name
-
-
-def _last_word(connection: Connection, case: RowMapping) -> str:
-    """Propose the reporter's words, which no body reads until the centre has passed them."""
-    objects = case["reopened_on"] and case["last_step"] != Step.RESUMED
-    query = select(reporters.c["objection" if objects else "reply"])
-    words = connection.scalar(query.filter_by(feedback=case["id"], decides=True))
-    return without_people(words or "")

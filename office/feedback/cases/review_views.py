@@ -8,8 +8,8 @@ from sqlalchemy import select
 
 from hub.catalogue import text
 from hub.meeting.base import UserError
+from office.feedback import additions, store
 from office.feedback import answers as feedback_answers
-from office.feedback import store
 from office.feedback.cases import proof
 from office.feedback.cases.forms import ReviewForm
 from office.feedback.photos.storage import is_unjudged, photos_of
@@ -58,18 +58,21 @@ def page(
         review = Review(connection, id)
         following = connection.scalar(others.order_by(cases.c.first_due).limit(1))
         reused = proof.seen_before(connection, review.answer)
+        added = additions.waiting(connection, id)
     form = form or _form(request, review)
     form.why.required = True  # to return an answer, as its label says
     values = {"review": review, "case": review.case, "form": form, "following": following}
     values |= {"code": format_code(review.case["code"]), "today": request.today, "refusal": refusal}
-    values |= {"reused": reused}
+    values |= {"reused": reused, "added": added}
     values["preview"] = settings.portal_url and preview_url(settings, id, request.now)
     return render(request, "cases/review.html", **values)
 
 
 def _form(request: PageRequest, review: Review) -> ReviewForm:
     form = ReviewForm(request.user.language, request.form or None, review.answer or {})
-    if not review.waits:
+    if review.waits:
+        form.beside = form.text.data, form.team.data
+    else:
         del form["text"], form["team"]
     return form
 
@@ -99,7 +102,7 @@ def _act(tx: Change, request: PageRequest, form: ReviewForm) -> str:
     if action in ("publish", "accept") and review.unjudged:
         raise UserError("cases.photos_first")
     if action == "publish" and review.waits and review.case["public"]:
-        require_confirmation([form.text.data, form.team.data], request.form)
+        require_confirmation(form.texts, request.form)
     if review.waits and review.answer:
         tx.update(answers, review.answer["id"], text=form.text.data, team=form.team.data)
     reason = form.why.data or text(OFFICIAL, "cases.proof_wanted")

@@ -8,7 +8,14 @@ from office.assignments.kinds import AssignmentKind
 from office.assignments.lists import count_owed, filtered
 from office.assignments.refusals import keeping_text
 from office.feedback.answer_links import LINKS
-from office.feedback.cases import answer_views, link_views, lists, request_views, review_views
+from office.feedback.cases import (
+    answer_views,
+    link_views,
+    lists,
+    relay_views,
+    request_views,
+    review_views,
+)
 from office.feedback.cases.reminders import REMINDERS
 from office.feedback.mail import MAIL_AGAIN, OUTBOX, REQUESTS
 from office.feedback.permissions import ANSWER, SCREEN
@@ -49,7 +56,7 @@ SLICE = Slice(
                 f"{CENTRES}/answer", SCREEN.allowed, answer_views.page, answer_views.act, file=True
             ),
             _asking(f"{CENTRES}/answer", SCREEN.allowed, "extension"),
-            _asking(CENTRES, SCREEN.allowed, "relay"),
+            Page(f"{CENTRES}/relay", SCREEN.allowed, relay_views.page, relay_views.page),
             Page(f"{CENTRES}/review", SCREEN.allowed, review_views.page, review_views.decide),
         ]
     ),

@@ -27,6 +27,7 @@ from office.kit.forms.fields import normalize_phone
 from office.kit.tables.cells import tidy
 from office.maps.queries import villages_of
 from office.places.queries import gazetteer
+from office.privacy.detection import flagged_kinds
 
 if TYPE_CHECKING:
     from sqlalchemy import Connection, RowMapping
@@ -96,15 +97,18 @@ def _report(request: PageRequest, connection: Connection) -> Report:
     cue, reach = kind_in(text), line(request, "phone")
     phone = normalize_phone(reach)
     villages = villages_of(connection, commune.id) if commune else []
+    village, landmark = village_in(line(request, "village"), villages), line(request, "landmark")
+    if village not in villages and flagged_kinds([village]):  # leaders read it before screening
+        village, landmark = "", ", ".join(filter(None, (landmark, village)))
     return Report(
         key="",
         kind=kind if kind in KINDS else cue.meaning if cue else "other",
         channel=Channel.TELEPHONE if request.form.get("telephone") else Channel.COUNTER,
         commune=commune.id if commune else None,
         place=commune.title if commune else "",
-        village=village_in(line(request, "village"), villages),
+        village=village,
         said=text,
-        landmark=line(request, "landmark"),
+        landmark=landmark,
         # "Through the head of the village" is sealed like a name.
         contact=identity.Contact(phone=phone, name="" if phone else reach),
         consents=bool(request.form.get("consents")),

@@ -12,7 +12,7 @@ from hub.meeting.base import UserError
 from office.feedback import identity, store
 from office.feedback.messages.tables import mails, swept, texts, zalo_news
 from office.feedback.rules import Channel, Reason, State, Step
-from office.feedback.tables import cases, reporters, steps
+from office.feedback.tables import reporters, steps
 from office.kit.notices.sender import RETRY_PERIOD
 from office.kit.zalo.consent import get_consent, mobile_number
 
@@ -117,9 +117,7 @@ def _told_of(connection: Connection, case: int, step: str) -> Sequence[RowMappin
     whose = select(reporters).where(identity.IS_REACHABLE).order_by(reporters.c.id)
     if step in (Step.ASKED, Step.MERGED):
         return connection.execute(whose.filter_by(feedback=case, decides=True)).mappings().all()
-    family = select(cases.c.id).filter_by(id=case).cte(recursive=True)
-    family = family.union(select(cases.c.id).where(cases.c.same_as == family.c.id))
-    query = whose.where(reporters.c.feedback.in_(select(family.c.id)))
+    query = whose.where(reporters.c.feedback.in_(store.with_merged(case)))
     return connection.execute(query).mappings().all()
 
 

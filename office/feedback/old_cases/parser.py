@@ -27,7 +27,7 @@ from office.kit.tables.problems import Severity
 from office.kit.tables.review import UNDECIDED
 from office.kit.tables.timestamps import parse_timestamp
 from office.kit.tables.words import normalize_text
-from office.privacy.strangers import without_people
+from office.privacy.detection import mask_everybody
 
 if TYPE_CHECKING:
     from datetime import date, datetime
@@ -196,7 +196,7 @@ def _set_words(row: Row, case: OldCase) -> None:
     case.said = "\n".join([*row.lines("title"), *row.lines("text")])
     for field in ("title", "text", "answer"):
         whole = "\n".join(row.lines(field))
-        kept = without_people(whole[: 2 * LONGEST_WORDS], name, phone)
+        kept = mask_everybody(whole[: 2 * LONGEST_WORDS], name, phone)
         if kept != whole[: 2 * LONGEST_WORDS]:
             row.report("old_cases.personal", field)
             row.put(field, kept)

@@ -14,6 +14,7 @@ from office.feedback import dispatch, notifications, public, store
 from office.feedback.cues import NUMBERS
 from office.feedback.rules import OPEN, UNCOUNTED, AnswerState, Reason, State, Step, format_code
 from office.feedback.screening import erasure, forms
+from office.feedback.screening.people import recount
 from office.feedback.screening.queries import Leads, Voices, refuses, reporters_of
 from office.feedback.screening.tables import moved
 from office.feedback.screening.to_petition import move_to_petitions, petition_form, petition_of
@@ -64,10 +65,16 @@ def set_words(tx: Change, case: RowMapping, form: forms.WordsForm) -> None:
     if columns["public"] and refuses(reporters_of(tx.connection, case["id"])):
         raise UserError("screening.no_consent")
     if columns["public"]:
-        require_confirmation(form.public_texts(case), form.ask.form)
+        require_confirmation(form.texts, form.ask.form)
     store.amend(tx, case["id"], **columns)
     for answer, texts in form.answer_fields(case).items():
         tx.update(answers, answer, text=texts["text"], team=texts["team"])
+
+
+def _edit_words(tx: Change, case: RowMapping, form: forms.WordsForm) -> None:
+    set_words(tx, case, form)
+    if lead := form.new_lead():
+        dispatch.pass_on(tx, case["id"], lead, text(LANGUAGES[0], "screening.commune_corrected"))
 
 
 def words_of(case: RowMapping) -> dict[str, Any]:
@@ -78,7 +85,16 @@ def words_of(case: RowMapping) -> dict[str, Any]:
 def _words_form(connection: Connection, request: PageRequest, case: RowMapping) -> forms.WordsForm:
     begun = words_of(case) | forms.answer_values(connection, case)
     form = forms.words_form_with_answers(connection, case)(connection, request, begun)
-    form.offer(Leads(connection, request.today), case["commune"])
+    leads = Leads(connection, request.today)
+    form.offer(leads, case["commune"])
+    form.ask_about_move(leads, case, case["body"])
+    form.beside = [it for answer in form.answer_fields(case).values() for it in answer.values()]
+    return form
+
+
+def _pass_form(connection: Connection, request: PageRequest, case: RowMapping) -> forms.PassForm:
+    form = forms.PassForm(connection, request)
+    form.beside = case["title"], case["text"]  # another body will read them
     return form
 
 
@@ -87,10 +103,11 @@ def _person_form(
 ) -> forms.PersonForm:
     form, names = forms.PersonForm(connection, request), accounts.names(request.site.auth)
     earlier = feedback_answers.last_answer(connection, case["id"], AnswerState.PUBLISHED)
-    taken = case["person"], earlier and earlier["owner"]
     people = people_in_units(connection, unit.c.id == case["unit"], request.now)
+    others = [person for person in people if not earlier or person != earlier["owner"]]
+    form.is_same_person = bool(people) and not others
     form.person.choices = {
-        person: names.get(person, person) for person in people if person not in taken
+        person: names.get(person, person) for person in others or people if person != case["person"]
     }
     return form
 
@@ -120,14 +137,14 @@ def _send_elsewhere(tx: Change, case: RowMapping, form: forms.ElsewhereForm) -> 
 
     The reporter reads this unmasked, since it often gives an authority's number or address.
     """
-    if not is_confirmed([form.where_to.data], form.ask.form):
-        raise UserError("privacy.unconfirmed_answer")
     dispatch.reject(tx, case["id"], form.reason.data, form.where_to.data)
 
 
 def _pass_on(tx: Change, case: RowMapping, form: forms.PassForm) -> None:
     if form.lead.unit == case["unit"]:
         raise UserError("screening.same_body")
+    if not is_confirmed(form.texts, form.ask.form):
+        raise UserError("privacy.unconfirmed_field")
     dispatch.pass_on(tx, case["id"], form.lead, form.why.data)
 
 
@@ -141,6 +158,7 @@ def _merge(tx: Change, case: RowMapping, form: forms.MergeForm) -> None:
     if into["state"] not in OPEN:
         raise UserError("screening.merge_closed", code=format_code(into["code"]))
     dispatch.merge(tx, case["id"], into["id"])
+    recount(tx, form.ask.site.auth.settings, into["id"])
     if case["urgent"] and into["state"] == State.RECEIVED:
         dispatch.set_urgent(tx, into["id"], urgent=True)
 
@@ -159,14 +177,16 @@ def _remind(tx: Change, case: RowMapping, form: forms.RemindForm) -> None:
     )
 
 
-def _restore(tx: Change, case: RowMapping, _: forms.CaseForm) -> None:
+def _restore(tx: Change, case: RowMapping, form: forms.CaseForm) -> None:
     """The deadline is the one it had: a mistake of the centre wins nobody time."""
+    state = State.HANDLING if case["body"] else State.RECEIVED
+    row = store.move(tx, case["id"], Step.RESTORED, state=state, reason="", remark="", same_as=None)
     main = case
     while main["same_as"]:
         main = store.read(tx.connection, main["same_as"])
-        store.amend(tx, main["id"], people=max(1, main["people"] - case["people"]))
-    state = State.HANDLING if case["body"] else State.RECEIVED
-    store.move(tx, case["id"], Step.RECEIVED, state=state, reason="", remark="", same_as=None)
+        recount(tx, form.ask.site.auth.settings, main["id"])
+    if row["body"]:
+        notifications.notify_lead(tx, row, "feedback.notice_given")
 
 
 def _to_letters(tx: Change, case: RowMapping, form: forms.LetterForm) -> None:
@@ -175,12 +195,12 @@ def _to_letters(tx: Change, case: RowMapping, form: forms.LetterForm) -> None:
 
 
 ACTS = {
-    "words": Act(_words_form, set_words, tuple(set(State) - {*UNCOUNTED, State.RECEIVED})),
+    "words": Act(_words_form, _edit_words, tuple(set(State) - {*UNCOUNTED, State.RECEIVED})),
     "extension": Act(
         _empty(forms.ExtensionForm), _decide, WITH_LEAD, lambda _, row: row["asked_due"]
     ),
     "remind": Act(_empty(forms.RemindForm), _remind, (State.HANDLING,)),
-    "pass": Act(_empty(forms.PassForm), _pass_on, WITH_LEAD),
+    "pass": Act(_pass_form, _pass_on, WITH_LEAD),
     "person": Act(_person_form, _name_person, WITH_LEAD),
     "ask": Act(
         _empty(forms.QuestionForm),

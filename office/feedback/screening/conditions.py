@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING
 
 from sqlalchemy import exists, func
 
+from office.feedback.additions import TO_RELAY
 from office.feedback.rules import WAITS_FOR_WORD, AnswerState, Mark, State, Verdict
 from office.feedback.store import overdue
 from office.feedback.tables import answers, cases, photos
@@ -35,7 +36,8 @@ NEEDS = {
     "extension": it.state.in_((State.HANDLING, State.ASKING)) & it.asked_due.is_not(None),
     # Reopened, still with the body that answered, and that has no other head.
     "person": _HANDLING & it.reopened_on.is_not(None) & (it.person == "") & _SAME_BODY,
-    "photos": _HANDLING & _NEW_PHOTO,
+    "photos": it.state.in_((State.HANDLING, State.ASKING)) & _NEW_PHOTO,
+    "relay": TO_RELAY,
 }
 
 

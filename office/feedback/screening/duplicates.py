@@ -9,6 +9,7 @@ from sqlalchemy import select
 
 from office.feedback import store
 from office.feedback.rules import OPEN, AnswerState, metres
+from office.feedback.screening.people import first_contacts
 from office.feedback.similar import other_villages, rank_reports, screened_text
 from office.feedback.store import COUNTED, IS_OPEN, NEAR_DAYS
 from office.feedback.tables import answers, cases, reporters
@@ -39,6 +40,7 @@ class Alike(NamedTuple):
     same_village: bool = False  # and the same kind
     reason: Reason | None = None
     answer: Row[Any] | None = None
+    same_contact: bool = False
 
 
 def alike(
@@ -49,7 +51,10 @@ def alike(
         return []
     close = _by_position(connection, case, request.today)[:MOST_BY_POSITION]
     found = (*close, *_by_text(connection, request, case))
-    return list({it.case["id"]: it for it in found}.values())
+    by_id = {it.case["id"]: it for it in found}
+    contacts = first_contacts(connection, request.site.auth.settings, [case["id"], *by_id])
+    own = contacts.get(case["id"], "")
+    return [it._replace(same_contact=contacts.get(id) == own) for id, it in by_id.items()]
 
 
 def _by_text(connection: Connection, request: PageRequest, case: RowMapping) -> Iterator[Alike]:

@@ -28,6 +28,7 @@ from office.letters.earlier_petitions import erase_secret_petition
 from office.letters.identity import Identities, Writer
 from office.letters.rules import PROTECTED, Source, first_eligibility
 from office.letters.sealing import letter_entered
+from office.privacy.detection import mask_flagged
 from office.privacy.reporters import extract_reporter_name, mask_personal_data, numbers_in
 
 if TYPE_CHECKING:
@@ -67,7 +68,7 @@ def move_to_letters(
     rows = _reporters(tx.connection, case["id"])
     said = _words_of(rows[0]) if rows else ""
     words = mask_personal_data(_lines(said or _lines(case["title"], case["text"]), case["place"]))
-    summary = words or text(LANGUAGES[0], f"feedback.kind_{case['kind']}")
+    summary = mask_flagged(words) or text(LANGUAGES[0], f"feedback.kind_{case['kind']}")
     source = Source.COUNTER if case["channel"] == Channel.COUNTER else Source.ONLINE
     new = letters.NewLetter(
         writer=writer,

@@ -9,7 +9,7 @@ from sqlalchemy import select
 
 from office.feedback import store
 from office.feedback.intake import KINDS
-from office.feedback.rules import AnswerState, Reason
+from office.feedback.rules import AnswerState, Reason, State
 from office.feedback.screening.queries import Leads
 from office.feedback.tables import answers
 from office.kit.derived_columns import text_key
@@ -18,7 +18,9 @@ from office.kit.forms import ChoiceField, Field, Form, Invalid, LongTextField, N
 from office.kit.rights.bodies import Body
 from office.letters.forms import NeutralSummaryField
 from office.letters.rules import Kind
+from office.maps.queries import commune_at, villages_of
 from office.petitions.directory import Directory
+from office.privacy.forms import ScreenedForm
 from office.privacy.reporters import numbers_in
 
 if TYPE_CHECKING:
@@ -37,10 +39,14 @@ LETTERS = {
     str(kind): f"letters.kind_{kind}" for kind in (Kind.COMPLAINT, Kind.DENUNCIATION, Kind.MIXED)
 }
 DECISIONS = {"granted": "feedback.step_extended", "refused": "feedback.step_extension_refused"}
+KEEP, MOVE, REMOVE = "keep", "move", "remove"
+POSITIONS = {REMOVE: "screening.position_remove", KEEP: "screening.position_keep"}
 
 
-class CaseForm(Form):
+class CaseForm(ScreenedForm):
     """It starts with `begun`, and checks what was sent against the office's rows."""
+
+    unscreened: Sequence[str] = ("body", "code")  # they only choose a stored row
 
     def __init__(
         self, connection: Connection, request: PageRequest, begun: Mapping[Any, Any] | None = None
@@ -72,9 +78,37 @@ class WordsForm(CaseForm):
     text = LongTextField("screening.field_text", longest=6100, validators=[_impersonal])
     kind = ChoiceField("screening.kind", KIND_WORDS, required=True)
     commune = NameField("screening.commune")
+    moved_lead = NameField("screening.moved_lead", required=True, width=6)
+    moved_position = ChoiceField("screening.moved_position", POSITIONS, required=True, width=6)
     village = TextField("screening.village", validators=[_impersonal])
     public = ChoiceField("screening.public", YES_NO, default="no")
     public_place = ChoiceField("screening.public_place", YES_NO, default="no")
+
+    def screened_fields(self) -> list[Field]:
+        """Leave out a listed village, which may be named after a person, and the answers."""
+        listed = villages_of(self.connection, parse_id(self.commune.data))
+        return [self.title, self.text, *([] if self.village.data in listed else [self.village])]
+
+    def ask_about_move(self, leads: Leads, case: Mapping[Any, Any], lead: str) -> None:
+        """Keep the questions that a corrected commune raises about `lead` and the position."""
+        old, new = case["commune"], parse_id(self.commune.data)
+        is_moved = bool(new) and new != old
+        can_pass = case["state"] in (State.RECEIVED, State.HANDLING, State.ASKING)
+        heir = leads.of_commune(new)
+        if is_moved and can_pass and lead and heir != lead == leads.of_commune(old):
+            self.moved_lead.choices = ({MOVE: heir} if heir else {}) | {KEEP: lead}
+        else:
+            del self["moved_lead"]
+        has_position = is_moved and case["lat"] is not None
+        there = commune_at(self.connection, (case["lat"], case["lon"])) if has_position else None
+        if not (has_position and (there or old) not in (None, new)):
+            del self["moved_position"]
+
+    def new_lead(self) -> Body | None:
+        """Return the new commune's body, if the clerk has chosen to pass the case to it."""
+        if self.data.get("moved_lead") != MOVE:
+            return None
+        return Body(**Directory(self.connection).body(self.moved_lead.choices[MOVE]))
 
     def answer_fields(self, case: Mapping[Any, Any]) -> dict[int, dict[str, str]]:
         """Return by id the texts of the published answers, as edited here."""
@@ -85,10 +119,6 @@ class WordsForm(CaseForm):
             }
             for answer in _published_answers(self.connection, case)
         }
-
-    def public_texts(self, case: Mapping[Any, Any]) -> list[str]:
-        answered = (text for field in self.answer_fields(case).values() for text in field.values())
-        return [self.title.data, self.text.data, self.village.data, *answered]
 
     def offer(self, leads: Leads, had: int | None) -> None:
         """A case keeps a commune that has been merged since."""
@@ -106,6 +136,8 @@ class WordsForm(CaseForm):
         place = case["place"] if same else self.commune.choices.get(self.commune.data, "")
         words = {value: self[value].data for value in ("title", "text", "kind", "village")}
         words["public_place"] = self.public_place.data == "yes"
+        if self.data.get("moved_position") == REMOVE:
+            words |= {"lat": None, "lon": None, "public_place": False}
         return words | {"commune": commune, "place": place, "public": self.public.data == "yes"}
 
 
@@ -134,7 +166,7 @@ class ScreenForm(WordsForm):
     lead = Body("")
 
     def validate_body(self, field: Field) -> None:
-        self.lead = self.body_in(field)
+        self.lead = self.new_lead() or self.body_in(field)
 
 
 class PassForm(CaseForm):
@@ -147,6 +179,7 @@ class PassForm(CaseForm):
 
 class PersonForm(CaseForm):
     person = NameField("screening.person", required=True, width=6)
+    is_same_person = False  # the body's only account gave the first answer
 
 
 class ElsewhereForm(CaseForm):
@@ -168,6 +201,7 @@ class QuestionForm(CaseForm):
 
 
 class ReplyForm(CaseForm):
+    unscreened = ("reply",)  # kept with the reporter's words, which the centre alone reads
     reply = LongTextField("screening.voice_reply", longest=2000)
 
 
@@ -181,6 +215,7 @@ class RemindForm(CaseForm):
 
 
 class LetterForm(CaseForm):
+    unscreened = ("neutral",)  # the register of letters masks it
     kind = ChoiceField("triage.kind", LETTERS, required=True)
     neutral = NeutralSummaryField()
 

@@ -9,7 +9,7 @@ from sqlalchemy import select
 
 from hub.catalogue import LANGUAGES, text
 from hub.meeting.base import UserError
-from office.feedback import identity, store
+from office.feedback import additions, identity, store
 from office.feedback.cues import cues_in, warnings_in
 from office.feedback.previews import preview_url
 from office.feedback.screening.rules import title_from, without_empty
@@ -21,9 +21,9 @@ from office.kit.rights.tables import OUTSIDE_KINDS, unit
 from office.kit.tables.words import normalize_text
 from office.petitions.triage.phrases import TokenizedText
 from office.places.queries import gazetteer
+from office.privacy.detection import mask_everybody
 from office.privacy.redaction import MASK
 from office.privacy.reporters import extract_reporter_name, mask_personal_data
-from office.privacy.strangers import without_people
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
@@ -87,9 +87,9 @@ class Voices:
         self.warnings: set[str] = set()
         settings = request.site.auth.settings
         self._names = {row.id: _name_of(connection, settings, row) for row in self.rows}
+        self._added = additions.count(connection, case)
         for row in self.rows:
-            for part in filter(row._mapping.get, TYPED):
-                typed = row._mapping[part]
+            for part, typed in self._parts(row):
                 tokenized_text = TokenizedText(
                     typed if whole else mask_personal_data(typed, self._names[row.id])
                 )
@@ -98,15 +98,23 @@ class Voices:
                 self.warnings |= warnings_in(typed)
                 self.has_contact |= MASK in tokenized_text.text
 
+    def _parts(self, row: Row[Any]) -> list[tuple[str, str]]:
+        """Return a reporter's texts by name, with each addition apart from the report."""
+        said, added = additions.split(row.said, self._added if row.decides else 0)
+        parts = {name: row._mapping[name] for name in TYPED} | {"said": said}
+        return [it for it in (*parts.items(), *(("added", line) for line in added)) if it[1]]
+
+    def masked(self, words: str) -> str:
+        """Return the first reporter's words as they are proposed to anybody outside the centre."""
+        return without_empty(mask_everybody(words, next(iter(self._names.values()), "")))
+
     def proposed(self) -> dict[str, str]:
         """Nothing is proposed from what may be a denunciation: one Enter would send it on."""
         if not self.rows or "denunciation" in self.warnings:
             return {"title": "", "text": ""}
         first = self.rows[0]
-        content, landmark, reply = (
-            without_empty(without_people(entry, self._names[first.id]))
-            for entry in (first.said, first.landmark, first.reply)
-        )
+        said, _ = additions.split(first.said, self._added)  # additions are relayed on their own
+        content, landmark, reply = map(self.masked, (said, first.landmark, first.reply))
         near = landmark and f"{text(LANGUAGES[0], 'screening.voice_landmark')}: {landmark}"
         return {
             "title": title_from(content),

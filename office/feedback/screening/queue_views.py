@@ -119,6 +119,7 @@ def _form(
 ) -> ScreenForm:
     form = ScreenForm(connection, request, begun)
     form.offer(leads, case["commune"])
+    form.ask_about_move(leads, case, form.body.data)
     if "save" in request.form and not form.body.data:
         form.body.required = False
     return form

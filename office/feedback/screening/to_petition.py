@@ -9,11 +9,10 @@ from sqlalchemy import select
 from hub.catalogue import LANGUAGES, text
 from office.feedback import dispatch
 from office.feedback.rules import Reason
+from office.feedback.screening.queries import Voices
 from office.feedback.screening.tables import moved_to_petitions
-from office.feedback.tables import reporters
 from office.petitions import online
 from office.petitions import store as petitions
-from office.privacy.reporters import mask_personal_data
 
 if TYPE_CHECKING:
     from sqlalchemy import Connection, RowMapping
@@ -29,8 +28,9 @@ def petition_of(connection: Connection, case: RowMapping) -> int | None:
 def petition_form(
     connection: Connection, request: PageRequest, case: RowMapping
 ) -> online.OnlinePetitionForm:
-    said = connection.scalar(select(reporters.c.said).filter_by(feedback=case["id"], decides=True))
-    words = case["text"] or mask_personal_data(said or "") or case["title"]
+    voices = Voices(connection, request, case["id"])
+    said = voices.rows[0].said if voices.rows else ""
+    words = case["text"] or voices.masked(said) or case["title"]
     return online.OnlinePetitionForm(connection, request, words, case["place"])
 
 

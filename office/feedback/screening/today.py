@@ -23,8 +23,8 @@ if TYPE_CHECKING:
 
     from hub.web.requests import PageRequest
 
-OURS = ("urgent", "screening", "extension", "person", "photos")  # answers have their own slice
-DATED = ("urgent", "extension", "person")  # the case's deadline runs meanwhile
+OURS = ("urgent", "screening", "extension", "person", "photos", "relay")  # not the answers
+DATED = ("urgent", "extension", "person", "relay")  # the case's deadline runs meanwhile
 
 
 def unscreened(request: PageRequest) -> int:

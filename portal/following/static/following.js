@@ -58,7 +58,7 @@
   async function bodyOf(form) {
     const body = new FormData(form);
     if (pressed && pressed.form === form && pressed.name) body.set(pressed.name, pressed.value);
-    const shrunk = await photo;
+    const shrunk = form.elements.photo && await photo;
     if (shrunk) body.set("photo", await shrunk.jpeg(), "photo.jpg");
     const proved = proof && await Promise.race([proof, after(PROVING_MS)]);
     Object.entries(proved || {}).forEach(([name, value]) => body.set(name, value));

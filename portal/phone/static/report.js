@@ -6,6 +6,9 @@
   const { said, telephone, kind } = form.elements;
   let draft = null, shown = "start";
 
+  const kindName = () => kind.value && form.querySelector("[name=kind]:checked").parentNode.textContent.trim();
+  const hintAtSame = () => NtSent.drawSameKind(kindName(), draft && draft.key);
+
   function show() {
     const asked = location.hash.slice(1), name = draft && STEPS.includes(asked) ? asked : NtSent.draw(asked);
     if (name === shown) return;
@@ -32,6 +35,7 @@
     said.value = fields.said || "";
     telephone.value = fields.telephone || "";
     ["kind-wrong", "telephone-wrong"].forEach((id) => tell(id, ""));
+    hintAtSame();
     NtPictures.begin(photos);
     NtPlace.begin(fields);
   }
@@ -57,7 +61,7 @@
     const figures = telephone.value.replace(/\D/g, "").length, wrong = telephone.value.trim() && (figures < 8 || figures > 15);
     tell("kind-wrong", !kind.value && say("need_kind"));
     tell("telephone-wrong", wrong && say("bad_telephone"));
-    if (kind.value && !wrong) return send(form.querySelector("[name=kind]:checked").parentNode.textContent.trim(), { kind: kind.value });
+    if (kind.value && !wrong) return send(kindName(), { kind: kind.value });
     (kind.value ? telephone : kind[0]).focus();
     $(kind.value ? "telephone-wrong" : "kind-wrong").scrollIntoView({ block: "center" });
   }
@@ -94,8 +98,13 @@
   $("to-what").onclick = () => { if (NtPlace.told()) location.hash = "what"; };
   form.onsubmit = submit;
   form.addEventListener("change", () => kind.value && tell("kind-wrong", ""));
+  form.addEventListener("change", ({ target }) => {
+    if (target.name !== "kind") return;
+    hintAtSame();
+    $("sent-before-box").scrollIntoView({ block: "center" });
+  });
   telephone.oninput = () => tell("telephone-wrong", "");
-  NtPlace.onjoin = (it) => send(it.title, { same: it.code, kind: it.kind });
+  NtPlace.onjoin = (it) => (NtSent.has(it.code) ? location.assign(`/feedback/${it.code}`) : send(it.title, { same: it.code, kind: it.kind }));
   NtSent.onchange = show;
   NtSent.onedit = (record) => { begin(record); location.hash = "what"; };
   NtSent.edited = (record) => STEPS.includes(shown) && draft && draft.key === record.fields.key;

@@ -2,7 +2,7 @@
 "use strict";
 self.NtSent = (() => {
   const { $, say, tell, list, stored } = NtView;
-  const WITH_STATE = 5, FIRST_PAUSE_MS = 5000, LONGEST_PAUSE_MS = 120000, RECEIPT_MS = 86400000;
+  const WITH_STATE = 5, FIRST_PAUSE_MS = 5000, LONGEST_PAUSE_MS = 120000, RECEIPT_MS = 86400000, RECENT_MS = 30 * RECEIPT_MS;
   const parts = new Map();
   let records = [], sending = null, busy = false, again = false, why = "", pause = FIRST_PAUSE_MS, timer, askedForLetters = false;
 
@@ -14,7 +14,7 @@ self.NtSent = (() => {
     records = await NtOutbox.all();
     for (const { receipt, fields: { key }, at } of records.filter((it) => it.receipt)) {
       const listed = () => reports().some((it) => it.code === receipt.code);
-      if (!listed()) stored("nt-reports", [{ code: receipt.code, key, title: receipt.title }, ...reports()]);
+      if (!listed()) stored("nt-reports", [{ code: receipt.code, key, title: receipt.title, at }, ...reports()]);
       else if (Date.now() - at > RECEIPT_MS && location.hash !== `#${at}`) await NtOutbox.drop(key);
     }
     NtSent.onchange();
@@ -58,6 +58,16 @@ self.NtSent = (() => {
       note.textContent = it.code ? it.code.replace(/../g, "$& ") : say("not_sent");
       note.classList.toggle("red", !it.code);
       if (it.code && at < WITH_STATE) partOf(`/feedback/${it.code}`, ".st").then((mark) => mark && note.replaceWith(document.importNode(mark, true)));
+    });
+  }
+
+  /** Lists this phone's recent reports of a kind. The portal is not asked, so it learns of no link between them. */
+  function drawSameKind(name, key) {
+    const mine = [...records.filter((it) => !it.receipt && it.fields.key !== key), ...reports()];
+    const same = mine.filter((it) => name && !it.unlisted && Date.now() - it.at < RECENT_MS && it.title.startsWith(name));
+    list("sent-before", same.slice(0, 3), (part, it) => {
+      part("a").href = it.code ? `/feedback/${it.code}` : `#${it.at}`;
+      part("a").textContent = `${it.title} · ${new Date(it.at).toLocaleDateString(document.documentElement.lang)}`;
     });
   }
 
@@ -119,5 +129,5 @@ self.NtSent = (() => {
     if (!done && navigator.serviceWorker) navigator.serviceWorker.ready.then((it) => it.sync.register("reports")).catch(() => {});
   }
 
-  return { read, flush, draw, drawAround, load, unsent: () => records.filter((it) => !it.receipt).length };
+  return { read, flush, draw, drawAround, drawSameKind, load, has: (code) => reports().some((it) => it.code === code), unsent: () => records.filter((it) => !it.receipt).length };
 })();

@@ -220,7 +220,7 @@ def test_spam_can_be_erased_at_once(citizen, house):
 def test_a_report_moves_to_the_petitions_and_its_code_says_so(citizen, house, street):
     case, clerk = street.reported(key=KEY, said="Đề nghị xây chợ. Gọi 0987650321"), house.clerk
     clerk.follow(fill(clerk, f"/office/feedback/{case}/petition?skip="))
-    assert house.rows(petitions, "text") == [("Đề nghị xây chợ. Gọi […]",)]
+    assert house.rows(petitions, "text") == [("Đề nghị xây chợ.",)]
     assert clerk.open(f"/office/feedback/{case}/restore").status_code == 400
     path = f"/feedback/{street.case(case)['code']}"
     assert "Đã chuyển sang kiến nghị cử tri, số KN-0001" in citizen.guest.open(path).text

@@ -49,8 +49,9 @@ def test_every_output_is_rounded_until_a_clerk_confirms_a_public_place(public, s
 @pytest.mark.both_databases
 def test_a_flagged_report_or_answer_is_published_only_once_confirmed(street):
     clerk, case = street.house.clerk, street.reported(said="nha ba tran thi lan do rac")
-    assert "<mark>tran thi lan</mark>" in clerk.open(f"{PATH}/screen").text
-    assert press(clerk, "/screen", body="Sở Y tế", public="yes") == 400
+    assert ">nha ba […] do rac</textarea>" in clerk.open(f"{PATH}/screen").text
+    assert press(clerk, "/screen", body="Sở Y tế", public="yes", text="nha ba tran thi lan") == 400
+    assert "<mark>tran thi lan</mark>" in clerk.page
     assert (
         press(clerk, "/screen", public="yes", confirmed=tick_on(clerk.page), text="Ông Hùng") == 400
     )

@@ -146,6 +146,33 @@ def test_the_same_thing_near_by_is_joined(page, public, street):
     assert [(it["id"], it["people"]) for it in rows(street, cases)] == [(case, 2)]
 
 
+def test_a_phone_is_reminded_of_its_report_and_adds_to_it(page, public, street):
+    settled(street)
+    page.set_viewport_size({"width": 320, "height": 568})
+    page.context.grant_permissions(["geolocation"])
+    page.goto(f"{public.origin}/feedback")
+    reports_with_a_photo(page)
+    press(page, "Báo thêm")
+    press(page, "Không có ảnh")
+    sees(page, "12 m")
+    press(page, "Tiếp: việc gì")
+    page.get_by_text("Rác, ô nhiễm").click()
+    expect(page.locator("#sent-before-box")).to_be_hidden()
+    page.locator("[name=kind][value=road]").check()
+    page.click("#sent-before a")
+    page.get_by_text("Bổ sung", exact=True).click()
+    press(page, "Gửi bổ sung")
+    sees(page, "Hãy viết vài chữ")
+    page.get_by_label("Nói thêm").fill("Hố to thêm")
+    shot = {"name": "b.jpg", "mimeType": "image/jpeg", "buffer": from_camera(400)}
+    page.set_input_files("#addition [type=file]", shot)
+    page.locator("canvas").click()
+    assert page.evaluate("document.documentElement.scrollWidth") == 320
+    press(page, "Gửi bổ sung")
+    sees(page, "Đã nhận phần bổ sung")
+    assert (len(rows(street, cases)), len(rows(street, photos))) == (1, 2)
+
+
 def test_without_a_position_names_do_and_a_refused_report_is_changed(page, public, street):
     settled(street)
     page.goto(f"{public.origin}/feedback")

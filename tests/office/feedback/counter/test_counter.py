@@ -179,3 +179,11 @@ def test_only_the_centre_goes_by_a_phone_and_guessing_ends(street, home):
         assert "không khớp" in commune.refusal()
     centre.send(SLIP, number="0912345678", act="confirm")
     assert ("năm lần" in centre.refusal(), street.mark(1)) == (True, "waiting")
+
+
+def test_a_name_typed_as_the_village_stays_with_the_reporters_words(street, home):
+    clerk = street.house.signed_in(HA, Door.DESK)
+    slip = ask(clerk, "block", more="1")["slips"][0]
+    ask(clerk, "lines", **line(slip, commune=1, village="nhà bà Lan", landmark="cuối ngõ"))
+    assert street.case(1)["village"] == ""
+    assert street.house.rows(reporters, "landmark") == [("cuối ngõ, nhà bà Lan",)]

@@ -1,0 +1,69 @@
+"""The centre reads what a reporter has said since the report, and tells the lead or does not."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from hub.meeting.base import UserError
+from office.feedback import additions, notifications, store
+from office.feedback.cases.forms import RelayForm
+from office.feedback.cues import warnings_in
+from office.feedback.permissions import SCREEN
+from office.feedback.rules import Step
+from office.feedback.screening.action_views import last_step
+from office.feedback.screening.queries import Voices, get_case
+from office.kit.acts import run_idempotent
+from office.kit.formats import parse_id
+from office.kit.rendering import render
+
+if TYPE_CHECKING:
+    from sqlalchemy import Connection, RowMapping
+    from starlette.responses import Response
+
+    from hub.web.requests import PageRequest
+    from office.kit.changes import Change
+
+
+def page(request: PageRequest) -> Response:
+    with request.site.office.connect() as connection:
+        case = get_case(connection, request, SCREEN)
+        voices, seen = Voices(connection, request, case["id"]), last_step(connection, case)
+        proposed = {"text": _proposal(connection, case, voices)}
+    form, error = RelayForm(request.user.language, request.form or proposed), None
+    if request.form and ("withhold" in request.form or form.accepted()):
+        try:
+            run_idempotent(request, lambda tx: _decide(tx, request, form))
+        except UserError as refused:
+            error = refused
+        else:
+            return request.redirect(f"{store.PATH}/{case['id']}")
+    values = {"case": case, "form": form, "voices": voices, "seen": seen}
+    is_open = case["state"] in additions.WITH_LEAD
+    return render(request, "cases/relay.html", refusal=error, is_open=is_open, **values)
+
+
+def _decide(tx: Change, request: PageRequest, form: RelayForm) -> int:
+    """Relay or withhold. A remark that came after the page was drawn must not count as read."""
+    case = get_case(tx.connection, request, SCREEN)
+    if case["state"] not in additions.WITH_LEAD:
+        raise UserError("cases.no_longer_open")
+    if "seen" in request.form and parse_id(request.form["seen"]) != last_step(tx.connection, case):
+        raise UserError("screening.changed")
+    if "withhold" in request.form:
+        store.move(tx, case["id"], Step.WITHHELD)
+    else:
+        row = store.move(tx, case["id"], Step.RELAYED, form.text.data)
+        notifications.notify_lead(tx, row, "cases.notice_relayed")
+    return tx.id
+
+
+def _proposal(connection: Connection, case: RowMapping, voices: Voices) -> str:
+    """Return the reporter's new words, masked, or nothing if they may be a denunciation."""
+    if not voices.rows:
+        return ""
+    first, lines = voices.rows[0], additions.waiting(connection, case["id"])
+    if not lines or case["last_step"] in (Step.RESUMED, Step.REOPENED):
+        objects = case["reopened_on"] and case["last_step"] != Step.RESUMED
+        lines.insert(0, first.objection if objects else first.reply)
+    words = "\n".join(filter(None, lines))
+    return "" if "denunciation" in warnings_in(words) else voices.masked(words)

@@ -1,0 +1,45 @@
+"""Tells by their contacts which reporters are one person.
+
+Only the centre's own acts use this. If joining a case did, anybody could type a telephone number
+and learn from the count whether its owner has reported.
+"""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from sqlalchemy import select
+
+from hub.meeting.base import UserError
+from office.feedback import identity, store
+from office.feedback.tables import reporters
+from office.kit.zalo.consent import mobile_number
+
+if TYPE_CHECKING:
+    from sqlalchemy import Connection, RowMapping
+
+    from hub.settings import Settings
+    from office.kit.changes import Change
+
+
+def recount(tx: Change, settings: Settings, case: int) -> None:
+    """Count the people behind a case and those merged into it, each contact once."""
+    query = select(reporters).where(reporters.c.feedback.in_(store.with_merged(case)))
+    rows = tx.connection.execute(query).mappings().all()
+    people = {_address(tx.connection, settings, row) or row["id"] for row in rows}
+    store.amend(tx, case, people=max(1, len(people)))
+
+
+def first_contacts(connection: Connection, settings: Settings, ids: list[int]) -> dict[int, str]:
+    """Return by case the number or address of its first reporter, where there is one."""
+    query = select(reporters).where(reporters.c.feedback.in_(ids), reporters.c.decides)
+    rows = connection.execute(query).mappings().all()
+    return {row["feedback"]: it for row in rows if (it := _address(connection, settings, row))}
+
+
+def _address(connection: Connection, settings: Settings, reporter: RowMapping) -> str:
+    try:
+        contact = identity.contact_of(connection, settings, reporter)
+    except UserError:  # sealed by a key that is lost
+        return ""
+    return mobile_number(contact.phone) or contact.phone or contact.email.lower()
