@@ -106,7 +106,7 @@ class WordsForm(CaseForm):
 
     def new_lead(self) -> Body | None:
         """Return the new commune's body, if the clerk has chosen to pass the case to it."""
-        if self.data.get("moved_lead") != MOVE:
+        if self.data.get("moved_lead") != MOVE or MOVE not in self.moved_lead.choices:
             return None
         return Body(**Directory(self.connection).body(self.moved_lead.choices[MOVE]))
 
