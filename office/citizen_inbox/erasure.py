@@ -14,7 +14,7 @@ from office.delegate_messages import operations as messages
 from office.feedback import store as cases
 from office.feedback.personal_data import erase_reporter
 from office.feedback.tables import reporters
-from office.kit.changes import history, version
+from office.kit.changes import history
 from office.letters.earlier_petitions import has_words
 from office.letters.personal_data import erase_files, erase_unfiled
 from office.letters.tables import letters
@@ -36,7 +36,6 @@ def erase_submission(tx: Change, settings: Settings, submission: int) -> list[st
     item = queries.find(tx.connection, submission)
     if item is None:
         return kept
-    operations.update(tx, item, reply=None, reporter_key=None)
     if item.state == State.WAITING:
         operations.update(tx, item, state=State.WITHDRAWN, handled_at=tx.now)
     if item.feedback:
@@ -61,8 +60,7 @@ def reporter_erased(tx: Change, settings: Settings, reporter: int) -> list[str]:
     if submission is None:
         return _erase_letters(tx, settings, follow_case(tx.connection, row["feedback"]))
     kept = erase_submission(tx, settings, submission)
-    erase_content(tx.connection, [submission], tx.now)
-    return kept
+    return [*kept, *erase_content(tx.connection, [submission], tx.now)]
 
 
 def erase_again(tx: Change, settings: Settings, letter: int, own: Origins) -> None:
@@ -74,13 +72,15 @@ def erase_again(tx: Change, settings: Settings, letter: int, own: Origins) -> No
     granted = select(erasure_requests.c.id).filter_by(state=data_requests.State.ERASED)
     for request in connection.scalars(granted.where(erasure_requests.c.subject.in_(names))).all():
         entered = history(connection, letters, letter)[0].change
-        if version(connection, erasure_requests, request) > entered:
+        past = history(connection, erasure_requests, request)  # its outcome may have been mended
+        if next(it.change for it in past if it.after and it.after["decided_on"]) > entered:
             erase_unfiled(tx, settings, letter)
             return
 
 
 def _erase_letters(tx: Change, settings: Settings, trail: Trail) -> list[str]:
     kept = [erase_unfiled(tx, settings, row["id"]) for row in trail.own_letters]
+    kept += ["letters.erased_writer"] if "letters.kept_entry" in kept else []
     return [*kept, "letters.kept_shared"] if trail.shared_letters else kept
 
 

@@ -19,7 +19,7 @@ from office.submissions.tables import submissions
 
 
 def close_ended(job: Job) -> None:
-    """Also erase the replies and keys of submissions whose retention period is over."""
+    """Close the submissions whose matter has ended, and reopen those whose matter goes on."""
     entered = submissions.c.id.in_(select(items.c.id).filter_by(state=State.ENTERED))
     taken_up = submissions.c.id.in_(select(messages.c.id).filter_by(state=MessageState.PETITION))
     intact = select(*submissions.c["id", "closed_at"]).filter_by(erased_at=None)
@@ -29,12 +29,7 @@ def close_ended(job: Job) -> None:
     ended = [row.id for row in rows if row.id in over and not row.closed_at]
     # A returned answer or an annulled paper opens a matter again.
     resumed = [row.id for row in rows if row.id not in over and row.closed_at]
-    erased = items.c.id.in_(select(submissions.c.id).filter_by(content=None))
-    has_copy = items.c.reply.is_not(None) | items.c.reporter_key.is_not(None)
     share_copied_reports(job.office, job.settings)
-    with write(job.office) as connection:
-        copies = items.update().where(has_copy, erased)
-        connection.execute(copies.values(reply=None, reporter_key=None))
     for piece in pieces(resumed):
         with write(job.office) as connection:
             for submission in piece:

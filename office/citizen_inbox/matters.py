@@ -29,7 +29,7 @@ from office.voter_questions.tables import questions
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterable
 
-    from sqlalchemy import Connection
+    from sqlalchemy import Connection, RowMapping
 
     from hub.settings import Settings
 
@@ -76,6 +76,17 @@ def around(connection: Connection, petition_ids: Iterable[int], case_ids: Iterab
     reported = select(reporters.c.id).where(reporters.c.feedback.in_(found.cases))
     found.reporters.update(connection.scalars(reported))
     return found
+
+
+def own_rows(connection: Connection, kind: str, id: int) -> tuple[int | None, RowMapping | None]:
+    """Return the submission and the reporter that are one sender."""
+    if kind == SUBMISSION:
+        case = select(items.c.feedback).filter_by(id=id).scalar_subquery()
+        first = select(reporters).where(reporters.c.feedback == case, reporters.c.decides)
+        return id, connection.execute(first.order_by(reporters.c.id)).mappings().first()
+    reporter = case_store.read(connection, id, reporters)
+    made_from = select(items.c.id).filter_by(feedback=reporter["feedback"])
+    return connection.scalar(made_from) if reporter["decides"] else None, reporter
 
 
 def reader_of(connection: Connection, settings: Settings, kind: str, id: int) -> Reader:

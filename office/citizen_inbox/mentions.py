@@ -1,4 +1,4 @@
-"""Masks a sender in what others wrote about their matter: on erasure, and to protect a denouncer.
+"""Masks a sender in the declared columns of their matter: on erasure, and to protect a denouncer.
 
 Other matters are left alone. A name there may be a namesake's, and a new mask would tell their
 readers who has sent something.
@@ -6,211 +6,248 @@ readers who has sent something.
 
 from __future__ import annotations
 
+import re
+from functools import partial
+from itertools import pairwise
 from typing import TYPE_CHECKING, Any
+from unicodedata import normalize
 
 from msgspec import json
 from msgspec.structs import replace
 from sqlalchemy import Text, cast, or_, select
 
 from hub.meeting.sitting.names import fold
-from office.citizen_inbox.matters import matter_of, sender_of
-from office.delegate_messages.tables import steps as message_steps
-from office.exchange.passing.tables import arrivals, passes
-from office.feedback import tables as feedback
+from office.consultations.tables import comments
 from office.feedback.rules import format_code
-from office.kit.database.migrate import load_metadata
+from office.feedback.tables import cases
+from office.kit.citizen_words import Fate, Whose, declarations, erase_rows
+from office.kit.database.rows import primary_key_of
 from office.kit.database.tables import changed_rows
 from office.kit.jobs import enqueue
 from office.kit.redaction import redact_texts
-from office.ledger.tables import words as voters_words
+from office.kit.text import gist
 from office.letters.sealing import OVERWRITE
-from office.petitions.answering.evidence import evidence_of
-from office.petitions.answering.tables import declined
-from office.petitions.evaluation.tables import voices
-from office.petitions.likeness.tables import compared, vectors
+from office.letters.tables import letters, steps
 from office.petitions.quotes import rewrite_quotes
-from office.petitions.tables import answers, petitions
-from office.petitions.triage.tables import questions
-from office.privacy.detection import flagged_kinds
+from office.petitions.tables import petitions
+from office.privacy.addresses import street_length
+from office.privacy.detection import flagged_kinds, segments
 from office.privacy.readers import without_person
-from office.privacy.redaction import Writer, names_of
+from office.privacy.redaction import MASK, Writer
 from office.publishing.petitions.redaction import mask_published
 from office.submissions import store
-from office.tasks.giving.tables import drafts
-from office.tasks.tables import extensions, reports, tasks
-from office.voter_questions.tables import texts as question_texts
+from office.submissions.subjects import REPORTER, SUBMISSION, name_of
+from office.tasks.tables import tasks
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Collection, Sequence
+    from collections.abc import Callable, Collection, Iterator, Mapping
 
-    from sqlalchemy import Column, Connection
+    from sqlalchemy import Connection
 
     from hub.auth.keys import Key
     from hub.settings import Settings
     from office.citizen_inbox.matters import Matter
     from office.kit.changes import Change
+    from office.kit.citizen_words import Declaration
+    from office.privacy.readers import Reader
 
-# By what a row belongs to: the column that says so, and the columns of free text.
-_LOGGED: dict[str, dict[Column[Any], tuple[str, ...]]] = {
-    "petition": {
-        petitions.c.id: ("text",),
-        answers.c.petition: ("text", "claim_reason", "verdict", "notation"),
-        declined.c.petition: ("reason",),
-        voices.c.petition: ("remark",),
-    },
-    "case": {
-        feedback.cases.c.id: ("title", "text", "remark"),
-        feedback.answers.c.feedback: ("text", "team"),
-        feedback.steps.c.feedback: ("text",),
-    },
-    "subject": {drafts.c.subject: ("piece", "quote", "title", "product")},
-    "task": {
-        tasks.c.id: ("title", "quote", "product", "remark"),
-        reports.c.task: ("text", "verdict"),
-        extensions.c.task: ("reason", "verdict"),
-        voters_words.c.task: ("remark",),
-    },
-}
-_UNLOGGED: dict[str, dict[Column[Any], tuple[str, ...]]] = {
-    "petition": {
-        questions.c.petition: ("question", "reply"),
-        compared.c.petition: ("text",),
-        vectors.c.petition: ("text",),
-        passes.c.petition: ("returned",),
-        arrivals.c.petition: ("returned",),
-    },
-    "case": {feedback.looks.c.feedback: ("reason",)},
-}
-_SEALED = {
-    message_steps.c.message: ("words",),
-    question_texts.c.id: ("wording", "reply"),
-}
+    _Scope = Mapping[Whose, Collection[Any]]
+
 _QUOTED_FACTS = ("text", "title", "reason")
-_ANSWERS = select(answers.c.text).union_all(select(feedback.answers.c.text))
+_SHORTEST_COPY = 6  # words; a shorter text may be somebody else's by chance
 
 
 class Mask:
-    """Masks some people in a text, and remembers what it has changed."""
+    """Masks some people and `details` in a text, and remembers the texts that it has read."""
 
-    def __init__(self, people: Collection[Writer]) -> None:
+    def __init__(self, people: Collection[Writer], details: Collection[str] = ()) -> None:
         self._people = people
-        self.changed: dict[str, str] = {}
+        phrases = "|".join(map(re.escape, sorted(details, key=len, reverse=True)))
+        self._details = re.compile(rf"(?i)(?<!\w)(?:{phrases})(?!\w)") if details else None
+        self.results: dict[str, str] = {}
+
+    @classmethod
+    def of_sender(cls, sender: Reader) -> Mask:
+        """Return a mask for a sender, and for the personal details in their own words.
+
+        If they gave no name, any name in their words may be theirs.
+        """
+        people, details = [sender.own] if sender.own != Writer() else [], set()
+        given = fold(sender.own.name).split()[-1:]
+        parts = segments(sender.words)
+        for (found, kind), following in pairwise(parts):
+            if kind == "name" and given in ([], fold(found).split()[-1:]):
+                people.append(Writer(name=found))
+            elif kind == "address" and (street := street_length(following.text)):
+                house = re.sub(r"^\D+(?=\d)", "", found) + following.text[:street]
+                people.append(Writer(address=house))
+                details.add(house)
+            elif kind == "number":
+                people.append(Writer(phone=found))
+                details.add(found)
+            elif kind not in ("", "name"):
+                details.add(found)
+        return cls(list(dict.fromkeys(people)), details)
+
+    @property
+    def changed(self) -> dict[str, str]:
+        return {original: left for original, left in self.results.items() if left != original}
 
     def __call__(self, original: str) -> str:
-        left = original
-        for person in self._people:
-            left = without_person(person, left)
-        if left != original:
-            self.changed[original] = left
-        return left
+        if original not in self.results:
+            left = original
+            for person in self._people:
+                left = without_person(person, left)
+            if self._details and self._details.search(composed := normalize("NFC", left)):
+                left = self._details.sub(MASK, composed)
+            self.results[original] = left
+        return self.results[original]
 
 
-def erasing_sender(tx: Change, settings: Settings, kind: str, id: int) -> list[str]:
-    """Mask a sender while their contact is still known. Return the keys that say what stays."""
-    connection = tx.connection
-    sender, matter = sender_of(connection, settings, kind, id).own, matter_of(connection, kind, id)
-    mask = Mask([sender])
-    if sender != Writer():
-        mask_matter(tx, settings, matter, mask)
-    given = connection.execute(
-        select(answers).where(answers.c.petition.in_(matter.petitions))
-    ).all()
-    reported = select(feedback.answers.c.text).where(feedback.answers.c.feedback.in_(matter.cases))
-    left = [*(row.text for row in given), *connection.scalars(reported)]
-    told = {
-        "citizen_inbox.masked_mentions": mask.changed,
-        "citizen_inbox.kept_papers": mask.changed or evidence_of(connection, [r.id for r in given]),
-        "citizen_inbox.kept_unmatched": flagged_kinds(left),
-        "citizen_inbox.kept_elsewhere": _is_in_an_answer(connection, sender),
-    }
-    return [key for key, applies in told.items() if applies]
-
-
-def mask_matter(tx: Change, settings: Settings, matter: Matter, mask: Mask) -> None:
+def mask_matter(
+    tx: Change, settings: Settings, matter: Matter, mask: Mask, letter_ids: Collection[int] = ()
+) -> None:
     """Pass a matter's texts through a mask, with their history, notices and published copies."""
-    connection = tx.connection
-    subjects = {f"petition:{id}" for id in matter.petitions} | {f"case:{id}" for id in matter.cases}
-    given = set(connection.scalars(select(tasks.c.id).where(tasks.c.subject.in_(subjects))))
-    ids: dict[str, Collection[object]] = {"subject": subjects, "task": given}
-    ids |= {"petition": matter.petitions, "case": matter.cases}
+    connection, seal = tx.connection, store.key_of(settings)
+    scope = _scope_of(connection, matter, letter_ids)
     rewrite_quotes(connection, matter.petitions, mask)  # while their old wording is still known
-    for owner, columns in _LOGGED.items():
-        for column, names in columns.items():
-            for id in _rows_ever(connection, column, ids[owner]):
-                redact_texts(tx, column.table, id, names, mask)
-    for owner, columns in _UNLOGGED.items():
-        for column, names in columns.items():
-            _rewrite(connection, column, ids[owner], names, mask)
-    seal = store.key_of(settings)
-    for column, names in _SEALED.items():
-        _rewrite(connection, column, matter.submissions, names, lambda it: _sealed(seal, it, mask))
-    codes = connection.scalars(select(petitions.c.code).where(petitions.c.id.in_(matter.petitions)))
-    for code in (quoted := list(codes)):
-        mask_published(tx, code, mask, dict(mask.changed))
-    quoted += connection.scalars(select(tasks.c.code).where(tasks.c.id.in_(given)))
-    reported = select(feedback.cases.c.code).where(feedback.cases.c.id.in_(matter.cases))
-    _mask_notices(connection, [*quoted, *map(format_code, connection.scalars(reported))], mask)
-    if mask.changed:
+    declared = declarations(Fate.MASKED, Fate.PLACE)
+    for it in (it for it in declared if it.whose in scope):
+        rewrite = partial(_masked_place if it.fate is Fate.PLACE else _masked_value, seal, mask)
+        for id in _rows_ever(connection, it, scope[it.whose]):
+            redact_texts(tx, it.key.table, id, it.names, rewrite)
+    codes = _codes_of(connection, scope)
+    for code in codes[Whose.PETITION]:
+        mask_published(tx, code, mask, mask.changed)
+    for it in (it for it in declared if it.whose is Whose.CODE):
+        _mask_notices(tx, it, [code for some in codes.values() for code in some], mask)
+    if changed := mask.changed:
+        for it in (it for it in declared if it.whose is Whose.ANYBODY):
+            _mask_copies(tx, it, changed)
+        erase_rows(connection, Whose.PETITION, matter.petitions)  # what was computed from them
         enqueue(connection, OVERWRITE)
 
 
-def _rows_ever(connection: Connection, column: Column[Any], ids: Collection[object]) -> list[int]:
+def texts_of(
+    connection: Connection, settings: Settings, matter: Matter, letter_ids: Collection[int]
+) -> set[str]:
+    """Return what others have written about a matter, as it reads now."""
+    scope, seal = _scope_of(connection, matter, letter_ids), store.key_of(settings)
+    reader = Mask(())
+    for it in declarations(Fate.MASKED):
+        columns = (it.key.table.c[name] for name in it.names)
+        ids = scope.get(it.whose)
+        for row in connection.execute(select(*columns).where(it.key.in_(ids))) if ids else ():
+            for value in filter(None, row):
+                _masked_value(seal, reader, value)
+    return set(reader.results)
+
+
+def _scope_of(connection: Connection, matter: Matter, letter_ids: Collection[int]) -> _Scope:
+    """Return the values that each kind of key column has in a matter's rows."""
+    subjects = {f"petition:{id}" for id in matter.petitions} | {f"case:{id}" for id in matter.cases}
+    subjects |= {name_of(SUBMISSION, id) for id in matter.submissions}
+    subjects |= {name_of(REPORTER, id) for id in matter.reporters}
+    linked = {
+        Whose.TASK: select(tasks.c.id).where(tasks.c.subject.in_(subjects)),
+        Whose.ANSWER: select(comments.c.answer).where(
+            comments.c.submission.in_(matter.submissions)
+        ),
+        Whose.WRITER: select(letters.c.writer).where(letters.c.id.in_(letter_ids)),
+        Whose.PAPER: select(steps.c.paper).where(steps.c.letter.in_(letter_ids)),
+    }
+    return {
+        Whose.SUBMISSION: matter.submissions,
+        Whose.PETITION: matter.petitions,
+        Whose.CASE: matter.cases,
+        Whose.LETTER: letter_ids,
+        Whose.SUBJECT: subjects,
+        **{whose: set(filter(None, connection.scalars(query))) for whose, query in linked.items()},
+    }
+
+
+def _codes_of(connection: Connection, scope: _Scope) -> dict[Whose, list[str]]:
+    tables = {Whose.PETITION: petitions, Whose.TASK: tasks, Whose.CASE: cases}
+    codes = {
+        whose: list(connection.scalars(select(table.c.code).where(table.c.id.in_(scope[whose]))))
+        for whose, table in tables.items()
+    }
+    return codes | {Whose.CASE: [*map(format_code, codes[Whose.CASE])]}
+
+
+def _rows_ever(connection: Connection, declared: Declaration, ids: Collection[Any]) -> list[int]:
     """Return the ids of the matching rows, deleted ones too.
 
     An undo deletes a row, but the change log keeps its words.
     """
     if not ids:
         return []
-    found = set(connection.scalars(select(column.table.c.id).where(column.in_(ids))))
+    column, key = declared.key, primary_key_of(declared.key.table)
+    found = set(connection.scalars(select(key).where(column.in_(ids))))
     deleted = select(changed_rows.c.before).filter_by(table_name=column.table.name, after=None)
     rows = map(json.decode, connection.scalars(deleted))
-    return sorted(found | {row["id"] for row in rows if row.get(column.name) in ids})
+    return sorted(found | {row[key.name] for row in rows if row.get(column.name) in ids})
 
 
-def _rewrite(
-    connection: Connection,
-    column: Column[Any],
-    ids: Collection[object],
-    names: Sequence[str],
-    rewrite: Callable[[Any], object],
-) -> None:
-    table = column.table
-    (key,) = table.primary_key
-    for row in connection.execute(select(table).where(column.in_(ids))).mappings().all():
-        values = {name: rewrite(row[name]) for name in names if row[name]}
-        if any(value != row[name] for name, value in values.items()):
-            connection.execute(table.update().where(key == row[key]).values(values))
-
-
-def _sealed(seal: Key, sealed: bytes, mask: Mask) -> bytes:
-    if not seal.can_unseal(sealed):
-        return sealed
-    content = store.unseal(seal, sealed)
+def _masked_value(seal: Key, mask: Mask, value: Any) -> Any:
+    """Mask a text, or the text of a sealed `Content`."""
+    if isinstance(value, str):
+        return mask(value)
+    if not seal.can_unseal(value):
+        return value
+    content = store.unseal(seal, value)
     masked = replace(content, text=mask(content.text))
-    return sealed if masked == content else seal.seal(json.encode(masked))
+    return value if masked == content else store.seal_content(seal, masked)
 
 
-def _mask_notices(connection: Connection, codes: Collection[str], mask: Mask) -> None:
-    """Mask the texts in notices and queued mails about these codes.
-
-    Notices and queued mails quote a text beside the code of what they are about.
-    """
-
-    def masked(facts: dict[str, Any]) -> dict[str, Any]:
-        return facts | {name: mask(str(facts[name])) for name in _QUOTED_FACTS if name in facts}
-
-    for table in load_metadata().tables.values() if codes else ():
-        if {"id", "key", "facts"} <= set(table.c.keys()):
-            about = or_(*(cast(table.c.facts, Text).contains(f'"{code}"') for code in codes))
-            ids = connection.scalars(select(table.c.id).where(about)).all()
-            _rewrite(connection, table.c.id, ids, ("facts",), masked)
+def _masked_place(_seal: Key, mask: Mask, place: str) -> str:
+    """Leave the bare name of a place, which often reads like a person's."""
+    return mask(place) if flagged_kinds([f"xã {place}"]) else place
 
 
-def _is_in_an_answer(connection: Connection, sender: Writer) -> bool:
-    """Return whether any answer names the sender.
+def _mask_notices(tx: Change, declared: Declaration, codes: Collection[str], mask: Mask) -> None:
+    """Mask the texts that notices or queued mails quote beside one of these codes."""
+    # The gist of a long text may end in the middle of a name.
+    gists = {gist(original): gist(left) for original, left in mask.changed.items()}
 
-    Only a whole name counts: two syllables may be an ordinary word.
-    """
-    names = [fold(name) for name in names_of(sender) if name.count(" ") > 1]
-    texts = map(fold, connection.scalars(_ANSWERS).all()) if names else ()
-    return any(name in text for text in texts for name in names)
+    def masked(facts: Any) -> Any:
+        quoted = {name: str(facts[name]) for name in _QUOTED_FACTS if name in facts}
+        return facts | {name: gists.get(text) or mask(text) for name, text in quoted.items()}
+
+    table = declared.key.table
+    if about := [cast(declared.key, Text).contains(f'"{code}"') for code in codes]:
+        for id in tx.connection.scalars(select(table.c.id).where(or_(*about))).all():
+            redact_texts(tx, table, id, declared.names, masked)
+
+
+def _mask_copies(tx: Change, declared: Declaration, changed: Mapping[str, str]) -> None:
+    """Replace the exact copies of the texts that were masked."""
+    pairs = [it for it in changed.items() if len(it[0].split()) >= _SHORTEST_COPY]
+    pairs.sort(key=lambda pair: -len(pair[0]))
+
+    def replaced(text: str) -> str:
+        for original, left in pairs:
+            text = text.replace(original, left)
+        return text
+
+    rewrite = partial(_in_each_text, replaced)
+    for id in list(_rows_changed_by(tx.connection, declared, rewrite)) if pairs else ():
+        redact_texts(tx, declared.key.table, id, declared.names, rewrite)
+
+
+def _rows_changed_by(
+    connection: Connection, declared: Declaration, rewrite: Callable[[Any], Any]
+) -> Iterator[int]:
+    columns = (declared.key.table.c[name] for name in declared.names)
+    for id, *values in connection.execute(select(declared.key, *columns)):
+        if rewrite(values) != values:
+            yield id
+
+
+def _in_each_text(rewrite: Callable[[str], str], value: Any) -> Any:
+    """Rewrite a text, or each text of a JSON value."""
+    if isinstance(value, dict):
+        return {name: _in_each_text(rewrite, inner) for name, inner in value.items()}
+    if isinstance(value, list):
+        return [_in_each_text(rewrite, inner) for inner in value]
+    return rewrite(value) if isinstance(value, str) else value

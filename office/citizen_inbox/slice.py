@@ -1,6 +1,6 @@
 """Registers the inbox's pages and tracks."""
 
-from office.citizen_inbox import erasure, item_views, mentions, senders, views
+from office.citizen_inbox import erased_mentions, erasure, item_views, senders, views
 from office.citizen_inbox.jobs import CLOSE_ENDED
 from office.citizen_inbox.operations import erase_secrets
 from office.citizen_inbox.rules import PATH
@@ -32,7 +32,7 @@ SLICE = Slice(
             tab="citizen_inbox.tab",
         )
     ],
-    jobs=[CLOSE_ENDED],
+    jobs=[CLOSE_ENDED, erased_mentions.MEND],
     today=views.today,
     submission_tracks=list(TRACKS.values()),
     sections=[
@@ -42,7 +42,7 @@ SLICE = Slice(
     subjects_erased=erase_secrets,
     petition_writer=senders.petition_writer,
     letter_entered=senders.letter_entered,
-    erasing_sender=mentions.erasing_sender,
+    erasing_sender=erased_mentions.erasing_sender,
     reporter_erased=erasure.reporter_erased,
     manual="citizen-inbox",
 )

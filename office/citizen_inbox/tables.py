@@ -4,6 +4,8 @@ from sqlalchemy import BigInteger, Boolean, Column, ForeignKey, Integer, LargeBi
 
 from db.tables import office
 from office.feedback.tables import cases
+from office.kit import citizen_words
+from office.kit.citizen_words import Part, Whose
 from office.letters.tables import letters, writers
 from office.petitions.tables import petitions
 from office.submissions.tables import submissions
@@ -35,3 +37,6 @@ switches = Table(
     Column("takes_submissions", Boolean, nullable=False),
     sqlite_autoincrement=True,
 )
+
+citizen_words.blanked(items.c.id, Whose.SUBMISSION, Part.REPLIES, "reply")
+citizen_words.blanked(items.c.id, Whose.SUBMISSION, Part.SUBMISSION, "reporter_key")

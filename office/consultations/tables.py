@@ -3,6 +3,8 @@
 from sqlalchemy import JSON, BigInteger, Boolean, Column, Date, ForeignKey, Integer, Table, Text
 
 from db.tables import office
+from office.kit import citizen_words
+from office.kit.citizen_words import Part, Whose
 from office.kit.files.tables import files
 from office.kit.rights.tables import unit
 from office.submissions.tables import submissions
@@ -66,3 +68,8 @@ comments = Table(
     Column("moderated_at", BigInteger),
     sqlite_autoincrement=True,
 )
+
+citizen_words.blanked(
+    comments.c.submission, Whose.COMMENTER, Part.COMMENT, "author", "text", "reason", "answer"
+)
+citizen_words.masked(answers.c.id, Whose.ANSWER, "text")

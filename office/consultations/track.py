@@ -15,6 +15,7 @@ from office.consultations.rules import State
 from office.consultations.senders import Senders
 from office.consultations.summary import is_published, summarise
 from office.consultations.tables import answers, comments
+from office.kit.citizen_words import Whose, erase_rows
 from office.submissions.tracks import Status, Step, Track
 
 if TYPE_CHECKING:
@@ -103,12 +104,11 @@ def _erase(tx: Change, settings: Settings, submission: int) -> list[str]:
         return []
     kept = _kept(tx.connection, settings, row)
     _mask_name(tx.connection, settings, row)
-    blank = {"state": State.ERASED, "text": "", "author": "", "reason": "", "answer": None}
-    tx.connection.execute(
-        comments.update().filter_by(id=row.id).values(**blank, moderated_at=tx.now)
-    )
+    erased = erase_rows(tx.connection, Whose.COMMENTER, [submission])
+    own = comments.update().filter_by(id=row.id)
+    tx.connection.execute(own.values(state=State.ERASED, moderated_at=tx.now))
     drop_unused_answers(tx.connection, row.consultation)
-    return kept
+    return [*erased.parts, *kept]
 
 
 def _kept(connection: Connection, settings: Settings, row: Row[Any]) -> list[str]:

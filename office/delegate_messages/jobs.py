@@ -14,14 +14,13 @@ from hub.clock import localtime
 from office.deadlines.calculator import Deadlines
 from office.delegate_messages.queries import MESSAGES
 from office.delegate_messages.rules import OWN_PATH, State, reminder_due
-from office.delegate_messages.tables import messages, reminders, steps
+from office.delegate_messages.tables import messages, reminders
 from office.kit.database.live import read_live
 from office.kit.jobs import Job, JobKind
 from office.kit.notices import notify
 from office.kit.notices.rules import late_reminder_day
 from office.kit.rights.ability import Action, list_obstacles
 from office.publishing.sessions.public import delegate_key
-from office.submissions.tables import submissions
 
 if TYPE_CHECKING:
     from datetime import date
@@ -71,13 +70,5 @@ def _people_by_key(settings: Settings) -> dict[str, str]:
         return {delegate_key(person): person for person in people}
 
 
-def _remind_and_erase(job: Job) -> None:
-    send_notices(job)
-    erased = select(submissions.c.id).where(submissions.c.erased_at.is_not(None))
-    left = steps.update().where(steps.c.words.is_not(None), steps.c.message.in_(erased))
-    with write(job.office) as connection:
-        connection.execute(left.values(words=None))
-
-
 NOTIFY = JobKind("delegate_messages.notifying", send_notices, quiet=True)
-REMIND = JobKind("delegate_messages.reminding", _remind_and_erase, every=timedelta(hours=1))
+REMIND = JobKind("delegate_messages.reminding", send_notices, every=timedelta(hours=1))

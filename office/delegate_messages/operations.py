@@ -151,8 +151,7 @@ def plan_again(tx: Change, session: int) -> None:
 
 
 def erase(tx: Change, settings: Settings, message: int) -> list[str]:
-    """Erase the answers and drafts, and return the keys that explain what must be kept."""
-    tx.connection.execute(steps.update().filter_by(message=message).values(words=None))
+    """Mark a message as erased, and return the keys that explain what must be kept."""
     row = tx.connection.execute(select(messages).filter_by(id=message)).first()
     if row is None:
         return []

@@ -14,6 +14,8 @@ from sqlalchemy import (
 )
 
 from db.tables import office
+from office.kit import citizen_words
+from office.kit.citizen_words import Part, Whose
 from office.kit.derived_columns import text_column
 from office.petitions.tables import petitions
 from office.submissions.tables import submissions
@@ -60,3 +62,6 @@ switches = Table(
     Column("answer_days", Integer, nullable=False),
     sqlite_autoincrement=True,
 )
+
+citizen_words.blanked(steps.c.message, Whose.SUBMISSION, Part.REPLIES, "words")
+citizen_words.masked(steps.c.message, Whose.SUBMISSION, "words")  # in the other senders' rows

@@ -18,6 +18,7 @@ from sqlalchemy import (
 )
 
 from db.tables import office
+from office.kit import citizen_words
 from office.kit.files.tables import files
 
 renditions = Table(
@@ -127,3 +128,5 @@ openings = Table(
     UniqueConstraint("version", "person"),
     sqlite_autoincrement=True,
 )
+
+citizen_words.exempt(pages, "text", "paragraphs")  # of issued papers and other records

@@ -20,6 +20,7 @@ from sqlalchemy import (
 
 from db.tables import office
 from office.incoming.tables import incoming
+from office.kit import citizen_words
 from office.kit.files.tables import files
 from office.outgoing.tables import outgoing
 
@@ -182,3 +183,7 @@ totals = Table(
     Column("day", Date, nullable=False),
     *(Column(name, Integer) for name in ("sessions", "resolutions", "petitions", "overdue")),
 )
+
+# A package is a record of what was sent to another body, or received from one.
+citizen_words.exempt(inbox, "subject", "content")
+citizen_words.exempt(outbox, "envelope")

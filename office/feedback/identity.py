@@ -9,10 +9,13 @@ from sqlalchemy import Text, bindparam, cast, select
 
 from hub.meeting.base import UserError
 from office.feedback.tables import looks, reporters
+from office.kit.citizen_words import Whose, erase_rows
 from office.kit.files.encryption import key_for
 from office.kit.fingerprints import digest_of
+from office.kit.zalo.consent import stop
 from office.kit.zalo.tables import consents
 from office.letters.identity import Identities, Writer, release_writers
+from office.letters.tables import writers
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
@@ -87,11 +90,16 @@ def share_contact(
         release_writers(connection, [reporter["sender"]])
 
 
-def erase_contacts(connection: Connection, which: ColumnElement[bool]) -> None:
-    """A shared sender stays for as long as the submission or the letter keeps them."""
-    senders = connection.scalars(select(reporters.c.sender).where(which)).all()
-    connection.execute(reporters.update().where(which).values(contact=None, sender=None))
-    release_writers(connection, senders)
+def erase_contacts(connection: Connection, which: ColumnElement[bool]) -> list[str]:
+    """Erase reporters' contacts and messages, and return the keys that name what was there.
+
+    A shared sender stays for as long as the submission or the letter keeps them.
+    """
+    ids = connection.scalars(select(reporters.c.id).where(which)).all()
+    erased = erase_rows(connection, Whose.CONTACT, ids)
+    release_writers(connection, erased.references[writers])
+    stop(connection, map(zalo_recipient, ids))
+    return erased.parts
 
 
 def look(tx: Change, settings: Settings, case: int, reason: str) -> list[Contact]:

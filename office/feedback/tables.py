@@ -19,6 +19,8 @@ from sqlalchemy import (
 )
 
 from db.tables import office
+from office.kit import citizen_words
+from office.kit.citizen_words import Part, Whose
 from office.kit.derived_columns import text_column, text_columns, words_column
 from office.kit.files.tables import files
 from office.kit.link_keys import key_table
@@ -190,3 +192,11 @@ reminded = Table(
     Column("reached", Boolean, nullable=False),
     sqlite_autoincrement=True,
 )
+
+citizen_words.blanked(reporters.c.id, Whose.REPORTER, Part.WORDS, *TYPED)
+citizen_words.blanked(reporters.c.id, Whose.CONTACT, Part.CONTACT, "contact", "sender")
+citizen_words.deleted(photos.c.id, Whose.PHOTO, Part.FILES)
+citizen_words.masked(cases.c.id, Whose.CASE, "title", "text", "remark", places=("place", "village"))
+citizen_words.masked(steps.c.feedback, Whose.CASE, "text")
+citizen_words.masked(answers.c.feedback, Whose.CASE, "text", "team")
+citizen_words.masked(looks.c.feedback, Whose.CASE, "reason")

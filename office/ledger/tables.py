@@ -6,6 +6,8 @@ A question or promise is named `session:id`. The copy is not logged, so that it 
 from sqlalchemy import Boolean, Column, Date, Float, ForeignKey, Integer, Table, Text
 
 from db.tables import office
+from office.kit import citizen_words
+from office.kit.citizen_words import Whose
 from office.kit.derived_columns import text_columns
 from office.petitions.tables import petitions
 from office.tasks.tables import tasks
@@ -77,3 +79,6 @@ watched = Table(
     Column("number", Integer, nullable=False),  # of the last event looked at
     *text_columns("secrets", "proposed"),  # marks of what the copy and the proposals rest on
 )
+
+citizen_words.masked(words.c.task, Whose.TASK, "remark", places=("place",))
+citizen_words.exempt(questions, "text")  # the journal keeps what a delegate has asked

@@ -20,21 +20,16 @@ from office.letters.traces import erase_edits
 if TYPE_CHECKING:
     from collections.abc import Sequence
 
-    from sqlalchemy import Row, RowMapping
+    from sqlalchemy import Connection, Row, RowMapping
 
     from hub.settings import Settings
     from office.kit.changes import Change
 
 
 def erase_unfiled(tx: Change, settings: Settings, letter: int) -> str:
-    """Erase what the law allows of a letter, and return the key that explains what is kept.
-
-    A letter that is filed, or that has gone to another body, is a record and stays whole. So do
-    the other letters that were split from the same submission, since they share their writer.
-    """
+    """Erase what the law allows of a letter, and return the key that explains what is kept."""
     row = store.read(tx.connection, letter)
-    theirs = tx.connection.execute(select(letters).filter_by(writer=row["writer"])).mappings()
-    if any(map(_is_record, theirs.all())):
+    if is_kept(tx.connection, row):
         return "letters.kept_filed"
     Identities(tx.connection, settings).erase(row["writer"])
     erase_edits(tx, letter)
@@ -43,6 +38,16 @@ def erase_unfiled(tx: Change, settings: Settings, letter: int) -> str:
         redact_rows(tx, letters.c.id, [letter], summary=text(LANGUAGES[0], "letters.erased"))
     store.amend(tx, letter, eligibility=Eligibility.ANONYMOUS)
     return "letters.kept_entry"
+
+
+def is_kept(connection: Connection, letter: RowMapping) -> bool:
+    """Return whether the law keeps a letter whole.
+
+    A letter that is filed, or that has gone to another body, is a record. So are the other
+    letters that were split from the same submission, since they share their writer.
+    """
+    theirs = connection.execute(select(letters).filter_by(writer=letter["writer"])).mappings()
+    return any(map(_is_record, theirs.all()))
 
 
 def erase_statement(tx: Change, reporter: int) -> list[str]:

@@ -16,6 +16,8 @@ from sqlalchemy import (
 )
 
 from db.tables import office
+from office.kit import citizen_words
+from office.kit.citizen_words import Whose
 from office.kit.council.workspace_sql import workspace_column
 from office.kit.derived_columns import order_column, text_column, words_column
 from office.kit.files.tables import files
@@ -165,3 +167,11 @@ looks = Table(
     text_column("reason"),
     sqlite_autoincrement=True,
 )
+
+citizen_words.masked(letters.c.id, Whose.LETTER, "summary")
+citizen_words.masked(steps.c.letter, Whose.LETTER, "text")
+citizen_words.masked(looks.c.writer, Whose.WRITER, "reason")
+# The law keeps these for a letter that was signed or acted on. Otherwise see `personal_data.py`.
+citizen_words.exempt(writers, "sealed", "marks", "originals")
+citizen_words.exempt(scans, "name")
+citizen_words.exempt(statements, "sealed")

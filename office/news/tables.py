@@ -8,6 +8,7 @@ from enum import StrEnum, auto
 from sqlalchemy import JSON, BigInteger, Column, ForeignKey, Integer, Table, Text
 
 from db.tables import office
+from office.kit import citizen_words
 from office.kit.files.tables import files
 
 
@@ -53,3 +54,5 @@ photos = Table(
     Column("added_at", BigInteger, nullable=False),
     sqlite_autoincrement=True,
 )
+
+citizen_words.copied(drafts, "title", "summary", "body")

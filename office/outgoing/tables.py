@@ -14,6 +14,8 @@ from sqlalchemy import (
 )
 
 from db.tables import office
+from office.kit import citizen_words
+from office.kit.citizen_words import Whose
 from office.kit.derived_columns import words_column
 from office.kit.doubles import listed_once
 from office.kit.files.tables import files
@@ -103,3 +105,8 @@ starts = Table(
     UniqueConstraint("series", "year"),
     sqlite_autoincrement=True,
 )
+
+citizen_words.masked(outgoing.c.id, Whose.PAPER, "reason", "note")
+citizen_words.masked(deliveries.c.outgoing, Whose.PAPER, "remark")
+citizen_words.exempt(outgoing, "title", "recipients")  # they are part of the issued paper
+citizen_words.exempt(deliveries, "name")

@@ -3,6 +3,7 @@
 from sqlalchemy import Boolean, Column, ForeignKey, Integer, Table, Text
 
 from db.tables import office
+from office.kit import citizen_words
 from office.outgoing.tables import outgoing
 
 texts = Table(
@@ -42,3 +43,9 @@ journal_updates = Table(
     Column("kind", Text, nullable=False),  # the name of a `JournalRecord`
     Column("refusal", Text, nullable=False, server_default=""),  # a `Refusal`, as JSON
 )
+
+# `petitions/quotes.py` and `letters/traces.py` rewrite the lines that are about a matter.
+citizen_words.exempt(
+    texts, "text", "title", "recipients", "upload", "former_title", "former_recipients"
+)
+citizen_words.exempt(texts, "submitted_facts", "submitted_text", "answers")

@@ -7,6 +7,8 @@ their time, which reports add up; the key beside each gives rights and is empty 
 from sqlalchemy import Boolean, Column, Date, ForeignKey, Index, Integer, Table, Text
 
 from db.tables import office
+from office.kit import citizen_words
+from office.kit.citizen_words import Whose
 from office.kit.council.workspace_sql import workspace_column
 from office.kit.derived_columns import identity_column, order_column, text_column, words_column
 from office.kit.rights.tables import unit
@@ -124,4 +126,9 @@ fields = Table(
     words_column("name", "keywords", "body"),
     identity_column("name"),
     sqlite_autoincrement=True,
+)
+
+citizen_words.masked(petitions.c.id, Whose.PETITION, "text", places=("place",))
+citizen_words.masked(
+    answers.c.petition, Whose.PETITION, "text", "claim_reason", "verdict", "notation"
 )

@@ -13,6 +13,7 @@ from sqlalchemy import (
 )
 
 from db.tables import office
+from office.kit import citizen_words
 from office.kit.files.tables import files
 
 editions = Table(
@@ -68,3 +69,5 @@ annulled_votes = Table(
     UniqueConstraint("session", "vote"),
     sqlite_autoincrement=True,
 )
+
+citizen_words.exempt(editions, "title", "content")  # see `petitions/redaction.py`

@@ -3,6 +3,7 @@
 from sqlalchemy import JSON, Column, Integer, Table, Text
 
 from db.tables import office
+from office.kit import citizen_words
 
 # The forms are opinion forms. They have no foreign keys, because a draft may be deleted.
 plans = Table(
@@ -34,3 +35,5 @@ filings = Table(
     Column("fingerprint", Text, nullable=False),
     Column("quoted", JSON, nullable=False),  # the items of its topics and promises
 )
+
+citizen_words.copied(proposals, "text")

@@ -9,19 +9,18 @@ from msgspec import Struct
 from sqlalchemy import RowMapping, select
 
 from office.citizen_inbox import queries as inbox
-from office.citizen_inbox.tables import items
+from office.citizen_inbox.matters import own_rows
 from office.citizen_inbox.trail import Trail, follow_case, follow_submission
 from office.feedback import identity
 from office.feedback import store as cases
 from office.feedback.personal_data import own_photos
-from office.feedback.tables import TYPED, photos, reporters
+from office.feedback.tables import TYPED, photos
 from office.kit.files.content import read_stored_file
 from office.kit.shortcuts import or_404
 from office.letters.identity import Identities, Writer
 from office.submissions import store
 from office.submissions.data_requests import Kind, State
 from office.submissions.files import files_of, read_sealed
-from office.submissions.subjects import SUBMISSION
 from office.submissions.tracks import tracks
 
 if TYPE_CHECKING:
@@ -69,7 +68,7 @@ class Copy(Struct, frozen=True):
 
 
 def find_sender(connection: Connection, settings: Settings, subject: Subject) -> Sender:
-    submission, reporter = _rows_of(connection, subject)
+    submission, reporter = own_rows(connection, subject.kind, subject.id)
     row = store.get(connection, submission) if submission else None
     trail = follow_submission(connection, submission) if submission else Trail()
     if reporter and not submission:
@@ -89,17 +88,6 @@ def find_sender(connection: Connection, settings: Settings, subject: Subject) ->
         is_set_aside=is_protected and not protected,
         is_confidential=bool(is_protected or trail.letters or (track and track.confidential)),
     )
-
-
-def _rows_of(connection: Connection, subject: Subject) -> tuple[int | None, RowMapping | None]:
-    """Return the submission and the reporter that are this subject's sender."""
-    if subject.kind == SUBMISSION:
-        case = select(items.c.feedback).filter_by(id=subject.id).scalar_subquery()
-        first = select(reporters).where(reporters.c.feedback == case, reporters.c.decides)
-        return subject.id, connection.execute(first.order_by(reporters.c.id)).mappings().first()
-    reporter = cases.read(connection, subject.id, reporters)
-    made_from = select(items.c.id).filter_by(feedback=reporter["feedback"])
-    return connection.scalar(made_from) if reporter["decides"] else None, reporter
 
 
 def contact_of(connection: Connection, settings: Settings, sender: Sender) -> Writer:

@@ -28,6 +28,7 @@ if TYPE_CHECKING:
     from office.submissions.subjects import Subject
 
 PATH = "/office/erasure"
+_REMOVED = ("erased_", "masked_")
 
 
 class Kind(StrEnum):
@@ -81,6 +82,16 @@ class DataRequest(Struct, frozen=True, kw_only=True):
     def next_due(self) -> date:
         """The deadline for the reply until that is given, and then for the decision."""
         return self.reply_due if self.reply_due and self.awaits_reply else self.due
+
+    @property
+    def erased(self) -> list[str]:
+        """The keys of `kept` that say what an erasure has removed or masked."""
+        return [key for key in self.kept if key.partition(".")[2].startswith(_REMOVED)]
+
+    @property
+    def stays(self) -> list[str]:
+        """The other keys of `kept`. For another kind of request, they say what was done."""
+        return [key for key in self.kept if key not in self.erased]
 
     def can_extend(self, today: date) -> bool:
         return self.state is State.WAITING and not self.extended_on and today <= self.due

@@ -11,10 +11,13 @@ from db.engine import write
 from hub.auth.service import DAY
 from office.documents.pipeline.erasure import discard
 from office.documents.pipeline.traces import overwrite_deleted
+from office.kit.citizen_words import Whose, erase_rows
+from office.kit.files.tables import files
 from office.kit.jobs import Job, JobKind, enqueue
 from office.kit.jobs.args import FilesArgs
 from office.letters.identity import release_writers
-from office.submissions.tables import submission_files, submission_mails, submissions
+from office.letters.tables import writers
+from office.submissions.tables import submissions
 from office.submissions.tracks import Track, tracks
 
 if TYPE_CHECKING:
@@ -25,22 +28,27 @@ if TYPE_CHECKING:
 BATCH = 500
 
 
-def erase_content(connection: Connection, ids: Sequence[int], now: int) -> None:
-    """Erase what was typed and sent. The rows stay, so that the codes still tell what happened."""
+def erase_content(connection: Connection, ids: Sequence[int], now: int) -> list[str]:
+    """Erase what was typed and sent, and return the keys that name what was there.
+
+    The rows stay, so that the codes still tell what happened.
+    """
     intact = submissions.update().where(
         submissions.c.id.in_(ids), submissions.c.erased_at.is_(None)
     )
     closed_at = func.coalesce(submissions.c.closed_at, now)
-    senders = connection.scalars(
-        select(submissions.c.sender).where(submissions.c.id.in_(ids))
-    ).all()
-    connection.execute(intact.values(content=None, sender=None, erased_at=now, closed_at=closed_at))
-    release_writers(connection, senders)
-    # A mail server's refusal may quote the address.
-    connection.execute(submission_mails.delete().where(submission_mails.c.link.in_(ids)))
-    attached = submission_files.delete().where(submission_files.c.submission.in_(ids))
-    digests = connection.scalars(attached.returning(submission_files.c.file)).all()
-    enqueue(connection, FINISH, FilesArgs(tuple(sorted(digests))))
+    connection.execute(intact.values(erased_at=now, closed_at=closed_at))
+    erased = erase_rows(connection, Whose.SUBMISSION, ids)
+    release_writers(connection, erased.references[writers])
+    enqueue(connection, FINISH, FilesArgs(tuple(sorted(erased.references[files]))))
+    return erased.parts
+
+
+def erase_leftovers(job: Job) -> None:
+    """Erase the replies that outlived their submission, as under earlier releases."""
+    erased = select(submissions.c.id).where(submissions.c.erased_at.is_not(None))
+    with write(job.office) as connection:
+        erase_rows(connection, Whose.SUBMISSION, erased)
 
 
 def _finish(job: Job[FilesArgs]) -> None:

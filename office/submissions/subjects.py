@@ -99,7 +99,7 @@ def find(connection: Connection, settings: Settings, typed: str, *, in_person: b
 
 
 def erase(tx: Change, settings: Settings, subject: Subject) -> list[str]:
-    """Erase it, and return the catalogue keys that explain what must stay."""
+    """Erase it, and return the catalogue keys that say what was erased and what stays."""
     hooks = filter(None, (entry.erasing_sender for entry in secrecy_slices()))
     mentions = [key for masking in hooks for key in masking(tx, settings, subject.kind, subject.id)]
     if subject.kind == REPORTER:
@@ -110,7 +110,7 @@ def erase(tx: Change, settings: Settings, subject: Subject) -> list[str]:
         row = store.get(tx.connection, subject.id)
         assert row is not None
         kept = list(tracks()[row.track].erase(tx, settings, subject.id))
-        erase_content(tx.connection, [subject.id], tx.now)
+        kept += erase_content(tx.connection, [subject.id], tx.now)
     return list(dict.fromkeys([*kept, *mentions, "submissions.kept_dates"]))
 
 

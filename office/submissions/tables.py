@@ -14,6 +14,8 @@ from sqlalchemy import (
 )
 
 from db.tables import office
+from office.kit import citizen_words
+from office.kit.citizen_words import Part, Whose
 from office.kit.files.tables import files
 from office.kit.notices.outbox import mail_table
 from office.letters.tables import writers
@@ -75,3 +77,10 @@ request_notes = Table(
     Column("id", ForeignKey(erasure_requests.c.id), primary_key=True, autoincrement=False),
     Column("sealed", LargeBinary, nullable=False),
 )
+
+citizen_words.blanked(submissions.c.id, Whose.SUBMISSION, Part.SUBMISSION, "content", "sender")
+citizen_words.deleted(submission_files.c.submission, Whose.SUBMISSION, Part.FILES)
+# A mail server's refusal may quote the address.
+citizen_words.deleted(submission_mails.c.link, Whose.SUBMISSION, Part.MESSAGES)
+citizen_words.masked(erasure_requests.c.subject, Whose.SUBJECT, "reason", "extension_reason")
+citizen_words.exempt(request_notes, "sealed")  # deleted when the request ends

@@ -62,8 +62,9 @@ class Track(Struct, frozen=True, kw_only=True):
     words: str
     # Called with a row of `submissions`, a language and the time.
     status: Callable[[Connection, Settings, Row[Any], str, int], Status]
-    # Called with a submission's id, inside the change that erases it on request. It erases what
-    # the track has copied, and returns the catalogue keys that explain what must be kept.
+    # Called with a submission's id, inside the change that erases it on request. It ends the
+    # track's work, and returns the catalogue keys that explain what must be kept. Columns that are
+    # declared with `citizen_words` are erased without it.
     # The clerk's preview calls it too and rolls back, so it may write only to the database.
     erase: Callable[[Change, Settings, int], Sequence[str]]
     kept_days: int = 90  # after `close`; then the sealed content and files are erased

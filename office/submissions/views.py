@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from msgspec.structs import replace
 from sqlalchemy import case, select
 
 from hub.catalogue import text
@@ -76,9 +77,8 @@ def detail(request: PageRequest) -> Response:
         request,
         "submissions/request.html",
         200,  # the obstacle is only announced
-        row=row,
+        row=replace(row, kept=kept),
         subject=subject,
-        kept=kept,
         sections=sections,
         this_day=request.today,
         refusal=obstacle,

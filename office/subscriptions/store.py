@@ -14,13 +14,14 @@ from sqlalchemy import exists, func, select
 from hub.auth.service import DAY
 from hub.clock import localtime
 from hub.meeting.base import UserError
+from office.kit.citizen_words import Whose, erase_rows
 from office.kit.files.encryption import key_for
 from office.kit.formats import parse_id
 from office.kit.forms.fields import normalize_email
 from office.kit.zalo import consent
 from office.subscriptions import rules
 from office.subscriptions.subjects import Subject
-from office.subscriptions.tables import Channel, digests, subscribers, subscriptions
+from office.subscriptions.tables import Channel, subscribers, subscriptions
 from office.subscriptions.timeline import last_event
 
 if TYPE_CHECKING:
@@ -222,9 +223,7 @@ def update(connection: Connection, subscriber: int, **values: object) -> None:
 def erase(connection: Connection, ids: Sequence[int]) -> None:
     """Erase addresses, with what they follow and whatever waits to be sent to them."""
     consent.stop(connection, map(zalo_recipient, ids))
-    for table in (digests, subscriptions):
-        connection.execute(table.delete().where(table.c.subscriber.in_(ids)))
-    connection.execute(subscribers.delete().where(subscribers.c.id.in_(ids)))
+    erase_rows(connection, Whose.SUBSCRIBER, ids)
 
 
 def expire_requests(connection: Connection, now: int) -> Sequence[int]:

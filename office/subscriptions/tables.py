@@ -5,6 +5,8 @@ from enum import StrEnum, auto
 from sqlalchemy import BigInteger, Column, Date, ForeignKey, Integer, LargeBinary, Table, Text
 
 from db.tables import office
+from office.kit import citizen_words
+from office.kit.citizen_words import Whose
 
 
 class Channel(StrEnum):
@@ -81,3 +83,7 @@ sent_mails = Table(
     Column("at", BigInteger, nullable=False, index=True),
     sqlite_autoincrement=True,
 )
+
+citizen_words.deleted(subscribers.c.id, Whose.SUBSCRIBER)
+citizen_words.deleted(subscriptions.c.subscriber, Whose.SUBSCRIBER)
+citizen_words.deleted(digests.c.subscriber, Whose.SUBSCRIBER)

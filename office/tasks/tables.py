@@ -6,6 +6,8 @@ A body stands as the words of its time; the key beside it gives rights and is em
 from sqlalchemy import BigInteger, Boolean, Column, Date, ForeignKey, Index, Integer, Table, Text
 
 from db.tables import office
+from office.kit import citizen_words
+from office.kit.citizen_words import Whose
 from office.kit.council.workspace_sql import workspace_column
 from office.kit.derived_columns import order_column, text_column, words_column
 from office.kit.rights.tables import unit
@@ -104,3 +106,7 @@ extensions = Table(
     Column("decided_on", Date),
     sqlite_autoincrement=True,
 )
+
+citizen_words.masked(tasks.c.id, Whose.TASK, "title", "quote", "product", "remark", "source_title")
+citizen_words.masked(reports.c.task, Whose.TASK, "text", "verdict")
+citizen_words.masked(extensions.c.task, Whose.TASK, "reason", "verdict")

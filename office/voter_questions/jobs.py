@@ -2,9 +2,6 @@
 
 from datetime import timedelta
 
-from sqlalchemy import select
-
-from db.engine import write
 from db.summaries import read_outline_rows
 from hub.app.session_index import outline_from_rows
 from hub.auth.audit import ActingUser
@@ -13,9 +10,8 @@ from hub.meeting.kinds import Stage
 from office.kit.changes import change
 from office.kit.database.live import read_live
 from office.kit.jobs import Job, JobKind
-from office.submissions.tables import submissions
+from office.submissions.retention import erase_leftovers
 from office.voter_questions import operations, queries
-from office.voter_questions.tables import texts
 
 
 def _close_ended(job: Job) -> None:
@@ -32,11 +28,5 @@ def _close_ended(job: Job) -> None:
                 operations.open_until(tx, session, None)
 
 
-def _erase_texts(job: Job) -> None:
-    erased = select(submissions.c.id).where(submissions.c.erased_at.is_not(None))
-    with write(job.office) as connection:
-        connection.execute(texts.delete().where(texts.c.id.in_(erased)))
-
-
 CLOSE = JobKind("voter_questions.closing", _close_ended, every=timedelta(seconds=10))
-ERASE = JobKind("voter_questions.erasing", _erase_texts, every=timedelta(days=1))
+ERASE = JobKind("voter_questions.erasing", erase_leftovers, every=timedelta(days=1))

@@ -115,8 +115,7 @@ def cancel(tx: Change, session: int) -> None:
 
 
 def erase(tx: Change, settings: Settings, question: int) -> list[str]:
-    """Erase a question's wording and reply. Others of its group keep theirs."""
-    tx.connection.execute(texts.delete().filter_by(id=question))
+    """Take an erased question out of the queue. Others of its group keep their wording."""
     row = tx.connection.execute(select(questions).filter_by(id=question)).one()
     tx.update(questions, question, state=State.ERASED, changed_at=tx.now)
     same = questions.c.session == row.session, questions.c.number == row.number

@@ -14,6 +14,8 @@ from sqlalchemy import (
 )
 
 from db.tables import office
+from office.kit import citizen_words
+from office.kit.citizen_words import Part, Whose
 from office.kit.derived_columns import text_column
 from office.submissions.tables import submissions
 
@@ -51,3 +53,6 @@ texts = Table(
     Column("wording", LargeBinary),  # the secretariat's, which alone leaves the queue
     Column("reply", LargeBinary),  # for the voter
 )
+
+citizen_words.deleted(texts.c.id, Whose.SUBMISSION, Part.REPLIES)
+citizen_words.masked(texts.c.id, Whose.SUBMISSION, "wording", "reply")  # in the rest of the group

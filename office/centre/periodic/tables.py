@@ -3,6 +3,7 @@
 from sqlalchemy import BigInteger, Column, Date, ForeignKey, Integer, Table
 
 from db.tables import office
+from office.kit import citizen_words
 from office.kit.derived_columns import text_column, text_columns
 
 reports = Table(
@@ -36,3 +37,5 @@ mails = Table(
     Column("sent_at", BigInteger),
     sqlite_autoincrement=True,
 )
+
+citizen_words.exempt(reports, "frozen")  # a record, whose check code is printed on the paper

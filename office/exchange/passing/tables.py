@@ -4,6 +4,8 @@ from sqlalchemy import BigInteger, Column, Date, ForeignKey, Integer, Table, Tex
 
 from db.tables import office
 from office.exchange.tables import inbox, outbox
+from office.kit import citizen_words
+from office.kit.citizen_words import Whose
 from office.kit.derived_columns import text_columns
 from office.petitions.tables import petitions
 
@@ -35,3 +37,6 @@ arrivals = Table(
     Column("revision", BigInteger, nullable=False),
     Column("reply", ForeignKey(outbox.c.id)),
 )
+
+citizen_words.masked(passes.c.petition, Whose.PETITION, "returned")
+citizen_words.masked(arrivals.c.petition, Whose.PETITION, "returned", places=("place",))

@@ -10,12 +10,10 @@ from sqlalchemy import select
 from db.engine import write
 from hub.clock import localtime
 from office.feedback import identity
-from office.feedback.messages.tables import mails, texts, zalo_news
 from office.feedback.public import main_case
 from office.feedback.rules import OPEN
 from office.feedback.tables import cases, reporters
 from office.kit.jobs import Job, JobKind
-from office.kit.zalo.consent import stop
 
 if TYPE_CHECKING:
     from datetime import date
@@ -48,9 +46,6 @@ def _erase(connection: Connection, whose: list[int], last: date) -> None:
         who for who, main in mains.items() if main["state"] not in OPEN and main["moved_on"] <= last
     ]
     identity.erase_contacts(connection, reporters.c.id.in_(due))
-    stop(connection, map(identity.zalo_recipient, due))
-    for table in (mails, texts, zalo_news):
-        connection.execute(table.delete().where(table.c.link.in_(due)))
 
 
 ERASE = JobKind("messages.erasing", erase_contacts, every=timedelta(days=1), deletes=True)

@@ -4,6 +4,8 @@ from sqlalchemy import BigInteger, Column, Index, Table, Text
 
 from db.tables import office
 from office.feedback.tables import reporters
+from office.kit import citizen_words
+from office.kit.citizen_words import Part, Whose
 from office.kit.derived_columns import text_column
 from office.kit.notices.outbox import mail_table
 
@@ -27,3 +29,7 @@ swept = Table(
     Column("name", Text, primary_key=True),
     Column("upto", BigInteger, nullable=False),
 )
+
+citizen_words.deleted(mails.c.link, Whose.CONTACT, Part.MESSAGES)
+citizen_words.deleted(texts.c.link, Whose.CONTACT, Part.MESSAGES)
+citizen_words.deleted(zalo_news.c.link, Whose.CONTACT, Part.MESSAGES)

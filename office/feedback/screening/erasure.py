@@ -16,12 +16,12 @@ from office.feedback.screening.to_petition import petition_of
 from office.feedback.store import PATH, WORK
 from office.feedback.tables import TYPED, answers, cases, photos, reporters, steps
 from office.kit.changes import history, revisions
+from office.kit.citizen_words import Whose, erase_rows
 from office.kit.jobs import Job, JobKind, enqueue
 from office.kit.jobs.args import FilesArgs
 from office.kit.notices.inbox import delete_notices
 from office.kit.redaction import redact_rows
 from office.kit.registry import erase_subjects
-from office.kit.zalo.consent import stop
 from office.letters import scans
 from office.letters import store as letters
 from office.letters.earlier_petitions import erase_secret_petition
@@ -144,9 +144,7 @@ def _erase_words(tx: Change, case: int) -> None:
     """The key stays, so that a phone that sends the report again does not bring it back."""
     _strike_past(tx, case)
     identity.erase_contacts(tx.connection, reporters.c.feedback == case)
-    blank = dict.fromkeys(TYPED, "")
-    erased = reporters.update().filter_by(feedback=case).values(blank).returning(reporters.c.id)
-    stop(tx.connection, map(identity.zalo_recipient, tx.connection.scalars(erased).all()))
+    erase_rows(tx.connection, Whose.REPORTER, select(reporters.c.id).filter_by(feedback=case))
     taken = photos.delete().filter_by(feedback=case).returning(photos.c.file, photos.c.covered)
     files = {digest for row in tx.connection.execute(taken) for digest in row if digest}
     for register in (PATH, WORK):

@@ -3,6 +3,7 @@
 from sqlalchemy import JSON, BigInteger, Boolean, Column, ForeignKey, Index, Integer, Table, Text
 
 from db.tables import office
+from office.kit import citizen_words
 
 # A file is kept as long as any foreign key points to its digest.
 files = Table(
@@ -47,3 +48,5 @@ attachments = Table(
     Index(None, "table_name", "row_id"),
     sqlite_autoincrement=True,
 )
+
+citizen_words.exempt(attachments, "name")  # the files of a petition or an answer are records

@@ -3,6 +3,7 @@
 from sqlalchemy import BigInteger, Boolean, Column, Integer, LargeBinary, Table, Text, false
 
 from db.tables import office
+from office.kit import citizen_words
 
 drafts = Table(
     "import_draft",
@@ -25,3 +26,5 @@ layouts = Table(
     Column("layout", Text, nullable=False),
     Column("used_at", BigInteger, nullable=False),
 )
+
+citizen_words.exempt(drafts, "packed")  # a copy of the clerk's own file, which expires

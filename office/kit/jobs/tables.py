@@ -5,6 +5,7 @@ from enum import StrEnum
 from sqlalchemy import JSON, BigInteger, Column, Index, Integer, Table, Text
 
 from db.tables import office
+from office.kit import citizen_words
 from office.kit.council.workspace import COUNCIL_WORK
 
 
@@ -41,3 +42,5 @@ jobs = Table(
     Index(None, "due_at"),
     sqlite_autoincrement=True,
 )
+
+citizen_words.copied(jobs, "args", "outcome")

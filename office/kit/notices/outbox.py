@@ -18,6 +18,8 @@ from hub.clock import localtime
 from hub.meeting.base import UserError
 from hub.settings import Settings
 from hub.web.rendering import error_message
+from office.kit import citizen_words
+from office.kit.citizen_words import Whose
 from office.kit.jobs import Job, JobKind, Retry, enqueue
 from office.kit.link_keys import VALID_DAYS, LinkKeys
 from office.kit.notices.sender import (
@@ -39,7 +41,7 @@ LANGUAGE = LANGUAGES[0]
 
 
 def mail_table(name: str, links: Table) -> Table:
-    return Table(
+    table = Table(
         name,
         office,
         Column("id", Integer, primary_key=True),
@@ -52,6 +54,8 @@ def mail_table(name: str, links: Table) -> Table:
         Column("failure", Text, nullable=False, default=""),
         sqlite_autoincrement=True,
     )
+    citizen_words.masked(table.c.facts, Whose.CODE, "facts")
+    return table
 
 
 class Outbox(Struct, frozen=True):

@@ -3,6 +3,8 @@
 from sqlalchemy import JSON, BigInteger, Column, Date, Integer, Table, Text
 
 from db.tables import office
+from office.kit import citizen_words
+from office.kit.citizen_words import Whose
 
 notice = Table(
     "notice",
@@ -29,3 +31,5 @@ mailbox = Table(
     Column("muted", Text, nullable=False),  # topics that are not mailed, with spaces between
     sqlite_autoincrement=True,
 )
+
+citizen_words.masked(notice.c.facts, Whose.CODE, "facts")

@@ -5,6 +5,7 @@ from enum import StrEnum, auto
 from sqlalchemy import BigInteger, Boolean, Column, Index, Integer, LargeBinary, Table, Text
 
 from db.tables import office
+from office.kit import citizen_words
 
 
 class State(StrEnum):
@@ -55,3 +56,5 @@ messages = Table(
     Index("ix_zalo_message_occasion", "occasion", "recipient", unique=True),
     sqlite_autoincrement=True,
 )
+
+citizen_words.exempt(consents, "phone", "name")  # `consent.stop` deletes them with their recipient

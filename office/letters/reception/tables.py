@@ -14,6 +14,7 @@ from sqlalchemy import (
 )
 
 from db.tables import office
+from office.kit import citizen_words
 from office.kit.derived_columns import text_columns, words_column
 from office.kit.files.tables import files
 from office.letters.tables import letters, writers
@@ -91,3 +92,8 @@ recordings = Table(
     Column("removed", Boolean, nullable=False),
     sqlite_autoincrement=True,
 )
+
+# The law keeps the register of visits. A visitor has no code with which to ask for erasure.
+citizen_words.exempt(visits, "subject", "said", "papers", "point", "result")
+citizen_words.exempt(entries, "subject", "result", "reason")
+citizen_words.exempt(recordings, "name")

@@ -3,6 +3,8 @@
 from sqlalchemy import BigInteger, Boolean, Column, Date, ForeignKey, Integer, Table, Text
 
 from db.tables import office
+from office.kit import citizen_words
+from office.kit.citizen_words import Whose
 from office.kit.link_keys import key_table
 from office.kit.notices.outbox import mail_table
 from office.outgoing.tables import outgoing
@@ -59,3 +61,5 @@ declined = Table(
     Column("reason", Text, nullable=False),
     sqlite_autoincrement=True,
 )
+
+citizen_words.masked(declined.c.petition, Whose.PETITION, "reason")

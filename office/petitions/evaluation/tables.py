@@ -3,6 +3,8 @@
 from sqlalchemy import Column, Date, ForeignKey, Integer, Table, Text, UniqueConstraint
 
 from db.tables import office
+from office.kit import citizen_words
+from office.kit.citizen_words import Whose
 from office.kit.rights.tables import unit
 from office.petitions.tables import petitions
 
@@ -23,3 +25,5 @@ voices = Table(
     UniqueConstraint("petition", "origin"),
     sqlite_autoincrement=True,
 )
+
+citizen_words.masked(voices.c.petition, Whose.PETITION, "remark", places=("place",))

@@ -13,6 +13,8 @@ from sqlalchemy import (
 )
 
 from db.tables import office
+from office.kit import citizen_words
+from office.kit.citizen_words import Whose
 from office.petitions.tables import petitions
 
 verdicts = Table(
@@ -59,3 +61,6 @@ vectors = Table(
     Column("vector", LargeBinary, nullable=False),
     sqlite_autoincrement=True,
 )
+
+citizen_words.masked(compared.c.petition, Whose.PETITION, "text", places=("place",))
+citizen_words.deleted(vectors.c.petition, Whose.PETITION)  # a job computes them again

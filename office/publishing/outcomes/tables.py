@@ -3,6 +3,7 @@
 from sqlalchemy import Column, ForeignKey, Integer, Table, Text
 
 from db.tables import office
+from office.kit import citizen_words
 from office.kit.files.tables import files
 
 # A resolution's whole text after an amendment. Both keys are those of `Issued`.
@@ -46,3 +47,6 @@ public_texts = Table(
     Column("source", Text, primary_key=True),  # the digest of the text that it replaces
     Column("text", Text, nullable=False),
 )
+
+citizen_words.exempt(public_texts, "text")  # see `publishing/petitions/redaction.py`
+citizen_words.copied(proofs, "title")

@@ -7,6 +7,7 @@ Round 0 adopts a programme, and each later round changes it.
 from sqlalchemy import Column, Date, ForeignKey, Integer, Table, Text, UniqueConstraint
 
 from db.tables import office
+from office.kit import citizen_words
 from office.kit.derived_columns import text_columns
 from office.kit.doubles import listed_once
 from office.kit.rights.tables import unit
@@ -56,3 +57,5 @@ decisions = Table(
     UniqueConstraint("year", "programme", "round"),
     sqlite_autoincrement=True,
 )
+
+citizen_words.copied(proposals, "title", "scope", "reason")

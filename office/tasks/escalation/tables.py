@@ -3,6 +3,8 @@
 from sqlalchemy import Boolean, Column, Date, ForeignKey, Integer, Table, Text
 
 from db.tables import office
+from office.kit import citizen_words
+from office.kit.citizen_words import Whose
 from office.outgoing.tables import outgoing
 from office.tasks.tables import tasks
 
@@ -51,3 +53,5 @@ wordings = Table(
     Column("id", Text, primary_key=True),
     Column("words", Text, nullable=False),
 )
+
+citizen_words.masked(explanations.c.task, Whose.TASK, "question", "text", "verdict")

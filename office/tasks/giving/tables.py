@@ -3,6 +3,8 @@
 from sqlalchemy import BigInteger, Column, Date, ForeignKey, Index, Integer, Table, Text
 
 from db.tables import office
+from office.kit import citizen_words
+from office.kit.citizen_words import Whose
 from office.kit.council.workspace_sql import workspace_column
 from office.kit.derived_columns import text_columns
 from office.kit.doubles import listed_once
@@ -34,3 +36,6 @@ instructions = Table(
     sqlite_autoincrement=True,
     info=listed_once("title", same=("workspace", "owner", "day", "text")),
 )
+
+citizen_words.masked(drafts.c.subject, Whose.SUBJECT, "piece", "quote", "title", "product")
+citizen_words.copied(instructions, "title", "text")

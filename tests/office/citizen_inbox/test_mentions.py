@@ -142,8 +142,11 @@ def test_erasure_says_what_it_cannot_take_for_the_senders(citizen, house, street
     accept(street, petition=2)
     assert erase(street) == [
         "petitions.kept_text",
+        "submissions.erased_submission",
+        "citizen_inbox.kept_papers",
         "citizen_inbox.kept_unmatched",
         "citizen_inbox.kept_elsewhere",
+        "citizen_inbox.kept_unrecognised",
         "submissions.kept_dates",
     ]
     assert house.rows(answers, "text")[1] == (VISIT,)

@@ -61,7 +61,13 @@ def test_the_letter_keeps_the_citizens_words_and_files_after_the_submission_expi
     files = [fill(clerk, f"/office/letters/1/scans/{id}", reason=WHY) for id in scan_ids(council)]
     assert [file.content for file in files] == [SAID.encode("utf-8-sig"), PDF]
 
-    assert erase(council) == ["letters.kept_entry", "submissions.kept_dates"]
+    assert erase(council) == [
+        "letters.kept_entry",
+        "letters.erased_writer",
+        "citizen_inbox.kept_papers",
+        "citizen_inbox.kept_unrecognised",
+        "submissions.kept_dates",
+    ]
     assert scan_ids(council) == []
     receipt = council.status(code)
     assert ("xin gửi đơn mới" in receipt, "Không cần gửi lại" in receipt) == (True, False)

@@ -118,7 +118,7 @@ def test_the_summary_reaches_portal_and_tablets(council):
     it.now, submission = machine_time(), it.row(named).submission
     with it.change() as tx:
         kept = TRACK.erase(tx, council.papers.settings, submission)
-    assert kept == ["consultations.kept_in_summary"]
+    assert kept == ["submissions.erased_comment", "consultations.kept_in_summary"]
     assert it.row(other).answer_text == "Như đã trả lời bà […]."
     assert reminder in clerk.open("/office").text
 

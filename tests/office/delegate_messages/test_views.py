@@ -203,7 +203,6 @@ def test_answers_go_with_an_erased_message_and_a_moved_one_leaves_the_delegate(c
         erase_content(tx.connection, [1, 2], tx.now)  # the second by its age
         store.set_track(tx.connection, 3, "question")
     assert not any("Đã sửa cầu" in council.status(code) for code in codes[:2])
-    council.run(REMIND)
     assert set(rows(council, steps.c.words)) == {(None,)}
     assert five.open("/my/messages/3").status_code == 404
     assert five.browser.get("/shelf/waiting").json() == []

@@ -18,6 +18,7 @@ from office.documents.operations import address, mark_paper_item
 from office.documents.pipeline import erase
 from office.documents.redaction.tables import public_copies
 from office.documents.tables import versions
+from office.kit.citizen_words import Part
 from office.publishing import editions
 from office.publishing.tables import annulled_votes
 from office.submissions.tables import submissions
@@ -129,7 +130,7 @@ def test_a_new_version_moves_no_comment_and_an_erased_one_leaves(public, it):
     assert "Thu phí thẩm định" in page
     assert "Bỏ phí đi" in page
     with it.change() as tx:
-        assert TRACK.erase(tx, it.papers.settings, it.row(id).submission) == []
+        assert TRACK.erase(tx, it.papers.settings, it.row(id).submission) == [Part.COMMENT]
     for page in (read(guest, f"{it.path}/2"), look_up(guest, code)):
         assert "Bỏ phí đi" not in page
         assert "Đồng ý bỏ" not in page

@@ -1,0 +1,149 @@
+"""Masks a sender who is being erased, and then looks for what is left of them."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+from typing import TYPE_CHECKING
+
+from msgspec.structs import replace
+from sqlalchemy import Text, cast, or_, select
+
+from hub.auth.audit import ActingUser
+from hub.meeting.base import HUB_ACTOR, UserError
+from hub.meeting.sitting.names import fold
+from office.citizen_inbox.matters import around, matter_of, own_rows, sender_of
+from office.citizen_inbox.mentions import Mask, mask_matter, texts_of
+from office.citizen_inbox.trail import Trail, follow_case, follow_submission
+from office.feedback.rules import Step
+from office.feedback.tables import cases, steps
+from office.kit.changes import change, history
+from office.kit.citizen_words import Fate, Part, Whose, declarations
+from office.kit.jobs import Job, JobKind
+from office.letters.identity import Identities
+from office.letters.personal_data import is_kept
+from office.privacy.detection import flagged_kinds
+from office.privacy.readers import Reader
+from office.privacy.redaction import Writer, names_of
+from office.publishing.tables import editions
+from office.submissions import data_requests, subjects
+from office.submissions.subjects import REPORTER, SUBMISSION
+from office.submissions.tables import erasure_requests
+
+if TYPE_CHECKING:
+    from collections.abc import Sequence
+
+    from sqlalchemy import Connection, RowMapping
+
+    from hub.settings import Settings
+    from office.citizen_inbox.matters import Matter
+    from office.kit.changes import Change
+
+# Every outcome has one of these two. One that has neither was made by an earlier release.
+SEARCHED, UNKNOWN = "citizen_inbox.kept_unrecognised", "citizen_inbox.kept_unknown"
+# Letters are not searched: anybody could ask under a name to learn whether one mentions it.
+_SEARCHED_ELSEWHERE = (Whose.PETITION, Whose.CASE, Whose.TASK, Whose.ANSWER, Whose.ANYBODY)
+
+
+def erasing_sender(tx: Change, settings: Settings, kind: str, id: int) -> list[str]:
+    """Mask a sender while their contact is still known. Return the keys that tell the outcome."""
+    connection = tx.connection
+    submission, reporter = own_rows(connection, kind, id)
+    own_letters = _trail(connection, submission, reporter).own_letters
+    stored = [sender_of(connection, settings, SUBMISSION, submission)] if submission else []
+    stored += [sender_of(connection, settings, REPORTER, reporter["id"])] if reporter else []
+    sender = _joined([*stored, *(_writer_of(connection, settings, it) for it in own_letters)])
+    is_known = sender != Reader()
+    if reporter and reporter["decides"] and not sender.words:
+        sender = replace(sender, words=_retold_words(connection, reporter["feedback"]))
+    mask, matter = Mask.of_sender(sender), _whole_matter(connection, kind, id)
+    erasable = [row["id"] for row in own_letters if not is_kept(connection, row)]
+    mask_matter(tx, settings, matter, mask, erasable)
+    left = texts_of(connection, settings, matter, erasable)
+    told = {
+        "citizen_inbox.masked_mentions": mask.changed,
+        "citizen_inbox.kept_papers": matter.petitions or matter.cases or mask.changed,
+        "citizen_inbox.kept_unmatched": flagged_kinds(left),
+        "citizen_inbox.kept_elsewhere": _is_named_anywhere(connection, sender.own),
+        SEARCHED if is_known else UNKNOWN: True,
+    }
+    return [key for key, applies in told.items() if applies]
+
+
+def _writer_of(connection: Connection, settings: Settings, letter: RowMapping) -> Reader:
+    """Return a letter's writer, who is all that is left of a report that became this letter."""
+    try:
+        identities = Identities(connection, settings)
+        words = identities.originals(letter["writer"])
+        return Reader(identities.contact(letter["writer"]), "\n".join(words))
+    except UserError:
+        return Reader()
+
+
+def _joined(copies: Sequence[Reader]) -> Reader:
+    """Return one sender from what each register has of them."""
+    own = next((it.own for it in copies if it.own != Writer()), Writer())
+    return Reader(own, "\n".join(it.words for it in copies if it.words))
+
+
+def _retold_words(connection: Connection, case: int) -> str:
+    """Return the centre's wordings of a report, which stand in for an original that is gone."""
+    past = [revision.after for revision in history(connection, cases, case) if revision.after]
+    texts = [str(row[name]) for row in past for name in ("title", "text")]
+    texts += connection.scalars(select(steps.c.text).filter_by(feedback=case, step=Step.RELAYED))
+    return "\n".join(filter(None, dict.fromkeys(texts)))
+
+
+def _whole_matter(connection: Connection, kind: str, id: int) -> Matter:
+    """Return a sender's matter, with the reports into which theirs was merged for a time."""
+    matter = matter_of(connection, kind, id)
+    past = (it.after for case in matter.cases for it in history(connection, cases, case))
+    merged = {int(str(row["same_as"])) for row in past if row and row["same_as"]}
+    whole = around(connection, matter.petitions, matter.cases | merged)
+    whole.submissions.update(matter.submissions)
+    return whole
+
+
+def _trail(connection: Connection, submission: int | None, reporter: RowMapping | None) -> Trail:
+    if submission:
+        return follow_submission(connection, submission)
+    is_own = reporter and reporter["decides"]
+    return follow_case(connection, reporter["feedback"]) if reporter and is_own else Trail()
+
+
+def _is_named_anywhere(connection: Connection, sender: Writer) -> bool:
+    """Return whether a register or a published page still has the sender's name or contact.
+
+    Only a whole name counts: two syllables may be an ordinary word.
+    """
+    names = [name for name in names_of(sender) if name.count(" ") > 1]
+    # SQLite ignores the case of ASCII letters only.
+    spellings = {it for name in names for it in (name, name.title(), name.upper(), name.lower())}
+    spellings.update(map(fold, names), filter(None, (sender.phone, sender.email)))
+    declared = [it for it in declarations(Fate.MASKED) if it.whose in _SEARCHED_ELSEWHERE]
+    columns = [editions.c.content, *(it.key.table.c[name] for it in declared for name in it.names)]
+    for column in columns if spellings else ():
+        named = or_(*(cast(column, Text).contains(it, autoescape=True) for it in spellings))
+        if connection.scalar(select(1).where(named).limit(1)):
+            return True
+    return False
+
+
+def _mend_earlier_erasures(job: Job) -> None:
+    """Mask what earlier releases left of erased senders, and correct what their pages say."""
+    told = cast(erasure_requests.c.kept, Text)
+    earlier = select(erasure_requests.c.id).filter_by(state=data_requests.State.ERASED)
+    earlier = earlier.where(~told.contains(SEARCHED), ~told.contains(UNKNOWN))
+    with job.office.connect() as connection:
+        ids = connection.scalars(earlier).all()
+    for done, id in enumerate(ids, 1):
+        with change(job.office, ActingUser(HUB_ACTOR, ""), job.now) as tx:
+            asked = data_requests.get(tx.connection, id)
+            own = Part.SUBMISSION if asked.subject.startswith(SUBMISSION) else Part.WORDS
+            more = [UNKNOWN]
+            if subject := subjects.load(tx.connection, asked.subject):
+                more = erasing_sender(tx, job.settings, subject.kind, subject.id)
+            tx.update(erasure_requests, id, kept=list(dict.fromkeys([own, *asked.kept, *more])))
+        job.progress(done, len(ids))
+
+
+MEND = JobKind("citizen_inbox.mending", _mend_earlier_erasures, every=timedelta(hours=1))
