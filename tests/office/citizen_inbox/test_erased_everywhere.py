@@ -21,7 +21,7 @@ from office.feedback.mail import OUTBOX
 from office.feedback.notifications import notify_lead
 from office.feedback.personal_data import erase_reporter
 from office.feedback.rules import Channel, Step
-from office.feedback.tables import link_mails, links
+from office.feedback.tables import links
 from office.kit.database.verify import verify_tables
 from office.kit.jobs import enqueue
 from office.kit.jobs.tables import jobs
@@ -246,6 +246,7 @@ def portal_pages(citizen, code: str) -> dict[str, str]:
     paths = ["/petitions", "/data/petitions.json", "/feedback", "/drafts/1", "/drafts/1/1"]
     paths += [f"/petitions/KN-0001{end}" for end in ("", "?version=1", "/thread")]
     paths += ["/feeds/petitions/KN-0001.atom", "/search?q=ngập", code.partition("#")[0]]
+    paths += ["/open311/v2/requests.json", "/data/feedback.csv"]
     pages = {path: citizen.guest.browser.get(path).text for path in paths if path[0] == "/"}
     return pages | {"receipt": look_up(citizen.guest, code)}
 
@@ -254,6 +255,8 @@ def portal_pages(citizen, code: str) -> dict[str, str]:
 def test_no_copy_is_left(kind, readers, citizen, public, house):
     code = KINDS[kind](citizen, public)
     assert tables_with(house)
+    before = portal_pages(citizen, code)  # also fills the portal's search
+    assert PLANTED.search(fold(before["/search?q=ngập"])) or not kind.startswith("report by")
     told = grant(citizen, code)
     assert tables_with(house) == set()
     assert MAY_NAME_HER.isdisjoint(told)
@@ -261,7 +264,7 @@ def test_no_copy_is_left(kind, readers, citizen, public, house):
 
     work(house, OUTBOX.job, FINISH)
     mails = [f"{mail['subject']} {mail.get_content()}" for mail in readers.smtp.mails]
-    assert mails or not kind.startswith("report by"), house.rows(link_mails, "failure")
+    assert mails or not kind.startswith("report by")  # it waited while the clerk decided
     shown = portal_pages(citizen, code) | dict(enumerate(mails))
     assert [where for where, words in shown.items() if PLANTED.search(fold(words))] == []
     verify_tables(house.office, house.doors.settings.data_dir)
