@@ -6,9 +6,11 @@ from threading import Lock
 from typing import TYPE_CHECKING
 from weakref import WeakKeyDictionary
 
+from sqlalchemy import func, select
 from starlette.responses import Response, StreamingResponse
 
 from hub.meeting.base import SECOND, UserError
+from office.kit.database.tables import redactions
 from office.publishing.editions import stamp
 from portal.kit.cache import EncodedResponse, encode_response
 from portal.opendata.formats import answer
@@ -23,6 +25,7 @@ AN_HOUR = 600  # downloads from one address
 FRESH = 60 * SECOND  # progress and deadlines move without a new edition
 WAIT_SECONDS = 5
 PIECE = 1 << 16
+_LAST_REDACTION = select(func.max(redactions.c.id))
 
 
 class Shelf:
@@ -33,7 +36,8 @@ class Shelf:
         self._writing = Lock()
 
     def file(self, path: str, write: Write, public: PublicData) -> EncodedResponse:
-        state = stamp(public.connection, public.now), public.now // FRESH
+        redaction = public.connection.scalar(_LAST_REDACTION)  # an erasure must not wait
+        state = stamp(public.connection, public.now), public.now // FRESH, redaction
         if not self._has(path, state):
             if not self._writing.acquire(timeout=WAIT_SECONDS):
                 raise UserError("kit.busy")
