@@ -20,6 +20,7 @@ from office.delegation.routing import allowed_at, serve_in_workspace
 from office.kit.confirm import confirm_dependents
 from office.kit.council.modules import routes_off
 from office.kit.council.profile import MODULES_PAGE, call_with_profile, module_on
+from office.kit.council.serving import serving
 from office.kit.council.store import last_profile, load_profile
 from office.kit.files import viruses
 from office.kit.formats import parse_id
@@ -138,7 +139,8 @@ def _scan_first(page: Page, handler: Handler, request: PageRequest) -> Response:
 def _serve(page: Page, handler: Handler, request: PageRequest) -> Response:
     # A whole hall requests the shelf's pages at once, and they do not depend on the profile.
     read = last_profile if page.path.startswith("/shelf") else load_profile
-    return call_with_profile(read(request.site.office), _call_if_on, page, handler, request)
+    with serving(request.site.office):
+        return call_with_profile(read(request.site.office), _call_if_on, page, handler, request)
 
 
 def _call_if_on(page: Page, handler: Handler, request: PageRequest) -> Response:

@@ -6,23 +6,16 @@ from collections.abc import Iterator
 
 from msgspec import Struct
 
+from office.privacy.mentions import find_mentions
+from office.privacy.readings import Reading
+
 MASK = "[…]"
 _MAIL = re.compile(r"://\S*|(?<![\w.+-])([\w.+-]+)@(?:[\w-]+\.)+[A-Za-z]{2,}")
 _HOUSE = re.compile(r"(?i)^(?:(?:số|so|nhà|nha|sn)\W+)+(?=\d.* .* )")
 _STREET = "(?:duong|pho|ngo|ngach|hem|kiet|d)"
-_FAMILY_NAME = re.compile(
-    "nguyen|tran|le|pham|hoang|huynh|phan|vu|vo|dang|bui|ho|ngo|duong|ly|dinh|trinh|truong"
-)
-# Ordinary words that begin like a name. A mask in one of them would give that name away.
-_COMPOUND = re.compile(
-    "(?i)(?:văn (?:phòng|bản|hóa|hoá)|công (?:an|ty|văn|trình|dân|chức)|thanh (?:tra|toán)"
-    "|thị (?:trấn|xã)|quốc (?:hội|lộ)|trung (?:tâm|ương)|thành phố|hồ sơ|hòa giải|hoà giải)"
-)
+_COMMUNE = re.compile(r"(?:xa|phuong|thi tran|thi xa|dac khu|huyen|quan|thanh pho|tp|tinh)\b")
 SHORTEST_NUMBER = 6
-MOST_MIDDLE_NAMES = 6
 _TITLES = "(?i:ông|bà|anh|chị|cụ|cô|chú|bác|em|cháu|tên là|tôi là|đ/c|đồng chí)"
-_BARE_TITLES = "(?i:ong|ba|chi|cu|co|chu|bac|chau)"
-_NO_PERSON = re.compile("xã|phường|thôn|bản|tỉnh|đường|sông|núi|cầu|chợ|miền|phía|tháng|thứ")
 _NUMBER = re.compile(r"[0-9](?:[ .-]?[0-9]){8,}")
 
 
@@ -46,17 +39,26 @@ FIELDS = ("name", "address", "phone", "id_number", "representatives")  # those t
 def mask_writer(writer: Writer, text: str, *, protected: bool = False) -> str:
     """Return a text without the writer's names, numbers and address, however they are accented.
 
-    Of a `protected` writer, every part of the name goes, even at the risk of masking too much.
+    A word that may be something else stays, since its gap would spell the name.
+    Of a `protected` writer, the family name goes even without the given name.
     """
     text = _without_mail(writer, unicodedata.normalize("NFC", text))
     for pattern in _patterns(writer):
         for match in reversed(list(re.finditer(pattern, _folded(text)))):
             text = text[: match.start()] + MASK + text[match.end() :]
-    for name in names_of(writer):
-        text = _without_name_parts(name, _without_short_name(name, text), protected)
-        text = _without_given_name(name.split()[-1], text)
-        text = _without_lone_name(name.split()[-1], text)
+    for start, end, reading in reversed(find_mentions(names_of(writer), text, protected=protected)):
+        if reading is Reading.NAME:
+            text = text[:start] + MASK + text[end:]
     return text
+
+
+def doubtful_spans(writer: Writer, text: str) -> list[tuple[int, int]]:
+    """Return where a composed (NFC) text has words that may or may not be the writer's name.
+
+    The answer tells the name, so only somebody with the permit may learn it.
+    """
+    mentions = find_mentions(names_of(writer), text, protected=True)
+    return [(start, end) for start, end, reading in mentions if reading is Reading.DOUBTFUL]
 
 
 def restore_name(writer: Writer | None, text: str) -> str:
@@ -78,10 +80,11 @@ def names_of(writer: Writer) -> list[str]:
 def _patterns(writer: Writer) -> Iterator[str]:
     street = writer.address.partition(",")[0]
     # A commune or hamlet alone is what most letters are about, and names nobody.
-    places = [writer.address] if "," in writer.address else []
+    is_exact = "," in writer.address and not _COMMUNE.match(_folded(street).strip())
+    places = [writer.address] if is_exact else []
     places += [street] if re.search(r"\d.* .* ", street) else []
     places += [it for place in places if (it := _HOUSE.sub("", place)) != place]
-    for phrase in (*places, *names_of(writer)):
+    for phrase in places:
         if len(words := re.findall(r"[^\W_]+", _folded(phrase))) > 1:
             yield r"(?<![^\W_])" + r"[\W_]*".join(words) + r"(?![^\W_])"
     yield from _house_pattern(writer.address)
@@ -101,116 +104,24 @@ def _house_pattern(address: str) -> Iterator[str]:
 
 def _without_mail(writer: Writer, text: str) -> str:
     """Mask e-mail addresses, but no link, and no authority's unless it has the writer's name."""
-    given = [_folded(name.split()[-1]) for name in names_of(writer)]
+    mailboxes = {box for name in names_of(writer) for box in _mailboxes(name)}
 
     def replace(match: re.Match[str]) -> str:
         if not match[1]:
             return match[0]
         official = match[0].lower().endswith(".gov.vn")
-        return match[0] if official and not match[1].lower().startswith(tuple(given)) else MASK
+        is_own = re.sub(r"[\W\d_]", "", match[1].lower().partition(".")[0]) in mailboxes
+        is_own = is_own or re.sub(r"[\W\d_]", "", match[1].lower()) in mailboxes
+        return match[0] if official and not is_own else MASK
 
     return _MAIL.sub(replace, text)
 
 
-def _without_short_name(name: str, text: str) -> str:
-    """Mask `L.T. Hoa` and `Lê Hoa` for Lê Thị Hoa, but neither `lễ hoa` nor `Lê Hoa Mai`."""
-    words = re.findall(r"\w+", _folded(name))
-    if not words[1:]:
-        return text
-    # Each word of the text must match in one way only, or a repetitive name takes hours.
-    first, middle = (
-        "|".join(sorted({form for word in part for form in (word, word[0])}))
-        for part in (words[:1], words[:-1])
-    )
-    most = min(len(words) - 2, MOST_MIDDLE_NAMES)
-    gap = r"(?:\s+|(?<!\w\w)\.[.\s]*)"
-    pattern = rf"\b(?:{first}){gap}(?:(?:{middle}){gap}){{0,{most}}}({words[-1]})\b"
-    for match in reversed(list(re.finditer(pattern, _folded(text)))):
-        start, end = match.span()
-        goes_on = text[end : end + 1] == " " and text[end + 1 : end + 2].isupper()
-        if text[start].isupper() and text[match.start(1)].isupper() and not goes_on:
-            text = text[:start] + MASK + text[end:]
-    return text
-
-
-def _without_name_parts(name: str, text: str, protected: bool) -> str:
-    """Mask `Quang Bảy` for Tạ Quang Bảy, but not in somebody else's `Lê Quang Bảy`."""
-    parts = re.findall(r"[^\W\d_]{2,}|[^\W\d_a-z]", name)
-    if not parts:
-        return text
-    word = f"(?:{'|'.join(dict.fromkeys(map(_folded, parts)))})"
-    spans: list[tuple[int, int]] = []
-    for match in re.finditer(rf"(?<![^\W_]){word}{{1,4}}(?![^\W_])", _folded(text)):
-        start, end = match.span()
-        if not _is_spelled_as(text[start:end], name):
-            continue
-        if spans and re.fullmatch(r"[\s_-]+", text[spans[-1][1] : start]):
-            start = spans.pop()[0]
-        spans.append((start, end))
-    for start, end in reversed(spans):
-        if _means_writer(text, start, end, parts[-1], protected):
-            text = text[:start] + MASK + text[end:]
-    return text
-
-
-def _is_spelled_as(word: str, name: str) -> bool:
-    """Accents may be missing or placed otherwise, but `Hóa` is not `Hòa`."""
-    own = "".join(part for part in name.split() if _folded(part) in _folded(word))
-    marks = set(unicodedata.normalize("NFD", own.lower()))
-    return name.isascii() or set(unicodedata.normalize("NFD", word.lower())) <= marks | {"d"}
-
-
-def _means_writer(text: str, start: int, end: int, given: str, protected: bool) -> bool:
-    """Judge a run of the name's parts by the words around it."""
-    found = text[start:end]
-    before = text[max(0, start - 40) : start]
-    previous = "".join(re.findall(r"(\w+) \Z", before))
-    following = "".join(re.findall(r"\A (\w+)", text[end : end + 20]))
-    has_given = _folded(given) in _folded(found)
-    is_several = not found.isalpha()
-    if previous.istitle() and _FAMILY_NAME.fullmatch(_folded(previous)):
-        return False
-    if is_several and has_given and protected:
-        return True
-    if following.istitle() or _NO_PERSON.fullmatch(previous.lower()):
-        return False
-    if is_several:
-        return protected or (has_given and (found.istitle() or found.isupper()))
-    if not protected:
-        return False
-    if re.search(rf"\b(?:{_TITLES}|(?i:tức|tên|họ|ong|ba|chi)) \Z", before):
-        return has_given or not found.islower()
-    # A capital at the start of a sentence is no sign of a name.
-    ends_other_name = previous.istitle() and re.search(r"[\w,] \w+ \Z", before)
-    return not (found.islower() or ends_other_name or _COMPOUND.match(text, start))
-
-
-def _without_given_name(given: str, text: str) -> str:
-    """Mask `bà Hoa`, but not the `ông Lê` that begins somebody else's `ông Lê Văn Tám`."""
-
-    def replace(match: re.Match[str]) -> str:
-        same = match[2][0].isupper() and _folded(match[2]) == _folded(given)
-        return match[1] + MASK if same and not (match[3] or "").isupper() else match[0]
-
-    title = f"(?:{_TITLES}|{_BARE_TITLES})"
-    return re.sub(rf"\b({title} )(?!{_TITLES} )(\w+)(?=(?: (\w))?)", replace, text)
-
-
-def _without_lone_name(given: str, text: str) -> str:
-    """Mask the `Hương` of `do Hương nộp`, but not that of `sông Hương` or `tỉnh Hương Giang`."""
-    letters = sorted(unicodedata.normalize("NFD", given.lower()))  # Hòa is also written Hoà
-
-    def replace(result: re.Match[str]) -> str:
-        before, word, following = result[1], result[2], result[3] or ""
-        same = sorted(unicodedata.normalize("NFD", word.lower())) == letters
-        alone = before.islower() and not _NO_PERSON.fullmatch(before) and not following.isupper()
-        hidden = same and alone and word.istitle() and _folded(word) == _folded(given)
-        return MASK if hidden else word
-
-    pairs = re.finditer(r"\b(?=(\w+)[,:]? (\w+)(?: (\w))?)", text)
-    for match in reversed(list(pairs)):
-        text = text[: match.start(2)] + replace(match) + text[match.end(2) :]
-    return text
+def _mailboxes(name: str) -> set[str]:
+    """Return `hoant`, `nthoa`, `hoanguyen` and the like. `congan` is not the mailbox of Công."""
+    *others, given = _folded(name).split()
+    parts = {"".join(others), "".join(others[:1]), "".join(word[0] for word in others)}
+    return {box for part in parts for box in (given + part, part + given)}
 
 
 def _folded(text: str) -> str:

@@ -2,6 +2,7 @@
 
 import re
 
+from office.privacy.readings import Reading, read_span
 from office.privacy.redaction import MASK
 from office.privacy.reporters import mask_personal_data, name_at
 
@@ -19,8 +20,8 @@ def without_people(words: str, name: str = "", phone: str = "") -> str:
     """Take out plates, house numbers and the names that follow a title too."""
     words = HOUSE.sub(rf"\1{MASK}", PLATE.sub(MASK, mask_personal_data(words, name, phone)))
     for title in reversed(list(_TITLE.finditer(words))):
-        # A capital within a sentence belongs to a place: `chợ Bà Chiểu`, `xã Anh Sơn`.
-        place = title[0][0].isupper() and words[: title.start()].rstrip(" ")[-1:].isalpha()
-        if (named := name_at(words, title.end())) and (title[0][0] == "M" or not place):
-            words = words[: title.end()] + MASK + words[title.end() + len(named) :]
+        start = title.end()
+        end = start + len(name_at(words, start))
+        if start < end and read_span(words, start, end) is not Reading.WORD:
+            words = words[:start] + MASK + words[end:]
     return words

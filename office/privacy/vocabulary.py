@@ -1,17 +1,19 @@
-"""Splits a text into words and looks them up in the lists of `vocabulary.toml`."""
+"""Splits a text into words and looks them up in word lists, which are read at their first use."""
 
 import re
 import tomllib
 import unicodedata
+from collections.abc import Iterable
 from functools import cache, lru_cache
 from pathlib import Path
 
 _WORD = re.compile(r"\w+(?:['’]\w+)?")
 LONGEST_PHRASE = 3
+Phrase = tuple[tuple[str, str], ...]  # the `spelling` of each word
 
 
 @lru_cache(maxsize=8192)
-def _spelling(word: str) -> tuple[str, str]:
+def spelling(word: str) -> tuple[str, str]:
     """Return letters and accents apart, so that `hòa` equals `hoà`."""
     signs = unicodedata.normalize("NFD", word.lower()).replace("đ", "d\u0335")
     letters = "".join(sign for sign in signs if not unicodedata.combining(sign))
@@ -19,15 +21,25 @@ def _spelling(word: str) -> tuple[str, str]:
 
 
 @cache
-def _lists() -> dict[str, set[tuple[tuple[str, str], ...]]]:
-    lists = {}
-    source = Path(__file__).with_suffix(".toml").read_text("utf-8")
-    for name, entries in tomllib.loads(source).items():
-        phrases = {tuple(map(_spelling, entry.split())) for entry in entries.split(",")}
-        lists[name] = phrases | {
-            tuple((letters, "") for letters, _ in phrase) for phrase in phrases
-        }
-    return lists
+def phrases(name: str, *, exact: bool = False) -> frozenset[Phrase]:
+    """Return a list's entries. Unless `exact`, each is there without its accents too."""
+    entries = _lists()[name].split(",")
+    if name == "compounds":
+        derived = Path(__file__).with_name("compounds.txt").read_text("utf-8").splitlines()
+        entries += [*derived[1:], *_lists()["ordinary"].split(",")]
+    return spelled(entries, exact=exact)
+
+
+def spelled(entries: Iterable[str], *, exact: bool = False) -> frozenset[Phrase]:
+    """Return names or phrases in the form of `phrases`."""
+    own = frozenset(tuple(map(spelling, re.findall(r"\w+", entry))) for entry in entries)
+    return own if exact else own | {tuple((word[0], "") for word in phrase) for phrase in own}
+
+
+@cache
+def _lists() -> dict[str, str]:
+    files = (Path(__file__).with_name(name) for name in ("vocabulary.toml", "contexts.toml"))
+    return tomllib.loads("\n".join(file.read_text("utf-8") for file in files))
 
 
 class Clause:
@@ -36,7 +48,7 @@ class Clause:
     def __init__(self, matches: list[re.Match[str]]) -> None:
         self._matches = matches
         self.words = [match[0] for match in matches]
-        self._spellings = tuple(map(_spelling, self.words))
+        self._spellings = tuple(map(spelling, self.words))
 
     def word(self, at: int) -> str:
         return self.words[at] if 0 <= at < len(self.words) else ""
@@ -46,7 +58,7 @@ class Clause:
 
     def has(self, name: str, at: int, length: int = 1) -> bool:
         inside = 0 <= at <= len(self.words) - length
-        return inside and self._spellings[at : at + length] in _lists()[name]
+        return inside and self._spellings[at : at + length] in phrases(name)
 
     def phrase_length(self, name: str, at: int) -> int:
         """Return the length of the list's longest phrase that starts here, or 0."""

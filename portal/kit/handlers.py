@@ -21,6 +21,7 @@ from hub.web.requests import parse_form
 from hub.web.security import limit_body
 from hub.web.typed_text import normalized, with_unsent
 from office.kit.council.profile import call_with_profile
+from office.kit.council.serving import serving
 from office.kit.files import viruses
 from portal.kit.modules import link_on
 from portal.kit.page import MAX_PHOTO_FORM_BYTES
@@ -170,7 +171,8 @@ def _is_same_origin(request: PortalRequest) -> bool:
 
 
 def _call_handler(handler: Handler, request: PortalRequest) -> Response:
-    return call_with_profile(request.portal.profile.get(), _respond, handler, request)
+    with serving(request.office):
+        return call_with_profile(request.portal.profile.get(), _respond, handler, request)
 
 
 def _respond(handler: Handler, request: PortalRequest) -> Response:

@@ -15,6 +15,7 @@ from db.engine import write, write_rows
 from db.faults import is_busy
 from hub.meeting.base import SECOND, UserError
 from office.kit.council.profile import call_with_profile
+from office.kit.council.serving import serving
 from office.kit.council.store import load_profile
 from office.kit.council.workspace import call_in_workspace
 from office.kit.jobs import queue
@@ -72,7 +73,8 @@ class Attempt:
         try:
             profile = load_profile(self._office)
             is_off = self._kind.module in profile.modules_off
-            outcome = None if is_off else call_with_profile(profile, self._run_job)
+            with serving(self._office):
+                outcome = None if is_off else call_with_profile(profile, self._run_job)
         except Interrupted:
             return
         except Retry as failure:

@@ -60,7 +60,7 @@ def stored_earlier(backoffice, monkeypatch):
     plan(backoffice)
     permit(backoffice)
     with monkeypatch.context() as patch:
-        patch.setattr("office.privacy.redaction._without_name_parts", lambda _n, text, _p: text)
+        patch.setattr("office.privacy.redaction.find_mentions", lambda *_, **__: [])
         arrive(clerk, name=WRITER["name"], kind="denunciation", subject="Thị Xuyến kể về kè.")
         turn(clerk, 1, "called")
         assert hear(clerk, 1, said="Thị Xuyến nói.", result="taken") == 303

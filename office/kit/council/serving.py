@@ -1,0 +1,37 @@
+"""The database of the council that the running page or job serves, for code that has none."""
+
+from __future__ import annotations
+
+from contextlib import contextmanager
+from contextvars import ContextVar
+from typing import TYPE_CHECKING, Any, TypeVar
+
+if TYPE_CHECKING:
+    from collections.abc import Callable, Iterator
+
+    from sqlalchemy import Connection, Engine
+
+Result = TypeVar("Result")
+_served: ContextVar[tuple[Engine, dict[object, Any]] | None] = ContextVar("served", default=None)
+
+
+@contextmanager
+def serving(office: Engine) -> Iterator[None]:
+    """Let `read_once` read this database. Entering asks it nothing."""
+    token = _served.set((office, {}))
+    try:
+        yield
+    finally:
+        _served.reset(token)
+
+
+def read_once(read: Callable[[Connection], Result]) -> Result | None:
+    """Return what a function reads, once for each page or job. Outside of both, return None."""
+    if (served := _served.get()) is None:
+        return None
+    office, results = served
+    if read not in results:
+        with office.connect() as connection:
+            results[read] = read(connection)
+    result: Result = results[read]
+    return result

@@ -1,0 +1,124 @@
+"""Finds the words of a text that agree with somebody's name, and asks `readings` what they are."""
+
+from __future__ import annotations
+
+from itertools import pairwise
+from typing import TYPE_CHECKING, NamedTuple
+
+from hub.meeting.sitting.names import fold
+from office.privacy.readings import FULL_NAME, Reading, has_title, read
+from office.privacy.sentences import Sentence, sentence_spans
+from office.privacy.vocabulary import phrases
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable, Iterator
+
+
+class Mention(NamedTuple):
+    start: int
+    end: int
+    reading: Reading
+
+
+def find_mentions(names: Iterable[str], text: str, *, protected: bool = False) -> list[Mention]:
+    """Return, in order, where a composed (NFC) text has or may have one of the names."""
+    people = [name for name in (Sentence(name, 0, len(name)) for name in names) if name.words]
+    found: list[Mention] = []
+    for start, end in sentence_spans(text) if people else ():
+        letters = fold(text[start:end])
+        likely = [name for name in people if _may_occur(name, letters, protected)]
+        if likely:
+            found += _mentions_in(Sentence(text, start, end), likely, protected)
+    return sorted(found)
+
+
+def _may_occur(name: Sentence, letters: str, protected: bool) -> bool:
+    return name.spellings[-1][0] in letters or (protected and name.spellings[0][0] in letters)
+
+
+def _mentions_in(sentence: Sentence, names: list[Sentence], protected: bool) -> Iterator[Mention]:
+    """Yield mentions that do not overlap. A sure one goes first, and then a longer one."""
+    found = [match for name in names for match in _matches(sentence, name, protected)]
+    found.sort(key=lambda match: (match.reading is not Reading.NAME, match.start - match.end))
+    taken: set[int] = set()
+    for at, end, reading in found:
+        if reading is not Reading.WORD and taken.isdisjoint(range(at, end)):
+            taken.update(range(at, end))
+            yield Mention(sentence.spans[at][0], sentence.spans[end - 1][1], reading)
+
+
+def _matches(sentence: Sentence, name: Sentence, protected: bool) -> Iterator[Mention]:
+    """Yield each run of words that is a form of the name, by the indexes of its words."""
+    own = [letters for letters, _ in name.spellings]
+    for at, (letters, accents) in enumerate(sentence.spellings):
+        if len(own) >= FULL_NAME and letters == "".join(own) and not accents:
+            yield Mention(at, at + 1, Reading.NAME)  # `nguyenthihoa`
+        for end in range(at + 1, min(at + len(own), len(sentence.words)) + 1):
+            places = _places_in_name(sentence, at, end, own)
+            if not places:
+                break
+            if _is_form(sentence, at, places, name, protected):
+                yield Mention(at, end, _read_as(sentence, at, places, name))
+
+
+def _places_in_name(sentence: Sentence, at: int, end: int, own: list[str]) -> list[int]:
+    """Return which word of the name each word or initial is. Nothing, if one of them is none."""
+    places: list[int] = []
+    for index in range(at, end):
+        letters = sentence.spellings[index][0]
+        is_initial = len(letters) == 1 and sentence.words[index].isupper()
+        fitting = [
+            place
+            for place, word in enumerate(own)
+            if (word == letters or (is_initial and word[0] == letters)) and place not in places
+        ]
+        if not fitting or (index > at and not sentence.is_joined(index)):
+            return []
+        is_last = index == end - 1 and fitting[-1] == len(own) - 1  # Hoàng Văn Hoàng
+        places.append(fitting[-1] if is_last else fitting[0])
+    return places
+
+
+def _is_form(
+    sentence: Sentence, at: int, places: list[int], name: Sentence, protected: bool
+) -> bool:
+    """Return whether somebody of this name may be called so: `Hòa`, `N.T. Hòa`, `Hòa Nguyễn`."""
+    given, end = len(name.words) - 1, at + len(places)
+    spelled_out = {
+        place
+        for index, place in enumerate(places, at)
+        if sentence.spellings[index][0] == name.spellings[place][0]
+    }
+    is_in_order = all(one < other for one, other in pairwise(places))
+    if given in spelled_out:
+        is_alike = len(set(map(sentence.is_capitalised, range(at, end)))) == 1
+        return is_in_order or (0 in spelled_out and is_alike)
+    if not (protected and 0 in spelled_out and is_in_order):
+        return False
+    if len(places) == 1:
+        return sentence.is_joined(at) and fold(sentence.word(at - 1)) == "ho"
+    goes_on = sentence.is_joined(end) and sentence.word(end)[:1].isupper()
+    return all(map(sentence.is_capitalised, range(at, end))) and not goes_on
+
+
+def _read_as(sentence: Sentence, at: int, places: list[int], name: Sentence) -> Reading:
+    """Read words that have the name's letters. With other accents, `Hóa` is not `Hòa`."""
+    end = at + len(places)
+    pairs = zip(sentence.spellings[at:end], (name.spellings[it] for it in places), strict=True)
+    other = [typed for typed, own in pairs if typed != own and typed[0] == own[0]]
+    if not (other and name.is_accented):
+        return read(sentence, at, end)
+    if any(accents for _, accents in other):
+        is_slip = len(other) == 1 and len(places) >= FULL_NAME
+        is_slip = is_slip and (other[0],) not in phrases("given", exact=True)
+        return read(sentence, at, end) if is_slip else Reading.WORD
+    reading = read(sentence, at, end)
+    if not sentence.is_accented or len(places) > 1:
+        return reading
+    # Beside accented words, `Hoa` is a name of its own, and `dao` is no careless `Đào`.
+    is_careless = sentence.is_capitalised(at) or has_title(sentence, at)
+    return (
+        reading
+        if is_careless and tuple(other) not in phrases("given", exact=True)
+        else Reading.WORD
+    )

@@ -1,0 +1,23 @@
+"""The names of the provinces, and of the council's own bodies and places."""
+
+from sqlalchemy import Connection, select, union
+
+from office.kit.council.profile import current_profile
+from office.kit.council.serving import read_once
+from office.kit.rights.tables import unit
+from office.maps.tables import villages
+from office.places.tables import communes
+from office.privacy.vocabulary import Phrase, phrases, spelled
+
+_NAMES = union(*map(select, (unit.c.name, communes.c.name, communes.c.district, villages.c.name)))
+
+
+def proper_names() -> frozenset[Phrase]:
+    """Return the names with and without accents. Outside a page or job, only the provinces."""
+    return read_once(_read_names) or phrases("provinces")
+
+
+def _read_names(connection: Connection) -> frozenset[Phrase]:
+    """A hamlet named `Đông` is left out: nobody writes that without `thôn`."""
+    names = [*connection.scalars(_NAMES), current_profile().short_name]
+    return phrases("provinces") | spelled(name for name in names if " " in name)
