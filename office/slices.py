@@ -91,6 +91,7 @@ SLICES = (
     "office.citizen_inbox",
     "office.lost_codes",
     "office.sender_data",
+    "office.rewording",
     "office.delegate_messages",
     "office.voter_questions",
     "office.tasks",

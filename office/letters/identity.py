@@ -157,6 +157,8 @@ class Identities:
         left = mask_writer(self._opened(row), text, protected=row.protected)
         if row.protected and left != mask_writer(Writer(), text):
             _record(tx, id, "typed", "")
+        if row.doubts_listed:
+            self._write(id, {"doubts_listed": False})
         return left
 
     def masked(self, rows: Iterable[Mapping[Any, Any]]) -> list[dict[str, Any]]:
@@ -179,8 +181,11 @@ class Identities:
         row = self._row(id)
         writer = self._unsealed(row) if row.protected and not row.texts_masked else None
         if writer:
-            self._write(id, {"texts_masked": True})
+            self._write(id, {"texts_masked": True, "doubts_listed": False})
         return writer
+
+    def note_doubts_listed(self, id: int) -> None:
+        self._write(id, {"doubts_listed": True})
 
     def keep_originals(self, id: int, texts: Iterable[str]) -> None:
         """Seal texts that were masked or replaced by a neutral summary."""

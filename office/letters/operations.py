@@ -86,6 +86,7 @@ def correct(tx: Change, id: int) -> int:
     values = structs.asdict(step) | {"letter": old.letter, "owner": tx.by.actor, "paper": paper}
     new = int(tx.insert(steps, **values, due=None))
     edits = texts.stored_text(connection, subject_of(id))
+    edits = structs.replace(edits, submitted_facts="", submitted_text="")  # it follows the record
     texts.store_text(connection, subject_of(new), **structs.asdict(edits))
     return new
 

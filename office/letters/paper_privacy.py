@@ -10,6 +10,7 @@ from msgspec import json
 from sqlalchemy import select
 
 from hub.meeting.base import UserError
+from office.kit.council.workspace import call_in_workspace
 from office.kit.jobs import enqueue
 from office.letters import amending, papers, store
 from office.letters.identity import Identities, mask_again
@@ -22,10 +23,13 @@ from office.official.prose import blocks_of, words_of
 from office.outgoing.operations import amend
 from office.outgoing.tables import deliveries, outgoing
 from office.paperwork.answers import decode_answers
-from office.paperwork.store import rewritten, stored_text
+from office.paperwork.store import rewritten, store_text, stored_text
 from office.petitions.directory import Directory
+from office.privacy.redaction import MASK
 
 if TYPE_CHECKING:
+    from sqlalchemy import Connection
+
     from hub.settings import Settings
     from office.kit.changes import Change
     from office.letters.identity import Writer
@@ -83,6 +87,20 @@ def save_edits(
         names = list(dict.fromkeys((*[unnamed] * (first.act in TO_WRITER), *(typed or usual))))
     amend(tx, entry, signer=signed.get("signer", entry.signer), recipients=names)
     return values
+
+
+def keep_wording(connection: Connection, settings: Settings, id: int) -> None:
+    """Store a numbered paper's words if they have a mask, so that mending leaves them alone."""
+    row = connection.execute(select(letters).join(steps).where(steps.c.id == id)).mappings().one()
+    course = papers.load_course(connection, row)
+    step = next(step for step in course if step.id == id)
+    protected = Identities(connection, settings).one(row["writer"]).protected
+    named = not protected or papers.first_of(course, step).act in TO_WRITER
+    words_for = partial(papers.words_for, row, course, step, named=named, protected=protected)
+    facts, words = call_in_workspace(row["workspace"], words_for)
+    subject = papers.subject_of(id)
+    if MASK in facts + words and not stored_text(connection, subject).submitted_facts:
+        store_text(connection, subject, submitted_facts=facts, submitted_text=words)
 
 
 def _words_alone(upload: str) -> str:

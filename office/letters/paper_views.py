@@ -32,7 +32,7 @@ from office.outgoing.operations import CORRECTION
 from office.outgoing.tables import outgoing
 from office.paperwork.drafts import Draft, Entered, own_issuer, say
 from office.paperwork.paper import build_paper
-from office.paperwork.store import rewritten_blocks
+from office.paperwork.store import rewritten_blocks, stored_text
 from office.privacy.redaction import restore_name
 
 if TYPE_CHECKING:
@@ -104,6 +104,8 @@ def _read_only_draft(
     named, file = addressed or shown.writer is not None, f"{own}/papers/{id}"
     words_for = partial(papers.words_for, letter, named=named, protected=shown.protected)
     facts, words = words_for(course, step)
+    if step.number and (kept := stored_text(connection, papers.subject_of(id))).submitted_facts:
+        facts, words = kept.submitted_facts, kept.submitted_text
     corrections = (
         papers.subject_of(later.id)
         for later in course

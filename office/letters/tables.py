@@ -33,6 +33,8 @@ writers = Table(
     text_column("marks"),  # keyed digests by which an ordinary writer is found
     # Whether every part of the name is masked in the stored texts; see `jobs.py`.
     Column("texts_masked", Boolean, nullable=False, server_default=false()),
+    # Whether `office.rewording` has read the texts since one was last typed.
+    Column("doubts_listed", Boolean, nullable=False, server_default=false()),
     Column("originals", LargeBinary),  # sealed: the stored texts as they were before masking
     Index("ix_letter_writer_masked", "protected", "texts_masked"),
     sqlite_autoincrement=True,

@@ -59,6 +59,11 @@ ROWS = {
     "recording_deletion": {},
     "recording_period": {"days": 365},
     "recording_warning": {},
+    "rewording_entry": {
+        "kind": "gap",
+        "link": "/office/letters/1",
+        "owner_workspace": "council",
+    },
     "saved_view": {"path": "/office/tasks", "owner": "VP01"},
     "roster_parting": {"earlier": "HG901", "later": "HG902", "needs_review": True},
     "session_draft": {"kind": "resolution", "state": "open", "owner": "VP01", "session": 1},

@@ -63,6 +63,7 @@ from office.kit.registry import job_kinds
 from office.kit.text import format_timestamp
 from office.ml_models.choices import PURPOSES
 from office.ml_models.status import model_status
+from office.rewording.tables import Kind, entries, searches
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator
@@ -438,6 +439,15 @@ def check_files(installation: Installation) -> Iterator[Finding]:
     yield ok("files_ok")
 
 
+def check_masks(installation: Installation) -> Iterator[Finding]:
+    """Count only old gaps. The number of doubtful words would tell something of a name."""
+    old = select(entries.c.id).where(~entries.c.settled, entries.c.kind != Kind.DOUBT)
+    if count := len(installation.office_rows(entries, old)):
+        yield warning("masks_telling", count=count)
+    is_searched = installation.office_rows(searches, select(searches))
+    yield ok("masks_ok") if is_searched else Finding(Status.UNUSED, "masks_pending")
+
+
 def check_scanner(installation: Installation) -> Iterator[Finding]:
     settings = installation.settings
     if installation.running:  # `doctor` writes nothing
@@ -502,6 +512,7 @@ CHECKS: dict[str, Callable[[Installation], Iterator[Finding]]] = {
     "mail": check_mail,
     "connections": check_connections,
     "files": check_files,
+    "masks": check_masks,
     "scanner": check_scanner,
     "certificate": check_certificate,
     "ports": check_ports,

@@ -1,0 +1,96 @@
+"""Rewords a listed text, or notes that it may stay."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from sqlalchemy import select
+
+from hub.meeting.base import UserError
+from office.kit.jobs import enqueue
+from office.kit.redaction import redact_texts
+from office.letters.identity import Identities
+from office.letters.sealing import OVERWRITE
+from office.privacy.detection import segments
+from office.privacy.gaps import telling_spans
+from office.privacy.redaction import doubtful_spans, mask_writer, names_of
+from office.rewording import store
+from office.rewording.sources import SOURCES, read_text, rows_of_writer, senders_of
+from office.rewording.tables import Kind, entries
+
+if TYPE_CHECKING:
+    from hub.settings import Settings
+    from office.kit.changes import Change
+    from office.rewording.store import Entry
+
+
+def settle(tx: Change, entry: Entry) -> None:
+    """Take an entry off the list, and forget its sentences."""
+    settled = entries.update().filter_by(id=entry.id)
+    tx.connection.execute(settled.values(settled=True, withheld=None))
+
+
+def reword(tx: Change, settings: Settings, entry: Entry, typed: str) -> None:
+    """Replace a text, in its history too: a comparison of both wordings would tell the name."""
+    if not typed or store.notice() in typed:
+        raise UserError("rewording.unfinished", notice=store.notice())
+    old = read_text(tx.connection, entry.source, entry.row_id, entry.field)
+    if entry.writer:
+        _reword_writers(tx, settings, entry, entry.writer, old, typed)
+    else:
+        _reword_public(tx, settings, entry, old, typed)
+    settle(tx, entry)
+    enqueue(tx.connection, OVERWRITE)
+
+
+def _reword_writers(
+    tx: Change, settings: Settings, entry: Entry, id: int, old: str, typed: str
+) -> None:
+    """Reword a doubtful text's copies too, such as a summary's in the register of visits."""
+    identities = Identities(tx.connection, settings)
+    writer, new = identities.contact(id), identities.scrub(tx, id, typed)
+    if telling_spans(new, names_of(writer)):
+        raise UserError("rewording.still_telling")
+    if entry.kind is not Kind.DOUBT:
+        _replace(tx, entry, old, new)
+        return
+    _, doubtful = store.withhold(old, doubtful_spans(writer, old))
+    gone = [sentence for sentence in doubtful if sentence not in new]
+
+    def replace(words: str) -> str:
+        if words == old:
+            return new
+        for sentence in gone:
+            words = words.replace(sentence, store.notice())
+        return words
+
+    for source, row in list(rows_of_writer(tx.connection, id)):
+        own = (source.table.name, row["id"]) == (entry.source, entry.row_id)
+        fields = [
+            name for name in source.fields if row[name] == old or (own and name == entry.field)
+        ]
+        redact_texts(tx, source.table, row["id"], fields, replace)
+    if new != old:
+        identities.keep_originals(id, [old])
+
+
+def _reword_public(tx: Change, settings: Settings, entry: Entry, old: str, typed: str) -> None:
+    """A report or comment is public at once, so it may gain no personal data here."""
+    source = SOURCES[entry.source]
+    row = tx.connection.execute(select(source.table).filter_by(id=entry.row_id)).mappings().one()
+    matter = source.matter_of(tx.connection, row)
+    for sender in senders_of(tx.connection, settings, matter) if matter else ():
+        typed = mask_writer(sender.own, typed)
+    if telling_spans(typed):
+        raise UserError("rewording.still_telling")
+    before = "\n".join([old, *store.withheld_sentences(settings, entry)])
+    if any(part.kind and part.text not in before for part in segments(typed)):
+        raise UserError("rewording.personal")
+    _replace(tx, entry, old, typed)
+
+
+def _replace(tx: Change, entry: Entry, old: str, new: str) -> None:
+    table = SOURCES[entry.source].table
+    redact_texts(
+        tx, table, entry.row_id, [entry.field], lambda words: new if words == old else words
+    )

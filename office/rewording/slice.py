@@ -1,0 +1,18 @@
+"""Registers the list of texts to reword."""
+
+from office.kit.slice import Area, Entry, Page, Slice
+from office.letters.permissions import READ
+from office.rewording import views
+from office.rewording.jobs import REVIEW
+from office.rewording.store import PATH
+
+SLICE = Slice(
+    pages=[
+        Page(PATH, READ.allowed, views.index),
+        Page(f"{PATH}/{{id}}", READ.allowed, views.page, views.page),
+    ],
+    entries=[Entry(Area.VOTERS, "rewording.title", PATH, action=True)],
+    jobs=[REVIEW],
+    today=views.today,
+    manual="letters",
+)

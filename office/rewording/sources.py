@@ -1,0 +1,170 @@
+"""Where masked texts are stored, and to which matter each belongs."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any, NamedTuple
+
+from msgspec import structs
+from sqlalchemy import select
+
+from hub.meeting.base import UserError
+from office.citizen_inbox.matters import around, sender_of
+from office.consultations.tables import comments
+from office.feedback import tables as feedback
+from office.feedback.rules import format_code
+from office.kit.council.workspace import COUNCIL_WORK
+from office.letters import papers
+from office.letters.identity import Identities
+from office.letters.reception import tables as reception
+from office.letters.reception.paths import VISITS
+from office.letters.store import PATH as LETTERS
+from office.letters.tables import letters, steps
+from office.outgoing.tables import outgoing
+from office.paperwork.store import rewritten, stored_text
+from office.petitions.answering.tables import declined
+from office.petitions.evaluation.tables import voices
+from office.petitions.tables import answers, petitions
+from office.privacy.readers import Reader
+from office.submissions.subjects import REPORTER, SUBMISSION
+from office.tasks.tables import reports, tasks
+
+if TYPE_CHECKING:
+    from collections.abc import Callable, Iterator, Mapping
+
+    from sqlalchemy import Connection, Table
+
+    from hub.settings import Settings
+
+
+class Matter(NamedTuple):
+    """The letter, visit, petition, report or comment that a text is about."""
+
+    link: str
+    code: str
+    workspace: str = COUNCIL_WORK
+    writer: int | None = None
+    petition: int | None = None
+    case: int | None = None
+    submission: int | None = None
+
+
+class Source(NamedTuple):
+    """A table's free texts. `find` takes the value of its column `owner`."""
+
+    table: Table
+    fields: tuple[str, ...]
+    owner: str
+    find: Callable[[Connection, Any], Matter | None]
+
+    def matter_of(self, connection: Connection, row: Mapping[Any, Any]) -> Matter | None:
+        return self.find(connection, row[self.owner])
+
+
+def letter_matter(connection: Connection, id: int) -> Matter | None:
+    row = connection.execute(select(letters).filter_by(id=id)).first()
+    return Matter(f"{LETTERS}/{id}", row.code, row.workspace, row.writer) if row else None
+
+
+def petition_matter(connection: Connection, id: int) -> Matter | None:
+    row = connection.execute(select(petitions).filter_by(id=id)).first()
+    return Matter(f"/office/petitions/{id}", row.code, row.workspace, petition=id) if row else None
+
+
+def _visit_matter(connection: Connection, id: int) -> Matter | None:
+    row = connection.execute(select(reception.visits).filter_by(id=id)).first()
+    return Matter(f"{VISITS}/{id}", str(row.ticket), writer=row.writer) if row else None
+
+
+def _case_matter(connection: Connection, id: int) -> Matter | None:
+    code = connection.scalar(select(feedback.cases.c.code).filter_by(id=id))
+    return Matter(f"/office/feedback/{id}", format_code(code), case=id) if code else None
+
+
+def _subject_matter(connection: Connection, subject: str | None) -> Matter | None:
+    """In a task on anything else, `[…]` only shortens a quotation."""
+    kind, _, id = (subject or "").partition(":")
+    find = {"petition": petition_matter, "case": _case_matter}.get(kind)
+    return find(connection, int(id)) if find and id.isdecimal() else None
+
+
+def _task_matter(connection: Connection, id: int) -> Matter | None:
+    return _subject_matter(connection, connection.scalar(select(tasks.c.subject).filter_by(id=id)))
+
+
+def _comment_matter(connection: Connection, id: int) -> Matter | None:
+    row = connection.execute(select(comments).filter_by(id=id)).one()
+    return Matter(f"/office/consultations/{row.consultation}", str(id), submission=row.submission)
+
+
+WRITERS_SOURCES = (
+    Source(letters, ("summary", "body"), "id", letter_matter),
+    Source(steps, ("text", "body"), "letter", letter_matter),
+    Source(reception.visits, ("subject", "said", "papers", "point", "body"), "id", _visit_matter),
+    Source(reception.entries, ("subject", "body", "reason"), "visit", _visit_matter),
+)
+SOURCES = {
+    source.table.name: source
+    for source in (
+        *WRITERS_SOURCES,
+        Source(petitions, ("text",), "id", petition_matter),
+        Source(answers, ("text", "claim_reason", "verdict"), "petition", petition_matter),
+        Source(declined, ("reason",), "petition", petition_matter),
+        Source(voices, ("remark",), "petition", petition_matter),
+        Source(feedback.cases, ("title", "text", "remark"), "id", _case_matter),
+        Source(feedback.answers, ("text",), "feedback", _case_matter),
+        Source(feedback.steps, ("text",), "feedback", _case_matter),
+        Source(tasks, ("title", "quote", "product", "remark"), "subject", _subject_matter),
+        Source(reports, ("text", "verdict"), "task", _task_matter),
+        Source(comments, ("text",), "id", _comment_matter),
+    )
+}
+
+
+def rows_of_writer(connection: Connection, id: int) -> Iterator[tuple[Source, Mapping[Any, Any]]]:
+    """Yield a writer's letters, their steps, and the writer's visits."""
+    theirs = select(letters.c.id).filter_by(writer=id)
+    for source in WRITERS_SOURCES:
+        table = source.table
+        own = table.c.letter.in_(theirs) if table is steps else table.c.writer == id
+        rows = connection.execute(select(table).where(own)).mappings().all()
+        yield from ((source, row) for row in rows)
+
+
+def senders_of(connection: Connection, settings: Settings, matter: Matter) -> list[Reader]:
+    """Return who sent a matter, with their own words. Somebody who was erased has no name."""
+    if matter.writer:
+        identities = Identities(connection, settings)
+        try:
+            writer = identities.contact(matter.writer)
+            return [Reader(writer, "\n".join(identities.originals(matter.writer)))]
+        except UserError:  # sealed under another key
+            return [Reader()]
+    found = around(connection, filter(None, [matter.petition]), filter(None, [matter.case]))
+    sent = [(SUBMISSION, id) for id in (*found.submissions, matter.submission) if id]
+    sent += [(REPORTER, id) for id in found.reporters]
+    return [sender_of(connection, settings, kind, id) for kind, id in sent]
+
+
+def typed_into(connection: Connection, subject: str) -> list[str]:
+    """Return the stored lines of a paper."""
+    lines: list[str] = []
+
+    def note(line: str) -> str:
+        lines.append(line)
+        return line
+
+    rewritten(structs.asdict(stored_text(connection, subject)), note)
+    return lines
+
+
+def read_text(connection: Connection, source: str, id: int, field: str) -> str:
+    """Return a text as it is now: a column, or the stored words of a paper. It may be gone."""
+    if source in SOURCES:
+        column = SOURCES[source].table.c[field]
+        return connection.scalar(select(column).filter_by(id=id)) or ""
+    paper = connection.execute(select(outgoing).filter_by(id=id)).first()
+    if source != outgoing.name or paper is None:
+        return ""
+    step = connection.scalar(select(steps.c.id).filter_by(paper=id))
+    typed = typed_into(connection, papers.subject_of(step) if step else paper.subject)
+    return "\n".join(dict.fromkeys([paper.title, *typed, *paper.recipients]))

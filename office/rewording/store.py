@@ -1,0 +1,91 @@
+"""Adds and reads the entries of the list."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+import msgspec
+from msgspec import Struct, json
+from sqlalchemy import select
+
+from hub.catalogue import LANGUAGES, text
+from office.letters.identity import key_of
+from office.privacy.sentences import sentence_spans
+from office.rewording.tables import Kind, entries
+
+if TYPE_CHECKING:
+    from collections.abc import Sequence
+
+    from sqlalchemy import ColumnElement, Connection
+
+    from hub.settings import Settings
+    from office.rewording.sources import Matter
+
+PATH = "/office/rewording"
+OPEN = ~entries.c.settled
+
+
+class Entry(Struct, frozen=True):
+    """A row of `entries`."""
+
+    id: int
+    kind: Kind
+    source: str
+    row_id: int
+    field: str
+    link: str
+    code: str
+    owner_workspace: str
+    writer: int | None
+    withheld: bytes | None
+    fingerprint: str
+    settled: bool
+
+
+def load(connection: Connection, *where: ColumnElement[bool]) -> list[Entry]:
+    rows = connection.execute(select(entries).where(*where).order_by(entries.c.id))
+    return msgspec.convert([row._mapping for row in rows], list[Entry])
+
+
+def add(
+    connection: Connection,
+    kind: Kind,
+    matter: Matter,
+    place: tuple[str, int, str],
+    *,
+    withheld: bytes | None = None,
+    fingerprint: str = "",
+) -> None:
+    """List the text at a table, row and column, unless it is listed or was settled."""
+    key: dict[str, object] = dict(zip(("source", "row_id", "field"), place, strict=True))
+    key |= {"kind": kind, "fingerprint": fingerprint}
+    if connection.scalar(select(entries.c.id).filter_by(**key)) is None:
+        about = {"link": matter.link, "code": matter.code, "writer": matter.writer}
+        values = {"owner_workspace": matter.workspace, "withheld": withheld, "settled": False}
+        connection.execute(entries.insert().values(**key, **about, **values))
+
+
+def seal_sentences(settings: Settings, sentences: Sequence[str]) -> bytes | None:
+    return key_of(settings).seal(json.encode(sentences)) if sentences else None
+
+
+def withheld_sentences(settings: Settings, entry: Entry) -> list[str]:
+    sealed = entry.withheld
+    return json.decode(key_of(settings).unseal(sealed), type=list[str]) if sealed else []
+
+
+def notice() -> str:
+    """Return what stands in the place of a withheld sentence."""
+    return text(LANGUAGES[0], "rewording.notice")
+
+
+def withhold(words: str, spans: Sequence[tuple[int, int]]) -> tuple[str, list[str]]:
+    """Return a text without the sentences in which these spans begin, and those sentences."""
+    left, taken = "", []
+    for start, end in sentence_spans(words):
+        sentence = words[start:end]
+        if any(start <= first < end for first, _ in spans):
+            taken.append(sentence.rstrip())
+            sentence = notice() + sentence[len(taken[-1]) :]
+        left += sentence
+    return left, taken

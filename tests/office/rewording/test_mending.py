@@ -1,0 +1,30 @@
+"""A gap is filled from the sealed original, and the name stays masked."""
+
+import pytest
+from sqlalchemy import select
+
+from office.kit.changes import change, history
+from office.letters import store
+from office.letters.tables import letters
+from office.rewording.tables import entries
+from tests.hub.auth.hall import THE_HUB
+from tests.office.letters.counter import receive
+from tests.office.rewording.test_doubts import review
+
+ORIGINAL = "Ông Công tố cáo trưởng Công an xã nhận tiền của Công ty."
+MENDED = ORIGINAL.replace("Ông Công", "Ông […]")
+
+
+@pytest.mark.slow
+def test_a_summary_and_its_history_are_masked_again_from_the_original(backoffice):
+    receive(
+        backoffice.clerk, "denunciation", name="Đỗ Văn Công", summary=ORIGINAL, neutral="Về xã."
+    )
+    with change(backoffice.office, THE_HUB, backoffice.now) as tx:
+        store.amend(tx, 1, summary=ORIGINAL.replace("Công", "[…]"))
+    review(backoffice)
+    with backoffice.office.connect() as connection:
+        past = [revision.after["summary"] for revision in history(connection, letters, 1)]
+        assert past == ["Về xã.", MENDED]
+        assert connection.execute(select(entries)).all() == []
+    assert backoffice.rows(letters, "summary") == [(MENDED,)]
