@@ -1,6 +1,6 @@
 """Registers the list of texts to reword."""
 
-from office.kit.slice import Area, Entry, Page, Slice
+from office.kit.slice import Page, Slice
 from office.letters.permissions import READ
 from office.rewording import views
 from office.rewording.jobs import REVIEW
@@ -11,7 +11,6 @@ SLICE = Slice(
         Page(PATH, READ.allowed, views.index),
         Page(f"{PATH}/{{id}}", READ.allowed, views.page, views.page),
     ],
-    entries=[Entry(Area.VOTERS, "rewording.title", PATH, action=True)],
     jobs=[REVIEW],
     today=views.today,
     manual="letters",

@@ -29,4 +29,6 @@ entries = Table(
 )
 
 # It has a row once the stored texts have been searched for gaps.
-searches = Table("rewording_search", office, Column("id", Integer, primary_key=True))
+searches = Table(
+    "rewording_search", office, Column("id", Integer, primary_key=True, autoincrement=False)
+)

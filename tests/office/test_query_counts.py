@@ -64,6 +64,7 @@ ROWS = {
         "link": "/office/letters/1",
         "owner_workspace": "council",
     },
+    "rewording_search": {"id": 1},
     "saved_view": {"path": "/office/tasks", "owner": "VP01"},
     "roster_parting": {"earlier": "HG901", "later": "HG902", "needs_review": True},
     "session_draft": {"kind": "resolution", "state": "open", "owner": "VP01", "session": 1},

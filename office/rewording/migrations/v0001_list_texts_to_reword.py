@@ -33,6 +33,6 @@ def _migrate_rewording_entry() -> None:
 def _migrate_rewording_search() -> None:
     op.create_table(
         "rewording_search",
-        sa.Column("id", sa.Integer(), nullable=False),
+        sa.Column("id", sa.Integer(), autoincrement=False, nullable=False),
         sa.PrimaryKeyConstraint("id", name=op.f("pk_rewording_search")),
     )
