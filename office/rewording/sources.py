@@ -47,6 +47,12 @@ class Matter(NamedTuple):
     case: int | None = None
     submission: int | None = None
 
+    @property
+    def subject(self) -> str:
+        if self.petition:
+            return f"petition:{self.petition}"
+        return f"case:{self.case}" if self.case else ""
+
 
 class Source(NamedTuple):
     """A table's free texts. `find` takes the value of its column `owner`."""

@@ -5,13 +5,13 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 import msgspec
-from msgspec import Struct, json
+from msgspec import Struct
 from sqlalchemy import select
 
 from hub.catalogue import LANGUAGES, text
-from office.letters.identity import key_of
 from office.privacy.sentences import sentence_spans
 from office.rewording.tables import Kind, entries
+from office.submissions.store import Content, key_of, seal_content, unseal
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
@@ -61,17 +61,19 @@ def add(
     key |= {"kind": kind, "fingerprint": fingerprint}
     if connection.scalar(select(entries.c.id).filter_by(**key)) is None:
         about = {"link": matter.link, "code": matter.code, "writer": matter.writer}
+        about |= {"subject": matter.subject, "submission": matter.submission}
         values = {"owner_workspace": matter.workspace, "withheld": withheld, "settled": False}
         connection.execute(entries.insert().values(**key, **about, **values))
 
 
 def seal_sentences(settings: Settings, sentences: Sequence[str]) -> bytes | None:
-    return key_of(settings).seal(json.encode(sentences)) if sentences else None
+    """Seal sentences as a citizen's text is, so that an erasure can mask them."""
+    content = Content(text="\n".join(sentences))
+    return seal_content(key_of(settings), content) if sentences else None
 
 
 def withheld_sentences(settings: Settings, entry: Entry) -> list[str]:
-    sealed = entry.withheld
-    return json.decode(key_of(settings).unseal(sealed), type=list[str]) if sealed else []
+    return unseal(key_of(settings), entry.withheld).text.splitlines()
 
 
 def notice() -> str:

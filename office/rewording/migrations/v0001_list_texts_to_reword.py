@@ -20,6 +20,8 @@ def _migrate_rewording_entry() -> None:
         sa.Column("link", sa.Text(), nullable=False),
         sa.Column("code", sa.Text(), nullable=False),
         sa.Column("owner_workspace", sa.Text(), nullable=False),
+        sa.Column("subject", sa.Text(), nullable=False),
+        sa.Column("submission", sa.Integer(), nullable=True),
         sa.Column("writer", sa.Integer(), nullable=True),
         sa.Column("withheld", sa.LargeBinary(), nullable=True),
         sa.Column("fingerprint", sa.Text(), nullable=False),

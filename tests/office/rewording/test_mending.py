@@ -3,10 +3,15 @@
 import pytest
 from sqlalchemy import select
 
+from office.citizen_inbox.matters import around
+from office.citizen_inbox.mentions import Mask, mask_matter
 from office.kit.changes import change, history
 from office.letters import store
 from office.letters.tables import letters
-from office.rewording.tables import entries
+from office.privacy.redaction import Writer
+from office.rewording import store as listed
+from office.rewording.sources import Matter
+from office.rewording.tables import Kind, entries
 from tests.hub.auth.hall import THE_HUB
 from tests.office.letters.counter import receive
 from tests.office.rewording.test_doubts import review
@@ -28,3 +33,15 @@ def test_a_summary_and_its_history_are_masked_again_from_the_original(backoffice
         assert past == ["Về xã.", MENDED]
         assert connection.execute(select(entries)).all() == []
     assert backoffice.rows(letters, "summary") == [(MENDED,)]
+
+
+def test_an_erasure_masks_a_sentence_that_is_withheld(backoffice):
+    settings, sender = backoffice.doors.settings, Writer(name="Phan Minh Khôi")
+    sealed = listed.seal_sentences(settings, ["Đã gặp ông Phan Minh Khôi ở […] ty."])
+    with change(backoffice.office, THE_HUB, backoffice.now) as tx:
+        for id in (1, 2):
+            matter = Matter(f"/office/petitions/{id}", str(id), petition=id)
+            listed.add(tx.connection, Kind.GAP, matter, ("petition", id, "text"), withheld=sealed)
+        mask_matter(tx, settings, around(tx.connection, [1], []), Mask([sender]))
+        left = [listed.withheld_sentences(settings, it) for it in listed.load(tx.connection)]
+    assert left == [["Đã gặp ông […] ở […] ty."], ["Đã gặp ông Phan Minh Khôi ở […] ty."]]

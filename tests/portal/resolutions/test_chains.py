@@ -58,7 +58,8 @@ def test_the_amendment_of_a_repealed_act_says_so(public, street):
 
 def test_a_badge_opens_only_published_sentences(public, street):
     closing = "“2. Điều 2 của Nghị quyết này có hiệu lực từ ngày 01/01/2095.”"
-    change(street, 77, f"Sửa đổi khoản 2 Điều 3 {CITED} như sau:\n{closing}")
+    start = "Điều 2. Nghị quyết này có hiệu lực từ ngày 01/9/2024."
+    change(street, 77, f"Sửa đổi khoản 2 Điều 3 {CITED} như sau:\n{closing}\n{start}")
     for path in ("/resolutions", PAGE, "/search?q=bàn cờ 100.000"):
         assert f'href="{PAGE}?grounds=0' in public.guest().open(path).text
     shown = text_at(public.guest(), f"{PAGE}?grounds=0", "grounds")
