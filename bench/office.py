@@ -9,21 +9,26 @@ from __future__ import annotations
 
 import asyncio
 import itertools
+import re
 import time
 from collections import Counter
 from contextlib import ExitStack, closing
 from statistics import median
 from typing import TYPE_CHECKING
+from urllib.parse import urlencode
 
+import httpx
 from msgspec.structs import replace
 from sqlalchemy import func, select
 
 from bench.ballots import council, delegates, opened, opening, presses
 from bench.clerks import PAUSE_SECONDS, Clerk, at_work
 from bench.load import Screens, compiled
+from bench.pages import ms_of
 from bench.product import doors, started
 from bench.rounds import Invalid, Round, Unable, check, middle
 from bench.tally import COUNTED
+from hub.auth.service import Door
 from hub.meeting.kinds import Choice
 from hub.meeting.people import Person, Role
 from office.guests.tables import guests
@@ -57,6 +62,7 @@ def measure(folder: Path, *, quick: bool) -> dict[str, object]:
         stack.callback(office.dispose)
         list(clerks[0].importing(GUESTS))
         finish_jobs(office)
+        today = _time_today(hub)
         ballot = voting(hub, folder, stack)
         for _ in range(QUICK_TURNS if quick else TURNS):
             alone += [ballot() for _ in range(WARM + ROUNDS)][WARM:]
@@ -66,7 +72,7 @@ def measure(folder: Path, *, quick: bool) -> dict[str, object]:
                 seconds += time.monotonic() - since
             finish_jobs(office)
         figures = fanout_figures(alone, loaded) | {"office": _work_done(clerks, office, seconds)}
-    figures |= {"bars": BARS, "clerks": CLERKS}
+    figures |= today | {"bars": BARS, "clerks": CLERKS}
     check(alone, middle(loaded).busy, figures)
     if sum(clerk.clicks for clerk in clerks) < LEAST_PACE * CLERKS * seconds / PAUSE_SECONDS:
         raise Invalid("the clerks fell behind their pace", figures)
@@ -81,6 +87,17 @@ def _start(hub: Hub, stack: ExitStack) -> list[Clerk]:
     return [
         stack.enter_context(closing(Clerk(hub, person.id, n))) for n, person in enumerate(staff)
     ]
+
+
+def _time_today(hub: Hub) -> dict[str, object]:
+    """Return the time of Today's page, and of a visit: the page with the counts that it fetches."""
+    with httpx.Client(base_url=hub.url, cookies=hub.cookies("VP0", Door.DESK)) as browser:
+        counted = " ".join(re.findall(r'data-counted="([^"]*)"', browser.get("/office").text))
+        counts = f"/office/counts?{urlencode({'only': counted})}"
+        pages = [ms_of(browser, "/office") for _ in range(ROUNDS)]
+        fetches = [ms_of(browser, counts) if counted else 0 for _ in range(ROUNDS)]
+    page = median(pages)
+    return {"today_page_ms": round(page, 1), "today_visit_ms": round(page + median(fetches), 1)}
 
 
 def voting(hub: Hub, folder: Path, stack: ExitStack) -> Callable[[], Round]:

@@ -86,6 +86,7 @@ def _todo(request: PageRequest, outline: Outline, kind: str, path: str, count: i
         act=text(language, "invitations.answer" if kind == "reply" else "invitations.open"),
         due=starts.date(),
         hour=starts.time(),
+        appointment=True,
         until=datetime.fromisoformat(sitting.ends).time(),
         waiting=kind == "silent",
     )

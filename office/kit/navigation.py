@@ -28,6 +28,8 @@ from office.kit.workspaces import (
 )
 
 if TYPE_CHECKING:
+    from collections.abc import Callable, Collection
+
     from hub.meeting.sitting.schedule import Schedule
     from hub.web.requests import PageRequest
 
@@ -44,7 +46,7 @@ class Link(Struct, frozen=True, kw_only=True):
 
 
 class AreaLink(Link, frozen=True, kw_only=True):
-    """A navigation area. It links to its first entry and sums the counts of all."""
+    """A navigation area. It links to its first entry."""
 
     entries: list[Link]
 
@@ -72,9 +74,8 @@ def build_navigation(request: PageRequest) -> Navigation:
     for head, pages in _group_entries(entries):
         path, first = next(iter(pages.items()))
         label = head.label if len(pages) > 1 or first.period else first.label
-        links[head.area].append(
-            make_link(request, label, _menu_path(request, path), pages, current)
-        )
+        link = make_link(request, label, _menu_path(request, path), pages, current)
+        links[head.area].append(structs.replace(link, counted=[]))  # Today has the counts
         if not number:
             tabs = _tabs(request, pages, current) or tabs
     areas = [_area_link(request.user.language, *pair) for pair in links.items() if pair[1]]
@@ -181,9 +182,32 @@ def _outside_navigation(
     )
 
 
-def entry_counts(request: PageRequest) -> dict[str, int]:
-    """Return each entry's counter. This queries every slice, so pages fetch it after loading."""
-    by_path = {path: _count(request, entry) for path, entry in allowed_entries(request).items()}
+def area_finder() -> Callable[[str], Area]:
+    """Return a function that gives the menu area of a link, or Today's if it is in none."""
+    areas = {
+        start.partition("?")[0].partition("/{")[0]: entry.area
+        for entry in reversed(active_entries())
+        for start in (entry.path, entry.also, *entry.pages)
+        if start and (entry.area is Area.MEETINGS or "{session}" not in start)
+    }
+    areas.setdefault("/office/papers", Area.DOCUMENTS)  # drafts have no entry of their own
+
+    def area_of(link: str) -> Area:
+        path = urlsplit(link).path
+        while path and path not in areas:
+            path = path.rpartition("/")[0]
+        return areas.get(path, Area.TODAY)
+
+    return area_of
+
+
+def entry_counts(request: PageRequest, only: Collection[str] = ()) -> dict[str, int]:
+    """Return the counters of the entries with these paths, or of all."""
+    by_path = {
+        path: _count(request, entry)
+        for path, entry in allowed_entries(request).items()
+        if not only or path in only
+    }
     return {path: count for path, count in by_path.items() if count}
 
 
@@ -253,7 +277,6 @@ def _area_link(language: str, area: Area, entries: list[Link]) -> AreaLink:
     return AreaLink(
         label=text(language, f"areas.{area}"),
         path=entries[0].path,
-        counted=[path for entry in entries for path in entry.counted],
         current=any(entry.current for entry in entries),
         entries=entries,
     )

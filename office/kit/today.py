@@ -18,6 +18,7 @@ class Todo(Struct, frozen=True, kw_only=True):
     due: date | None = None  # the real deadline, if there is one; of several things, the earliest
     hour: time | None = None
     until: time | None = None  # an appointment is under way, not late, from `hour` until then
+    appointment: bool = False  # somebody attends it, so on its day it stands in the calendar
     urgent: bool = False  # it is blocking people now, so it sorts first
     waiting: bool = False  # it is somebody else's turn
     running: bool = False  # the server is working on it for the user
@@ -26,7 +27,8 @@ class Todo(Struct, frozen=True, kw_only=True):
 
 
 class Panel(Struct, frozen=True):
-    """A panel in the side column. Its template receives `values` as `panel`."""
+    """A panel below the to-dos. Its template receives `values` as `panel`."""
 
     template: str
     values: Mapping[str, object]
+    in_calendar: bool = False  # it is a row among the appointments instead

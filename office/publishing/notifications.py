@@ -30,4 +30,6 @@ def today(request: PageRequest) -> Iterator[Panel]:
     with request.site.office.connect() as connection:
         published = editions.versions(connection, SESSIONS, str(context.number), request.now)
     if not published:
-        yield Panel("publishing/unannounced.html", {"path": page_of(context.number)})
+        yield Panel(
+            "publishing/unannounced.html", {"path": page_of(context.number)}, in_calendar=True
+        )

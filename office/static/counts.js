@@ -1,7 +1,8 @@
-// Shows in the navigation how much waits. Every slice is asked for that, so the page comes first.
+// Shows on tabs and links how much waits. The page comes first, and only its counts are fetched.
 
 const { countsOf, meaning } = document.querySelector(".areas")?.dataset ?? {};
-const KEPT = `nt-counts ${countsOf}`;
+const only = [...document.querySelectorAll("[data-counted]")].map((link) => link.dataset.counted).join(" ");
+const KEPT = `nt-counts ${countsOf} ${only}`;
 
 function draw(counts) {
   for (const link of document.querySelectorAll("[data-counted]")) {
@@ -22,7 +23,7 @@ async function refresh() {
     // This browser keeps nothing.
   }
   try {
-    const answer = await fetch("/office/counts", { redirect: "manual", signal: AbortSignal.timeout(15_000) });
+    const answer = await fetch(`/office/counts?${new URLSearchParams({ only })}`, { redirect: "manual", signal: AbortSignal.timeout(15_000) });
     const counts = answer.ok ? await answer.json() : {};
     draw(counts);
     sessionStorage.setItem(KEPT, JSON.stringify(counts));
@@ -31,7 +32,7 @@ async function refresh() {
   }
 }
 
-if (countsOf) {
+if (countsOf && only) {
   addEventListener("pageshow", ({ persisted }) => persisted && void refresh());
   document.addEventListener("visibilitychange", () => document.hidden || void refresh());
   void refresh();

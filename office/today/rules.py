@@ -1,4 +1,4 @@
-"""Under which heading something to be done stands, in which order, and how its time is said."""
+"""Where a to-do stands on the page, in which order, and how its time is said."""
 
 from __future__ import annotations
 
@@ -7,12 +7,14 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from hub.catalogue import text
 from office.kit.formats import format_weekday
+from office.kit.slice import Area
 from office.kit.today import Todo
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable, Sequence
+    from collections.abc import Callable, Iterable, Sequence
 
 HEADINGS = "today", "week", "undated", "later", "running", "waiting"
+MOST_URGENT = 5  # the lines that are shown unfolded
 SOON = 180  # minutes within which the time that is left is said
 
 
@@ -22,6 +24,44 @@ class When(NamedTuple):
     main: str
     note: str = ""
     late: bool = False
+
+
+class AreaLine(NamedTuple):
+    """The to-dos of one menu area that are not among the most urgent."""
+
+    area: Area
+    todos: list[Todo]
+    overdue: int
+
+
+class DayPlan(NamedTuple):
+    """All to-dos, each in one part of the page. `first` gets the gold key."""
+
+    appointments: list[Todo]
+    urgent: list[Todo]
+    areas: list[AreaLine]
+    running: list[Todo]
+    waiting: list[Todo]
+    first: Todo | None
+
+
+def plan_day(todos: Iterable[Todo], today: date, area_of: Callable[[str], Area]) -> DayPlan:
+    """Take out today's appointments and the most urgent, and group the rest by their paths."""
+    grouped = by_heading(todos, today)
+    running, waiting = grouped.pop("running"), grouped.pop("waiting")
+    own = [todo for some in grouped.values() for todo in some]
+    appointments = [todo for todo in own if todo.appointment and todo.due == today]
+    work = [todo for todo in own if todo not in appointments]
+    rest: dict[Area, list[Todo]] = {area: [] for area in sorted(Area, key=Area.TODAY.__eq__)}
+    for todo in work[MOST_URGENT:]:
+        rest[area_of(todo.path)].append(todo)
+    areas = [
+        AreaLine(area, some, sum((todo.due or today) < today for todo in some))
+        for area, some in rest.items()
+        if some
+    ]
+    appointments.sort(key=lambda todo: todo.hour or time.min)
+    return DayPlan(appointments, work[:MOST_URGENT], areas, running, waiting, next(iter(own), None))
 
 
 def by_heading(todos: Iterable[Todo], today: date) -> dict[str, list[Todo]]:
@@ -61,7 +101,9 @@ def _heading(todo: Todo, today: date) -> str:
 
 
 def _urgency(todo: Todo, today: date) -> tuple[bool, date, time]:
-    due = date.min if _cannot_wait(todo, today) else todo.due or date.max
+    """What must be done by an hour of today comes before the arrears of earlier days."""
+    is_now = _cannot_wait(todo, today) or (todo.due == today and todo.hour and not todo.urgent)
+    due = date.min if is_now else todo.due or date.max
     return not todo.urgent, date.max if todo.parts else due, todo.hour or time.max
 
 
@@ -79,9 +121,10 @@ def when(language: str, now: datetime, todo: Todo) -> When:
             return When(text(language, "today.pending"))
         return When(text(language, "today.now") if todo.running else "")
     hour, late = f"{todo.hour:%H:%M}" if todo.hour else "", (now.date() - todo.due).days
+    if late > 0:
+        return When(text(language, "today.late_days", count=late), late=True)
     if late:
-        note = text(language, "today.late_days", count=late) if late > 0 else hour
-        return When(format_weekday(language, todo.due, now.year), note, late > 0)
+        return When(format_weekday(language, todo.due, now.year), hour)
     if todo.hour is None:
         return When(text(language, "today.today"))
     if todo.until and todo.hour <= now.time() < todo.until:

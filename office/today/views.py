@@ -19,7 +19,7 @@ from office.kit.council.workspace import (
     COUNCIL_WORK,
     call_in_workspace,
 )
-from office.kit.navigation import entry_counts
+from office.kit.navigation import area_finder, entry_counts
 from office.kit.registry import active_slices, shared_slices
 from office.kit.rendering import render
 from office.kit.today import Panel, Todo
@@ -28,7 +28,7 @@ from office.kit.workspaces import (
     serves_delegation,
     workspaces_at,
 )
-from office.today.rules import by_heading, join_backlog, when
+from office.today.rules import by_heading, join_backlog, plan_day, when
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterable
@@ -49,21 +49,24 @@ class TodayItems(Struct):
 
 
 def index(request: PageRequest) -> Response:
-    """Show what is due and what waits for others; the gold key opens the most urgent."""
+    """Show the day's appointments, the most urgent to-dos, and a counted line for each area."""
     now, today_items = localtime(request.now), _gather(request)
     return render(
         request,
         "today/front.html",
         date=now.date(),
         found=today_items,
-        todos=by_heading(today_items.todos, now.date()),
+        plan=plan_day(today_items.todos, now.date(), area_finder()),
+        sessions=[panel for panel in today_items.panels if panel.in_calendar],
+        panels=[panel for panel in today_items.panels if not panel.in_calendar],
         when=partial(when, request.user.language, now),
     )
 
 
 def waiting(request: PageRequest) -> Response:
-    """Answer with the counts of the navigation, which each page fetches once it is shown."""
-    return with_cookies(request.site, request.user, JSONResponse(entry_counts(request)))
+    """Answer with the entries' counts. A page with counted tabs asks `only` for their paths."""
+    counts = entry_counts(request, request.query.get("only", "").split())
+    return with_cookies(request.site, request.user, JSONResponse(counts))
 
 
 def count(request: PageRequest) -> int:

@@ -1,6 +1,7 @@
 """What the shell does in a browser: shortcuts, folding and print."""
 
 import re
+from urllib.parse import parse_qs, urlsplit
 
 import pytest
 from playwright.sync_api import BrowserContext, expect
@@ -8,7 +9,6 @@ from playwright.sync_api import BrowserContext, expect
 from tests.hub.meeting.sentences import CLERK
 from tests.office.secretariat import ONE, Secretariat, read_pdf
 from tests.office.test_in_browser import context, counting, signed_in
-from tests.pace import PATIENCE_MS
 
 __all__ = ["context"]
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(180)]
@@ -31,13 +31,19 @@ def test_the_shell_is_worked_by_keyboard(context: BrowserContext, office: Secret
     expect(page.locator("[data-sent]")).to_be_hidden()
 
 
-def test_the_navigation_counts_what_waits(context: BrowserContext, office: Secretariat) -> None:
+def test_only_tabs_are_counted(context: BrowserContext, office: Secretariat) -> None:
     counting(office)
     page = signed_in(context, office, CLERK)
-    waiting = office.visitor(CLERK).browser.get("/office/counts").json()["/office"]
-    page.goto(f"{ONE}/details")
-    figure = page.locator('.areas [href="/office"] b')
-    expect(figure).to_have_text(re.compile(rf"^\s*{waiting} \D+$"), timeout=PATIENCE_MS)
+    page.route(
+        "**/office/counts?*", lambda route: route.fulfill(json=dict.fromkeys(only(route), 7))
+    )
+    page.goto("/office/petitions")
+    expect(page.locator("[data-counted] b").first).to_have_text(re.compile(r"^\s*7 \D+$"))
+    assert page.locator(".areas [data-counted]").count() == 0
+
+
+def only(route) -> list[str]:
+    return parse_qs(urlsplit(route.request.url).query)["only"][0].split()
 
 
 def test_shortcuts_and_the_gold_key_lose_nothing_typed(

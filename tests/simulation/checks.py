@@ -28,7 +28,7 @@ from tests.simulation.leavers import check_leavers
 from tests.simulation.mentions import check_receipts
 from tests.simulation.people import CITIZEN, DEPARTMENT, LEAVER, STAFF, UNLISTED, Person
 
-TODOS = "//main//ul[contains(@class, 'rows')]//a"
+TODOS = "//main//ul[contains(@class, 'rows')]//a[not(contains(@class, 'key'))]"
 ADDRESSES = select(mailbox.c.address, mailbox.c.person).union(
     select(invitations.c.address, invitations.c.person).where(~invitations.c.by_link)
 )

@@ -63,6 +63,7 @@ def _todo(request: PageRequest, row: RowMapping, kind: str, path: str) -> Todo:
         act=t("reception.see_own" if kind == "own" else "reception.open_day"),
         due=row["day"],
         hour=time.fromisoformat(row["starts"]),
+        appointment=True,
         until=time.fromisoformat(row["ends"]),
         urgent=kind == "queue" and row["day"] == request.today,
     )

@@ -78,5 +78,6 @@ def _at(request: PageRequest, row: Row[Any], path: str, action: str) -> Todo:
         act=text(language, action),
         due=row.day,
         hour=time.fromisoformat(row.hour),
+        appointment=True,
         until=time.fromisoformat(row.ends) if row.ends else None,
     )

@@ -15,7 +15,7 @@ from office.kit.roles import OFFICE, ORGANIZERS
 from office.kit.text import capfirst
 from office.kit.today import Panel, Todo
 from office.session.access import SessionContext, get_next_session
-from office.session.start.checklist import item_of, load_checklist, steps_of
+from office.session.start.checklist import item_of, steps_of
 from office.session.start.rules import Step, day_and_hour, is_preparing, needed_by
 
 if TYPE_CHECKING:
@@ -72,7 +72,9 @@ def _sittings(request: PageRequest, context: SessionContext) -> Iterator[Todo]:
         due, hour = day_and_hour(sitting.starts)
         if sitting.stage is Stage.PLANNED and due and due >= localtime(request.now).date():
             title, action = t("start.serve", sitting=sitting.title), t("start.see_session")
-            yield Todo(title=title, path=context.path, act=action, due=due, hour=hour)
+            yield Todo(
+                title=title, path=context.path, act=action, due=due, hour=hour, appointment=True
+            )
 
 
 def _panel(request: PageRequest, context: SessionContext) -> Panel:
@@ -82,8 +84,5 @@ def _panel(request: PageRequest, context: SessionContext) -> Panel:
         "opens": format_weekday(request.user.language, opens, day.year) if opens else "",
         "days": (opens - day).days if opens else 0,
         "stages": Counter(item.stage for item in items_as_shown(context.meeting).values()),
-        "preparing": is_preparing(context.meeting),
-        # Loaded by the template, so that the navigation's counter does not pay for it.
-        "load_checklist": partial(load_checklist, request, context),
     }
-    return Panel("start/panel.html", values)
+    return Panel("start/panel.html", values, in_calendar=True)

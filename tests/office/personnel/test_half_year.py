@@ -40,7 +40,7 @@ def test_from_the_result_to_the_ratification(backoffice):
     clerk.open("/office")
     assert "Gửi tờ trình đề nghị phê chuẩn" in clerk.text()
     assert "Ủy ban Thường vụ Quốc hội: bầu Chủ tịch HĐND tỉnh" in clerk.text()
-    assert "quá hạn 2 ngày" in clerk.text()
+    assert "quá hạn 2 ngày" in clerk.text().lower()
     edition = issue_paper(backoffice, REQUEST, clerk)
     assert (edition.state, str(edition.day)) == ("issued", "2026-12-09")
     assert edition.title == "về việc đề nghị phê chuẩn kết quả bầu Chủ tịch HĐND tỉnh"

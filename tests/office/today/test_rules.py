@@ -4,8 +4,9 @@ from datetime import date, datetime, time
 
 import pytest
 
+from office.kit.navigation import area_finder
 from office.kit.today import Todo
-from office.today.rules import by_heading, when
+from office.today.rules import by_heading, plan_day, when
 
 NOW = datetime(2026, 11, 30, 9, 20)  # a Monday
 TODAY = NOW.date()
@@ -21,9 +22,9 @@ def test_things_stand_under_their_headings_the_most_urgent_first() -> None:
             *(
                 todo(urgent=True, due=date(2026, 12, 20)),
                 todo(urgent=True, due=TODAY),
-                todo(due=date(2026, 11, 2)),
             ),
-            *(todo(due=TODAY, hour=time(11)), todo(due=TODAY, hour=time(16)), todo(due=TODAY)),
+            *(todo(due=TODAY, hour=time(11)), todo(due=TODAY, hour=time(16))),
+            *(todo(due=date(2026, 11, 2)), todo(due=TODAY)),
         ],
         "week": [todo(due=date(2026, 12, 1)), todo(due=date(2026, 12, 7))],
         "undated": [todo()],
@@ -32,6 +33,26 @@ def test_things_stand_under_their_headings_the_most_urgent_first() -> None:
         "waiting": [todo(due=TODAY, waiting=True)],
     }
     assert by_heading([one for some in wanted.values() for one in some][::-1], TODAY) == wanted
+
+
+def test_each_to_do_stands_once_and_only_five_are_unfolded() -> None:
+    def at(path: str, day: int, **fields: object) -> Todo:
+        return Todo(title="", path=path, act="", due=date(2026, 11, day), **fields)
+
+    late = [at(f"/office/tasks/{day}", day) for day in range(1, 8)]
+    others = at("/office/petitions/3?x=1", 30), at("/office/sessions/2/seats", 29), at("/x", 30)
+    meetings = [at("/office/reception", 30, hour=time(hour), appointment=True) for hour in (8, 14)]
+    idle = todo(running=True), todo(waiting=True, appointment=True, due=TODAY)
+    plan = plan_day([*idle, *meetings[::-1], *others, *late], TODAY, area_finder())
+    assert (plan.appointments, plan.urgent, plan.first) == (meetings, late[:5], meetings[0])
+    assert plan.areas == [
+        ("meetings", [others[1]], 1),
+        ("voters", [others[0]], 0),
+        ("follow_up", late[5:], 2),
+        ("today", [others[2]], 0),
+    ]
+    assert (*plan.running, *plan.waiting) == idle
+    assert plan_day([], TODAY, area_finder()).first is None
 
 
 @pytest.mark.parametrize(
@@ -49,7 +70,7 @@ def test_things_stand_under_their_headings_the_most_urgent_first() -> None:
         (todo(due=TODAY, hour=time(10)), ("10:00", "còn 40 phút", False)),
         (todo(due=TODAY, hour=time(11, 30)), ("11:30", "còn 2 giờ", False)),
         (todo(due=TODAY, hour=time(16, 30)), ("16:30", "trong ngày", False)),
-        (todo(due=date(2026, 11, 29)), ("Chủ nhật 29/11", "quá hạn 1 ngày", True)),
+        (todo(due=date(2026, 11, 29)), ("Quá hạn 1 ngày", "", True)),
         (todo(due=date(2027, 1, 5), hour=time(8)), ("Thứ Ba 5/1/2027", "08:00", False)),
     ],
 )

@@ -28,7 +28,7 @@ def test_open_steps_are_due_before_the_opening_and_go_when_done(office: Secretar
     clerk, technician = office.visitor("C1"), office.visitor("T1")
     assert (gold(clerk), gold(technician)) == (f"{ONE}/seats", "/office/displays")
     assert "Enter the venue" not in technician.text()
-    assert re.search("Due later.*Enter the venue.*sitting: B2.*[89] days to go", clerk.text())
+    assert re.search("[89] days to go.*Most urgent.*Enter the venue.*sitting: B2", clerk.text())
     assert "/office" not in clerk.browser.get("/office/counts").json()  # nothing is due yet
     clerk.open(f"{ONE}/details")
     clerk.follow(clerk.fill_in(f"{ONE}/details", venue="Hội trường", reason="Bổ sung"))
