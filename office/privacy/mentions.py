@@ -6,7 +6,7 @@ from itertools import pairwise
 from typing import TYPE_CHECKING, NamedTuple
 
 from hub.meeting.sitting.names import fold
-from office.privacy.readings import FULL_NAME, Reading, has_title, read
+from office.privacy.readings import FULL_NAME, Reading, has_title, is_likely_name, read
 from office.privacy.sentences import Sentence, sentence_spans
 from office.privacy.vocabulary import phrases
 
@@ -18,10 +18,14 @@ class Mention(NamedTuple):
     start: int
     end: int
     reading: Reading
+    is_likely: bool = False  # if it is doubtful
 
 
 def find_mentions(names: Iterable[str], text: str, *, protected: bool = False) -> list[Mention]:
-    """Return, in order, where a composed (NFC) text has or may have one of the names."""
+    """Return, in order, where a composed (NFC) text has or may have one of the names.
+
+    Beside a sure mention, a likely one counts as sure, or it would fill the other's gap.
+    """
     people = [name for name in (Sentence(name, 0, len(name)) for name in names) if name.words]
     found: list[Mention] = []
     for start, end in sentence_spans(text) if people else ():
@@ -29,6 +33,8 @@ def find_mentions(names: Iterable[str], text: str, *, protected: bool = False) -
         likely = [name for name in people if _may_occur(name, letters, protected)]
         if likely:
             found += _mentions_in(Sentence(text, start, end), likely, protected)
+    if any(mention.reading is Reading.NAME for mention in found):
+        found = [it._replace(reading=Reading.NAME) if it.is_likely else it for it in found]
     return sorted(found)
 
 
@@ -41,10 +47,11 @@ def _mentions_in(sentence: Sentence, names: list[Sentence], protected: bool) -> 
     found = [match for name in names for match in _matches(sentence, name, protected)]
     found.sort(key=lambda match: (match.reading is not Reading.NAME, match.start - match.end))
     taken: set[int] = set()
-    for at, end, reading in found:
+    for at, end, reading, _ in found:
         if reading is not Reading.WORD and taken.isdisjoint(range(at, end)):
             taken.update(range(at, end))
-            yield Mention(sentence.spans[at][0], sentence.spans[end - 1][1], reading)
+            is_likely = is_likely_name(sentence, at, end)
+            yield Mention(sentence.spans[at][0], sentence.spans[end - 1][1], reading, is_likely)
 
 
 def _matches(sentence: Sentence, name: Sentence, protected: bool) -> Iterator[Mention]:

@@ -40,6 +40,16 @@ def read_span(text: str, start: int, end: int) -> Reading:
     return read(sentence, inside[0], inside[-1] + 1) if inside else Reading.WORD
 
 
+def is_likely_name(sentence: Sentence, at: int, end: int) -> bool:
+    """Return whether doubtful words have a capital that no place or opening explains."""
+    if not _are_capitalised(sentence, at, end) or _proper_name_around(sentence, at, end):
+        return False
+    is_place = follows_place(sentence, at) or sentence.follows("before_place", at)
+    if is_place or _is_listed(sentence, at) or sentence.begins_compound(at):
+        return False
+    return not sentence.is_opening(at) or sentence.precedes("speech", end)
+
+
 def has_title(sentence: Sentence, at: int) -> bool:
     """Return whether a word follows `ông`, `bà` or `tôi là`, but not `trẻ em` or `chợ Bà`."""
     title = at - 1

@@ -46,7 +46,9 @@ def mask_writer(writer: Writer, text: str, *, protected: bool = False) -> str:
     for pattern in _patterns(writer):
         for match in reversed(list(re.finditer(pattern, _folded(text)))):
             text = text[: match.start()] + MASK + text[match.end() :]
-    for start, end, reading in reversed(find_mentions(names_of(writer), text, protected=protected)):
+    for start, end, reading, _ in reversed(
+        find_mentions(names_of(writer), text, protected=protected)
+    ):
         if reading is Reading.NAME:
             text = text[:start] + MASK + text[end:]
     return text
@@ -58,7 +60,7 @@ def doubtful_spans(writer: Writer, text: str) -> list[tuple[int, int]]:
     The answer tells the name, so only somebody with the permit may learn it.
     """
     mentions = find_mentions(names_of(writer), text, protected=True)
-    return [(start, end) for start, end, reading in mentions if reading is Reading.DOUBTFUL]
+    return [(start, end) for start, end, reading, _ in mentions if reading is Reading.DOUBTFUL]
 
 
 def restore_name(writer: Writer | None, text: str) -> str:

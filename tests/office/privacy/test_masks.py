@@ -9,6 +9,7 @@ from pathlib import Path
 
 import pytest
 
+from office.privacy.detection import mask_flagged
 from office.privacy.readers import without_person
 from office.privacy.redaction import Writer, mask_writer
 from office.privacy.reporters import mask_personal_data
@@ -112,3 +113,26 @@ def test_a_planted_name_is_gone(protected):
             if masked != style(re.sub(r"\{\w+\}( \{\w+\})?", "[…]", line)):
                 left.append((writer.name, masked))
     assert not left, str(left)
+
+
+@pytest.mark.parametrize(
+    ("name", "typed", "masked"),
+    [
+        (
+            "Lê Thị Trường",
+            "Cô giáo Trường (L.T. Trường) phản ánh; Trường cho biết bị dọa. Trường xuống cấp.",
+            "Cô giáo […] ([…]) phản ánh; […] cho biết bị dọa. Trường xuống cấp.",
+        ),
+        (
+            "Võ Thị Hòa",
+            "Theo lời Hòa, mệ Hòa, o Hòa, chị Hoà đã báo ở thôn Hòa. Hòa giải không thành.",
+            "Theo lời […], mệ […], o […], chị […] đã báo ở thôn Hòa. Hòa giải không thành.",
+        ),
+    ],
+)
+def test_a_text_that_names_its_writer_leaves_no_name_to_fill_the_gap(name, typed, masked):
+    assert mask_writer(Writer(name=name), typed, protected=True) == masked
+
+
+def test_an_illness_is_masked_with_its_organ():
+    assert "phổi" not in mask_flagged("Tôi là Lương Văn Thoại, bị ung thư phổi.")

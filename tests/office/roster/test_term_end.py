@@ -204,6 +204,8 @@ def test_the_new_terms_list_leads_to_the_page(backoffice):
     )
     path = preview(clerk, SECOND)
     assert 'name="close"' not in clerk.page
+    same = {"who-DB001": "DB001", "who-DB002": "DB002", "who-DB003": "DB004", "who-DB004": "DB005"}
+    clerk.follow(clerk.fill_in(path, **same))
     assert clerk.follow(clerk.fill_in(path)).startswith(f"{HANDOVER}?done=")
     assert "DB003" in panel(clerk, "leaving")
     clerk.follow(clerk.fill_in(f"{ROSTER}/undo"))
