@@ -9,6 +9,7 @@ from __future__ import annotations
 from msgspec import Struct
 
 from hub.media_frames import Caption
+from hub.meeting.votes.descriptions import Description
 from hub.meeting.votes.vote_shapes import TallyShape
 
 
@@ -66,6 +67,14 @@ class Declared(Struct, frozen=True, kw_only=True):
     unissued: int = 0  # got no ballot in it; the tally's `not_voted` includes them
     partly_replaced: bool = False
     unreached: dict[str, int] = {}  # by `Unreached`; `not_voted` includes these too
+    description: Description | None = None
+
+
+class Motion(Struct, frozen=True):
+    """A vote under way that does not decide its item. A secret one has no `title`."""
+
+    title: str
+    description: Description
 
 
 class Business(Struct, frozen=True, kw_only=True):
@@ -86,6 +95,7 @@ class Business(Struct, frozen=True, kw_only=True):
     delay: int  # of the sitting, before the item overran
     rest: int  # time planned for the remaining items
     planned_end: int | None = None  # of the sitting, on the day that it is held
+    motion: Motion | None = None  # only while `voting`
 
 
 class Bulletin(Struct, frozen=True):

@@ -7,12 +7,12 @@ from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
 
-from hub.bulletin import Bulletin, Business, Declared, Rated, Sitting, Speaker, Topic
+from hub.bulletin import Bulletin, Business, Declared, Motion, Rated, Sitting, Speaker, Topic
 from hub.clock import localtime
 from hub.meeting.agenda.agenda import agenda_part
 from hub.meeting.agenda.next_items import waiting
 from hub.meeting.base import HALL, SECOND
-from hub.meeting.kinds import ItemStage, VoteStage
+from hub.meeting.kinds import Form, ItemStage, VoteStage
 from hub.meeting.memo import memoize_last
 from hub.meeting.outside import without_any_closed_period
 from hub.meeting.rules.day_count import HALL_ZONE
@@ -22,6 +22,7 @@ from hub.meeting.sitting.roll import attendance_part
 from hub.meeting.sitting.session import session_part
 from hub.meeting.verifiable.hashes import code_of, grouped
 from hub.meeting.viewers import ViewerKind
+from hub.meeting.votes.descriptions import INCIDENTAL, describe
 from hub.meeting.votes.effective_results import results_of
 from hub.meeting.votes.vote_views import vote_part
 from hub.meeting.votes.vote_visibility import sight
@@ -76,6 +77,7 @@ def _business(meeting: Meeting) -> Business:
     sitting = public.sittings[public.sitting or ""]
     hall = public.rooms[HALL]
     vote = public.votes.get(hall.vote or "")
+    vote = vote if vote and vote.stage in UNDECLARED else None
     return Business(
         items=len(public.agenda),
         begun=frozenset(
@@ -85,9 +87,10 @@ def _business(meeting: Meeting) -> Business:
         total=attendance.total,
         item=_topic(public, hall.item) if hall.item else None,
         speaker=_speaker(meeting),
-        voting=_items_of(meeting, vote) if vote and vote.stage in UNDECLARED else None,
+        voting=_items_of(meeting, vote) if vote else None,
+        motion=_motion(public, vote) if vote else None,
         results=tuple(
-            _declared(meeting, declared)
+            replace(_declared(meeting, declared), description=describe(public, declared))
             for declared in _latest_votes(public, sitting.opened_at or 0)
         ),
         coming=_coming(public),
@@ -155,6 +158,13 @@ def _items_of(meeting: Meeting, vote: Vote) -> frozenset[str]:
     return frozenset(item for key in items for item in with_parents(meeting, key))
 
 
+def _motion(public: Meeting, vote: Vote) -> Motion | None:
+    """Tell what is being voted on, where readers would otherwise take it for the item."""
+    description = describe(public, vote)
+    title = vote.title if vote.form in (Form.NAMED, Form.HANDS) else ""
+    return Motion(title, description) if description.kind in INCIDENTAL else None
+
+
 def _declared(meeting: Meeting, vote: Vote) -> Declared:
     declared = Declared(
         id=vote.id,
@@ -176,7 +186,8 @@ def _declared(meeting: Meeting, vote: Vote) -> Declared:
     unreached = {why.value: count for why, count in (view.unreached or {}).items()}
     declared = replace(declared, unreached=unreached)
     if view.result is None:
-        return replace(declared, outcome="counted", lines=tuple(_rated(view)))
+        base = vote.sheet_result.base if vote.sheet_result and view.sheet_result else 0
+        return replace(declared, outcome="counted", lines=tuple(_rated(view)), base=base)
     figures = {"needed": view.result.needed, "base": view.result.base, "absent": view.absent}
     outcome = "passed" if view.result.passed else "failed"
     return replace(declared, outcome=outcome, tally=view.tally, **figures)

@@ -14,7 +14,7 @@ def _follow_sittings(job: Job) -> None:
         sessions(connection, job.now)  # decodes them before the lock is taken
     with write(job.office) as connection:
         prepare_drafts(connection, job.now)
-        flag_annulled_votes(connection)
+        flag_annulled_votes(connection, job.now)
 
 
 def _forget_photos(job: Job) -> None:

@@ -3,12 +3,15 @@
 from __future__ import annotations
 
 from datetime import timedelta
+from html import escape
 from typing import TYPE_CHECKING
 
 from sqlalchemy import select
 
+from hub.catalogue import LANGUAGES
 from hub.clock import localtime
 from hub.meeting.kinds import ItemStage, Stage
+from hub.meeting.votes.descriptions import ON_A_PART
 from office.kit.search.sources import joined
 from office.news import markup
 from office.news.operations import create, update
@@ -18,6 +21,8 @@ from office.news.writing import link, paragraph, section, words
 from office.publishing.sessions import public
 
 if TYPE_CHECKING:
+    from collections.abc import Iterator
+
     from sqlalchemy import Connection
 
     from office.publishing.sessions.public import Session, Sitting, Vote
@@ -34,22 +39,45 @@ def prepare_drafts(connection: Connection, now: int) -> None:
             source = f"{session.id}:{sitting.id}"
             ended = sitting.stage is Stage.CLOSED and sitting.closed_at
             if ended and ended >= since and not sitting.closed and source not in done:
-                values = _report(session, sitting, f"{sitting.opened_at or ended:%d/%m/%Y}")
+                gone = public.overturned_votes(connection, session, now)
+                values = _report(session, sitting, f"{sitting.opened_at or ended:%d/%m/%Y}", gone)
                 create(connection, NEWS, now, source=source, state=State.PREPARED, **values)
 
 
-def flag_annulled_votes(connection: Connection) -> None:
-    """Ask once for a correction of each article that reports a result which no longer stands."""
+def flag_annulled_votes(connection: Connection, now: int) -> None:
+    """Say in each working copy which of its results stand no longer, and ask for a correction."""
     annulled = public.annulled_results(connection)
-    query = select(*drafts.c["id", "session", "votes"]).where(drafts.c.session.in_(annulled))
+    query = select(*drafts.c["id", "session", "votes", "body"]).where(
+        drafts.c.session.in_(annulled)
+    )
     for row in connection.execute(query).all():
         standing = [vote for vote in row.votes if vote not in annulled[row.session]]
         if standing != row.votes:
-            update(connection, row.id, state=State.OUTDATED, votes=standing)
+            session = public.session(connection, row.session, now)
+            body = (
+                _corrected(connection, session, row.body, row.votes, now) if session else row.body
+            )
+            update(connection, row.id, state=State.OUTDATED, votes=standing, body=body)
 
 
-def _report(session: Session, sitting: Sitting, day: str) -> dict[str, object]:
+def _corrected(
+    connection: Connection, session: Session, body: str, votes: list[str], now: int
+) -> str:
+    """Replace the line of each overturned result. If an editor has reworded it, say so on top."""
+    for vote in public.overturned_votes(connection, session, now):
+        if vote.id in votes:
+            old = escape(_result(session, vote), quote=False)
+            new = escape(_result(session, vote, overturned=True), quote=False)
+            body = body.replace(old, new, 1) if old in body else f"<p>{new}</p>{body}"
+    return markup.clean(body)
+
+
+def _report(session: Session, sitting: Sitting, day: str, gone: list[Vote]) -> dict[str, object]:
     votes = [vote for vote in session.votes if vote.sitting == sitting.id]
+    told = sorted(
+        (*votes, *(vote for vote in gone if vote.sitting == sitting.id)), key=lambda vote: vote.at
+    )
+    results = [_result(session, vote, overturned=vote in gone) for vote in told]
     items = [
         item
         for item in session.agenda
@@ -62,7 +90,7 @@ def _report(session: Session, sitting: Sitting, day: str) -> dict[str, object]:
         paragraph(words("news.sitting_venue", venue=session.venue) if session.venue else ""),
         paragraph(attendance if sitting.total else ""),
         section(words("news.sitting_items"), (item.title for item in items)),
-        section(words("news.sitting_votes"), map(_result, votes)),
+        section(words("news.sitting_votes"), (*results, *_undecided(session, votes))),
         link(session.path, words("news.sitting_more")),
     )
     return {
@@ -71,13 +99,24 @@ def _report(session: Session, sitting: Sitting, day: str) -> dict[str, object]:
         "category": "sessions",
         "body": markup.clean("".join(body)),
         "session": session.id,
-        "agenda_items": sorted({item.id for item in items} | {vote.item for vote in votes}),
+        "agenda_items": sorted(
+            {item.id for item in items} | {vote.item for vote in told} | _drafts(told)
+        ),
         "votes": [vote.id for vote in votes],
     }
 
 
-def _result(vote: Vote) -> str:
-    if vote.passed is None:
-        return vote.title
-    key = "news.vote_passed" if vote.passed else "news.vote_failed"
-    return words(key, title=vote.title, votes=vote.counts.get("for", 0), total=vote.total)
+def _result(session: Session, vote: Vote, *, overturned: bool = False) -> str:
+    return public.word_result(LANGUAGES[0], session, vote, overturned=overturned).sentence
+
+
+def _drafts(votes: list[Vote]) -> set[str]:
+    return {item for vote in votes if vote.description for item in vote.description.items}
+
+
+def _undecided(session: Session, votes: list[Vote]) -> Iterator[str]:
+    """Yield a line for each draft of which only parts have a result."""
+    parts = _drafts([it for it in votes if it.description and it.description.kind in ON_A_PART])
+    for item in session.agenda:
+        if item.id in parts and not item.vote:
+            yield words("news.draft_undecided", title=item.title)

@@ -21,6 +21,7 @@ from hub.meeting.state.host_state import Host, Note
 from hub.meeting.state.loss_state import Loss
 from hub.meeting.state.meeting import SeatPlan
 from hub.meeting.state.vote_state import Turnover
+from hub.meeting.votes.descriptions import Description
 from hub.record.shapes import Export, ItemRecord, PersonRecord, SittingRecord
 from office.official.document import Paragraph, Table
 
@@ -151,6 +152,7 @@ class Account(Struct, frozen=True, kw_only=True, dict=True):
     sexes: dict[str, Sex] = {}  # by person, where the list of people states it
     counted: dict[str, dict[str, tuple[Counted, ...]]] = {}  # by language and vote
     voted_items: dict[str, tuple[str, ...]] = {}  # by declared vote, whether or not it stands
+    descriptions: dict[str, Description] = {}  # by vote
     conflicts: tuple[tuple[str, str], ...] = ()  # a result, and one that reversed it without reason
     restored: dict[str, tuple[str, ...]] = {}  # by annulled vote: earlier results that stand again
     turnovers: dict[str, Turnover] = {}  # by vote

@@ -17,6 +17,7 @@ from hub.meeting.sitting.session import SittingOpened
 from hub.meeting.sitting.summaries import SummarySent
 from hub.meeting.state.call_state import GuestStage
 from hub.meeting.votes.adopted_amendments import adopted_amendments
+from hub.meeting.votes.descriptions import describe
 from hub.meeting.votes.drafts import deciding, drafts
 from hub.meeting.votes.effective_results import Results, results_of
 from hub.meeting.votes.vote_end import VoteInterrupted
@@ -125,6 +126,11 @@ class Teller:
             happenings=happenings,
             decisions=tuple(_decisions(result, voted_items, results)),
             voted_items=voted_items,
+            descriptions={
+                key: describe(reader.known, vote)
+                for key, vote in reader.known.votes.items()
+                if key in votes
+            },
             conflicts=tuple(dict.fromkeys(filter(votes.issuperset, conflicts))),
             restored=_restored(result, results),
             turnovers={

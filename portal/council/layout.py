@@ -11,6 +11,7 @@ from office.feedback.switches import takes_reports
 from office.kit.formats import format_weekday as weekday
 from office.kit.tables.cells import format_value
 from office.publishing.look.public import look_of
+from office.publishing.sessions.public import word_result
 from portal.kit.modules import link_on
 from portal.kit.rendering import render
 
@@ -59,7 +60,7 @@ last_layout_state: WeakKeyDictionary[Portal, LayoutState] = WeakKeyDictionary()
 def render_page(
     request: PortalRequest, /, template: str, status: int = 200, **values: object
 ) -> Response:
-    """Like `render`; the template also gets `look`, `written(day)` and `weekday(day)`."""
+    """Like `render`; the template also gets `look`, `written`, `weekday` and `word_result`."""
     with request.office.connect() as connection:
         state = last_layout_state[request.portal] = LayoutState(
             look_of(connection), takes_reports(connection), has_commune_portals(connection)
@@ -92,4 +93,5 @@ def render_in_layout(
     }
     format_weekday = partial(weekday, request.language, this_year=request.today.year)
     shared = {"look": look, "frame": frame, "written": format_value, "weekday": format_weekday}
+    shared["word_result"] = partial(word_result, request.language)
     return render(request, template, status, **shared | values)

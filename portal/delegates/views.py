@@ -52,7 +52,7 @@ def one(request: PortalRequest) -> Response:
     sessions = record.sessions
     rolls = [session for session in sessions if who.key in session.delegate_by_key]
     votes = [
-        vote
+        (session, vote)
         for session in sessions
         for vote in session.votes[::-1]
         if who.key in (vote.names or ())

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 
 from office.kit.tables.cells import format_value
 from office.publishing import updates
+from office.publishing.sessions.public import word_result
 from office.publishing.updates import News, joined
 from office.session.paper.verifiable import notice
 from portal.feeds.atom import NEWEST
@@ -14,7 +15,6 @@ from portal.feeds.atom import NEWEST
 if TYPE_CHECKING:
     from collections.abc import Iterator
 
-    from office.publishing.sessions.public import Vote
     from portal.feeds.place import Place
     from portal.opendata.published import PublicData
 
@@ -36,15 +36,9 @@ def sessions(public: PublicData) -> Iterator[News]:
         )
         for vote in session.votes:
             form = notice(public.visit.language) if vote.box_code else ""
-            summary = joined(session.mark, _result(public, vote), session.cited_name, form)
+            result = word_result(public.visit.language, session, vote)
+            summary = joined(session.mark, result.summary, session.cited_name, form)
             yield News(vote.path, vote.title, summary, vote.at)
-
-
-def _result(public: PublicData, vote: Vote) -> str:
-    if vote.passed is None:
-        return ", ".join(candidate.name for candidate in vote.candidates)
-    key = "feeds.passed" if vote.passed else "feeds.failed"
-    return public.visit.t(key, count=vote.counts["for"], total=vote.total)
 
 
 def promises(public: PublicData) -> Iterator[News]:

@@ -96,7 +96,7 @@ def get_live_view(request: PortalRequest) -> LiveView:
     if bulletin.sitting.standing == "open":
         bare = replace(bare, withheld=bool(bulletin.business.item and not business.item))
     else:
-        business = replace(business, item=None, speaker=None, voting=None)
+        business = replace(business, item=None, speaker=None, voting=None, motion=None)
     speech = business.speaker.speech if business.speaker else None
     frames = tuple(frame for frame in last.captions if frame.speech == speech)
     captioned = bulletin.captioned or bool(frames)
@@ -122,6 +122,7 @@ def _without(secret: set[str], business: Business, session: public.Session) -> B
     def open_vote(under: frozenset[str]) -> bool:
         return under <= allowed if under else business.begun <= allowed and not secret
 
+    is_voting = business.voting is not None and open_vote(business.voting)
     coming = (topic for topic in business.coming if topic.under <= allowed)
     return replace(
         business,
@@ -129,9 +130,8 @@ def _without(secret: set[str], business: Business, session: public.Session) -> B
         speaker=business.speaker
         if business.speaker and business.speaker.under <= allowed
         else None,
-        voting=business.voting
-        if business.voting is not None and open_vote(business.voting)
-        else None,
+        voting=business.voting if is_voting else None,
+        motion=business.motion if is_voting else None,
         results=tuple(result for result in business.results if open_vote(result.under)),
         coming=tuple(replace(topic, title=published[topic.id].title) for topic in coming),
     )

@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+from functools import partial
 from typing import TYPE_CHECKING
 
+from office.publishing.sessions.public import word_kind, word_result, word_subjects
 from portal.kit.rendering import templates
 
 if TYPE_CHECKING:
@@ -17,5 +19,9 @@ PAGE = ("status", "heading", "floor", "captions", "note", "results", "coming")
 def regions(request: PortalRequest, shown: LiveView, names: tuple[str, ...]) -> dict[str, str]:
     """Return HTML by the id of the element that holds it."""
     values = {"t": request.t, "shown": shown, "business": shown.business}
+    values |= {
+        words.__name__: partial(words, request.language)
+        for words in (word_kind, word_result, word_subjects)
+    }
     macros = templates().get_template("live/regions.html").make_module(values)
     return {f"live-{name}": getattr(macros, name)().strip() for name in names}

@@ -66,7 +66,13 @@ DATASETS = {
         _json("votes", popolo.vote_events),
         _csv("votes", records.votes, records.VOTE, added=records.VOTE_ADDED),
         _csv("ballots", records.ballots, records.BALLOT, "ballots", records.BALLOT_ADDED),
-        _csv("candidates", records.candidates, records.CANDIDATE, "candidates", "term"),
+        _csv(
+            "candidates",
+            records.candidates,
+            records.CANDIDATE,
+            "candidates",
+            records.CANDIDATE_ADDED,
+        ),
         _POPOLO,
     ],
     "resolutions": [

@@ -6,7 +6,7 @@ from hashlib import sha256
 from typing import TYPE_CHECKING
 
 from portal.opendata.formats import Record, pick_fields
-from portal.opendata.session_records import box_of
+from portal.opendata.session_records import box_of, candidates_of, described
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -82,9 +82,8 @@ def vote_event(public: PublicData, session: Session, vote: Vote) -> Record:
             _vote(session.delegate_by_key[key], choice, vote.unreached_names.get(key))
             for key, choice in (vote.names or {}).items()
         ],
-        "candidates": [
-            pick_fields(candidate, "name posts counts outcome") for candidate in vote.candidates
-        ],
+        "candidates": list(candidates_of(vote)),
+        **described(session, vote),
         **pick_fields(vote, "total present needed digest"),
         **box_of(vote),
         **({"unreached": vote.unreached} if vote.unreached else {}),
@@ -107,6 +106,7 @@ def _motion(session: Session, vote: Vote) -> Record:
         "text": vote.title,
         "requirement": vote.rule or vote.rule_id,
         "result": RESULTS[vote.passed],
+        **({"classification": vote.description.kind.value} if vote.description else {}),
     }
 
 

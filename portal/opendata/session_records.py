@@ -4,9 +4,10 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from hub.catalogue import LANGUAGES
 from hub.meeting.kinds import Unreached
 from hub.verifiable.record import NOTICE
-from office.publishing.sessions.public import CHOICES, terms_of
+from office.publishing.sessions.public import CHOICES, round_of, terms_of, word_result
 from portal.opendata.formats import Record, pick_fields
 
 if TYPE_CHECKING:
@@ -29,7 +30,8 @@ _VOTE = "session id item title form at rule rule_id total present needed passed 
 _COUNTS = (*CHOICES, "invalid")
 VOTE = " ".join((_VOTE, *_COUNTS))
 BOX = "unissued box_code notice"
-VOTE_ADDED = " ".join((BOX, *Unreached, "term"))
+VOTE_ADDED = " ".join((BOX, *Unreached, "term kind items round status summary"))
+CANDIDATE_ADDED = "term post round"
 BALLOT_ADDED = "unreached term"
 DELEGATE_ADDED = "term term_attended term_sittings"
 ACTIVITY = "delegate name term attended sittings speeches votes"
@@ -98,7 +100,34 @@ def votes(public: PublicData) -> Iterator[Record]:
         counts = {count: vote.counts.get(count, 0) if vote.counts else None for count in _COUNTS}
         unreached = {why.value: vote.unreached.get(why, 0) for why in Unreached}
         box = dict.fromkeys(BOX.split()) | box_of(vote)
-        yield public.record(vote, _VOTE) | counts | box | unreached | {"term": one.term}
+        yield (
+            public.record(vote, _VOTE)
+            | counts
+            | box
+            | unreached
+            | {"term": one.term}
+            | described(one, vote)
+        )
+
+
+def described(one: Session, vote: Vote) -> Record:
+    """Return what a vote was on and whether it stands. Older editions do not know its kind."""
+    description = vote.description
+    return {
+        "kind": description.kind.value if description else None,
+        "items": list(description.items) if description else None,
+        "round": round_of(description) or None,
+        "status": "partly_replaced" if vote.partly_replaced else "stands",
+        "summary": word_result(LANGUAGES[0], one, vote).summary,
+    }
+
+
+def candidates_of(vote: Vote) -> Iterator[Record]:
+    """Yield each person on a ballot; in an election, with the post stood for and its round."""
+    lines = vote.description.lines if vote.description else ()
+    for place, candidate in enumerate(vote.candidates):
+        stood = pick_fields(lines[place], "post round") if lines else {"post": None, "round": None}
+        yield pick_fields(candidate, "name posts counts outcome") | stood
 
 
 def box_of(vote: Vote) -> Record:
@@ -108,8 +137,8 @@ def box_of(vote: Vote) -> Record:
 
 def candidates(public: PublicData) -> Iterator[Record]:
     for one, vote in public.votes:
-        for candidate in vote.candidates:
-            who = _of_vote(public, one, vote) | pick_fields(candidate, "name posts outcome")
+        for candidate, record in zip(vote.candidates, candidates_of(vote), strict=True):
+            who = _of_vote(public, one, vote) | record
             yield from (
                 who | {"mark": mark, "count": count} for mark, count in candidate.counts.items()
             )

@@ -8,7 +8,8 @@ from itertools import groupby
 from typing import TYPE_CHECKING
 from xml.etree.ElementTree import Element
 
-from office.publishing.sessions.public import Session, Sitting, Speech, Vote
+from hub.catalogue import LANGUAGES
+from office.publishing.sessions.public import Session, Sitting, Speech, Vote, word_result
 from office.record.archive import akoma
 from office.record.archive.akoma import add
 from office.record.archive.holdings import slug
@@ -84,7 +85,8 @@ def _sections(body: Element, session: Session) -> None:
             add(section, "heading", session.item_by_id[item].title)
         for entry in own:
             if isinstance(entry, Vote):
-                add(section, "narrative", entry.title, eId=f"vote_{entry.id}")
+                result = word_result(LANGUAGES[0], session, entry)
+                add(section, "narrative", result.sentence, eId=f"vote_{entry.id}")
             else:
                 _speech(section, entry)
     if not course:  # the schema knows no empty debate

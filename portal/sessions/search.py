@@ -9,6 +9,7 @@ from msgspec.structs import replace
 from hub.catalogue import LANGUAGES
 from hub.catalogue import text as translate
 from office.kit.search.sources import joined
+from office.publishing.sessions.public import word_result
 from portal.council.entry import Entry
 from portal.sessions.context import published_sessions
 from portal.sessions.questioning import respondent
@@ -48,7 +49,10 @@ def _prepared(session: Session) -> Iterator[Entry]:
 def _session_entries(session: Session) -> Iterator[Entry]:
     for vote in session.votes:
         names = ", ".join(candidate.name for candidate in vote.candidates)
-        yield Entry("vote", vote.title, vote.path, session.cited_name, names, vote.at.date())
+        result = word_result(LANGUAGES[0], session, vote)
+        elected = result.people if any(it.outcome == "elected" for it in vote.candidates) else ()
+        about = joined(result.headline, *elected, *result.subjects[:1], session.cited_name)
+        yield Entry("vote", vote.title, vote.path, about, names, vote.at.date())
     for speech in session.speeches:
         item = session.item_by_id.get(speech.item)
         about = joined(item.title if item else "", session.cited_name)

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 
 from hub.clock import localtime
 from hub.meeting.kinds import Stage
+from hub.meeting.votes.descriptions import INCIDENTAL
 from portal.live.public_state import public_sitting
 from portal.sessions.context import published_sessions
 from portal.sessions.texts import day_of, days
@@ -50,7 +51,10 @@ def _looking_back(last: Session | None) -> dict[str, object]:
 
 
 def count_verdicts(session: Session) -> dict[str, int]:
-    """Count every result that the session's page shows; a list counts once for each draft."""
+    """Count results, without amendments and the like. A list counts once for each draft."""
     drafts = Counter(item.vote for item in session.agenda)
-    verdicts = [vote.passed for vote in session.votes for _ in range(drafts[vote.id] or 1)]
+    votes = (
+        it for it in session.votes if not (it.description and it.description.kind in INCIDENTAL)
+    )
+    verdicts = [vote.passed for vote in votes for _ in range(drafts[vote.id] or 1)]
     return {"adopted": verdicts.count(True), "rejected": verdicts.count(False)}

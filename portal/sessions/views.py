@@ -21,6 +21,7 @@ if TYPE_CHECKING:
 
     from office.publishing.sessions.public import Document, Item, Session, Sitting, Speech, Vote
     from portal.kit.requests import PortalRequest
+    from portal.live.public_state import LiveView
 
 BEFORE, AFTER = 1, 3  # items that stay unfolded around the one under way
 
@@ -35,7 +36,9 @@ def every(request: PortalRequest) -> Response:
 def one(request: PortalRequest) -> Response:
     session = get_session(request)
     under_way = (item for item in reversed(session.agenda) if item.stage is ItemStage.UNDER_WAY)
-    current = next(under_way, None) if session.stage is not Stage.CLOSED else None
+    live = None if request.query.get("version") else get_live_view(request)
+    heard = _item_in_hall(session, live)
+    current = heard or (next(under_way, None) if session.stage is not Stage.CLOSED else None)
     lists: dict[str, Sequence[Document | Speech | Vote]]
     lists = {"documents": session.documents, "speeches": session.speeches, "votes": session.votes}
     return show_session(
@@ -43,16 +46,22 @@ def one(request: PortalRequest) -> Response:
         "sessions/session.html",
         session,
         current=current,
+        heard=bool(heard),
         folds=[
             (len(items), _by_sitting(session, items)) for items in _folds(session.agenda, current)
         ],
         counts={name: Counter(row.item for row in rows) for name, rows in lists.items()},
         issues=issues(session),
-        expected=estimate_times(
-            session, None if request.query.get("version") else get_live_view(request)
-        ),
+        expected=estimate_times(session, live),
         live=_is_live(request, session),
     )
+
+
+def _item_in_hall(session: Session, live: LiveView | None) -> Item | None:
+    """Return the item under way as the hub tells it. The edition's may be hours old."""
+    if not (live and live.session and live.business and live.business.item) or live.stale:
+        return None
+    return session.item_by_id.get(live.business.item.id) if live.session.id == session.id else None
 
 
 def _is_live(request: PortalRequest, session: Session) -> bool:

@@ -18,6 +18,7 @@ from office.publishing import editions
 from office.publishing.sessions.members import by_roster, delegate_key, public_roster
 from office.publishing.sessions.parted import key_changes, with_key_changes
 from office.publishing.sessions.removals import within, without_documents, without_overturned
+from office.publishing.sessions.results import round_of, word_kind, word_result, word_subjects
 from office.publishing.sessions.shapes import (
     CHOICES,
     Candidate,
@@ -67,12 +68,17 @@ __all__ = [
     "delegate_key",
     "delegates",
     "find_pages",
+    "overturned_votes",
     "record_of",
+    "round_of",
     "session",
     "sessions",
     "terms_of",
     "versions",
     "was_annulled",
+    "word_kind",
+    "word_result",
+    "word_subjects",
 ]  # fmt: skip
 
 SESSIONS = "sessions"
@@ -147,6 +153,21 @@ def was_annulled(connection: Connection, id: int, vote: str, now: int) -> bool:
         return False
     held = (session(connection, id, now, value) for value in versions(connection, id, now))
     return any(entry and vote in entry.annulled for entry in held)
+
+
+def overturned_votes(connection: Connection, held: Session, now: int) -> list[Vote]:
+    """Return the results that were once published and count no longer, to say just that.
+
+    Those of an item that has been taken off are left out.
+    """
+    gone = annulled_results(connection).get(held.id, set())
+    stored = (
+        editions.one(connection, SESSIONS, str(held.id), now, Session, version)
+        for version in (versions(connection, held.id, now) if gone else ())
+    )
+    votes = {vote.id: vote for edition in stored if edition for vote in edition.content.votes}
+    items = {"", *held.item_by_id}
+    return [vote for vote in votes.values() if vote.id in gone and vote.item in items]
 
 
 def delegates(published: Sequence[Session]) -> list[Delegate]:

@@ -9,6 +9,8 @@ from __future__ import annotations
 from collections import Counter
 from typing import TYPE_CHECKING
 
+from msgspec.structs import replace
+
 from hub.meeting.base import HALL
 from hub.meeting.kinds import AttendanceKind, ResultStatus
 from hub.meeting.sitting.attendance import HERE
@@ -24,6 +26,7 @@ if TYPE_CHECKING:
     from collections.abc import Iterator
     from datetime import datetime
 
+    from hub.meeting.votes.descriptions import Description
     from hub.record.question_shapes import QuestionRecord
     from hub.record.shapes import ItemRecord, SittingRecord, SpeechRecord
     from hub.record.vote_shapes import FrozenRecord, VoteRecord
@@ -154,7 +157,13 @@ class Telling:
             replaces=replaced,
             repeat_reason=vote.repeat_reason if replaced else "",
             partly_replaced=vote.status is ResultStatus.PARTLY_REPLACED,
+            description=self._description(vote),
         )
+
+    def _description(self, vote: VoteRecord) -> Description | None:
+        if not (description := self.account.descriptions.get(vote.id)):
+            return None
+        return replace(description, items=tuple(filter(self._named, description.items)))
 
     def _names(self, vote: VoteRecord, frozen: FrozenRecord) -> dict[str, str] | None:
         if not self.names or vote.choices is None:

@@ -11,6 +11,7 @@ from msgspec import Struct
 
 from hub.meeting.kinds import Form, ItemKind, ItemStage, RequestKind, Stage
 from hub.meeting.sitting.terms import name_with_term
+from hub.meeting.votes.descriptions import Description
 
 CHOICES = ("for", "against", "abstain", "not_voted", "absent")  # in the legal order
 
@@ -149,6 +150,7 @@ class Vote(Struct, frozen=True, kw_only=True):
     partly_replaced: bool = False  # some of its drafts or persons were voted on again
     unreached: dict[str, int] = {}  # by `Unreached`; `counts` has them in "not_voted"
     unreached_names: dict[str, str] = {}  # why, for those of `names` who were not reached
+    description: Description | None = None  # older editions have none
 
     @property
     def counts_apart(self) -> dict[str, int]:

@@ -28,6 +28,21 @@ function say(form: HTMLFormElement, role: "status" | "alert", words = ""): HTMLE
   return line;
 }
 
+/** Replace the browser's file control with a key in the page's language, and name what is chosen. */
+function labelChooser(form: HTMLFormElement): void {
+  const input = form.querySelector<HTMLInputElement>("input[type=file]");
+  const chooser = form.querySelector<HTMLElement>(".chooser");
+  const chosen = form.querySelector("[data-chosen]");
+  if (input === null || chooser === null || chosen === null) return;
+  const showNames = (): void => {
+    chosen.textContent = Array.from(input.files ?? [], (file) => file.name).join(", ");
+  };
+  input.className = "vh";
+  chooser.hidden = false;
+  input.addEventListener("change", showNames);
+  addEventListener("pageshow", showNames);
+}
+
 async function addProof(form: HTMLFormElement, key: string): Promise<void> {
   setField(form, "proof", await prove(key, Number(settings.work)));
   setField(form, "device", device() ?? "");
@@ -107,6 +122,7 @@ function improve(form: HTMLFormElement, key: string): void {
     else HTMLFormElement.prototype.submit.call(form);
   }
 
+  labelChooser(form);
   form.addEventListener("input", () => void startProof());
   form.addEventListener("submit", (event) => {
     event.preventDefault();

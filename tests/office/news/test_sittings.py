@@ -46,11 +46,26 @@ def test_a_sitting_gets_one_draft_while_it_is_public_and_recent(house):
     assert prepare(house, house.now + 20 * DAY) == []
     assert prepare(house, house.now + SECOND) == [("prepared",)]
     ((title, summary, body),) = house.rows(drafts, "title", "summary", "body")
-    assert f"{RESOLUTION}: được thông qua" in body
+    assert f"“{RESOLUTION}”: Thông qua nghị quyết (60/85 tán thành)." in body
     assert "zz" not in title + summary + body
     assert "Hoàn thiện 1 tin" in house.clerk.open("/office").text
     press(house.clerk, "/office/news/1", "delete")
     assert prepare(house, house.now + SECOND) == [("deleted",)]
+
+
+@pytest.mark.parametrize("reworded", [True, False])
+def test_a_draft_tells_of_an_annulment_before_it_or_after_an_editors_work(house, reworded):
+    session = published(house)
+    if reworded:
+        prepare(house, house.now)
+    with write(house.office) as connection:
+        connection.execute(drafts.update().values(body="<p>Viết lại.</p>"))
+        connection.execute(annulled_votes.insert().values(session=1, vote=session.votes[-1].id))
+    follow_sittings(house)
+    follow_sittings(house)
+    ((body,),) = house.rows(drafts, "body")
+    assert body.count(f"“{RESOLUTION}”: Nghị quyết: Kết quả đã bị hủy") == 1
+    assert ("Viết lại." in body) == reworded
 
 
 def test_an_annulled_vote_asks_for_a_correction_and_a_secret_erases_the_article(house):
@@ -62,6 +77,9 @@ def test_an_annulled_vote_asks_for_a_correction_and_a_secret_erases_the_article(
         connection.execute(annulled_votes.insert().values(session=1, vote=session.votes[-1].id))
     follow_sittings(house)
     assert "Đính chính 1 bài" in clerk.open("/office").text
+    ((body,),) = house.rows(drafts, "body")
+    assert f"“{RESOLUTION}”: Nghị quyết: Kết quả đã bị hủy" in body
+    assert "Thông qua nghị quyết" not in body
     edit(clerk, path, body="<p>Đã sửa, chưa duyệt.</p>")
     assert "Đính chính 1 bài" in clerk.open("/office").text
 

@@ -8,8 +8,10 @@ from hub.bulletin import Bulletin
 from hub.feed import encode
 from hub.media_frames import Caption
 from hub.meeting.agenda.agenda import StartItem
-from hub.meeting.kinds import Choice
+from hub.meeting.kinds import Choice, SubjectKind
 from hub.meeting.speaking.floor import GiveFloorTo
+from hub.meeting.state.vote_state import Subject
+from hub.meeting.votes.amendments import ProposeAmendment
 from hub.meeting.votes.ballots import CastBallot
 from hub.meeting.votes.vote_end import CloseVote
 from hub.meeting.votes.vote_results import DeclareResult
@@ -45,13 +47,19 @@ class Chamber(Sitting85):
         self.public.portal.heard.take(msgspec.msgpack.decode(told, type=Bulletin))
         self._uncache()
 
-    def counted(self, title: str, item: str | None = "2") -> str:
-        self.do(PrepareVote(title=title, item=item))
+    def counted(self, title: str, item: str | None = "2", about: Subject | None = None) -> str:
+        self.do(PrepareVote(title=title, item=item, about=about))
         vote = self.meeting.rooms["hall"].vote
         self.do(OpenVote(vote=vote))
         self.given(*((it, CastBallot(vote=vote, choice=Choice.FOR)) for it in DELEGATES[:61]))
         self.do(CloseVote(vote=vote))
         return vote
+
+    def amended(self, title: str) -> str:
+        """Count the votes on an amendment to item 2."""
+        self.do(ProposeAmendment(item="2", text=title, body="Ban Pháp chế"))
+        (amendment,) = self.meeting.procedure.amendments
+        return self.counted(title, about=Subject(kind=SubjectKind.AMENDMENT, of=amendment))
 
     def declare(self, title: str, item: str | None = "2") -> None:
         self.do(DeclareResult(vote=self.counted(title, item)))

@@ -3,6 +3,8 @@
 import pytest
 from playwright.sync_api import expect
 
+from hub.meeting.agenda.programme import ChangeItem
+from hub.meeting.votes.vote_results import DeclareResult
 from tests.browsing import faults
 
 pytestmark = pytest.mark.slow
@@ -35,3 +37,20 @@ def test_the_way_in_and_large_text_are_on_the_first_screen(
         page.goto(public.origin)
         expect(page.locator("main a[href='/sent']")).to_be_visible()
         assert not faults(page)
+
+
+@pytest.mark.parametrize(("width", "height"), [(390, 844), (360, 640)])
+def test_the_result_is_on_the_first_screen(chamber, public, chromium, width, height):
+    title = (
+        "Thông qua dự thảo Nghị quyết quy định bảng giá đất lần đầu áp dụng"
+        " từ ngày 01 tháng 01 năm 2028 trên địa bàn tỉnh Hương Giang"
+    )
+    chamber.do(ChangeItem(reason="Sửa tên", item="2", title=title))
+    chamber.publish()
+    chamber.do(DeclareResult(vote=chamber.amended("Điều 3, khoản 2: lùi ngày áp dụng sáu tháng")))
+    with chromium.new_page(viewport={"width": width, "height": height}) as page:
+        for path in ("/", "/live"):
+            page.goto(public.origin + path)
+            for words in ("Thông qua sửa đổi", "Cần 43/85, có 61."):
+                expect(page.locator(".res").get_by_text(words)).to_be_in_viewport(ratio=1)
+            assert not page.evaluate(WIDER)

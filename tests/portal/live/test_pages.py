@@ -3,6 +3,7 @@
 from datetime import datetime
 
 import pytest
+from lxml import html
 from msgspec.structs import replace
 
 from hub.clock import HALL_ZONE, localtime
@@ -73,6 +74,34 @@ def test_a_result_shows_once_declared_then_moves_to_the_list(chamber):
     assert chamber.shows(card, row, paths=["/live"]) == [row]
     chamber.do(AnnulVote(vote=vote, reason="nhầm lẫn"))
     assert chamber.shows(card, row, "nhầm lẫn", "Đã hủy") == ["Đã hủy"]
+
+
+def test_an_amendment_is_called_one_during_its_vote_and_after(chamber):
+    chamber.publish()
+    vote = chamber.amended("Giảm mức đầu tư")
+    during = ["Đang biểu quyết: Sửa đổi dự thảo", "Giảm mức đầu tư", "Dự thảo (mục 2)"]
+    assert all(chamber.shows(*during, paths=[path]) == during for path in ("/", "/live"))
+    chamber.publish(without=("2",))
+    assert not chamber.shows(*during)
+    chamber.publish()
+    chamber.do(DeclareResult(vote=vote))
+    after = ["Thông qua sửa đổi", "Dự thảo (mục 2)", "không phải biểu quyết toàn văn"]
+    assert all(chamber.shows(*after, paths=[path]) == after for path in ("/", "/live"))
+    chamber.do(AnnulVote(vote=vote, reason="nhầm lẫn"))
+    assert chamber.shows("Thông qua sửa đổi", "Đã hủy") == ["Đã hủy"]
+
+
+def test_the_sessions_page_takes_the_current_item_from_the_hall(chamber):
+    def current() -> list[str]:
+        chamber.public.portal.cache.forget("/sessions/1")
+        page = html.fromstring(chamber.guest.get("/sessions/1").text)
+        return page.xpath("//li[contains(., 'đang diễn ra')]/@id")
+
+    chamber.publish()
+    chamber.do(StartItem(item="3"))
+    assert current() == ["item-3"]
+    chamber.seconds += 60
+    assert current() == []
 
 
 @pytest.mark.parametrize("stops", [True, False])

@@ -72,7 +72,7 @@ def test_an_item_shows_its_state_and_an_older_edition_its_stage(reader):
 
 
 def test_the_agenda_folds_around_the_item_under_way(reader):
-    assert "THÔNG QUA" in reader.read("/sessions/1", "//*[@id='item-nq']")
+    assert "Thông qua nghị quyết" in reader.read("/sessions/1", "//*[@id='item-nq']")
     agenda = [replace(reader.session.agenda[0], id=f"i{n}", place=n) for n in range(1, 13)]
     agenda[5] = replace(agenda[5], stage=ItemStage.UNDER_WAY)
     reader.publish(agenda=tuple(agenda), stage=Stage.OPEN)

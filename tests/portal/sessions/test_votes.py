@@ -52,7 +52,7 @@ def test_elections_and_ratings_have_a_row_for_each_person(reader):
         reader.publish(votes=(replace(blank, candidates=(one,)),))
         assert row in reader.read(blank.path, "//tbody")
         assert ("để trúng cử" in reader.guest.page) == ("chosen" in counts)
-        assert "THÔNG QUA" not in reader.read("/sessions/1/votes")
+        assert "Thông qua" not in reader.read("/sessions/1/votes")
     reader.publish(votes=(replace(blank, candidates=(one,), percent_of=80),))
     assert "68 (85,00 %)" in reader.read(blank.path, "//tbody")
     assert "80 phiếu" in reader.read(blank.path, "//thead")
