@@ -193,3 +193,15 @@ def test_a_form_whose_receipt_never_came_is_listed_unless_confidential(chromium,
         page.goto(f"{public.origin}/sent")
         sees(page, "YK")
         assert [cookie["name"] for cookie in phone.cookies()] == ["nt-sent-s2"]
+
+
+def test_the_file_key_speaks_the_pages_language_and_names_what_is_chosen(chromium, public):
+    with chromium.new_page(viewport=PHONE) as page:
+        page.goto(f"{public.origin}/contact/petition")
+        expect(page.get_by_text("Chọn ảnh hoặc tệp")).to_be_visible()
+        assert page.locator("[type=file]").bounding_box()["width"] <= 1
+        for name in ("nhầm.pdf", "đơn <b>.pdf"):
+            file = {"name": name, "mimeType": "application/pdf", "buffer": b"%PDF"}
+            page.locator("[type=file]").set_input_files(file)
+            expect(page.locator("[data-chosen]")).to_have_text(name)
+        assert not faults(page)

@@ -27,7 +27,7 @@ def publish(public, kind: str, key: str, content: object) -> None:
 
 def messy(session):
     """Return it with texts that break careless writers, an election, and no days."""
-    who = Candidate(name=MESSY, posts="", counts={"agree": 80, "disagree": 4}, outcome="elected")
+    who = Candidate(name=MESSY, posts="", counts={"chosen": 80, "not_chosen": 4}, outcome="elected")
     election = replace(session.votes[0], title=MESSY, counts={}, passed=None, candidates=(who,))
     speech = replace(session.speeches[0], text=MESSY, speaker=MESSY, delegate="")
     texts = {"name": MESSY, "council": MESSY, "venue": MESSY, "starts": "", "ends": ""}
