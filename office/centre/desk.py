@@ -1,4 +1,4 @@
-"""The centre's page of figures, on which a report is prepared."""
+"""The centre's page: an overview for leaders, or a period's table for preparing a report."""
 
 from __future__ import annotations
 
@@ -9,10 +9,12 @@ from sqlalchemy import func
 
 from hub.catalogue import text
 from office.centre import links
+from office.centre.charts import lay_out_trend
 from office.centre.communes import has_communes, shared_totals
 from office.centre.decisions import Decision, decisions
 from office.centre.figures import Figures
 from office.centre.filters import Choice
+from office.centre.overview import count_overview
 from office.centre.periods import Period, parse_period
 from office.centre.ratings import ratings
 from office.centre.rules import FEWEST, Count, Klass, Work, rank_bodies
@@ -35,7 +37,6 @@ if TYPE_CHECKING:
 
     from hub.web.requests import PageRequest
 
-OWING = 5  # bodies
 COLUMNS = tuple(Klass(field) for field in Count._fields)
 
 
@@ -56,15 +57,17 @@ class Sheet:
         others = {"before": period.before, "year": period.year_before}
         compared = dict.fromkeys([others[against]] if against in others else others.values())
         self.totals = self.figures.totals(period)
+        self.older = {work: self.figures.backlog(work, period) for work in self.totals}
         self.earlier = {
-            entry: {work: self.figures.share(work, entry) for work in Work} for entry in compared
+            entry: {work: self.figures.share(work, entry) for work in self.totals}
+            for entry in compared
         }
 
     def link(self, work: Work, klass: str, **filters: object) -> str:
         return links.list_link(work, self.period, klass, scope=self.choice.scope, **filters)
 
     def checks(self) -> Iterator[Check]:
-        t, first = self.say, self.period.days[0]
+        t = self.say
         if unproven := {
             work: count.unproven for work, count in self.totals.items() if count.unproven
         }:
@@ -73,10 +76,10 @@ class Sheet:
                 for entry in unproven.items()
             ]
             yield Check("late", t("centre.check_unproven", count=self._sum(unproven)), parts)
-        if older := {work: n for work in Work if (n := self.figures.backlog(work, first))}:
+        if older := {work: n for work, n in self.older.items() if n}:
             parts = [(self._some(*entry), self._older(entry[0])) for entry in older.items()]
             yield Check("late", t("centre.check_older", count=self._sum(older)), parts)
-        if self.period.days[1] >= self.choice.today:
+        if not self.period.is_over(self.choice.today):
             yield Check("doing", t("centre.check_running"), [(t("centre.will_change"), "")])
         due = self._sum({work: count.due for work, count in self.totals.items()})
         if odd := [work for work, count in self.totals.items() if not count.adds_up]:
@@ -85,19 +88,28 @@ class Sheet:
         else:
             yield Check("done", t("centre.check_sum"), [(t("centre.summed", count=due), "")])
 
+    def points(self, work: Work, other: Period) -> int | None:
+        """Return the gain over an earlier period. A part of a period is not like a whole one."""
+        if not self.period.is_over(self.choice.today):
+            return None
+        return self.totals[work].points_over(self.earlier[other][work])
+
     def draft(self) -> str:
-        """Begin the comment with what the table says of feedback."""
-        count, language = self.totals[Work.FEEDBACK], self.choice.language
-        said = {
-            value: format_number(language, getattr(count, value))
-            for value in ("on_time", "due", "overdue")
-        }
+        """Begin the comment with what the table says of feedback, older arrears included."""
+        count, language = self.totals.get(Work.FEEDBACK, Count()), self.choice.language
+        older = self.older.get(Work.FEEDBACK, 0)
+        numbers = count._asdict() | {"older": older}
+        said = {name: format_number(language, number) for name, number in numbers.items()}
         when = capfirst(self.period.named(language))
-        return self.say("centre.draft", period=when, **said) if count.due else ""
+        sentences = [self.say("centre.draft", period=when, **said)] if count.due else []
+        if count.overdue or older:
+            key = "both" if count.overdue and older else "older" if older else "own"
+            sentences.append(self.say(f"centre.draft_{key}", **said))
+        return " ".join(sentences)
 
     def _older(self, work: Work) -> str:
-        first = self.period.days[0]
-        return links.list_link(work, None, Klass.OVERDUE, scope=self.choice.scope, before=first)
+        narrowed = {"scope": self.choice.scope, "before": self.period.days[0], "held": self.period}
+        return links.list_link(work, None, Klass.OVERDUE, **narrowed)
 
     def _some(self, work: Work, count: int) -> str:
         noun = self.say(f"centre.noun_{work}", count=count)
@@ -108,34 +120,56 @@ class Sheet:
 
 
 def page(request: PageRequest) -> Response:
-    period, against = (
-        parse_period(request.query.get("period", ""), request.today),
-        request.query.get("with", ""),
+    """Show the table if the address names something that only the table has."""
+    names_table = any(name in request.query for name in ("period", "work", "with"))
+    return (
+        _table(request)
+        if names_table or request.query.get("show") == "ratings"
+        else _overview(request)
     )
-    usual = Work.PETITIONS if for_delegation() else Work.FEEDBACK
-    work = next((entry for entry in Work if entry == request.query.get("work")), usual)
+
+
+def _overview(request: PageRequest) -> Response:
+    with request.site.office.connect() as connection:
+        choice = Choice(connection, request)
+        overview = count_overview(choice.figures)
+        values: dict[str, object] = {
+            "scopes": choice.scopes(),
+            "decisions": decisions(connection, request.today),
+            "verdicts": verdict_counts(connection, request.today),
+        }
+    if has_communes(request):
+        values["communes"] = shared_totals(request)
+    return render(
+        request,
+        "centre/overview.html",
+        200,
+        overview=overview,
+        trend=lay_out_trend(overview.months),
+        choice=choice,
+        links=links,
+        list_of=partial(links.list_link, scope=choice.scope),
+        month=Period.around(request.today),
+        by_commune=request.query.get("by") == "commune",
+        show=request.query.get("show", ""),
+        **values,
+    )
+
+
+def _table(request: PageRequest) -> Response:
+    period = parse_period(request.query.get("period", ""), request.today)
+    against, show = request.query.get("with", ""), request.query.get("show", "")
     with request.site.office.connect() as connection:
         choice = Choice(connection, request)
         sheet = Sheet(choice, period, against)
-        owing = list(choice.figures.owing(work, period, OWING).items())
         values: dict[str, object] = {"checks": list(sheet.checks()), "scopes": choice.scopes()}
-        values["verdicts"] = verdict_counts(connection, request.today)
         # These read many cases, so they are counted only on request.
-        values["show"] = show = request.query.get("show", "")
         if show == "decisions":
             values["decisions"] = decisions(connection, request.today)
         if show == "ratings" and not for_delegation():  # feedback is the council's work
             values["ratings"] = rank_bodies(ratings(choice.figures, period))
             values["ratings_link"] = partial(sheet.link, Work.FEEDBACK, Klass.DUE)
-    if has_communes(request):
-        values["communes"] = shared_totals(request)
-    values |= {
-        "owing": owing,
-        "period": period,
-        "against": against,
-        "work": work,
-        "columns": COLUMNS,
-    }
+    values |= {"period": period, "against": against, "show": show, "columns": COLUMNS}
     return render(
         request,
         "centre/desk.html",

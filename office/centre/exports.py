@@ -44,7 +44,7 @@ def of_list(request: PageRequest) -> Response:
         if chosen.count() > MOST:
             raise UserError("centre.too_many", limit=format_number(language, MOST))
         result, note = chosen.rows(0, MOST), _note(request, chosen.choice, *about(chosen))
-    titled = reads_titles(actor_of(request), chosen.work)
+    titled = reads_titles(actor_of(request), Work.INCOMING)
     rows = [_line(chosen, row, titled=titled, worded=kind == "xlsx") for row in result]
     if kind == "csv":
         created = make_file(_csv, [list(HEADS), *rows])
@@ -62,7 +62,9 @@ def of_desk(request: PageRequest) -> Response:
     period = parse_period(request.query.get("period", ""), request.today)
     with request.site.office.connect() as connection:
         sheet = Sheet(Choice(connection, request), period)
-        bodies = {entry: sheet.figures.by_body(entry, period) for entry in Work if kind == "xlsx"}
+        bodies = {
+            entry: sheet.figures.by_body(entry, period) for entry in sheet.totals if kind == "xlsx"
+        }
     if kind == "csv":
         head = ["period", "work", *COLUMNS, "percent", "taken_on"]
         lines = [[str(period), *figure, request.today] for figure in _figures(sheet.totals, str)]
@@ -95,7 +97,7 @@ def _figures(counts: Mapping[Any, Count], named: Any) -> Iterator[list[Any]]:
 
 def _line(chosen: Selection, row: Mapping[Any, Any], *, titled: bool, worded: bool) -> list[Any]:
     choice, done, klass = chosen.choice, not row["open"], row["klass"]
-    title = summarize_work(choice.language, chosen.work, row, titled=titled).title
+    title = summarize_work(choice.language, Work(row["work"]), row, titled=titled).title
     place = choice.places[row["commune"]].title if row["commune"] else ""
     days = row["received_on"], row["due"], row["stopped_on"], row["done_on"] if done else None
     flags = (int(bool(entry)) for entry in (row["open"], done and row["proven"], row["extended"]))

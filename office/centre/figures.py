@@ -6,10 +6,11 @@ from collections import defaultdict
 from functools import lru_cache
 from typing import TYPE_CHECKING, Any
 
-from sqlalchemy import false, func, select
+from sqlalchemy import false, func, literal_column, select
 
+from office.centre.holders import body_on, counts_on
 from office.centre.periods import PROVINCE, Period, Scope
-from office.centre.rules import Count, Klass, Work
+from office.centre.rules import PLACED, Count, Klass, Work
 from office.centre.work_kinds import Shape, shape_of
 from office.kit.council.cached_sql import cached_sql
 from office.kit.council.workspace import (
@@ -36,6 +37,7 @@ def classes_of(shape: Shape, today: date) -> dict[Klass, ColumnElement[bool]]:
         Klass.OVERDUE: shape.open & passed,
         Klass.WAITING: shape.open & ~passed,
         Klass.OPEN: shape.open,
+        Klass.DONE: ~shape.open,
     }
 
 
@@ -50,54 +52,73 @@ def _counts(work: Work, today: date) -> list[ColumnElement[int]]:
     return [func.count().filter(rule[Klass(field)]) for field in Count._fields[1:]]
 
 
-def _select(shape: Shape, scope: Scope, *what: Any) -> Select[Any]:
+def _body(work: Work, today: date, period: Period | None) -> ColumnElement[str]:
+    shape = shape_of(work, today)
+    return body_on(work, shape, period.days[1]) if period and period.is_over(today) else shape.body
+
+
+def _select(
+    work: Work, today: date, scope: Scope, period: Period | None, *what: Any
+) -> Select[Any]:
+    """Select from the cases of a scope, as they were held at the end of a period."""
+    shape = shape_of(work, today)
     query = select(*what).select_from(shape.source).where(shape.counted)
     if for_delegation() and not shape.shared:
         query = query.where(false())
+    if period and period.is_over(today):
+        query = query.where(counts_on(work, period.days[1]))
     if scope.commune:
         query = query.where(shape.commune == scope.commune)
-    return query.where(shape.body == scope.body) if scope.body else query
+    return query.where(_body(work, today, period) == scope.body) if scope.body else query
 
 
 @cached_sql
-def _share(work: Work, today: date, scope: Scope, days: tuple[date, date]) -> Select[Any]:
-    shape = shape_of(work, today)
-    return _select(shape, scope, *_counts(work, today)[:2]).where(shape.due.between(*days))
+def _share(work: Work, today: date, scope: Scope, period: Period) -> Select[Any]:
+    query = _select(work, today, scope, period, *_counts(work, today)[:2])
+    return query.where(shape_of(work, today).due.between(*period.days))
 
 
 @cached_sql
 def _due_and_received(
-    work: Work,
-    today: date,
-    scope: Scope,
-    days: tuple[date, date],
-    body: str | None,
-    *by: ColumnElement[Any],
+    work: Work, today: date, scope: Scope, period: Period, by: str
 ) -> tuple[Select[Any], Select[Any]]:
     shape = shape_of(work, today)
-    due = _select(shape, scope, *by, *_counts(work, today)).where(shape.due.between(*days))
-    due = due if body is None else due.where(shape.body == body)
-    new = _select(shape, scope, *by, func.count()).where(shape.received_on.between(*days))
-    return due.group_by(*by), new.group_by(*by)
+    groups = {"body": _body(work, today, period), "commune": shape.commune}
+    column = [groups[by].label("grouped")] if by else []
+    group = [literal_column("grouped", groups[by].type)] if by else []
+    due = _select(work, today, scope, period, *column, *_counts(work, today))
+    new = _select(work, today, scope, period, *column, func.count())
+    return (
+        due.where(shape.due.between(*period.days)).group_by(*group),
+        new.where(shape.received_on.between(*period.days)).group_by(*group),
+    )
 
 
 class Figures:
-    """The figures as they stand today, also those of a past period."""
+    """The figures as they stand today. Those of a past period go to who held each case then."""
 
     def __init__(self, connection: Connection, today: date, scope: Scope = PROVINCE) -> None:
         self.connection, self.today, self.scope = connection, today, scope
 
-    def total(self, work: Work, period: Period, *, received: bool = True) -> Count:
-        """Without `received` that figure stays 0, which saves a query."""
-        return self._count(work, period.days, received=received)[()]
+    @property
+    def works(self) -> list[Work]:
+        """Return the kinds of work that can be counted here. The others have no figure, not 0."""
+        return [
+            work
+            for work in (PLACED if self.scope.commune else Work)
+            if not (self.scope.body and work is Work.INCOMING)
+            and (shape_of(work, self.today).shared or not for_delegation())
+        ]
 
-    def totals(self, period: Period, *, received: bool = True) -> dict[Work, Count]:
-        return {work: self.total(work, period, received=received) for work in Work}
+    def total(self, work: Work, period: Period) -> Count:
+        return self._count(work, period)[()]
+
+    def totals(self, period: Period) -> dict[Work, Count]:
+        return {work: self.total(work, period) for work in self.works}
 
     def share(self, work: Work, period: Period) -> Count:
         """Count only what a percentage needs, in half the time; the other figures stay 0."""
-        counted = _share(work, self.today, self.scope, period.days)
-        due, on_time = self.connection.execute(counted).one()
+        due, on_time = self.connection.execute(_share(work, self.today, self.scope, period)).one()
         return Count(due=due, on_time=on_time)
 
     def by_month(self, work: Work, last: Period, months: int = 12) -> dict[Period, Count]:
@@ -105,58 +126,62 @@ class Figures:
         end = Period.around(last.days[1])
         return {period: self.total(work, period) for period in map(end.moved, range(1 - months, 1))}
 
-    def by_body(self, work: Work, period: Period, *, received: bool = True) -> dict[str, Count]:
+    def by_body(self, work: Work, period: Period) -> dict[str, Count]:
         """Return who owes most first. What no body has yet stands under the empty name."""
-        return self._ranked(work, period, shape_of(work, self.today).body, received=received)
-
-    def owing(self, work: Work, period: Period, most: int) -> dict[str, Count]:
-        """Return the bodies with most overdue cases, without counting the others' work."""
-        body = shape_of(work, self.today).body.label("grouped")
-        counted = self.cases(work, period, Klass.OVERDUE, body).group_by(body)
-        worst = counted.order_by(func.count().desc(), body).limit(most)
-        return {
-            name: self._count(work, period.days, received=False, body=name)[()]
-            for name in self.connection.scalars(worst).all()
-        }
+        return self._ranked(work, period, "body")
 
     def by_commune(self, work: Work, period: Period) -> dict[int | None, Count]:
         """Return the most overdue first. Only feedback and petitions have a commune."""
-        return self._ranked(work, period, shape_of(work, self.today).commune, received=True)
+        return self._ranked(work, period, "commune")
 
-    def backlog(self, work: Work, before: date | None = None) -> int:
-        """Return how many are overdue whatever their period, or with a deadline before a day."""
-        counted = self.cases(work, None, Klass.OVERDUE, func.count())
-        earlier = counted.where(shape_of(work, self.today).due < (before or self.today))
-        return self.connection.scalar(earlier) or 0
+    def body(self, work: Work, period: Period | None) -> ColumnElement[str]:
+        """Return who held a case at the end of a past period, or else who holds it now."""
+        return _body(work, self.today, period)
 
-    def cases(self, work: Work, period: Period | None, klass: Klass, *what: Any) -> Select[Any]:
-        """Select from exactly the cases behind a figure. Without a period, from those of all."""
+    def backlog(self, work: Work, period: Period | None = None) -> int:
+        """Return how many are overdue whatever their period, or since before a period."""
+        query = (
+            self.earlier(work, period, func.count())
+            if period
+            else self.cases(work, None, Klass.OVERDUE, func.count())
+        )
+        return self.connection.scalar(query) or 0
+
+    def earlier(self, work: Work, period: Period, *what: Any) -> Select[Any]:
+        """Select from the overdue cases whose deadline passed before a period."""
+        query = self.cases(work, None, Klass.OVERDUE, *what, held=period)
+        return query.where(shape_of(work, self.today).due < period.days[0])
+
+    def cases(
+        self,
+        work: Work,
+        period: Period | None,
+        klass: Klass,
+        *what: Any,
+        held: Period | None = None,
+    ) -> Select[Any]:
+        """Select from exactly the cases behind a figure. Without a period, from those of all.
+
+        Those of all periods belong to who holds them now, or did at the end of `held`.
+        """
         shape = shape_of(work, self.today)
-        query, day = _select(shape, self.scope, *what), shape.received_on
+        query, day = _select(work, self.today, self.scope, period or held, *what), shape.received_on
         if klass is not Klass.RECEIVED:
-            query, day = query.where(_classes(work, self.today)[klass]), shape.due
+            query = query.where(_classes(work, self.today)[klass])
+            day = shape.done_on if klass is Klass.DONE else shape.due
         return query.where(day.between(*period.days) if period else day.is_not(None))
 
-    def _ranked(
-        self, work: Work, period: Period, by: ColumnElement[Any], *, received: bool
-    ) -> dict[Any, Count]:
-        result = self._count(work, period.days, by.label("grouped"), received=received).items()
+    def _ranked(self, work: Work, period: Period, by: str) -> dict[Any, Count]:
+        result = self._count(work, period, by).items()
         ranked = sorted(result, key=lambda entry: (-entry[1].overdue, -entry[1].due, str(entry[0])))
         return {key: count for (key,), count in ranked}
 
-    def _count(
-        self,
-        work: Work,
-        days: tuple[date, date],
-        *by: ColumnElement[Any],
-        received: bool,
-        body: str | None = None,
-    ) -> dict[tuple[Any, ...], Count]:
-        due, new = _due_and_received(work, self.today, self.scope, days, body, *by)
-        width = len(by)
+    def _count(self, work: Work, period: Period, by: str = "") -> dict[tuple[Any, ...], Count]:
+        due, new = _due_and_received(work, self.today, self.scope, period, by)
+        width = 1 if by else 0
         result: dict[tuple[Any, ...], Count] = defaultdict(Count)
         for row in self.connection.execute(due):
             result[row[:width]] = Count(0, *row[width:])
-        for row in self.connection.execute(new) if received else ():
+        for row in self.connection.execute(new):
             result[row[:width]] = result[row[:width]]._replace(received=row[width])
         return result

@@ -12,13 +12,15 @@ COMMUNES = f"{DESK}/communes"
 REPORTS = f"{DESK}/reports"
 NEW_REPORT = f"{REPORTS}/new"
 EVER = "all"  # in place of a period
+ALL_WORK = "all"  # in place of a kind of work
 NONE = "-"  # as a filter: the cases without a body, or without a commune
 
 
-def list_link(work: str, period: Period | None, klass: str, **filters: object) -> str:
+def list_link(work: str, period: Period | str | None, klass: str, **filters: object) -> str:
     """Return the list behind a figure; without a period, the open cases of all times.
 
     The filters are `scope`, `body` (a name), `commune` (an id), `step`, `word` and `sort`.
+    With `before` (a day) and `held` (a period) it lists what was left over from earlier periods.
     An empty body and a commune of None mean "without one", as in `by_body` and `by_commune`.
     """
     grouped = {value: filters[value] or NONE for value in ("body", "commune") if value in filters}

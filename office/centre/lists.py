@@ -6,17 +6,15 @@ from datetime import date
 from functools import partial
 from typing import TYPE_CHECKING, Any
 
-from sqlalchemy import func
-
 from hub.catalogue import text
 from office.centre import links
 from office.centre.case_rows import reads_titles, summarize_work
 from office.centre.filters import Choice
 from office.centre.links import NONE
-from office.centre.rows import days_late
-from office.centre.rules import CLASSES, Klass, Work
+from office.centre.rules import CLASSES, PLACED, Klass, Work
 from office.centre.selection import SORTS, Selection
-from office.centre.steps import STEPS
+from office.centre.steps import STEPS, step_of
+from office.centre.work_kinds import shape_of
 from office.kit.derived_columns import text_key
 from office.kit.formats import format_number, parse_id, to_iso_date
 from office.kit.paging import Paginator
@@ -33,7 +31,6 @@ if TYPE_CHECKING:
 
 A_PAGE, PRINTED = 50, 1000
 SURVEYED = 3000  # cases, up to which a filter offers only what occurs among them
-PLACED = (Work.FEEDBACK, Work.PETITIONS)
 
 
 def page(request: PageRequest) -> Response:
@@ -44,15 +41,23 @@ def page(request: PageRequest) -> Response:
         count = chosen.count()
         paginator = Paginator(request, count, most)
         rows = chosen.rows(paginator.offset, most)
-        titled = reads_titles(actor_of(request), chosen.work)
+        titled = reads_titles(actor_of(request), Work.INCOMING)
         values: dict[str, Any] = {"about": list(about(chosen)), "offered": _offered(chosen, count)}
     lines = [
-        (row, summarize_work(request.user.language, chosen.work, row, titled=titled))
+        (row, summarize_work(request.user.language, Work(row["work"]), row, titled=titled))
         for row in rows
     ]
     values |= {"paginator": paginator, "lines": lines, "printing": printing}
-    values |= {"heading": title_of(chosen, count), "placed": chosen.work in PLACED}
-    kinds = {"works": tuple(Work), "klasses": tuple(Klass), "sorts": SORTS, "links": links}
+    values |= {
+        "heading": title_of(chosen, count),
+        "placed": any(work in PLACED for work in chosen.works),
+    }
+    kinds = {
+        "works": (links.ALL_WORK, *chosen.figures.works),
+        "klasses": tuple(Klass),
+        "sorts": SORTS,
+        "links": links,
+    }
     return render(
         request, "centre/list.html", 200, chosen=chosen, written=format_value, **values, **kinds
     )
@@ -80,16 +85,20 @@ def about(chosen: Selection) -> Iterator[str]:
     if str(choice.scope):
         yield choice.where
     yield from (_label(chosen, *entry) for entry in chosen.filters.items())
-    if chosen.klass is Klass.OVERDUE:
-        most = func.max(days_late(chosen.shape, choice.today))
-        longest = chosen.figures.connection.scalar(chosen.filtered(most))
-        yield from [t("centre.longest", count=longest)] if longest else ()
+    if chosen.held and chosen.held.is_over(choice.today):
+        yield t("centre.held_on", day=format_value(chosen.held.days[1]))
+    if chosen.klass is Klass.OVERDUE and (longest := chosen.longest()):
+        yield t("centre.longest", count=longest)
 
 
 def _offered(chosen: Selection, count: int) -> dict[str, list[tuple[str, str]]]:
-    shape, choice, connection = chosen.shape, chosen.choice, chosen.figures.connection
-    some = chosen.unfiltered(shape.body, shape.commune, chosen.step).limit(SURVEYED + 1)
-    rows = connection.execute(some.limit(A_PAGE) if count > SURVEYED else some).all()
+    choice, rows = chosen.choice, list[Any]()
+    for work in chosen.works:
+        body, commune = chosen.figures.body(work, chosen.held), shape_of(work, choice.today).commune
+        some = chosen.unfiltered(work, body, commune, step_of(work, choice.today))
+        rows += chosen.figures.connection.execute(
+            some.limit(A_PAGE if count > SURVEYED else SURVEYED + 1)
+        )
     bodies, communes, steps = ({row[at] for row in rows} for at in range(3))
     if max(count, len(rows)) > SURVEYED:
         bodies, communes, steps = {*bodies, *choice.bodies()}, {None, *choice.places}, set(STEPS)

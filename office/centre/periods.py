@@ -45,6 +45,9 @@ class Period(NamedTuple):
     def year_before(self) -> Self:
         return self._replace(year=self.year - 1)
 
+    def is_over(self, today: date) -> bool:
+        return self.days[1] < today
+
     def moved(self, periods: int) -> Self:
         year, month = divmod(self.year * YEAR + self.month - 1 + periods * self.months, YEAR)
         return self._replace(year=year, month=month + 1)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from sqlalchemy import func
+from sqlalchemy import func, literal_column
 
 from office.centre.links import DESK, link
 from office.centre.periods import YEAR, Period
@@ -31,8 +31,9 @@ WORDS: dict[str, ColumnElement[bool]] = {
 
 def ratings(figures: Figures, period: Period) -> dict[str, Stars]:
     counts = (func.count().filter(holds) for word, holds in WORDS.items() if word != "rated")
-    counted = figures.cases(Work.FEEDBACK, period, Klass.DUE, cases.c.body, func.count(), *counts)
-    rows = figures.connection.execute(counted.group_by(cases.c.body))
+    holder = figures.body(Work.FEEDBACK, period).label("holder")
+    counted = figures.cases(Work.FEEDBACK, period, Klass.DUE, holder, func.count(), *counts)
+    rows = figures.connection.execute(counted.group_by(literal_column("holder")))
     result = {body: Stars(due, again, tuple(given)) for body, due, again, *given in rows if body}
     return {body: result[body] for body in sorted(result, key=text_key)}
 

@@ -1,5 +1,6 @@
 """The kinds of work, the classes into which their cases fall, and what a count may claim."""
 
+from collections.abc import Iterable
 from datetime import date
 from enum import StrEnum, auto
 from typing import NamedTuple
@@ -17,7 +18,7 @@ class Work(StrEnum):
 
 
 class Klass(StrEnum):
-    """Each is a figure of `Count` and has a list."""
+    """Each has a list, and all but the last two are figures of `Count`."""
 
     RECEIVED = auto()
     DUE = auto()
@@ -28,8 +29,10 @@ class Klass(StrEnum):
     OVERDUE = auto()
     WAITING = auto()  # open and not yet due, or with its clock stopped: outside "due"
     OPEN = auto()  # overdue or waiting
+    DONE = auto()  # finished in the period, whenever it was due
 
 
+PLACED = (Work.FEEDBACK, Work.PETITIONS)  # the kinds whose cases have a commune
 CLASSES = (Klass.ON_TIME, Klass.UNPROVEN, Klass.LATE, Klass.OVERDUE)
 
 
@@ -76,6 +79,45 @@ class Count(NamedTuple):
             return None
         rounded = (2 * whole * self.on_time + self.due) // (2 * self.due)
         return min(rounded, whole - (self.on_time < self.due))
+
+
+class Debt(NamedTuple):
+    """The overdue cases of one body or commune. Those without one have the empty name."""
+
+    name: str
+    cases: int
+    longest: int  # days late
+
+
+def rank_debts(debts: Iterable[Debt]) -> list[Debt]:
+    """Add up the debts of each name, and put the largest first."""
+    sums: dict[str, Debt] = {}
+    for name, cases, longest in debts:
+        known = sums.get(name, Debt(name, 0, 0))
+        sums[name] = Debt(name, known.cases + cases, max(known.longest, longest))
+    return sorted(sums.values(), key=lambda debt: (-debt.cases, -debt.longest, debt.name))
+
+
+class Handover(NamedTuple):
+    """A case changed its lead body. An empty name means that it had none."""
+
+    case: int
+    day: date
+    former: str
+    next: str
+
+
+class Month(NamedTuple):
+    """How many cases came in and how many were finished."""
+
+    year: int
+    month: int
+    received: int
+    done: int
+
+    @property
+    def period(self) -> str:
+        return f"{self.year}-{self.month:02}"
 
 
 class StoredDeadline(NamedTuple):

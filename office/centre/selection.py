@@ -5,10 +5,10 @@ from __future__ import annotations
 from datetime import date
 from typing import TYPE_CHECKING, Any
 
-from sqlalchemy import func
+from sqlalchemy import func, literal, select, union_all
 
 from hub.meeting.base import UserError
-from office.centre.links import EVER, NONE, link
+from office.centre.links import ALL_WORK, EVER, NONE, link
 from office.centre.periods import YEAR, Period, parse_period
 from office.centre.ratings import WORDS
 from office.centre.rows import days_late, rows_of
@@ -39,7 +39,8 @@ class Selection:
     def __init__(self, choice: Choice, query: Mapping[str, str]) -> None:
         self.choice, self.figures, today = choice, choice.figures, choice.today
         try:
-            self.work = Work(query.get("work") or Work.FEEDBACK)
+            self.work = query.get("work") or Work.FEEDBACK
+            self.works = self.figures.works if self.work == ALL_WORK else [Work(self.work)]
             self.klass = Klass(query.get("klass") or Klass.OVERDUE)
         except ValueError:
             raise UserError("centre.no_list") from None
@@ -48,9 +49,12 @@ class Selection:
         self.period = ever if raw_value == EVER else parse_period(raw_value, today)
         self.filters = {value: query[value] for value in FILTERS if query.get(value)}
         self.sort = query["sort"] if query.get("sort") in SORTS else ""
-        self.shape, self.step = shape_of(self.work, today), step_of(self.work, today)
+        self.held = self.period or (
+            parse_period(query["held"], today) if query.get("held") else None
+        )
         self._conditions = {
-            name: self._condition(name, value) for name, value in self.filters.items()
+            work: {name: self._condition(work, name, value) for name, value in self.filters.items()}
+            for work in self.works
         }
 
     @property
@@ -60,44 +64,79 @@ class Selection:
     def link(self, path: str, **changed: object) -> str:
         own = {"work": self.work, "period": self.period or EVER, "klass": self.klass}
         narrowed = {"scope": self.choice.scope, **self.filters, "sort": self.sort}
+        narrowed["held"] = "" if self.period else self.held
         return link(path, **own | narrowed | changed)
 
-    def unfiltered(self, *what: Any) -> Select[Any]:
-        return self.figures.cases(self.work, self.period, self.klass, *what)
+    def unfiltered(self, work: Work, *what: Any) -> Select[Any]:
+        return self.figures.cases(work, self.period, self.klass, *what, held=self.held)
 
-    def filtered(self, *what: Any) -> Select[Any]:
-        return self.unfiltered(*what).where(*self._conditions.values())
+    def filtered(self, work: Work, *what: Any) -> Select[Any]:
+        return self.unfiltered(work, *what).where(*self._conditions[work].values())
 
     def whole(self) -> int:
         """Return the denominator: what is due in the period, or else what is open at all."""
         klass = Klass.DUE if self.period else Klass.OPEN
-        due = self.figures.cases(self.work, self.period, klass, func.count())
-        same = (
-            condition for name, condition in self._conditions.items() if name in ("body", "commune")
+        return sum(
+            self._number(
+                self.figures.cases(work, self.period, klass, func.count(), held=self.held).where(
+                    *(own[name] for name in ("body", "commune") if name in own)
+                )
+            )
+            for work, own in self._conditions.items()
         )
-        return self.figures.connection.scalar(due.where(*same)) or 0
 
     def count(self) -> int:
-        return self.figures.connection.scalar(self.filtered(func.count())) or 0
+        return sum(self._number(self.filtered(work, func.count())) for work in self.works)
+
+    def longest(self) -> int:
+        """Return the most days that one of the cases is late."""
+        late = {
+            work: days_late(shape_of(work, self.choice.today), self.choice.today)
+            for work in self.works
+        }
+        return max(
+            (self._number(self.filtered(work, func.max(late[work]))) for work in late), default=0
+        )
 
     def rows(self, first: int, most: int) -> Sequence[RowMapping]:
-        ids = self.filtered(self.shape.id).order_by(*self._ordered()).offset(first).limit(most)
-        return rows_of(self.figures, self.work, ids)
-
-    def _ordered(self) -> Sequence[ColumnElement[Any]]:
-        shape = self.shape
+        """Find the ids first, so that only the rows of one page are worked out."""
+        if not self.works:
+            return []
+        cases = union_all(*map(self._sortable, self.works)).subquery().c
         orders: dict[str, Sequence[ColumnElement[Any]]] = {
-            "late": (days_late(shape, self.choice.today).desc(), shape.due.nulls_last(), shape.id),
-            "due": (shape.due.nulls_last(), shape.id),
-            "newest": (shape.received_on.desc(), shape.id.desc()),
-            "body": (shape.body + "", shape.due.nulls_last(), shape.id),
+            "late": (cases.late.desc(), cases.due.nulls_last(), cases.id),
+            "due": (cases.due.nulls_last(), cases.id),
+            "newest": (cases.received_on.desc(), cases.id.desc()),
+            "body": (cases.body + "", cases.due.nulls_last(), cases.id),
         }
-        return orders[self.order]
+        query = select(cases.work, cases.id).order_by(*orders[self.order], cases.work)
+        page = self.figures.connection.execute(query.offset(first).limit(most)).all()
+        found = {
+            (work.value, row["id"]): row
+            for work in self.works
+            for row in rows_of(self.figures, work, [id for of, id in page if of == work], self.held)
+        }
+        return [found[work, id] for work, id in page if (work, id) in found]
 
-    def _condition(self, name: str, raw_value: str) -> ColumnElement[bool]:
-        shape = self.shape
+    def _number(self, query: Select[Any]) -> int:
+        return self.figures.connection.scalar(query) or 0
+
+    def _sortable(self, work: Work) -> Select[Any]:
+        shape = shape_of(work, self.choice.today)
+        columns: dict[str, ColumnElement[Any]] = {
+            "work": literal(work.value),
+            "id": shape.id,
+            "late": days_late(shape, self.choice.today),
+            "due": shape.due,
+            "received_on": shape.received_on,
+            "body": self.figures.body(work, self.held),
+        }
+        return self.filtered(work, *(column.label(name) for name, column in columns.items()))
+
+    def _condition(self, work: Work, name: str, raw_value: str) -> ColumnElement[bool]:
+        shape = shape_of(work, self.choice.today)
         if name == "body" and "\0" not in raw_value:
-            return shape.body == ("" if raw_value == NONE else raw_value)
+            return self.figures.body(work, self.held) == ("" if raw_value == NONE else raw_value)
         if name == "commune" and (raw_value == NONE or parse_id(raw_value) in self.choice.places):
             return (
                 shape.commune.is_(None)
@@ -105,8 +144,8 @@ class Selection:
                 else shape.commune == parse_id(raw_value)
             )
         if name == "step" and raw_value in STEPS:
-            return self.step == raw_value
-        if name == "word" and raw_value in WORDS and self.work is Work.FEEDBACK:
+            return step_of(work, self.choice.today) == raw_value
+        if name == "word" and raw_value in WORDS and work is Work.FEEDBACK:
             return WORDS[raw_value]
         if name == "before" and (day := to_iso_date(raw_value)):
             return shape.due < date.fromisoformat(day)

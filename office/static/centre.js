@@ -1,4 +1,4 @@
-// Compares the numbers in the desk's comment with those on the page, while it is typed.
+// Compares the numbers in the desk's comment with those on the page, opens a chart's points and closes the menu.
 
 const comment = document.getElementById("comment");
 const told = document.getElementById("matched");
@@ -11,7 +11,7 @@ function numbersIn(text) {
 }
 
 function compare() {
-  const cells = document.querySelectorAll(".desk .figures td, .owing .num, .checks li");
+  const cells = document.querySelectorAll(".desk .figures td, .checks li");
   const known = new Set([...cells].flatMap((cell) => numbersIn(cell.textContent)));
   const typed = numbersIn(comment.value);
   const strays = typed.filter((one) => !known.has(one));
@@ -22,6 +22,16 @@ function compare() {
   if (told.textContent !== said) told.textContent = said;
   told.classList.toggle("red", strays.length > 0);
 }
+
+document.querySelector(".trend")?.addEventListener("click", ({ target }) => {
+  if (target.dataset.href) location.assign(target.dataset.href);
+});
+
+document.querySelector(".centre-menu")?.addEventListener("keydown", ({ key, currentTarget: menu }) => {
+  if (key !== "Escape") return;
+  menu.open = false;
+  menu.firstElementChild.focus();
+});
 
 if (comment) {
   comment.addEventListener("input", compare);

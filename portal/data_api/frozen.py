@@ -13,7 +13,7 @@ from office.centre.periodic.tables import reports as stored
 from office.centre.periods import parse_period
 from office.kit.formats import parse_id
 from portal.data_api.queries import MOST, figure_of
-from portal.data_api.shapes import Report, ReportHead, ReportLine
+from portal.data_api.shapes import Owed, Report, ReportHead, ReportLine
 
 if TYPE_CHECKING:
     from sqlalchemy import Connection, RowMapping
@@ -47,4 +47,5 @@ def _head(row: RowMapping) -> dict[str, Any]:
 def _line(line: ReportRow) -> ReportLine:
     total, before = (figure_of(line.work, count) for count in (line.count, line.year_before))
     bodies = [figure_of(*body) for body in line.bodies.items()]
-    return ReportLine(line.work, total, before, line.backlog, bodies)
+    owed = None if line.cases is None else [Owed(*debt) for debt in line.debts]
+    return ReportLine(line.work, total, before, line.backlog, bodies, owed)

@@ -27,7 +27,7 @@ if TYPE_CHECKING:
 Word = TypeVar("Word", bound=str)
 GROUPS = ("month", "body", "commune")
 USUAL, MOST = 200, 1000
-_COLUMNS = ("id", "code", "body", "commune", "state", "received_on", "due", "stopped_on")
+_COLUMNS = ("id", "code", "commune", "state", "received_on", "due", "stopped_on")
 _ENDINGS = ("done_on", "open", "proven", "extended")
 
 
@@ -42,6 +42,8 @@ def grouped(request: PortalRequest, connection: Connection) -> FigureTable:
         _one_of("work", request.path["work"], Work),
     )
     by = _one_of("by", request.query.get("by") or GROUPS[0], GROUPS)
+    if work not in figures.works:
+        return _table(request, figures, period, {})
     if by == "month":
         return _table(request, figures, period, figures.by_month(work, period, period.months))
     count = figures.by_body if by == "body" else figures.by_commune
@@ -58,7 +60,8 @@ def cases(request: PortalRequest, connection: Connection) -> CaseList:
         shape_of(work, request.today),
         _number(request, "limit", USUAL, range(1, MOST + 1)),
     )
-    columns = (getattr(shape, value).label(value) for value in (*_COLUMNS, *_ENDINGS))
+    columns = [getattr(shape, value).label(value) for value in (*_COLUMNS, *_ENDINGS)]
+    columns.append(figures.body(work, period).label("body"))
     # "+ 0" keeps the database on the period's index, instead of walking through all ids.
     place, after = shape.id + 0, _number(request, "after", 0, range(10**9))
     query = figures.cases(work, period, klass, *columns).where(place > after).order_by(place)

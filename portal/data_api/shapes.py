@@ -74,14 +74,23 @@ class ReportHead(Struct):
     taken_at: datetime
 
 
+class Owed(Struct):
+    """A body's overdue cases of a report's period and of earlier ones."""
+
+    body: str
+    overdue: int
+    most_days_late: int
+
+
 class ReportLine(Struct):
-    """One kind of work. backlog is overdue from earlier periods."""
+    """One kind of work. backlog is overdue from earlier periods. Older reports have no owed."""
 
     work: Work
     total: Figure
     year_before: Figure
     backlog: int
     bodies: list[Figure]
+    owed: list[Owed] | None
 
 
 class Report(ReportHead):

@@ -190,6 +190,7 @@ async def test_centre_a_comment_is_checked_and_a_figure_leads_to_its_cases(stree
     street.routed()
     street.routed()
     await user.open(street.house.clerk, "/office/centre")
+    await user.follow("Bảng số liệu đầy đủ")
     await user.fill("Nhận xét đưa vào báo cáo", "Nhận 2 phản ánh, xong 777.")
     await user.sees("Không thấy trong bảng: 777")
     await user.fill("Nhận xét đưa vào báo cáo", "")

@@ -1,4 +1,4 @@
-"""The four classes as bars of black patterns, so that a copy keeps them."""
+"""Draws a report's charts in black on white, so that a copy keeps them."""
 
 from __future__ import annotations
 
@@ -7,15 +7,66 @@ from typing import TYPE_CHECKING
 
 from PIL import Image, ImageDraw
 
-from office.record.annexes.charts import BLACK, TEXT, WHITE, WIDTH, font
+from office.centre import charts
+from office.record.annexes.charts import BLACK, GREY, TEXT, WHITE, WIDTH, font, png_of
+from office.record.annexes.contents import Chart
 
 if TYPE_CHECKING:
-    from office.centre.rules import Count
+    from office.centre.rules import Count, Debt
 
 LABELS, BAR, ROW, HIGH, GAP, STEP = 420, 1030, 44, 32, 5, 10
+SCALE_X, SCALE_Y, DOT = WIDTH / charts.WIDTH, 1.6, 9
+
+
+def debts_png(caption: str, debts: list[Debt]) -> bytes:
+    """Draw one bar for each body."""
+    rows = tuple((debt.name, debt.cases, str(debt.cases)) for debt in debts)
+    bars = Image.open(io.BytesIO(png_of(Chart("", caption, rows))))
+    picture = _captioned(caption, bars.height)
+    picture.paste(bars, (0, ROW))
+    return _as_png(picture)
+
+
+def trend_png(caption: str, trend: charts.Trend, names: dict[str, str]) -> bytes:
+    """Draw the cases received as a grey line with squares, and those done as a black one."""
+    picture = _captioned(caption, round(charts.HEIGHT * SCALE_Y))
+    pen = ImageDraw.Draw(picture)
+
+    def at(x: float, y: float) -> tuple[float, float]:
+        return x * SCALE_X, ROW + STEP + y * SCALE_Y
+
+    for cases, y in trend.grid.items():
+        pen.line([at(charts.LEFT, y), at(charts.RIGHT, y)], GREY)
+        pen.text(at(charts.LEFT - STEP, y), str(cases), BLACK, font(TEXT), "rm")
+    for point in trend.lines["done"].points:
+        below = at(point.x, charts.BOTTOM + charts.LABEL_HEIGHT)
+        pen.text(below, str(point.month.month), BLACK, font(TEXT), "mm")
+    for name, line in trend.lines.items():
+        points = [at(point.x, point.y) for point in line.points]
+        pen.line(points, BLACK if name == "done" else GREY, GAP)
+        for x, y in points:
+            if name == "done":
+                pen.circle((x, y), DOT - 2, BLACK)
+            else:
+                pen.rectangle((x - DOT, y - DOT, x + DOT, y + DOT), WHITE, BLACK, 2)
+        label = at(charts.RIGHT + STEP, line.label_y)
+        pen.text(label, f"{names[name]} {line.last}", BLACK, font(TEXT), "lm")
+    return _as_png(picture)
+
+
+def _captioned(caption: str, height: int) -> Image.Image:
+    picture = Image.new("L", (WIDTH, ROW + height), WHITE)
+    ImageDraw.Draw(picture).text((0, HIGH), caption, BLACK, font(TEXT), "ls")
+    return picture
+
+
+def _as_png(picture: Image.Image) -> bytes:
+    picture.save(result := io.BytesIO(), "PNG")
+    return result.getvalue()
 
 
 def shares_png(caption: str, bars: list[tuple[str, Count, str]], legend: list[str]) -> bytes:
+    """Draw the four classes of each kind of work, as reports of the first edition have them."""
     picture = Image.new("L", (WIDTH, ROW * (len(bars) + 2) + 14), WHITE)
     pen = ImageDraw.Draw(picture)
     pen.text((0, HIGH), caption, BLACK, font(TEXT), "ls")
@@ -31,8 +82,7 @@ def shares_png(caption: str, bars: list[tuple[str, Count, str]], legend: list[st
         left, y = klass * WIDTH // len(legend), ROW * (len(bars) + 1) + 20
         picture.paste(_patch(klass, 50), (left, y))
         pen.text((left + 62, y + HIGH / 2), words, BLACK, font(TEXT), "lm")
-    picture.save(result := io.BytesIO(), "PNG")
-    return result.getvalue()
+    return _as_png(picture)
 
 
 def _patch(klass: int, wide: int) -> Image.Image:

@@ -24,7 +24,8 @@ def load_report(request: PageRequest, key: str) -> Draft | None:
     if stored is None or key != str(id) or not request.user.may(READ.allowed):
         return None
     frozen = snapshot.decode_report(stored)
-    official = paper.official_of(frozen, make_file(paper.chart_of, frozen))
+    charts = {name: make_file(paper.chart_of, frozen, name) for name in paper.charts_in(frozen)}
+    official = paper.official_of(frozen, charts)
     opening, *facts = official.blocks
     return Draft(
         type="report",

@@ -7,7 +7,9 @@ from typing import TYPE_CHECKING, Any
 
 from hub.catalogue import text
 from hub.clock import localtime
-from office.centre.periodic.snapshot import Frozen, sum_of
+from office.centre.charts import lay_out_trend
+from office.centre.periodic import differences, first_edition
+from office.centre.periodic.snapshot import Frozen, Overdue, Revised, sum_of
 from office.centre.rules import CLASSES, Count
 from office.kit.formats import format_number
 from office.kit.tables.cells import format_value
@@ -17,12 +19,13 @@ from office.petitions.report.paper import OFFICIAL
 from office.petitions.report.workbook import Sheets, as_workbook
 
 if TYPE_CHECKING:
-    from collections.abc import Iterator
+    from collections.abc import Iterator, Mapping
 
     from office.official.document import Block
 
 FORMATS = ("pdf", "docx", "xlsx")
-OWING = 3  # bodies named in the text
+OWING, OWING_WITH_TIES = 3, 6  # bodies named in the text
+DRAWN = 8  # bodies in the chart
 _COLUMNS = ("received", "due", *CLASSES)
 _WIDTHS = (5.5, 23.5, 8, 8, 9, 8.5, 9.5, 8, 10, 10)
 _say = partial(text, OFFICIAL)
@@ -34,7 +37,9 @@ def file_of(frozen: Frozen, kind: str) -> bytes:
     if kind == "xlsx":
         note = f"{_method(frozen)} {frozen.head.mark}".strip()
         return as_workbook(frozen.title, note, sheets_of(frozen))
-    return MAKERS[kind](official_of(frozen, chart_of(frozen)))
+    return MAKERS[kind](
+        official_of(frozen, {name: chart_of(frozen, name) for name in charts_in(frozen)})
+    )
 
 
 def bars_of(frozen: Frozen) -> list[tuple[str, Count, str]]:
@@ -45,25 +50,41 @@ def bars_of(frozen: Frozen) -> list[tuple[str, Count, str]]:
     ]
 
 
-def chart_of(frozen: Frozen) -> bytes:
-    from office.centre.periodic.chart import shares_png
+def charts_in(frozen: Frozen) -> dict[str, str]:
+    """Return the names of a report's charts with their captions, in their order."""
+    if frozen.edition == 1:
+        return {"shares": _say("periodic.chart")} if frozen.total.due else {}
+    names = [name for name, rows in (("trend", frozen.months), ("debts", frozen.debts)) if rows]
+    return {name: _say(f"periodic.chart_{name}", place=at) for at, name in enumerate(names, 1)}
 
+
+def chart_of(frozen: Frozen, name: str) -> bytes:
+    from office.centre.periodic.chart import debts_png, shares_png, trend_png
+
+    caption = charts_in(frozen)[name]
+    if name == "debts":
+        drawn = frozen.debts[:DRAWN]
+        return debts_png(caption, [debt._replace(name=_body_named(debt.name)) for debt in drawn])
+    if trend := lay_out_trend(frozen.months):
+        return trend_png(
+            caption, trend, {line: _say(f"centre.line_{line}") for line in trend.lines}
+        )
     legend = [_say(f"centre.short_{klass}") for klass in CLASSES]
-    return shares_png(_say("periodic.chart"), bars_of(frozen), legend)
+    return shares_png(caption, bars_of(frozen), legend)
 
 
 def name_of(frozen: Frozen, kind: str) -> str:
     return f"bao-cao-{frozen.period}-{frozen.code.replace(' ', '')}.{kind}"
 
 
-def official_of(frozen: Frozen, chart: bytes = b"") -> Official:
-    """A page draws the chart itself."""
+def official_of(frozen: Frozen, charts: Mapping[str, bytes] | None = None) -> Official:
+    """Return the paper. A page passes no charts, because it draws them itself."""
     return Official(
         kind=_say("outgoing.type_report").upper(),
         title=frozen.title,
         council=frozen.head.council,
         place=place_of(frozen.head.council),
-        blocks=tuple(_body(frozen, chart)),
+        blocks=tuple(_body(frozen, charts or {})),
         signers=(Signer("chair", _say("periodic.signer"), ""),),
         recipients=tuple(_say("periodic.recipients").split("; ")),
         annexes=tuple(_annexes(frozen)),
@@ -84,7 +105,9 @@ def _stated(count: Count) -> str:
 
 
 def _table(frozen: Frozen, whole: Count) -> Table:
-    before = sum_of([line.year_before for line in frozen.lines])
+    # Shares of different kinds of work say nothing about each other.
+    alike = all(bool(line.count.due) == bool(line.year_before.due) for line in frozen.lines)
+    before = sum_of([line.year_before for line in frozen.lines if alike or frozen.edition == 1])
     rows = [
         (str(place), *_row(_say(f"centre.work_{line.work}"), line.count, line.year_before))
         for place, line in enumerate(frozen.lines, 1)
@@ -102,15 +125,29 @@ def _table(frozen: Frozen, whole: Count) -> Table:
     return Table(heads, (*rows, total), _WIDTHS, tuple(bold))
 
 
-def _body(frozen: Frozen, chart: bytes) -> Iterator[Block]:
-    whole = sum_of([line.count for line in frozen.lines])
+def _body(frozen: Frozen, charts: Mapping[str, bytes]) -> Iterator[Block]:
+    pictures = {
+        name: [Picture(charts.get(name, b""), caption)]
+        for name, caption in charts_in(frozen).items()
+    }
     opening = "periodic.opening_where" if frozen.where else "periodic.opening"
-    yield Paragraph(_say(opening, period=frozen.named, where=frozen.where))
-    yield _part(1, "results", _results(frozen, whole))
-    yield _table(frozen, whole)
-    if whole.due:
-        yield Picture(chart, _say("periodic.chart"))
-    yield _part(2, "owing", _owing(frozen))
+    yield Paragraph(
+        _say(opening, subjects=frozen.subjects, period=frozen.named, where=frozen.where)
+    )
+    yield _part(1, "results", _results(frozen, frozen.total))
+    yield _table(frozen, frozen.total)
+    if frozen.revised:
+        yield Paragraph(_revision(frozen.revised, frozen.total))
+    yield from pictures.get("shares", ())
+    if trend := lay_out_trend(frozen.months):
+        first_month, last_month = (
+            f"{it.month}/{it.year}" for it in (trend.months[0], trend.months[-1])
+        )
+        span = _say("periodic.months", first=first_month, last=last_month)
+        yield Paragraph(f"{span} {trend.summary(OFFICIAL)}")
+        yield from pictures["trend"]
+    yield _part(2, "owing", first_edition.owing(frozen) if frozen.edition == 1 else _owing(frozen))
+    yield from pictures.get("debts", ())
     if frozen.comment:
         first, *others = filter(None, frozen.comment.splitlines())
         yield _part(3, "comment", first)
@@ -127,10 +164,26 @@ def _results(frozen: Frozen, whole: Count) -> str:
     counted = {name: _figure(entry) for name, entry in whole._asdict().items()}
     key = "none" if not whole.due else "few" if whole.permille is None else "many"
     said = [_say(f"periodic.results_{key}", period=frozen.named, share=share(whole), **counted)]
-    said += _comparison(frozen)
-    if backlog := sum(line.backlog for line in frozen.lines):
-        said.append(_say("periodic.backlog", count=_figure(backlog)))
+    backlog = sum(line.backlog for line in frozen.lines)
+    if frozen.edition == 1:
+        said += [_say("periodic.overdue_own", **counted)] if whole.due else []
+        said += _comparison(frozen)
+        said += [_say("periodic.backlog", count=_figure(backlog))] if backlog else []
+    else:
+        said += _comparison(frozen) if frozen.is_over else []  # a part is not like a whole period
+        owed = {"total": _figure(whole.overdue + backlog), "earlier": _figure(backlog)}
+        key = "both" if backlog and whole.overdue else "earlier" if backlog else "own"
+        said += [_say(f"periodic.overdue_{key}", **counted, **owed)] if whole.due or backlog else []
     return " ".join(said if frozen.is_over else [*said, _say("periodic.not_over")])
+
+
+def _revision(revised: Revised, whole: Count) -> str:
+    earlier = {"day": format_value(localtime(revised.at).date()), "code": revised.code}
+    why = differences.in_words(OFFICIAL, revised.differences)
+    said = [_say("periodic.revised" if why else "periodic.revised_unknown", why=why, **earlier)]
+    if (before := _stated(revised.count)) != _stated(whole):
+        said.append(_say("periodic.revised_share", before=before, now=_stated(whole)))
+    return " ".join(said)
 
 
 def compared(count: Count, before: Count) -> str:
@@ -160,32 +213,38 @@ def _row(label: str, count: Count, before: Count) -> tuple[str, ...]:
 
 
 def _owing(frozen: Frozen) -> str:
-    owed = (
-        (count.overdue, body, line.work)
-        for line in frozen.lines
-        for body, count in line.bodies.items()
-    )
-    most = sorted((entry for entry in owed if entry[0]), key=lambda entry: -entry[0])[:OWING]
-    if not most:
-        return _say("periodic.none_overdue", period=frozen.named)
+    """Name the bodies that owe most in all, and those that owe as much as the last of them."""
+    if not (debts := frozen.debts):
+        return _say("periodic.nobody_owes", period=frozen.named)
+    fewest = debts[:OWING][-1].cases
+    named = [debt for debt in debts[:OWING_WITH_TIES] if debt.cases >= fewest]
+    noun = _say("centre.noun_all")
     each = (
-        _say(
-            "periodic.owes",
-            body=_body_named(body),
-            count=_figure(count),
-            noun=_say(f"centre.noun_{work}", count=count),
-        )
-        for count, body, work in most
+        _say("periodic.owes", body=_body_named(debt.name), count=_figure(debt.cases), noun=noun)
+        for debt in named
     )
-    listed = sorted(
-        (overdue for line in frozen.lines for overdue in line.overdue),
-        key=lambda overdue: -overdue.late,
-    )
-    oldest = (
-        _say("periodic.oldest", count=overdue.late, title=overdue.title.rstrip("."))
-        for overdue in listed[:1]
-    )
-    return " ".join((f"{'; '.join(each)}.", *oldest))
+    said = [f"{'; '.join(each)}."]
+    if others := debts[len(named) :]:
+        cases = _figure(sum(debt.cases for debt in others))
+        said.append(_say("periodic.others_owe", count=len(others), cases=cases))
+    listed = (overdue for line in frozen.lines for overdue in line.overdue)
+    oldest = max(listed, key=lambda overdue: overdue.late)
+    said.append(_say("periodic.oldest", count=oldest.late, title=oldest.title.rstrip(".")))
+    return " ".join([*said, _say("periodic.held_then")] if frozen.is_over else said)
+
+
+def _holder(overdue: Overdue) -> str:
+    body, handover = _body_named(overdue.body), overdue.handover
+    if handover is None:
+        return body
+    given = handover.former == overdue.body
+    other = handover.next if given else handover.former
+    key = ("given" if other else "returned") if given else ("taken" if other else "routed")
+    return _say(f"periodic.handover_{key}", body=body, other=other, day=format_value(handover.day))
+
+
+def _debt_heads() -> list[str]:
+    return [_say("periodic.body"), _say("centre.klass_overdue"), _say("periodic.longest")]
 
 
 def _body_named(body: str) -> str:
@@ -200,15 +259,23 @@ def _method(frozen: Frozen) -> str:
 
 def _annexes(frozen: Frozen) -> Iterator[Annex]:
     heads, blocks = [_say("periodic.place"), *_overdue_heads()[1:]], list["Block"]()
+    if debts := frozen.debts:
+        ranking = tuple(
+            (str(place), _body_named(debt.name), _figure(debt.cases), _figure(debt.longest))
+            for place, debt in enumerate(debts, 1)
+        )
+        table = Table((heads[0], *_debt_heads()), ranking, (7, 57, 18, 18))
+        blocks += [Paragraph(_say("periodic.sheet_debts"), Style.HEADING), table]
     for line in (report_row for report_row in frozen.lines if report_row.overdue):
-        listed = {"listed": len(line.overdue), "count": _figure(line.count.overdue)}
+        owed = line.count.overdue if frozen.edition == 1 else sum(it.cases for it in line.debts)
+        listed = {"listed": len(line.overdue), "count": _figure(owed)}
         title = _say("periodic.listed", work=_say(f"centre.work_{line.work}"), **listed)
         rows = tuple(
             (
                 str(place),
                 # A letter's subject is not shown, so its number in the register names it.
                 f"{overdue.title} {overdue.code}" if line.work == "letters" else overdue.title,
-                _body_named(overdue.body),
+                _holder(overdue),
                 format_value(overdue.due),
                 _figure(overdue.late),
             )
@@ -231,7 +298,9 @@ def sheets_of(frozen: Frozen) -> Sheets:
         name = _say(f"centre.work_{line.work}")
         rows: dict[str, list[list[Any]]] = {
             "sums": [[name, *line.count, share(line.count), line.backlog]],
-            "year_before": [[name, *line.year_before, share(line.year_before)]],
+            "year_before": [[name, *line.year_before, share(line.year_before)]]
+            if any(line.year_before) or frozen.edition == 1
+            else [],
             "bodies": [
                 [name, _body_named(body), *count, share(count)]
                 for body, count in line.bodies.items()
@@ -241,7 +310,7 @@ def sheets_of(frozen: Frozen) -> Sheets:
                     name,
                     overdue.code,
                     overdue.title,
-                    _body_named(overdue.body),
+                    _holder(overdue),
                     overdue.due,
                     overdue.late,
                 ]
@@ -255,4 +324,7 @@ def sheets_of(frozen: Frozen) -> Sheets:
         "bodies": [work, _say("periodic.body"), *counts, _say("periodic.share")],
         "overdue": [work, *_overdue_heads()],
     }
+    if frozen.edition > 1:
+        heads["debts"] = _debt_heads()
+        tables["debts"] = [[_body_named(it.name), it.cases, it.longest] for it in frozen.debts]
     return {_say(f"periodic.sheet_{value}"): (heads[value], tables[value]) for value in heads}

@@ -7,26 +7,33 @@ from hashlib import sha256
 from typing import TYPE_CHECKING
 
 from msgspec import Struct, json
-from sqlalchemy import select
+from sqlalchemy import func, literal_column, select
 
 from hub.catalogue import text
 from hub.clock import localtime
 from office.centre.case_rows import openly
 from office.centre.figures import Figures
+from office.centre.holders import handovers_of
+from office.centre.overview import count_months
+from office.centre.periodic.differences import Cases, Difference, cases_behind, explain
 from office.centre.periodic.tables import reports
-from office.centre.rows import oldest
-from office.centre.rules import Count, Klass, Work
+from office.centre.periods import Period
+from office.centre.rows import days_late, rows_of
+from office.centre.rules import Count, Debt, Handover, Klass, Month, Work, rank_debts
+from office.centre.work_kinds import shape_of
 from office.kit.text import gist
 from office.petitions.report.paper import OFFICIAL
 from office.places.tables import KINDS, communes
 
 if TYPE_CHECKING:
-    from sqlalchemy import Connection
+    from sqlalchemy import Connection, RowMapping
 
-    from office.centre.periods import Period, Scope
+    from office.centre.periods import Scope
     from office.kit.changes import Change
 
 LISTED = 100  # overdue cases of one kind of work, the oldest first
+EDITION = 2  # of the wording; see `first_edition.py`
+COMPARED = 10  # earlier reports of the same period, the latest first
 
 
 class Overdue(Struct, frozen=True, omit_defaults=True):
@@ -35,15 +42,28 @@ class Overdue(Struct, frozen=True, omit_defaults=True):
     body: str
     due: date
     late: int = 0  # days; fewer than the calendar says if its clock stands still
+    handover: Handover | None = None
 
 
-class ReportRow(Struct, frozen=True, kw_only=True):
+# Defaults are not encoded, so a new field leaves the codes of older reports as they are.
+class ReportRow(Struct, frozen=True, kw_only=True, omit_defaults=True):
     work: Work
     count: Count
     year_before: Count
     backlog: int  # overdue from earlier periods
     bodies: dict[str, Count]
-    overdue: list[Overdue]
+    overdue: list[Overdue]  # of earlier periods too, except in the first edition
+    debts: tuple[Debt, ...] = ()  # all the overdue cases by body, listed or not
+    cases: Cases | None = None
+
+
+class Revised(Struct, frozen=True):
+    """An earlier report of the same period whose figures were different, and why."""
+
+    at: int
+    code: str
+    count: Count
+    differences: list[Difference]  # none if that report did not keep its cases
 
 
 class Letterhead(Struct, frozen=True):
@@ -51,7 +71,7 @@ class Letterhead(Struct, frozen=True):
     mark: str
 
 
-class Frozen(Struct, frozen=True, kw_only=True):
+class Frozen(Struct, frozen=True, kw_only=True, omit_defaults=True):
     period: str
     scope: str
     named: str  # the period in words
@@ -62,10 +82,28 @@ class Frozen(Struct, frozen=True, kw_only=True):
     head: Letterhead
     comment: str
     lines: list[ReportRow]
+    edition: int = 1
+    months: tuple[Month, ...] = ()
+    revised: Revised | None = None
+
+    @property
+    def total(self) -> Count:
+        return sum_of([line.count for line in self.lines])
+
+    @property
+    def debts(self) -> list[Debt]:
+        """Return the ranking that the text, the chart and the annex all give."""
+        return rank_debts(debt for line in self.lines for debt in line.debts)
+
+    @property
+    def subjects(self) -> str:
+        """Name the kinds of work that were counted."""
+        has_tasks = any(line.work is Work.TASKS for line in self.lines)
+        return text(OFFICIAL, "periodic.subjects_all" if has_tasks else "periodic.subjects_placed")
 
     @property
     def title(self) -> str:
-        named = text(OFFICIAL, "periodic.paper_title", period=self.named)
+        named = text(OFFICIAL, "periodic.paper_title", subjects=self.subjects, period=self.named)
         return f"{named}, {self.where}" if self.where else named
 
     @property
@@ -80,6 +118,8 @@ def take(
     """Read outside a change: a year's figures take longer than other writers should wait."""
     figures = Figures(connection, localtime(now).date(), scope)
     commune = connection.execute(select(communes).filter_by(id=scope.commune)).first()
+    lines = [_line(figures, work, period) for work in figures.works]
+    last_month = min(Period.around(period.days[1]), Period.around(figures.today).before)
     return Frozen(
         period=str(period),
         scope=str(scope),
@@ -87,10 +127,13 @@ def take(
         year_before=period.year_before.named(OFFICIAL),
         where=f"{KINDS[commune.kind]} {commune.name}" if commune else scope.body,
         at=now,
-        is_over=period.days[1] < figures.today,
+        is_over=period.is_over(figures.today),
         head=head,
         comment=comment,
-        lines=[_line(figures, work, period) for work in Work],
+        lines=lines,
+        edition=EDITION,
+        months=tuple(count_months(figures, last_month)),
+        revised=_find_revised(figures, period, lines),
     )
 
 
@@ -103,27 +146,78 @@ def decode_report(stored: str) -> Frozen:
     return json.decode(stored, type=Frozen)
 
 
+def differences_since(figures: Figures, period: Period, frozen: Frozen) -> list[Difference] | None:
+    """Return why today's figures are not a report's, or None if they are."""
+    cases = {work: cases_behind(figures, work, period) for work in figures.works}
+    return _compare(figures, period, frozen, figures.totals(period), cases)
+
+
+def _compare(
+    figures: Figures,
+    period: Period,
+    frozen: Frozen,
+    counts: dict[Work, Count],
+    cases: dict[Work, Cases],
+) -> list[Difference] | None:
+    lines = [line for line in frozen.lines if line.work in counts]
+    differences = [
+        difference
+        for line in lines
+        if line.cases is not None
+        for difference in explain(
+            figures, line.work, period, line.cases, cases[line.work], frozen.at
+        )
+    ]
+    same = all(line.count == counts[line.work] for line in lines)
+    return None if same and not differences else differences
+
+
+def _find_revised(figures: Figures, period: Period, lines: list[ReportRow]) -> Revised | None:
+    """Skip reports with today's figures: preparing one twice must not lose the explanation."""
+    query = select(reports.c.frozen).filter_by(period=str(period), scope=str(figures.scope))
+    stored = figures.connection.scalars(query.order_by(reports.c.id.desc()).limit(COMPARED)).all()
+    counts = {line.work: line.count for line in lines}
+    cases = {line.work: line.cases or {} for line in lines}
+    for earlier in map(decode_report, stored):
+        if (differences := _compare(figures, period, earlier, counts, cases)) is not None:
+            return Revised(earlier.at, earlier.code, earlier.total, differences)
+    return None
+
+
 def _line(figures: Figures, work: Work, period: Period) -> ReportRow:
-    """The bodies' figures are summed, so that table and annex agree whatever is saved meanwhile."""
-    bodies = figures.by_body(work, period)
-    rows = oldest(figures, work, figures.cases(work, period, Klass.OVERDUE), LISTED)
-    work_summaries = ((openly(OFFICIAL, work, row), row) for row in rows)
+    """Count one kind of work. Its debts and its listed cases come from one selection."""
+    connection, shape = figures.connection, shape_of(work, figures.today)
+    count_by_body, late = figures.by_body(work, period), days_late(shape, figures.today)
+    count = sum_of(list(count_by_body.values()))
+    owed = figures.cases(work, None, Klass.OVERDUE, shape.id, held=period)
+    owed = owed.where(shape.due <= period.days[1])
+    holder = figures.body(work, period).label("holder")
+    grouped = owed.with_only_columns(holder, func.count(), func.max(late))
+    debts = [Debt(*row) for row in connection.execute(grouped.group_by(literal_column("holder")))]
+    ids = connection.scalars(owed.order_by(late.desc(), shape.id).limit(LISTED)).all()
+    handovers = handovers_of(connection, work, ids)
     return ReportRow(
         work=work,
-        count=sum_of(list(bodies.values())),
+        count=count,
         year_before=figures.total(work, period.year_before),
-        backlog=figures.backlog(work, period.days[0]),
-        bodies={body or "": count for body, count in bodies.items()},
+        backlog=figures.backlog(work, period),
+        bodies={body or "": counted for body, counted in count_by_body.items()},
         overdue=[
-            Overdue(
-                work_summary.code,
-                gist(work_summary.title),
-                row["body"],
-                row["due"],
-                row["days_late"],
-            )
-            for work_summary, row in work_summaries
+            _overdue(work, period, row, handovers) for row in rows_of(figures, work, ids, period)
         ],
+        debts=tuple(rank_debts(debts)),
+        cases=cases_behind(figures, work, period),
+    )
+
+
+def _overdue(work: Work, period: Period, row: RowMapping, handovers: list[Handover]) -> Overdue:
+    """Note who got the case after the period, or else from whom its holder got it already late."""
+    own = [it for it in handovers if it.case == row["id"] and it.day > row["due"]]
+    given = [it for it in own if it.day > period.days[1]]
+    handover = given[0] if given else own[-1] if own else None
+    summary = openly(OFFICIAL, work, row)
+    return Overdue(
+        summary.code, gist(summary.title), row["body"], row["due"], row["days_late"], handover
     )
 
 

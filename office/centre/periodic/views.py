@@ -9,9 +9,11 @@ from sqlalchemy import func, select
 
 from hub.auth import accounts
 from hub.meeting.base import NotFound, UserError
+from office.centre.charts import lay_out_trend
 from office.centre.figures import Figures
 from office.centre.links import DESK, REPORTS, desk_link
 from office.centre.periodic import draft, mail, paper, snapshot
+from office.centre.periodic.differences import in_words
 from office.centre.periodic.forms import PlanForm
 from office.centre.periodic.tables import mails, plans, reports
 from office.centre.periods import parse_period, scope_in
@@ -82,7 +84,8 @@ def one(request: PageRequest) -> Response:
         row = get_row_or_404(connection, reports, parse_id(request.path["id"]))
         frozen = snapshot.decode_report(row["frozen"])
         period, scope = parse_period(frozen.period, request.today), scope_in(frozen.scope)
-        now = Figures(connection, request.today, scope).totals(period)
+        figures = Figures(connection, request.today, scope)
+        changed = snapshot.differences_since(figures, period, frozen)
         sent = connection.execute(select(mails).filter_by(report=row["id"]).order_by("id")).all()
         later = connection.scalar(select(LATER).select_from(reports).filter_by(id=row["id"]))
         subject = f"{draft.KIND}:{row['id']}"
@@ -90,7 +93,9 @@ def one(request: PageRequest) -> Response:
     values: dict[str, Any] = {"row": row, "official": paper.official_of(frozen), "sent": sent}
     values |= {"period": period, "bars": paper.bars_of(frozen), "frozen": frozen}
     values |= {"later": later, "subject": subject, "editions": editions}
-    values |= {"moved": any(now[line.work] != line.count for line in frozen.lines)}
+    values |= {"moved": changed is not None, "why": in_words(request.user.language, changed or ())}
+    values |= {"charts": paper.charts_in(frozen), "trend": lay_out_trend(frozen.months)}
+    values |= {"debts": frozen.debts[: paper.DRAWN]}
     return render(request, "periodic/one.html", 200, desk=desk_link(period, scope), **values)
 
 

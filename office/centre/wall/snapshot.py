@@ -14,8 +14,8 @@ from hub.meeting.base import SECOND, UserError
 from hub.meeting.conditions import has_open_vote
 from office.centre.decisions import Decision, decisions
 from office.centre.figures import Figures
-from office.centre.periods import YEAR, Period
-from office.centre.rules import Count, Klass, Work
+from office.centre.overview import Overview, count_overview
+from office.centre.rules import Klass, Work
 from office.centre.wall.rules import SOONEST, owed_after, wait_for
 from office.centre.work_kinds import shape_of
 from office.kit.database.tables import changes
@@ -29,15 +29,11 @@ if TYPE_CHECKING:
 
     from hub.web.users import Site
 
-TRENDS = (Work.FEEDBACK, Work.PETITIONS)
 FIRST_WAIT_SECONDS = 20
 
 
 class Board(NamedTuple):
-    period: Period
-    totals: dict[Work, Count]
-    older: dict[Work, int]  # overdue since before the period
-    trend: dict[Work, dict[Period, Count]]
+    overview: Overview
     decisions: list[Decision]
     overdue: dict[int | None, int]  # feedback of any month by commune, the most first
     communes: dict[int, str]
@@ -53,20 +49,12 @@ class BoardSnapshot(NamedTuple):
 
 
 def board_of(connection: Connection, today: date) -> Board:
-    figures, period = Figures(connection, today), Period.around(today)
-    totals = figures.totals(period, received=False)
-    earlier = [period.moved(value) for value in range(1 - YEAR, 0)]
+    figures = Figures(connection, today)
     commune = shape_of(Work.FEEDBACK, today).commune
     overdue = figures.cases(Work.FEEDBACK, None, Klass.OVERDUE, commune, func.count())
     ranked = overdue.group_by(commune).order_by(func.count().desc(), commune)
     return Board(
-        period=period,
-        totals=totals,
-        older={work: figures.backlog(work, period.days[0]) for work in Work},
-        trend={
-            work: {entry: figures.share(work, entry) for entry in earlier} | {period: totals[work]}
-            for work in TRENDS
-        },
+        overview=count_overview(figures),
         decisions=decisions(connection, today),
         overdue={row[0]: row[1] for row in connection.execute(ranked)},
         communes={id: entry.name for id, entry in gazetteer(connection).by_id.items()},

@@ -12,9 +12,11 @@ from starlette.status import WS_1008_POLICY_VIOLATION
 from hub.clock import localtime
 from hub.web.rendering import render_to_string, with_cookies
 from office.centre.case_rows import openly
+from office.centre.charts import lay_out_trend
 from office.centre.filters import Choice
 from office.centre.links import DESK, LIST, list_link
 from office.centre.lists import about, title_of
+from office.centre.rules import Work
 from office.centre.selection import Selection
 from office.centre.wall import rules
 from office.centre.wall.displays import ON_DISPLAY, may_show
@@ -32,7 +34,6 @@ if TYPE_CHECKING:
     from starlette.websockets import WebSocket
 
     from hub.web.requests import PageRequest
-    from office.centre.periods import Period
 
 FOR_PEOPLE = f"{DESK}/wall"
 ROWS = 8
@@ -43,17 +44,14 @@ def wall(request: PageRequest) -> Response:
         return _render_page(request, "refused", 403)
     board, at, *_, wait = latest(request.site)
 
-    def behind(work: str, period: Period | None, klass: str, **filters: object) -> str:
+    def behind(work: str, period: str | None, klass: str, **filters: object) -> str:
         return _on_wall(request, list_link(work, period, klass, **filters))
 
-    percents = {
-        str(work): [count.percent for count in own.values()] for work, own in board.trend.items()
-    }
     values = {
         "board": board,
         "wait": wait,
         "list_of": behind,
-        "trend": rules.trend_of(percents),
+        "trend": lay_out_trend(board.overview.months),
         "where": rules.where_of(board.overdue),
         "links": {
             value: behind("feedback", None, "overdue", commune=value) for value in board.overdue
@@ -110,7 +108,7 @@ def _render_page(
     values |= {
         "home": _home(request),
         "place": place_of(request.site.council()),
-        "tell": partial(openly, language),
+        "tell": lambda row: openly(language, Work(row["work"]), row),
         "now": request.now,
         "clock": localtime(request.now),
         "taken": at and localtime(at),

@@ -119,12 +119,13 @@ def lists_tell(clerk, year: Period, days: int) -> None:
 
 def desk_tells(street, year: Period) -> None:
     clerk = street.house.clerk
-    assert "1 việc của các kỳ trước còn quá hạn" in read(clerk, DESK)
+    assert "1 việc của các kỳ trước còn quá hạn" in (table := read(clerk, f"{DESK}?period="))
+    assert "Còn 1 phản ánh quá hạn từ các kỳ trước." in table
     older = unescape(re.findall(r'href="([^"]+before=[^"]+)', clerk.page)[0])
     assert "1 phản ánh quá hạn, chưa xong" in read(clerk, older)
     desk = read(clerk, f"{DESK}?period={year}&scope=body:Sở Y tế")
     assert "Phản ánh hiện trường 7 5 1 1 2 1 1 2 1/5" in desk
-    assert "Sở Y tế 1 / 5 1" in desk
+    assert "Văn bản phải trả lời" not in desk
     assert "Bốn nhóm cộng lại đủ" in desk
     assert f"{year},feedback,8,5,1,1,2,1,1,3," in clerk.open(f"{DESK}/file?period={year}").text
     sheets = load_workbook(BytesIO(clerk.open(f"{DESK}/file?period={year}&kind=xlsx").content))
@@ -134,7 +135,7 @@ def desk_tells(street, year: Period) -> None:
         assert [it.due for it in figures.by_month(Work.FEEDBACK, year).values()][2:4] == [5, 0]
         assert figures.by_commune(Work.FEEDBACK, year)[None].overdue == 1
         elsewhere = Figures(connection, street.today, Scope(commune=1))
-        assert set(elsewhere.totals(year).values()) == {Count()}
+        assert elsewhere.totals(year) == {Work.FEEDBACK: Count(), Work.PETITIONS: Count()}
 
 
 def add_petitions(tx, today: date) -> None:

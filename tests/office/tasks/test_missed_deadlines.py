@@ -3,6 +3,7 @@
 import pytest
 from sqlalchemy import select
 
+from hub.auth import service
 from office.centre.figures import Figures as Centre
 from office.centre.periods import Period as Month
 from office.centre.rules import Count, Work
@@ -17,6 +18,14 @@ from tests.office.tasks.detail.test_decisions import ONE, fill
 from tests.office.tasks.workshop import DAY
 
 pytestmark = pytest.mark.slow
+
+
+@pytest.fixture(autouse=True)
+def _within_one_month(shop):
+    """The centre judges a month that is over by who led then, and the sheet by who leads now."""
+    if shop.today.day == 1:
+        shop.house.now += service.DAY
+        shop.today += DAY
 
 
 def figures(shop, body):

@@ -5,12 +5,13 @@ import re
 from datetime import datetime, time, timedelta
 
 import pytest
+from msgspec.structs import replace
 from openpyxl import load_workbook
 
 from hub.auth.service import Door
 from hub.clock import localtime
 from hub.meeting.base import SECOND
-from office.centre.periodic import paper
+from office.centre.periodic import paper, snapshot
 from office.centre.periodic.mail import SEND, WATCH
 from office.centre.periodic.tables import mails, reports
 from office.centre.periods import Period
@@ -62,7 +63,7 @@ def test_a_report_stays_as_it_was_frozen(street):
     assert "đã đổi từ lúc chốt" in page
     assert "&lt;b&gt;giải trình" in page
     printed = " ".join(read_pdf(clerk.open(f"{PATH}/1/file?kind=pdf").content).split())
-    for said in ("có 2 việc đến hạn; 1 việc xong", "Sở Y tế: 1 phản ánh", "Ổ gà <i>", code):
+    for said in ("có 2 việc đến hạn; 1 việc xong", "Sở Y tế: 1 việc", "Ổ gà <i>", code):
         assert said in printed
     book = load_workbook(io.BytesIO(clerk.open(f"{PATH}/1/file?kind=xlsx").content))
     assert [it.value for it in book["Tổng hợp"][4][2:8]] == [2, 1, 0, 0, 0, 1]
@@ -112,6 +113,46 @@ def test_the_report_goes_once_on_its_day_also_if_the_mail_server_was_away(street
     endings = tuple(it.get_filename().rpartition(".")[2] for it in mail.iter_attachments())
     assert endings == paper.FORMATS
     assert street.house.rows(reports, "period") == [(str(Period.around(day).before),)]
+
+
+# As release 6befadfa stored it, with the code 2147 9a27.
+RELEASED = (
+    '{"period":"2026-12","scope":"","named":"tháng 12/2026","year_before":"tháng 12/2025",'
+    '"where":"","at":1799000000000000,"is_over":true,"head":{"council":"HĐND tỉnh Thử","mark":""},'
+    '"comment":"","lines":[{"work":"feedback","count":[30,25,20,1,2,1,2,0],'
+    '"year_before":[20,20,10,0,10,0,0,0],"backlog":4,"bodies":{"Sở A":[30,25,20,1,2,1,2,0]},'
+    '"overdue":[{"code":"1","title":"Ổ gà","body":"Sở A","due":"2026-12-03","late":32}]},'
+    '{"work":"tasks","count":[3,3,2,0,0,0,1,0],"year_before":[0,0,0,0,0,0,0,0],"backlog":0,'
+    '"bodies":{"Sở A":[3,3,2,0,0,0,1,0]},"overdue":[]}]}'
+)
+
+
+@pytest.mark.slow
+def test_a_released_report_keeps_its_code_and_its_words(street):
+    with street.change() as tx:
+        snapshot.keep(tx, snapshot.decode_report(RELEASED))
+    assert street.house.rows(reports, "code", "frozen") == [("2147 9a27", RELEASED)]
+    clerk = street.house.clerk
+    printed = " ".join(read_pdf(clerk.open(f"{PATH}/1/file?kind=pdf").content).split())
+    for said in (
+        "Còn 3 việc quá hạn chưa xong. Tỷ lệ đúng hạn so với tháng 12/2025: phản ánh tăng 30,0",
+        "Sở A: 2 phản ánh; Sở A: 1 nhiệm vụ.",
+    ):
+        assert said in printed
+    assert "Nếu chưa ký, hãy lập bản mới" in clerk.open(f"{PATH}/1").text
+
+
+def test_only_like_is_compared_with_like():
+    def last_share_and_results(frozen: snapshot.Frozen) -> tuple[str, str]:
+        _, results, table, *_ = paper.official_of(frozen).blocks
+        return table.rows[-1][-1], results.text
+
+    both_kinds = replace(snapshot.decode_report(RELEASED), edition=snapshot.EDITION)
+    one_kind = replace(both_kinds, lines=both_kinds.lines[:1])
+    assert last_share_and_results(both_kinds)[0] == "–"
+    assert last_share_and_results(one_kind)[0] == "50,0\u00a0%"
+    assert "so với" in last_share_and_results(one_kind)[1]
+    assert "so với" not in last_share_and_results(replace(one_kind, is_over=False))[1]
 
 
 def test_a_share_has_one_decimal_and_needs_twenty_cases():

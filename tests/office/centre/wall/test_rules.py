@@ -1,7 +1,7 @@
 """When the wall counts again, and how it draws."""
 
 from hub.meeting.base import SECOND
-from office.centre.wall.rules import LABEL, owed_after, trend_of, wait_for, where_of
+from office.centre.wall.rules import owed_after, wait_for, where_of
 
 
 def test_figures_are_taken_soon_after_a_change_but_not_during_a_vote_or_when_they_cost_much():
@@ -19,14 +19,6 @@ def test_an_hour_of_changes_gets_a_thirtieth_of_the_time_and_the_reserve() -> No
     while (passed := passed + (age := wait_for(0, owed, True, False))) < 3600 * SECOND:
         spent, owed = spent + 1, owed_after(age, owed, SECOND)
     assert 120 <= spent <= 125
-
-
-def test_a_month_without_a_percentage_is_a_gap_and_names_do_not_overlap() -> None:
-    grid, lines = trend_of({"a": [50, None, 100], "b": [60, 70, 99], "c": [None] * 3})
-    assert (list(grid), list(lines)) == ([50, 75, 100], ["a", "b"])
-    assert lines["a"].path == "M62 190M880 16"
-    assert lines["b"].label - lines["a"].label == LABEL
-    assert list(trend_of({"a": [49, 80]}).grid) == [0, 50, 100]
 
 
 def test_the_list_beside_the_map_adds_up() -> None:

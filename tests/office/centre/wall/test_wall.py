@@ -30,11 +30,14 @@ def test_each_figure_opens_its_list(street) -> None:
     street.pass_days(70)
     clerk = street.house.signed_in(ADMIN, Door.DESK)
     page = clerk.open(WALL).text
-    assert all(it in page for it in ("9 phản ánh quá hạn ở đâu", "+9 nợ cũ", "Trường Sa</text>"))
+    assert all(
+        it in page
+        for it in ("9 phản ánh quá hạn ở đâu", "9</b> việc đang quá hạn", "Trường Sa</text>")
+    )
     listed = clerk.open(link_to(page, "9</b><span>Ưu Lộc")).text
     assert "9 phản ánh quá hạn, chưa xong</h2>" in listed
     assert "trong 9 phản ánh chưa xong, mọi kỳ · xã Ưu Lộc" in listed
-    assert "before=" in link_to(page, r"\+9")
+    assert "9 việc quá hạn, chưa xong</h2>" in clerk.open(link_to(page, "Sở Y tế")).text
     assert (listed.count("Ổ gà &lt;i&gt;"), "Chưa công khai" in listed) == (7, False)
     assert clerk.open(link_to(listed, "Trang sau")).text.count("Ổ gà") == 1
     asked = link_to(clerk.open(f"{WALL}?decisions").text, "9 phản ánh quá hạn trên")

@@ -1,0 +1,69 @@
+"""Counts what is overdue now, who owes it, and how much came in and was finished each month."""
+
+from __future__ import annotations
+
+from collections import Counter
+from itertools import dropwhile
+from typing import TYPE_CHECKING, NamedTuple
+
+from sqlalchemy import func, literal_column
+
+from office.centre.periods import YEAR, Period
+from office.centre.rows import days_late
+from office.centre.rules import Debt, Klass, Month, Work, rank_debts
+from office.centre.work_kinds import shape_of
+
+if TYPE_CHECKING:
+    from office.centre.figures import Figures
+
+
+class Overview(NamedTuple):
+    overdue: dict[Work, int]  # only the kinds that have some, the most first
+    bodies: list[Debt]
+    communes: list[Debt]  # named by their ids
+    months: list[Month]
+
+    @property
+    def total(self) -> int:
+        return sum(self.overdue.values())
+
+
+def count_overview(figures: Figures) -> Overview:
+    """Count the overdue cases of all periods, and the last twelve finished months."""
+    overdue, bodies, communes = Counter[Work](), list[Debt](), list[Debt]()
+    for work in figures.works:
+        shape = shape_of(work, figures.today)
+        groups = shape.body.label("holder"), shape.commune.label("located")
+        longest = func.max(days_late(shape, figures.today))
+        query = figures.cases(work, None, Klass.OVERDUE, *groups, func.count(), longest)
+        query = query.group_by(literal_column("holder"), literal_column("located"))
+        for body, commune, count, days in figures.connection.execute(query):
+            overdue[work] += count
+            bodies.append(Debt(body, count, days))
+            communes.append(Debt(str(commune or ""), count, days))
+    months = count_months(figures, Period.around(figures.today).before)
+    return Overview(dict(overdue.most_common()), rank_debts(bodies), rank_debts(communes), months)
+
+
+def count_months(figures: Figures, last: Period) -> list[Month]:
+    """Count twelve months up to `last`. Leave out those before the first that has a case."""
+    periods = [last.moved(step) for step in range(1 - YEAR, 1)]
+    received, done = (_by_month(figures, klass, periods) for klass in (Klass.RECEIVED, Klass.DONE))
+    months = (Month(it.year, it.month, received[it], done[it]) for it in periods)
+    return list(dropwhile(lambda month: not (month.received or month.done), months))
+
+
+def _by_month(figures: Figures, klass: Klass, periods: list[Period]) -> Counter[Period]:
+    counts = Counter[Period]()
+    for work in figures.works:
+        shape = shape_of(work, figures.today)
+        day = (shape.done_on if klass is Klass.DONE else shape.received_on).label("counted_on")
+        # One query serves all months, unless hand-overs decide which cases belong to each.
+        separately = figures.scope.body or (work is Work.TASKS and klass is Klass.RECEIVED)
+        for span in periods if separately else [periods[0]._replace(months=YEAR)]:
+            query = figures.cases(work, span, klass, day, func.count())
+            for on, count in figures.connection.execute(
+                query.group_by(literal_column("counted_on"))
+            ):
+                counts[Period.around(on)] += count
+    return counts

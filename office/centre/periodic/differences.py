@@ -1,0 +1,116 @@
+"""Finds why the figures of a period differ from those that an earlier report froze."""
+
+from __future__ import annotations
+
+from collections import Counter
+from typing import TYPE_CHECKING, NamedTuple
+
+from sqlalchemy import false, select
+
+from db.engine import chunked
+from hub.catalogue import text
+from office.centre.holders import handovers_since
+from office.centre.rules import CLASSES, Klass, Work
+from office.centre.work_kinds import shape_of
+from office.feedback.rules import State as CaseState
+from office.feedback.screening.tables import moved_to_petitions
+from office.kit.formats import format_number
+from office.petitions.rules import State as PetitionState
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable, Iterator
+
+    from office.centre.figures import Figures
+    from office.centre.periods import Period
+
+EARLIER = "earlier"  # overdue since before the period
+Cases = dict[str, list[int]]  # the ids behind each figure
+_OPEN = (EARLIER, Klass.OVERDUE)
+_DUE = (*CLASSES, EARLIER)
+
+
+class Difference(NamedTuple):
+    work: Work
+    reason: str
+    cases: int
+
+
+def cases_behind(figures: Figures, work: Work, period: Period) -> Cases:
+    """Return the ids behind each figure of a period."""
+    id = shape_of(work, figures.today).id
+    queries = {
+        str(klass): figures.cases(work, period, klass, id)
+        for klass in (Klass.RECEIVED, Klass.WAITING, *CLASSES)
+    }
+    queries[EARLIER] = figures.earlier(work, period, id)
+    found = {name: sorted(figures.connection.scalars(query)) for name, query in queries.items()}
+    return {name: ids for name, ids in found.items() if ids}
+
+
+def explain(
+    figures: Figures, work: Work, period: Period, then: Cases, now: Cases, frozen_at: int
+) -> list[Difference]:
+    """Give one reason for each case that counts differently now."""
+    old, new = _figure_of_each(then), _figure_of_each(now)
+    changed = [id for id in old | new if old.get(id) != new.get(id)]
+    gone = dict(_why_gone(figures, work, {id: old[id] for id in changed if id not in new}))
+    reasons = {id: gone.get(id) or _why_moved(old.get(id), new.get(id)) for id in changed}
+    for handover in handovers_since(figures.connection, work, frozen_at):
+        if handover.day <= period.days[1] and (handover.case in old or handover.case in new):
+            reasons.setdefault(handover.case, "handed")
+    return [Difference(work, *counted) for counted in sorted(Counter(reasons.values()).items())]
+
+
+def in_words(language: str, differences: Iterable[Difference]) -> str:
+    """Return the reasons as part of a sentence."""
+    return "; ".join(
+        text(
+            language,
+            f"periodic.why_{reason}",
+            count=format_number(language, cases),
+            noun=text(language, f"centre.noun_{work}", count=cases),
+        )
+        for work, reason, cases in differences
+    )
+
+
+def _figure_of_each(cases: Cases) -> dict[int, str]:
+    """A case that was received in the period and is also due in it goes by its class."""
+    received = dict.fromkeys(cases.get(Klass.RECEIVED, ()), str(Klass.RECEIVED))
+    classes = {id: name for name, ids in cases.items() if name != Klass.RECEIVED for id in ids}
+    return received | classes
+
+
+def _why_moved(old: str | None, new: str | None) -> str:
+    if new is None:
+        return "withdrawn"
+    if old is None:
+        return "added"
+    if old == Klass.WAITING and new == Klass.OVERDUE:
+        return "passed"
+    if old in (*_OPEN, Klass.WAITING, Klass.RECEIVED) and new in _DUE and new not in _OPEN:
+        return "finished"
+    if old in _DUE and old not in _OPEN and new != Klass.RECEIVED:
+        return "reopened" if new in (*_OPEN, Klass.WAITING) else "proof"
+    return "deadline"
+
+
+def _why_gone(figures: Figures, work: Work, gone: dict[int, str]) -> Iterator[tuple[int, str]]:
+    shape = shape_of(work, figures.today)
+    moved = (
+        shape.id.in_(select(moved_to_petitions.c.feedback)) if work is Work.FEEDBACK else false()
+    )
+    query = select(shape.id, shape.counted, shape.state, shape.open, moved).select_from(
+        shape.source
+    )
+    for ids in chunked(list(gone)):
+        rows = figures.connection.execute(query.where(shape.id.in_(ids)))
+        for id, counted, state, is_open, is_petition in rows:
+            if counted and gone[id] == EARLIER and not is_open:
+                yield id, "finished"
+            elif counted:
+                yield id, "scope" if str(figures.scope) else "deadline"
+            elif state in (CaseState.DUPLICATE, PetitionState.MERGED):
+                yield id, "merged"
+            elif is_petition:
+                yield id, "petition"

@@ -1,0 +1,49 @@
+"""Words the reports that were frozen before they ranked bodies by all that these owe.
+
+A frozen report must print the same for ever, so nothing here is ever corrected.
+"""
+
+from __future__ import annotations
+
+from functools import partial
+from typing import TYPE_CHECKING
+
+from hub.catalogue import text
+from office.kit.formats import format_number
+from office.petitions.report.paper import OFFICIAL
+
+if TYPE_CHECKING:
+    from office.centre.periodic.snapshot import Frozen
+
+_NAMED = 3
+_say = partial(text, OFFICIAL)
+
+
+def owing(frozen: Frozen) -> str:
+    """Name the pairs of body and kind of work with most overdue cases of the period."""
+    owed = (
+        (count.overdue, body, line.work)
+        for line in frozen.lines
+        for body, count in line.bodies.items()
+    )
+    most = sorted((entry for entry in owed if entry[0]), key=lambda entry: -entry[0])[:_NAMED]
+    if not most:
+        return _say("periodic.none_overdue", period=frozen.named)
+    each = (
+        _say(
+            "periodic.owes",
+            body=body or _say("periodic.no_body"),
+            count=format_number(OFFICIAL, count),
+            noun=_say(f"centre.noun_{work}", count=count),
+        )
+        for count, body, work in most
+    )
+    listed = sorted(
+        (overdue for line in frozen.lines for overdue in line.overdue),
+        key=lambda overdue: -overdue.late,
+    )
+    oldest = (
+        _say("periodic.oldest", count=overdue.late, title=overdue.title.rstrip("."))
+        for overdue in listed[:1]
+    )
+    return " ".join((f"{'; '.join(each)}.", *oldest))
