@@ -23,6 +23,7 @@ from hub.meeting.rules.grounds import BEHIND
 from hub.meeting.rules.rule_table import cited
 from hub.meeting.sitting.namesakes import with_apart
 from hub.meeting.state.meeting import Meeting
+from hub.web.user_agents import browser_name
 from hub.web.access import SITTING_PATHS, STAFF_DOOR
 from hub.web.page_owner import Owner, owner_of
 from hub.web.static_files import content_hash
@@ -191,6 +192,7 @@ def create_environment(loader: BaseLoader) -> Environment:
         cache_size=-1,  # the office has nearly as many templates as Jinja would keep
     )
     environment.filters["links_only_if"] = links_only_if
+    environment.filters["browser_name"] = browser_name
     return environment
 
 

@@ -18,9 +18,11 @@ function showChosen(form) {
   for (const box of boxes) box.closest("tr").classList.toggle("chosen", box.checked);
   const count = (all?.checked ? Number(all.value) : ticked).toLocaleString(document.documentElement.lang);
   for (const place of document.querySelectorAll("[data-count]")) place.textContent = count;
-  for (const strip of document.querySelectorAll(".next")) {
+  for (const strip of document.querySelectorAll(".next:not(.head > *)")) {
     strip.hidden = (strip.querySelector("[data-count]") === null) === ticked > 0;
   }
+  // One key is gold at a time. Hiding the title's key would move the rows under the hand that ticks them.
+  document.querySelector(".head > .next:not(.none) .key:last-child")?.classList.toggle("gold", ticked === 0);
 }
 
 function setUpChoosing(form) {
@@ -55,11 +57,6 @@ function setUpMenu(menu) {
   });
 }
 
-function setUpFolding(key) {
-  key.setAttribute("aria-expanded", "false");
-  key.addEventListener("click", () => key.setAttribute("aria-expanded", String(key.matches('[aria-expanded="false"]'))));
-}
-
 function setUpUnfolding(box) {
   const show = () => document.querySelector(".listed").classList.toggle("unfolded", box.checked);
   box.checked = localStorage.getItem(UNFOLDED) === "true";
@@ -73,7 +70,7 @@ function setUpUnfolding(box) {
 const ready = new WeakSet();
 
 function setUp() {
-  const parts = { "form#chosen": setUpChoosing, "details.drop": setUpMenu, "[data-filters]": setUpFolding, "[data-unfold]": setUpUnfolding };
+  const parts = { "form#chosen": setUpChoosing, "details.drop": setUpMenu, "[data-unfold]": setUpUnfolding };
   for (const [selector, prepare] of Object.entries(parts)) {
     for (const part of document.querySelectorAll(selector)) {
       if (!ready.has(part)) prepare(part);

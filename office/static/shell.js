@@ -1,6 +1,6 @@
 // The frame of an office page: menus, folded keys and shortcuts. Every page works without it.
 
-const menus = document.querySelectorAll(".me, .view-menu, .session-menu details");
+const MENUS = ":is(.me, .more-menu, .filter-menu, .workspaces, .session-menu details)[open]";
 const areas = document.querySelector(".areas");
 const areasTab = document.querySelector('.tabs-foot [href="#areas"]');
 const shortcuts = document.getElementById("shortcuts");
@@ -21,10 +21,16 @@ function setUpMenus() {
   });
   for (const type of ["click", "focusin"]) {
     document.addEventListener(type, ({ target }) => {
-      for (const menu of menus) if (!menu.contains(target)) menu.open = false;
+      // The focus falls to `main` when a label in a menu is pressed.
+      if (type === "focusin" && target.matches("main")) return;
+      for (const menu of document.querySelectorAll(MENUS)) if (!menu.contains(target)) menu.open = false;
       if (!areas.contains(target) && !areasTab?.contains(target)) showAreas(false);
     });
   }
+  // A download leaves the page as it was, with the menu over its rows.
+  document.addEventListener("click", ({ target }) => {
+    if (target.closest(".more-menu .menu .key")) closeMenu();
+  });
 }
 
 /** On a phone two or more secondary keys fold into one; shell.css says from which width. */
@@ -52,7 +58,8 @@ function visible(selector) {
 
 /** Returns whether one was open. */
 function closeMenu() {
-  const opener = document.querySelector(':is(.me, .view-menu)[open] > summary, .session-menu [open] > summary, :is(.tabs-foot a, .other-acts)[aria-expanded="true"]');
+  const opener = document.querySelector(`${MENUS} > summary`)
+    ?? document.querySelector(':is(.tabs-foot a, .other-acts)[aria-expanded="true"]');
   opener?.click();
   opener?.focus();
   return opener !== null;

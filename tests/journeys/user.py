@@ -54,7 +54,14 @@ class User:
         """Click a button or link that stays on the page."""
         named = starting_with(name)
         buttons, links = (self.page.get_by_role(role, name=named) for role in ("button", "link"))
-        await buttons.or_(links).last.click()  # the navigation comes first, and may repeat a name
+        folded = self.page.locator(".more-menu:not([open])").filter(
+            has=self.page.locator("a, button", has_text=named)
+        )
+        controls = buttons.or_(links)
+        await controls.or_(folded.locator("summary:visible")).first.wait_for()
+        if not await controls.count():
+            await folded.locator("summary").click()
+        await controls.last.click()  # the navigation comes first, and may repeat a name
 
     async def follow(self, name: str) -> None:
         """Click a button or link, and wait until the next page has loaded its scripts."""

@@ -220,6 +220,7 @@ def test_a_clerk_brings_a_session_in_with_mouse_and_keyboard(
     office.opens()
     page = signed_in(context, office, CLERK)
     page.goto("/office/prepare")
+    page.click(".more-menu > summary")
     page.locator("main").get_by_role("link", name="Nhập kỳ họp", exact=True).click()
     page.set_input_files("#file", {"name": "k.json", "mimeType": "", "buffer": session_file()})
     page.locator(".gold").focus()

@@ -43,7 +43,7 @@ SLICE = Slice(
     ],
     entries=[
         Entry(
-            Area.FOLLOW_UP, "escalation.title", LIST, pages=OWN_PAGES, parent="/office/tasks/board"
+            Area.FOLLOW_UP, "escalation.title", LIST, pages=OWN_PAGES, parent="/office/tasks"
         )
     ],
     today=lists.today,

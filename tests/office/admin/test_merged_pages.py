@@ -11,7 +11,7 @@ from tests.hub.web.guests import forms_of
 def test_former_tabs_are_found_by_name_and_address(backoffice):
     admin = backoffice.signed_in(ADMIN, Door.DESK)
     page = html.fromstring(admin.open("/office/admin/settings").text)
-    assert len(page.xpath("//main//nav[contains(@class, 'views')]/a")) == 5
+    assert len(page.xpath("//nav[@id='areas']/a[@class='entry tab']")) == 5
     tokens = forms_of(admin.open("/office/admin/backups").text)["/office/admin/recovery"]
     response = admin.browser.post(
         "/office/admin/connections",

@@ -78,7 +78,7 @@ def shows_delegation(visitor, path: str) -> bool:
 def test_only_the_switch_changes_where_the_menu_leads(house) -> None:
     clerk, path = house.clerk, "/office/petitions"
     menu = "//nav[@id='areas']/a[normalize-space()='Kiến nghị cử tri']"
-    switch = "//nav[@class='workspaces']/a"
+    switch = "//nav[@id='areas']/details[@class='workspaces']/a"
     for chosen, other in ((False, "delegation"), (True, "council")):
         assert shows_delegation(clerk, f"{path}?workspace={other}") != chosen
         assert shows_delegation(clerk, link(clerk, menu)) == chosen

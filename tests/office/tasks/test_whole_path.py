@@ -130,8 +130,7 @@ def from_petition(head: Page, due: date) -> Task:
 
 def opens_work(page: Page, task: Task, view: str = "Đang chờ") -> None:
     page.goto("/office/work")
-    page.locator(".view-menu summary").click()
-    press(page.locator(".view-menu a", has_text=view))
+    press(page.locator(".views a", has_text=view))
     press(page.get_by_role("link", name=task.title))
 
 

@@ -80,8 +80,7 @@ def imports_and_chooses(page, backoffice):
     yield "list"
     press(page, ".gold")
     assert backoffice.rows(guests, "reply").count(("open",)) == 1
-    page.locator("[data-filters]").dispatch_event("click")
-    page.locator(".filter summary").first.click()
+    page.click(".filter-menu > summary")
     yield "filter"
 
 
