@@ -23,10 +23,10 @@ from hub.meeting.rules.grounds import BEHIND
 from hub.meeting.rules.rule_table import cited
 from hub.meeting.sitting.namesakes import with_apart
 from hub.meeting.state.meeting import Meeting
-from hub.web.user_agents import browser_name
 from hub.web.access import SITTING_PATHS, STAFF_DOOR
 from hub.web.page_owner import Owner, owner_of
 from hub.web.static_files import content_hash
+from hub.web.user_agents import browser_name
 from hub.web.users import Site, User, csrf_token, opens_for_leader, page_exists
 from hub.web.whitespace import ExplicitWhitespace
 

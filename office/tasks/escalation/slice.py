@@ -42,9 +42,7 @@ SLICE = Slice(
         *LINKS.logged(_of_lead(f"{LINKS.keys.path}/{{key}}", ANYBODY, ())),
     ],
     entries=[
-        Entry(
-            Area.FOLLOW_UP, "escalation.title", LIST, pages=OWN_PAGES, parent="/office/tasks"
-        )
+        Entry(Area.FOLLOW_UP, "escalation.title", LIST, pages=OWN_PAGES, parent="/office/tasks")
     ],
     today=lists.today,
     papers={"escalation": drafts.load_draft},
