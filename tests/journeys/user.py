@@ -58,7 +58,7 @@ class User:
             has=self.page.locator("a, button", has_text=named)
         )
         controls = buttons.or_(links)
-        await controls.or_(folded.locator("summary:visible")).first.wait_for()
+        await controls.or_(folded.locator("summary:visible")).first.wait_for(state="attached")
         if not await controls.count():
             await folded.locator("summary").click()
         await controls.last.click()  # the navigation comes first, and may repeat a name

@@ -39,7 +39,7 @@ def test_list_filters_counts_and_today_agree(council):
     for kind in ("answers", "work", "cases"):
         assert listed(official, f"/office/{kind}") == [path for path in owed if kind in path]
         menu, _, page = official.page.partition("<main")
-        assert f'href="/office/{kind}"' not in menu
+        assert f'href="/office/{kind}" class="entry tab" aria-current' in menu
         assert f'href="/office/{kind}" aria-current' in page
         assert page.count('<nav class="views') == 1
         phone_tabs = official.page.partition('class="tabs-foot"')[2]

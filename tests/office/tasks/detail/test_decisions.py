@@ -150,7 +150,7 @@ def test_only_whoever_gave_a_task_decides_and_only_about_its_own_reports(shop):
     clerk, task, other = shop.house.clerk, shop.give(days=-3), shop.give()
     clerk.open(ONE)
     assert gold(clerk) == ["Đôn đốc"]
-    assert "Hôm nay, quá hạn 3 ngày" in clerk.text()
+    assert clerk.text().lower().count("quá hạn 3 ngày") == 1
     shop.report(other)
     shop.report(task)
     for address in ("decide/accept?of=1", "decide/accept?of=x", "decide/erase"):
