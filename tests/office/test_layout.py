@@ -14,10 +14,10 @@ from tests.releases.test_opening import opened, unpack
 
 pytestmark = [pytest.mark.slow, pytest.mark.no_cover, pytest.mark.timeout(300)]
 
-# These search or report, and their fields or tabs choose what is computed.
+# These search, report or take files in; their fields and tabs do not narrow a list.
 NOT_LISTS = re.compile(
     r"/office/(centre|kpi|petitions/report|documents/search|exchange/bodies|reception$|watch"
-    r"|sessions/1/(annexes|convening|recordings|replay))"
+    r"|sessions/1/(annexes|convening|documents/intake|recordings|replay))"
 )
 RAW_TEXT = re.compile(r"Mozilla/\d|Traceback \(|\bobject at 0x|\{\{|\{%")
 BAR = "div[@class='list-bar']"

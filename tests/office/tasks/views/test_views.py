@@ -168,7 +168,7 @@ def test_today_and_search_lead_whoever_assigned_and_their_deputy(eight):
         "2 nhiệm vụ đã giao đang quá",
     ):
         assert said in clerk.text()
-    assert clerk.browser.get("/office/counts").json()[BOARD] == 4
+    assert clerk.browser.get("/office/counts").json()["/office/tasks"] == 4
     assert listed(clerk, "/office/search?q=ke+song") == [3]
     assert listed(eight.official(), "/office/search?q=ke+song") == []
     with eight.change() as tx:
@@ -179,7 +179,7 @@ def test_today_and_search_lead_whoever_assigned_and_their_deputy(eight):
     chair = house.signed_in(HA, Door.DESK)
     assert listed(chair, "/office") == [8]
     stand_in = house.signed_in(ADMIN, Door.DESK)
-    assert stand_in.browser.get("/office/counts").json()[BOARD] == 3
+    assert stand_in.browser.get("/office/counts").json()["/office/tasks"] == 3
 
 
 @pytest.mark.slow
