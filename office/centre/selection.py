@@ -64,8 +64,8 @@ class Selection:
     def link(self, path: str, **changed: object) -> str:
         own = {"work": self.work, "period": self.period or EVER, "klass": self.klass}
         narrowed = {"scope": self.choice.scope, **self.filters, "sort": self.sort}
-        narrowed["held"] = "" if self.period else self.held
-        return link(path, **own | narrowed | changed)
+        held = {"held": "" if self.period else self.held}
+        return link(path, **own | narrowed | held | changed)
 
     def unfiltered(self, work: Work, *what: Any) -> Select[Any]:
         return self.figures.cases(work, self.period, self.klass, *what, held=self.held)

@@ -35,9 +35,9 @@ def trend_png(caption: str, trend: charts.Trend, names: dict[str, str]) -> bytes
     def at(x: float, y: float) -> tuple[float, float]:
         return x * SCALE_X, ROW + STEP + y * SCALE_Y
 
-    for cases, y in trend.grid.items():
-        pen.line([at(charts.LEFT, y), at(charts.RIGHT, y)], GREY)
-        pen.text(at(charts.LEFT - STEP, y), str(cases), BLACK, font(TEXT), "rm")
+    for cases, level in trend.grid.items():
+        pen.line([at(charts.LEFT, level), at(charts.RIGHT, level)], GREY)
+        pen.text(at(charts.LEFT - STEP, level), str(cases), BLACK, font(TEXT), "rm")
     for point in trend.lines["done"].points:
         below = at(point.x, charts.BOTTOM + charts.LABEL_HEIGHT)
         pen.text(below, str(point.month.month), BLACK, font(TEXT), "mm")

@@ -28,7 +28,7 @@ class ResultText(NamedTuple):
     kind: str  # "Election, round 2"; empty if the edition does not know it
     verdict: str  # "Amendment adopted", "Elected", "Annulled"
     passed: bool | None  # None for a ballot on persons, and for a result that does not stand
-    count: str  # "61/85 in favour"
+    support: str  # "61/85 in favour"
     people: tuple[str, ...]  # those elected; if nobody was, or in a rating, everybody
     subjects: tuple[str, ...]  # the drafts or the item, unless the title names them
     notes: tuple[str, ...]
@@ -42,7 +42,7 @@ class ResultText(NamedTuple):
     @property
     def summary(self) -> str:
         """All but the title, as sentences."""
-        figures = self.count or "; ".join(self.people)
+        figures = self.support or "; ".join(self.people)
         outcome = f"{self.headline} ({figures})" if figures else self.headline
         return " ".join(f"{part.rstrip('.')}." for part in (outcome, *self.subjects, *self.notes))
 
@@ -62,7 +62,7 @@ def word_result(
     if overturned or outcome in ("annulled", "replaced"):
         verdict = t(f"bulletin.outcome_{'overturned' if overturned else outcome}")
         return ResultText(vote.title, kind, verdict, None, "", (), subjects, ())
-    notes = (t("words.partly_replaced"),) if vote.partly_replaced else ()
+    notes: tuple[str, ...] = (t("words.partly_replaced"),) if vote.partly_replaced else ()
     if outcome == "counted":
         verdict, people = _ballot(language, lines, vote.base, description)
         return ResultText(vote.title, kind, verdict, None, "", people, subjects, notes)
