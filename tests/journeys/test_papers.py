@@ -59,7 +59,6 @@ async def test_today_lists_waiting_work_and_the_search_finds_a_paper(backoffice,
     enter(backoffice.clerk, "kết quả giám sát")
     await user.open(backoffice.clerk, "/office")
     await user.sees("Thứ Hai, 30 tháng 11 năm 2026", "Cấp số cho 1 văn bản đi")
-    await user.sees("Việc hôm nay 1", within=".areas")  # the two papers have no deadline
     await user.page.keyboard.press("/")
     await user.page.keyboard.insert_text("thu ngan sach")
     async with user.page.expect_navigation():

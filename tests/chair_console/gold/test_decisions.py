@@ -139,7 +139,7 @@ def check_portal(walk: TroubledSession, account: Account) -> None:
         vote: walk.book[vote][1] for vote in standing.values()
     }
     assert all(public.item_by_id[item].vote == standing[item] for item in DRAFTS)
-    outcomes = [walk.outcome(vote) for vote in standing.values()]
+    outcomes = [walk.outcome(standing[item]) for item in (PROGRAMME, *DRAFTS) if item in standing]
     assert count_verdicts(public) == {one: outcomes.count(one) for one in ("adopted", "rejected")}
     # What was published halfway keeps no result that has fallen since.
     opened = [row.number for row in rows if row.name == "VotePrepared"]

@@ -48,7 +48,7 @@ def test_bulk_publishing_shows_every_text_and_holds_back_the_flagged(public, str
     guest = public.guest()
     raised(street.house.office, "Cầu yếu", "Dương Phong", state="sent")
     assert "Cầu yếu" not in read(clerk, f"{LIST}&flagged=on")
-    assert "tên người, sức khỏe, địa chỉ" in read(clerk, LIST)
+    assert "tên người, sức khỏe, hoàn cảnh, địa chỉ" in read(clerk, LIST)
     both = values(clerk, "chosen")
     clerk.fill_in(fromstring(clerk.page).get_element_by_id("publish").action, **both)
     assert fromstring(clerk.page).xpath("//mark/text()") == PRIVATE
