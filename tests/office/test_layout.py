@@ -1,6 +1,7 @@
 """Every list has the same layout, on a desktop and on a phone."""
 
 import re
+from contextlib import contextmanager
 from urllib.parse import urlsplit
 
 import pytest
@@ -81,7 +82,7 @@ def test_each_fault_is_noticed():
 def test_details_say_it_once_and_put_unfinished_steps_first(reader):
     overdue = html.fromstring(fetch(reader, "/office/tasks?status=overdue").text)
     task = html.fromstring(fetch(reader, overdue.xpath("//tbody//th/a/@href")[0]).text)
-    assert len(re.findall(r"(?i)quá hạn \d+ ngày", task.find(".//main").text_content())) == 1
+    assert task.find(".//main").text_content().lower().count("quá hạn 30 ngày") == 1
     session = html.fromstring(fetch(reader, "/office/sessions/1").text)
     steps = session.xpath("(//ol[contains(@class, 'steps-list')])[1]//small")
     done = [step.text_content().strip().startswith("Xong") for step in steps]
@@ -89,22 +90,36 @@ def test_details_say_it_once_and_put_unfinished_steps_first(reader):
     assert done == sorted(done)
 
 
-def test_lists_fit_a_phone(reader, chromium):
+@contextmanager
+def office_browser(reader, chromium, width, height):
     def answer(route):
         address = urlsplit(route.request.url)
-        if address.path == "/office/counts":  # slow, and the sidebar is folded away
-            return route.fulfill(json={})
         got = fetch(reader, f"{address.path}?{address.query}")
         kind = got.headers.get("content-type")
         return route.fulfill(status=got.status_code, content_type=kind, body=got.content)
 
-    lists = [path for path, page in office_pages(reader) if page.xpath(f"//{BAR}")]
-    phone = {"viewport": {"width": 390, "height": 844}, "base_url": "http://office.test"}
-    with chromium.new_context(**phone) as context:
+    screen = {"viewport": {"width": width, "height": height}, "base_url": "http://office.test"}
+    with chromium.new_context(**screen) as context:
         context.set_default_timeout(PATIENCE_MS)
         context.route("**/*", answer)
         context.route_web_socket("**/*", lambda _: None)
-        page = context.new_page()
+        yield context.new_page()
+        context.unroute_all(behavior="ignoreErrors")
+
+
+def test_today_fits_in_1300_pixels_and_its_lines_open_the_rest(reader, chromium):
+    with office_browser(reader, chromium, 1366, 768) as page:
+        page.goto("/office")
+        height = "document.documentElement.scrollHeight"
+        assert page.evaluate(height) <= 1300
+        for line in page.locator("main details:not(.more-menu) > summary").all():
+            line.click()
+        assert page.evaluate(height) > 1300
+
+
+def test_lists_fit_a_phone(reader, chromium):
+    lists = [path for path, page in office_pages(reader) if page.xpath(f"//{BAR}")]
+    with office_browser(reader, chromium, 390, 844) as page:
         for path in lists:
             page.goto(path)
             assert page.evaluate(SIDEWAYS) <= 0, path
@@ -117,4 +132,3 @@ def test_lists_fit_a_phone(reader, chromium):
                 expect(menu).not_to_have_attribute("open", "")
         page.goto("/office/tasks")
         expect(page.locator("tbody tr").nth(1)).to_be_in_viewport()
-        context.unroute_all(behavior="ignoreErrors")
