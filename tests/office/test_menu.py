@@ -14,7 +14,7 @@ ENTRIES = [entry for office_slice in slices() for entry in office_slice.entries]
 MENU = [entry for entry in ENTRIES if not (entry.parent or entry.period or entry.action)]
 SESSION = "/office/sessions/1"
 # Their buttons appear with the first body that can meet, and the first report that waits.
-NEED_DATA = {"/office/meetings/new", "/office/feedback/screen"}
+NEED_DATA = {"/office/centre/list", "/office/meetings/new", "/office/feedback/screen"}
 # What a clerk types, and the start of an address that does the job.
 JOBS = {
     "tạo kỳ họp mới": "/office/next-session",
