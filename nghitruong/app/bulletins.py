@@ -162,7 +162,10 @@ def _motion(public: Meeting, vote: Vote) -> Motion | None:
     """Tell what is being voted on, where readers would otherwise take it for the item."""
     description = describe(public, vote)
     title = vote.title if vote.form in (Form.NAMED, Form.HANDS) else ""
-    return Motion(title, description) if description.kind in INCIDENTAL else None
+    decides_item = not vote.sheet and description.items == (public.rooms[HALL].item,)
+    if decides_item and description.kind not in INCIDENTAL:
+        return None
+    return Motion(title, description)
 
 
 def _declared(meeting: Meeting, vote: Vote) -> Declared:

@@ -17,7 +17,7 @@ from office.centre.filters import Choice
 from office.centre.overview import count_overview
 from office.centre.periods import Period, parse_period
 from office.centre.ratings import ratings
-from office.centre.rules import FEWEST, Count, Klass, Work, rank_bodies
+from office.centre.rules import FEWEST, Count, Klass, Work, rank_bodies, sum_of
 from office.centre.steps import step_of
 from office.centre.work_kinds import shape_of
 from office.kit.council.workspace import (
@@ -95,9 +95,9 @@ class Sheet:
         return self.totals[work].points_over(self.earlier[other][work])
 
     def draft(self) -> str:
-        """Begin the comment with what the table says of feedback, older arrears included."""
-        count, language = self.totals.get(Work.FEEDBACK, Count()), self.choice.language
-        older = self.older.get(Work.FEEDBACK, 0)
+        """Begin the comment with the table's totals, older arrears included."""
+        count, language = sum_of(list(self.totals.values())), self.choice.language
+        older = sum(self.older.values())
         numbers = count._asdict() | {"older": older}
         said = {name: format_number(language, number) for name, number in numbers.items()}
         when = capfirst(self.period.named(language))

@@ -162,3 +162,7 @@ def rank_bodies(bodies: dict[str, Stars]) -> list[tuple[int | None, str, Stars]]
         for name, stars in bodies.items()
     ]
     return sorted(lines, key=lambda line: line[0] or len(lines) + 1)
+
+
+def sum_of(counts: list[Count]) -> Count:
+    return Count(*map(sum, zip(*counts, strict=True)))

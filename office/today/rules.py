@@ -54,7 +54,8 @@ def plan_day(todos: Iterable[Todo], today: date, area_of: Callable[[str], Area])
     work = [todo for todo in own if todo not in appointments]
     rest: dict[Area, list[Todo]] = {area: [] for area in sorted(Area, key=Area.TODAY.__eq__)}
     for todo in work[MOST_URGENT:]:
-        rest[area_of(todo.path)].append(todo)
+        spans = {area_of(part.path) for part in todo.parts or (todo,)}
+        rest[spans.pop() if len(spans) == 1 else Area.TODAY].append(todo)
     areas = [
         AreaLine(area, some, sum((todo.due or today) < today for todo in some))
         for area, some in rest.items()

@@ -7,7 +7,9 @@ from itertools import groupby
 from typing import TYPE_CHECKING
 
 from hub.meeting.kinds import ItemStage, Stage
+from hub.meeting.votes.descriptions import INCIDENTAL
 from office.kit.shortcuts import truthy_or_404
+from office.publishing.sessions.public import overturned_votes
 from portal.council.paging import Paged
 from portal.live.public_state import get_live_view, public_sitting
 from portal.sessions.context import get_session, published_sessions, show_session, show_worded
@@ -39,6 +41,8 @@ def one(request: PortalRequest) -> Response:
     live = None if request.query.get("version") else get_live_view(request)
     heard = _item_in_hall(session, live)
     current = heard or (next(under_way, None) if session.stage is not Stage.CLOSED else None)
+    with request.office.connect() as connection:
+        overturned = overturned_votes(connection, session, request.now)
     lists: dict[str, Sequence[Document | Speech | Vote]]
     lists = {"documents": session.documents, "speeches": session.speeches, "votes": session.votes}
     return show_session(
@@ -47,6 +51,7 @@ def one(request: PortalRequest) -> Response:
         session,
         current=current,
         heard=bool(heard),
+        overturned=_items_decided_by(overturned),
         folds=[
             (len(items), _by_sitting(session, items)) for items in _folds(session.agenda, current)
         ],
@@ -55,6 +60,16 @@ def one(request: PortalRequest) -> Response:
         expected=estimate_times(session, live),
         live=_is_live(request, session),
     )
+
+
+def _items_decided_by(votes: Sequence[Vote]) -> set[str]:
+    items: set[str] = set()
+    for vote in votes:
+        if vote.description is None:
+            items.add(vote.item)
+        elif vote.description.kind not in INCIDENTAL:
+            items.update(vote.description.items)
+    return items
 
 
 def _item_in_hall(session: Session, live: LiveView | None) -> Item | None:

@@ -39,7 +39,8 @@ def test_only_tabs_are_counted(context: BrowserContext, office: Secretariat) -> 
     )
     page.goto("/office/petitions")
     expect(page.locator("[data-counted] b").first).to_have_text(re.compile(r"^\s*7 \D+$"))
-    assert page.locator(".areas [data-counted]").count() == 0
+    counted = [link.get_attribute("href") for link in page.locator("[data-counted]").all()]
+    assert all(path.startswith("/office/petitions") for path in counted), counted
 
 
 def only(route) -> list[str]:

@@ -9,8 +9,8 @@ from hub.catalogue import text
 from hub.clock import localtime
 from office.centre.charts import lay_out_trend
 from office.centre.periodic import differences, first_edition
-from office.centre.periodic.snapshot import Frozen, Overdue, Revised, sum_of
-from office.centre.rules import CLASSES, Count
+from office.centre.periodic.snapshot import Frozen, Overdue, Revised
+from office.centre.rules import CLASSES, Count, sum_of
 from office.kit.formats import format_number
 from office.kit.tables.cells import format_value
 from office.official.document import Annex, Cell, Official, Paragraph, Picture, Signer, Style, Table

@@ -19,7 +19,7 @@ from office.centre.periodic.differences import Cases, Difference, cases_behind, 
 from office.centre.periodic.tables import reports
 from office.centre.periods import Period
 from office.centre.rows import days_late, rows_of
-from office.centre.rules import Count, Debt, Handover, Klass, Month, Work, rank_debts
+from office.centre.rules import Count, Debt, Handover, Klass, Month, Work, rank_debts, sum_of
 from office.centre.work_kinds import shape_of
 from office.kit.text import gist
 from office.petitions.report.paper import OFFICIAL
@@ -219,7 +219,3 @@ def _overdue(work: Work, period: Period, row: RowMapping, handovers: list[Handov
     return Overdue(
         summary.code, gist(summary.title), row["body"], row["due"], row["days_late"], handover
     )
-
-
-def sum_of(counts: list[Count]) -> Count:
-    return Count(*map(sum, zip(*counts, strict=True)))

@@ -101,7 +101,8 @@ def word_subjects(
     return tuple(
         text(language, "bulletin.of_item", number=it.place, title=it.title)
         for it in items
-        if kind in (None, VoteKind.OTHER, *INCIDENTAL) and wording(it.title) != wording(title)
+        if (kind in (None, VoteKind.OTHER, *INCIDENTAL) or not title)
+        and wording(it.title) != wording(title)
     )
 
 

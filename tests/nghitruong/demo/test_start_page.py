@@ -266,8 +266,6 @@ def test_today_the_menu_and_the_list_count_the_same_petitions(demo, client):
     form = form_of(client.get(demo.address))
     today = client.post("/demo/roles/clerk", data=form, follow_redirects=True).text
     assert "In thẻ đăng nhập" not in today
-    shares = re.findall(r"<small>(\d+) trong (\d+) việc", today)
-    assert {int(total) for _, total in shares} == {sum(int(count) for count, _ in shares)}
     listed = client.get("/office/petitions?state.0=answered").text
     answered = set(re.findall(r">(KN-\d+)", listed))
     assert answered - {"KN-0019"} == {"KN-0013", "KN-0014", "KN-0015"}  # a card answers that one

@@ -120,7 +120,7 @@ def lists_tell(clerk, year: Period, days: int) -> None:
 def desk_tells(street, year: Period) -> None:
     clerk = street.house.clerk
     assert "1 việc của các kỳ trước còn quá hạn" in (table := read(clerk, f"{DESK}?period="))
-    assert "Còn 1 phản ánh quá hạn từ các kỳ trước." in table
+    assert "Còn 1 việc quá hạn từ các kỳ trước." in table
     older = unescape(re.findall(r'href="([^"]+before=[^"]+)', clerk.page)[0])
     assert "1 phản ánh quá hạn, chưa xong" in read(clerk, older)
     desk = read(clerk, f"{DESK}?period={year}&scope=body:Sở Y tế")

@@ -52,6 +52,8 @@ def test_each_to_do_stands_once_and_only_five_are_unfolded() -> None:
         ("today", [others[2]], 0),
     ]
     assert (*plan.running, *plan.waiting) == idle
+    mixed = at("/office/petitions", 29, parts=(others[0], late[0]))
+    assert plan_day([*late[:5], mixed], TODAY, area_finder()).areas == [("today", [mixed], 1)]
     assert plan_day([], TODAY, area_finder()).first is None
 
 

@@ -91,6 +91,12 @@ def test_an_amendment_is_called_one_during_its_vote_and_after(chamber):
     assert chamber.shows("Thông qua sửa đổi", "Đã hủy") == ["Đã hủy"]
 
 
+def test_a_vote_on_another_item_is_not_taken_for_the_one_under_way(chamber):
+    chamber.publish()
+    chamber.counted("Lùi giờ họp chiều", item="3")
+    assert chamber.shows("Lùi giờ họp chiều", paths=["/live"])
+
+
 def test_the_sessions_page_takes_the_current_item_from_the_hall(chamber):
     def current() -> list[str]:
         chamber.public.portal.cache.forget("/sessions/1")

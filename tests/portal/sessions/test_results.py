@@ -6,8 +6,10 @@ import io
 import pytest
 from msgspec.structs import replace
 
+from db.engine import write
 from hub.meeting.votes.descriptions import Description, VoteKind
 from office.publishing.sessions.serializers import Telling
+from office.publishing.tables import annulled_votes
 from tests.hub.record.test_election_export import played
 from tests.office.record.accounts import account_of_rows
 from tests.office.record.archive.sessions import RESOLUTION
@@ -53,6 +55,17 @@ def test_an_older_edition_claims_no_kind_and_still_names_the_winner(reader):
     assert "Trúng cử Bình: 44/85 phiếu" in said
     assert f"“{CONFIRMING}”: Thông qua (" in said
     assert {row["kind"] + row["round"] for row in rows(reader, "votes")} == {""}
+
+
+def test_the_agenda_says_that_an_items_result_fell(reader):
+    fallen, said = reader.session.vote_by_id[reader.session.item_by_id["nq"].vote], "đã bị hủy"
+    agenda = (replace(reader.session.item_by_id["nq"], vote=""),)
+    reader.publish(votes=(), agenda=agenda)
+    assert said not in reader.read("/sessions/1", "//*[@id='item-nq']")
+    with write(reader.street.house.office) as connection:
+        connection.execute(annulled_votes.insert().values(session=1, vote=fallen.id))
+    reader.publish(votes=(), agenda=agenda, venue="Hội trường mới")
+    assert said in reader.read("/sessions/1", "//*[@id='item-nq']")
 
 
 def test_an_amendment_names_its_draft_everywhere(reader):

@@ -70,7 +70,8 @@ def test_a_view_is_one_s_own_or_the_office_s(backoffice):
         listed(clerk, f"q={words}")
         clerk.send(LIST, **saved)
         clerk.follow(clerk.send(LIST, **saved))
-    assert "Sẽ dự 0 Riêng 1 Chung 1 Bỏ cách xem này" in clerk.text()
+    assert "Sẽ dự 0 Riêng 1 Chung 1" in clerk.text()
+    assert "Bỏ cách xem này" in clerk.text()
     (member,) = backoffice.committee(SON)
     member.open(NEW)
     member.fill_in(NEW, name="Cúc")
@@ -79,7 +80,9 @@ def test_a_view_is_one_s_own_or_the_office_s(backoffice):
     assert "Sẽ dự 0 Chung 1" in colleague.text()
     colleague.send(LIST, drop="1")
     clerk.follow(clerk.send(LIST))
-    assert "Sẽ dự 0 Riêng 1 Lưu cách xem này" in clerk.text()
+    assert "Sẽ dự 0 Riêng 1" in clerk.text()
+    assert "Chung" not in clerk.text()
+    assert "Lưu cách xem này" in clerk.text()
 
 
 @pytest.mark.slow

@@ -100,6 +100,6 @@ def test_only_unopened_meetings_follow_posts_and_rules(office: Secretariat) -> N
     assert [council.plan(body).settings.first_speech for body in (LEGAL, STANDING)] == [240, 420]
     assert "A10" not in meetings[2].people
     clerk = office.visitor(CLERK)
-    clerk.open("/office/roster")
+    clerk.open("/office/prepare")
     assert "/office/sessions/1/" in clerk.page
     assert f"/office/sessions/{running}/" not in clerk.page
