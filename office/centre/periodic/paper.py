@@ -9,7 +9,6 @@ from hub.catalogue import text
 from hub.clock import localtime
 from office.centre.charts import lay_out_trend
 from office.centre.periodic import differences, first_edition
-from office.centre.periodic.snapshot import Frozen, Overdue, Revised
 from office.centre.rules import CLASSES, Count, sum_of
 from office.kit.formats import format_number
 from office.kit.tables.cells import format_value
@@ -21,6 +20,7 @@ from office.petitions.report.workbook import Sheets, as_workbook
 if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping
 
+    from office.centre.periodic.snapshot import Frozen, Overdue, Revised
     from office.official.document import Block
 
 FORMATS = ("pdf", "docx", "xlsx")

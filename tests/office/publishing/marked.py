@@ -1,10 +1,13 @@
 """Which texts of the office's tables may shape a public byte. Any other, and any new one, not."""
 
+import json
+
 from sqlalchemy import Engine, Text, select, true
 
 from db.engine import write
 from db.tables import office
 from office.documents.tables import pages, renditions
+from office.kit.database.tables import changed_rows
 from office.publishing.tables import edition_files, editions
 from tests.office.publishing.plants import PLANTS
 
@@ -55,7 +58,10 @@ PUBLIC_PAGES = pages.c.rendition.in_(
 def spoil_the_rest(engine: Engine) -> None:
     """Add a planted word to every text that is not marked, and name its column in it."""
     with write(engine) as connection:
+        spoil_the_log(connection)
         for table in office.tables.values():
+            if table is changed_rows:
+                continue
             marked = MARKED.get(table.name, "").split()
             texts = (it for it in table.c if isinstance(it.type, Text) and it.name not in marked)
             free = [it for it in texts if not (it.primary_key or it.foreign_keys)]
@@ -63,3 +69,23 @@ def spoil_the_rest(engine: Engine) -> None:
                 spoilt = {it: it + f" zzcot_{table.name}_{it.name}" for it in free}
                 private = ~PUBLIC_PAGES if table is pages else true()
                 connection.execute(table.update().where(private).values(spoilt))
+
+
+def spoil_the_log(connection) -> None:
+    """The data API finds a case's former body there, so only that stays, and the rows stay JSON."""
+    for row in connection.execute(select(changed_rows)).mappings().all():
+        spoilt = {
+            side: json.dumps(
+                {
+                    name: f"{value} zzcot_log"
+                    if isinstance(value, str) and name != "body"
+                    else value
+                    for name, value in json.loads(row[side]).items()
+                }
+            )
+            for side in ("before", "after")
+            if row[side]
+        }
+        own = changed_rows.update().filter_by(change=row["change"], position=row["position"])
+        if spoilt:
+            connection.execute(own.values(spoilt))

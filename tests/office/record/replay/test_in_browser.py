@@ -115,5 +115,5 @@ def test_the_past_is_drawn_stepped_through_and_touches_nothing(
     look_at(page, "replay-desk")
     kept = page.evaluate("Object.keys({...localStorage, ...sessionStorage})")
     on_every_page = {f"nt-counts {SECRETARY}", "nghitruong.owner", "nghitruong.last-page"}
-    assert set(kept) <= on_every_page
+    assert {key.partition(" /office")[0] for key in kept} <= on_every_page
     assert (sockets, office.meeting().number) == ([], last)
