@@ -80,26 +80,44 @@ def load_revisions(
     }
     if not appraised:
         return {}
-    # A postponed draft has copies. What its committee read is in the session of the original.
-    reports = versions.c.rendition.in_([report.rendition for _, report in appraised.values()])
-    sessions = select(documents.c.session).join(versions).where(reports).correlate(None)
-    rows = connection.execute(_TEXTS.where(documents.c.session.in_(sessions)))
-    texts, outlines = [Text(*row) for row in rows], site.sessions.schedule().outlines
+    texts = _load_texts(connection, [report.rendition for _, report in appraised.values()])
     revisions = {}
     for id, (file, report) in appraised.items():
-        original = next(text for text in texts if text.rendition == report.rendition)
         current = next(text for text in texts if text.id == file.id)
-        place = original.session, original.item, current.kind
-        own = [text for text in texts if (text.session, text.item, text.kind) == place]
-        meeting = outlines.get(original.meeting or 0)
-        before = [
-            text for text in own if text.id <= current.id and _preceded(text, original, meeting)
-        ]
-        # The office may have uploaded the report before the draft.
-        read = before[-1] if before else next(iter(own), current)
+        read = _text_read(site, texts, report.rendition, current)
         if read.source != current.source:
             revisions[id] = Revision(read, current)
     return revisions
+
+
+def text_read_for(site: Site, connection: Connection, report: int, version: int) -> int | None:
+    """Return the rendition of a draft that was read for the report with this rendition.
+
+    That is the version's own if it is the same file, and None if the two belong to other sessions.
+    """
+    texts = _load_texts(connection, [report])
+    current = next((text for text in texts if text.id == version), None)
+    if current is None:
+        return None
+    read = _text_read(site, texts, report, current)
+    return current.rendition if read.source == current.source else read.rendition
+
+
+def _load_texts(connection: Connection, reports: list[int]) -> list[Text]:
+    # A postponed draft has copies. What its committee read is in the session of the original.
+    filed = select(documents.c.session).join(versions).where(versions.c.rendition.in_(reports))
+    rows = connection.execute(_TEXTS.where(documents.c.session.in_(filed.correlate(None))))
+    return [Text(*row) for row in rows]
+
+
+def _text_read(site: Site, texts: list[Text], report: int, current: Text) -> Text:
+    original = next(text for text in texts if text.rendition == report)
+    place = original.session, original.item, current.kind
+    own = [text for text in texts if (text.session, text.item, text.kind) == place]
+    meeting = site.sessions.schedule().outlines.get(original.meeting or 0)
+    before = [text for text in own if text.id <= current.id and _preceded(text, original, meeting)]
+    # The office may have uploaded the report before the draft.
+    return before[-1] if before else next(iter(own), current)
 
 
 def _preceded(text: Text, report: Text, meeting: Outline | None) -> bool:

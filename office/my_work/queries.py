@@ -12,7 +12,8 @@ from hub.web.rendering import may_see
 from hub.web.requests import PageRequest
 from office.calendars import store
 from office.calendars.rules import YEAR
-from office.documents.access import readable, reader_of, select_versions, to_appraise
+from office.documents.access import SHELF, readable, reader_of, select_versions, to_appraise
+from office.documents.appraised import appraised_items
 from office.documents.compare.summary import changes_of
 from office.documents.tables import documents, openings, versions
 from office.kit.calendar_entries import CalendarEntry
@@ -74,14 +75,32 @@ def files_to_appraise(connection: Connection, request: PageRequest) -> list[Row[
     return [row for row in newest.values() if row.issued_at is None]
 
 
-def unread_documents(connection: Connection, request: PageRequest) -> list[UnreadDocument]:
-    """Return the coming meetings' documents whose newest version is unread, revised ones first."""
+def meetings_with_papers(connection: Connection, request: PageRequest) -> dict[int, str]:
+    """Name the coming meetings in which the user has a paper to read or a draft to appraise."""
+    ahead = _coming_meetings(request)
+    query = select(documents.c.session).select_from(SHELF).distinct()
+    issued = readable(reader_of(request)) & documents.c.session.in_(ahead)
+    filled = set(connection.scalars(query.where(issued)))
     schedule = request.site.sessions.schedule()
-    ahead = [
+    return {
+        number: schedule.names[number]
+        for number in ahead
+        if number in filled or (number in schedule.private and appraised_items(connection, number))
+    }
+
+
+def _coming_meetings(request: PageRequest) -> list[int]:
+    schedule = request.site.sessions.schedule()
+    return [
         number
         for number in schedule.order
         if schedule.timing[number] <= Timing.UPCOMING and request.user.roles_in(number) & TABLET
     ]
+
+
+def unread_documents(connection: Connection, request: PageRequest) -> list[UnreadDocument]:
+    """Return the coming meetings' documents whose newest version is unread, revised ones first."""
+    schedule, ahead = request.site.sessions.schedule(), _coming_meetings(request)
     issued = select_versions(readable(reader_of(request)) & documents.c.session.in_(ahead))
     newest = {row.document: row for row in connection.execute(issued.order_by(versions.c.id))}
     own = select(openings.c.version).filter_by(person=request.session.person)

@@ -28,6 +28,7 @@ def index(request: PageRequest) -> Response:
     with request.site.office.connect() as connection:
         written = asked_by(connection, request) if may_ask else []
         documents = queries.unread_documents(connection, request)
+        with_papers = queries.meetings_with_papers(connection, request)
         to_appraise = queries.files_to_appraise(connection, request)
         counts = constituency_counts(connection, request) if may_open(VOTERS) else None
         opinions = (
@@ -43,6 +44,7 @@ def index(request: PageRequest) -> Response:
         events=queries.next_events(request),
         link_to=partial(link_to, request),
         documents=documents,
+        with_papers=with_papers,
         to_appraise=to_appraise,
         questions=questions,
         unavailable=unavailable,

@@ -29,7 +29,7 @@ if TYPE_CHECKING:
 FACTS = ("item", "kind", "day", "title", "body", "offline")
 
 
-def shelf_of(connection: Connection, reader: Reader, session: int) -> dict[str, object]:
+def shelf_of(connection: Connection, reader: Reader, session: int) -> dict[str, Any]:
     """Return what a reader has in a session, each dossier in its order."""
     appraised = appraised_items(connection, session) if session in reader.private else {}
     # In the council's session a committee's members have the same texts as everybody else.

@@ -22,7 +22,7 @@ from office.kit.formats import parse_id
 from office.kit.responses import json_errors, json_response
 from office.library.draft_check.check import check_text
 from office.library.draft_check.lookup import Library
-from office.library.draft_check.report import Report, Reporter
+from office.library.draft_check.report import Entry, Report, Reporter
 from office.library.search.access import findable_passages, may_search
 from office.outgoing.tables import outgoing
 from office.record.resolutions.access import visit
@@ -85,6 +85,17 @@ def for_resolution(request: PageRequest, subject: str) -> TitledReports | None:
         paragraphs = [piece.text for piece in resolution.pieces]
         findings = check_text(library, paragraphs, title=resolution.title)
         return [("", Reporter(request.user.language, library).report(findings))]
+
+
+def warnings_on(
+    request: PageRequest, connection: Connection, version: int, language: str
+) -> list[Entry]:
+    """Return the library's warnings about a draft. The caller checks that it may be read."""
+    if not may_search(request):
+        return []
+    rows = list(connection.execute(select_versions(versions.c.id == version)))
+    (report,) = _check_versions(request, connection, rows, language)
+    return next((group.entries for group in report.groups if group.name == "warnings"), [])
 
 
 def _check_newest(request: PageRequest, condition: ColumnElement[bool]) -> TitledReports:

@@ -1,7 +1,7 @@
 """What a briefing says. It is printed and passed around, so it holds nothing confidential."""
 
 from collections.abc import Collection, Iterator
-from datetime import timedelta
+from datetime import date, timedelta
 from functools import partial
 from typing import Any, NamedTuple
 
@@ -43,6 +43,14 @@ class Item(NamedTuple):
     answer: str = ""
 
 
+class PetitionText(NamedTuple):
+    id: int
+    code: str
+    place: str
+    text: str
+    status: str
+
+
 class Counts(NamedTuple):
     places: str
     petitions: int
@@ -51,7 +59,7 @@ class Counts(NamedTuple):
 
 def constituency_counts(connection: Connection, request: PageRequest) -> Counts:
     places = constituency(connection, request)
-    rows = _petitions(connection, request, places)
+    rows = _petitions(connection, request.today, places.petition_ids(connection))
     promises = list(_promises(connection, request, places, {row.id for row in rows}))
     return Counts(places.title, sum(not _is_settled(row) for row in rows), len(promises))
 
@@ -60,7 +68,7 @@ def sections(connection: Connection, request: PageRequest, places: Places) -> di
     """Return the items under each heading."""
     language = request.user.language
     t = partial(text, language)
-    rows = _petitions(connection, request, places)
+    rows = _petitions(connection, request.today, places.petition_ids(connection))
     ids = [row.id for row in rows]
     last_answers = {
         answer.petition: answer
@@ -81,12 +89,23 @@ def sections(connection: Connection, request: PageRequest, places: Places) -> di
     return result | _resolutions(connection, request)
 
 
-def _petitions(connection: Connection, request: PageRequest, places: Places) -> list[Row[Any]]:
-    query = select(petitions, OWED_BY.label("owed_by"), overdue(request.today).label("late"))
+def describe_petitions(
+    connection: Connection, today: date, ids: Collection[int], language: str
+) -> list[PetitionText]:
+    """Return those of some petitions whose words delegates may read, with personal data masked."""
+    return [
+        PetitionText(row.id, row.code, row.place, item.text, item.status)
+        for row in _petitions(connection, today, ids)
+        if row.state in (*WITH_BODY, *HAS_ANSWER) and (item := _describe(language, row, None))
+    ]
+
+
+def _petitions(connection: Connection, today: date, ids: Collection[int]) -> list[Row[Any]]:
+    query = select(petitions, OWED_BY.label("owed_by"), overdue(today).label("late"))
     query = query.where(COUNTED, UNPROTECTED).order_by(petitions.c.id)
     return [
         row
-        for chunk in chunked(sorted(places.petition_ids(connection)))
+        for chunk in chunked(sorted(ids))
         for row in connection.execute(query.where(petitions.c.id.in_(chunk)))
     ]
 

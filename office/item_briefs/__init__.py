@@ -1,0 +1,1 @@
+"""One page for each agenda item, made of quotations and the council's own records."""

@@ -1,0 +1,103 @@
+"""Puts together an item's brief for one reader. Rights are checked on every request."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from msgspec.structs import replace
+from sqlalchemy import or_, select
+
+from hub.catalogue import text
+from office.documents.access import KEEPERS, MEMBERS, readable, readable_in_meeting, reader_of
+from office.documents.appraised import appraised_items
+from office.documents.tables import documents, paper_items
+from office.item_briefs.extracts import load_versions, request_extracts
+from office.item_briefs.papers import ItemPapers
+from office.item_briefs.records import record_parts
+from office.item_briefs.shapes import Brief, PartName
+from office.item_briefs.tables import hidden_lines
+
+if TYPE_CHECKING:
+    from collections.abc import Collection
+
+    from sqlalchemy import Connection
+
+    from hub.web.requests import PageRequest
+    from office.documents.access import Reader
+    from office.item_briefs.records import Place
+    from office.item_briefs.shapes import Line, Part
+
+
+def load_brief(request: PageRequest, item: str, language: str, *, preview: bool = False) -> Brief:
+    """Return the brief of an item in the request's session. A preview keeps the hidden lines."""
+    reader = reader_of(request)
+    with request.site.office.connect() as connection:
+        places = open_places(connection, reader, item)
+        if not places:
+            return Brief(item=item, parts=[])
+        filed = or_(
+            *((documents.c.session == at) & (documents.c.item == key) for at, key in places)
+        )
+        # In the council's session a committee's members have the same texts as everybody else.
+        allowed = readable_in_meeting(reader) if len(places) > 1 else readable(reader)
+        papers = ItemPapers(
+            request, connection, load_versions(connection, allowed & filed), language
+        )
+        parts = list(papers.parts())
+        if request.user.roles_in(places[0][0]) & (MEMBERS | KEEPERS):
+            parts += record_parts(request, connection, places, language)
+        hidden = _hidden(connection, places)
+    if papers.unprepared:
+        request_extracts(request.site.office, papers.unprepared)
+    parts.sort(key=lambda part: list(PartName).index(part.name))
+    finished = (_finish(part, hidden, language, preview=preview) for part in parts)
+    found = [part for part in finished if part.lines]
+    return Brief(item=item, parts=found, preparing=bool(papers.unprepared))
+
+
+def open_places(connection: Connection, reader: Reader, item: str) -> list[Place]:
+    """Return the item, then the council's items that it appraises, unless they are withheld."""
+    session = reader.session
+    if session is None or session in reader.deleted or not item:
+        return []
+    appraised = appraised_items(connection, session) if session in reader.private else {}
+    places = [(session, item), *(place for place, own in appraised.items() if own == item)]
+    secret = select(paper_items.c.session, paper_items.c.item).where(
+        paper_items.c.session.in_([at for at, _ in places])
+    )
+    withheld = {*map(tuple, connection.execute(secret)), *reader.closed_items.items()}
+    return [] if places[0] in withheld else [place for place in places if place not in withheld]
+
+
+def _hidden(connection: Connection, places: Collection[Place]) -> set[str]:
+    it = hidden_lines.c
+    here = or_(*((it.session == session) & (it.item == item) for session, item in places))
+    return set(connection.scalars(select(it.line).where(here)))
+
+
+def _finish(part: Part, hidden: set[str], language: str, *, preview: bool) -> Part:
+    """Take out the hidden lines, and say of how many the rest are a selection."""
+    lines = [replace(line, hidden=line.key in hidden) for line in part.lines]
+    count = sum(line.quoted and not line.hidden for line in lines)
+    notes = part.notes
+    if count and (part.name is PartName.DECISIONS or count < part.total):
+        key = f"item_briefs.selected_{part.name}"
+        notes = [text(language, key, count=count, total=part.total), *notes]
+    if preview:
+        return replace(part, lines=lines, notes=notes, shown=len(lines))
+    lines = _without_repeated_leads([line for line in lines if not line.hidden])
+    return replace(part, lines=lines, notes=notes)
+
+
+def _without_repeated_leads(lines: list[Line]) -> list[Line]:
+    """Leave out the headings that a line shares with the one above it, as the paper does."""
+    result, above = [], list[str]()
+    for line in lines:
+        shared = 0
+        while shared < min(len(above), len(line.lead)) and above[shared] == line.lead[shared]:
+            shared += 1
+        if shared == len(line.lead) < len(above):
+            shared -= 1  # else it would seem to stand under the deeper heading
+        result.append(replace(line, lead=line.lead[max(shared, 0) :]))
+        above = line.lead
+    return result

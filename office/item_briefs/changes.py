@@ -1,0 +1,78 @@
+"""Quotes the clauses in which two versions of a paper differ."""
+
+from __future__ import annotations
+
+import re
+from typing import TYPE_CHECKING
+
+from office.documents.compare.rules import Fate, merged_words
+from office.item_briefs.quotations import LONGEST, LONGEST_HEADING, Extract, Quotation
+
+if TYPE_CHECKING:
+    from collections.abc import Sequence
+
+    from office.documents.compare.clauses import Clause
+    from office.documents.compare.rules import ClauseDiff
+    from office.item_briefs.paragraphs import Paragraph
+
+MOST = 30
+OPENING = 40  # letters by which a clause is found on its page
+
+
+def select_changes(
+    differences: Sequence[ClauseDiff], old: Sequence[Paragraph], new: Sequence[Paragraph]
+) -> Extract:
+    """Quote the changed clauses: removals and changed figures first, and bare headings last."""
+    changed = [difference for difference in differences if difference.counts]
+    quotations = []
+    for difference in sorted(changed, key=_weight):
+        was, now = difference.old, difference.new
+        clause = now or was
+        assert clause is not None
+        is_cell = not clause.place.level and not clause.text.endswith((".", ";", ":"))
+        if is_cell or not clause.text or len(clause.text) > LONGEST:
+            continue
+        side = [own for it in differences if (own := it.new if now else it.old)]
+        on_page = [it for it in (new if now else old) if it.page == clause.page]
+        printed = (
+            it.y for it in on_page if it.words[:OPENING] == clause.text[: len(it.words[:OPENING])]
+        )
+        is_reworded = difference.fate is Fate.CHANGED and was is not None
+        quotations.append(
+            Quotation(
+                pieces=merged_words(was.text, clause.text)
+                if was and is_reworded
+                else [(clause.text, "")],
+                lead=_lead_ins(clause, side),
+                article=clause.place.article,
+                page=clause.page,
+                y=next(printed, 0),
+                scanned=any(it.scanned for it in (*old, *new)),
+                fate=difference.fate,
+            )
+        )
+    return Extract(quotations[:MOST], len(changed))
+
+
+def _weight(difference: ClauseDiff) -> int:
+    clause = difference.new or difference.old
+    if clause and not clause.text.endswith((".", ";", ":", "”")):
+        return 2
+    marked = (text for text, differs in (*difference.before, *difference.after) if differs)
+    return 0 if difference.new is None or re.search(r"\d", "".join(marked)) else 1
+
+
+def _lead_ins(clause: Clause, clauses: Sequence[Clause]) -> list[str]:
+    """Return the heading or lead-in of the article and the clause that a unit belongs to."""
+    above: dict[int, str] = {}
+    for other in clauses:
+        if other is clause:
+            break
+        level = other.place.level
+        if 0 < level < clause.place.level and other.place[:level] == clause.place[:level]:
+            above[level] = other.text
+    return [
+        text
+        for _, text in sorted(above.items())
+        if text and (len(text) <= LONGEST_HEADING or not text.endswith("."))
+    ]

@@ -1,0 +1,194 @@
+"""Makes the parts of a brief that quote an item's papers."""
+
+from __future__ import annotations
+
+from functools import partial
+from typing import TYPE_CHECKING
+
+from msgspec.structs import replace
+from sqlalchemy import select
+
+from hub.catalogue import text
+from office.documents.compare.rules import Fate
+from office.documents.rules import MAIN_TEXTS, Kind
+from office.documents.tables import openings
+from office.draft_board.revisions import text_read_for
+from office.item_briefs.extracts import PARTS, load_extract
+from office.item_briefs.quotations import Extract
+from office.item_briefs.shapes import Line, Part, PartName
+from office.item_briefs.tables import answers
+from office.kit.fingerprints import fingerprint_of
+from office.library.draft_check.views import warnings_on
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator, Sequence
+
+    from sqlalchemy import Connection
+
+    from hub.web.requests import PageRequest
+    from office.item_briefs.extracts import Version
+    from office.item_briefs.quotations import Quotation
+
+SHOWN = 3
+
+
+class ItemPapers:
+    """The versions of an item's papers that one reader may open.
+
+    Reading `parts` fills `unprepared` with the versions that the worker has yet to read.
+    """
+
+    def __init__(
+        self,
+        request: PageRequest,
+        connection: Connection,
+        readable: Sequence[Version],
+        language: str,
+    ) -> None:
+        self._request, self._connection, self._language = request, connection, language
+        self._t = partial(text, language)
+        self._readable = readable
+        self._newest = list({version.document: version for version in readable}.values())
+        self.unprepared: set[int] = set()
+
+    def parts(self) -> Iterator[Part]:
+        for version in self._newest:
+            if version.kind is Kind.DRAFT_RESOLUTION:
+                yield self._warnings(version)
+            if version.kind in MAIN_TEXTS and (changes := self._changes(version)):
+                yield changes
+            if version.kind is Kind.VERIFICATION:
+                yield self._with_answers(self._selection(version), version)
+            elif version.kind in PARTS:
+                yield self._selection(version)
+
+    def _selection(self, version: Version) -> Part:
+        name, extract = PARTS[version.kind], self._extract(version)
+        lines = [self._line(quotation, version) for quotation in extract.quotations]
+        notes = [self._t("item_briefs.unread_pages")] if version.has_unread_pages else []
+        shown = len(lines) if name is PartName.DECISIONS else SHOWN
+        return replace(
+            self._part(name, version, lines), notes=notes, shown=shown, total=extract.total
+        )
+
+    def _warnings(self, version: Version) -> Part:
+        lines = [
+            Line(
+                key=fingerprint_of((version.document, entry.title)),
+                pieces=[(entry.title, "strong"), (f": {entry.note}", "")],
+                quoted=False,
+                version=version.id,
+                page=1,
+            )
+            for entry in warnings_on(self._request, self._connection, version.id, self._language)
+        ]
+        return self._part(PartName.WARNINGS, version, lines)
+
+    def _changes(self, version: Version) -> Part | None:
+        """Compare with the version that the reader opened last, or else that the committee read."""
+        own = [it for it in self._readable if it.document == version.document]
+        query = select(openings.c.version).filter_by(person=self._request.session.person)
+        opened = set(
+            self._connection.scalars(query.where(openings.c.version.in_([it.id for it in own])))
+        )
+        last_opened = next((it for it in reversed(own) if it.id in opened), None)
+        read = self._rendition_read_by_committee(version)
+        appraised = next((it for it in own if it.rendition == read), None)
+        if last_opened and last_opened is not version:
+            old, since = last_opened, "you"
+        elif appraised and appraised is not version:
+            old, since = appraised, "committee"
+        elif read and not appraised:
+            return self._unknown_changes(version)
+        elif len(own) > 1 and not read:
+            old, since = own[-2], "version"
+        else:
+            return None
+        extract = self._extract(version, old)
+        lines = [
+            self._line(quotation, old if quotation.fate == Fate.REMOVED else version)
+            for quotation in extract.quotations
+        ]
+        part = self._part(PartName.CHANGES, version, lines)
+        title = self._t(f"item_briefs.changes_since_{since}", number=old.number)
+        if extract.total and not lines:
+            lines = [self._statement("item_briefs.changes_in_tables", version)]
+        return replace(part, title=title, lines=lines, total=extract.total)
+
+    def _unknown_changes(self, version: Version) -> Part:
+        line = self._statement("item_briefs.committee_read_another", version)
+        part = self._part(PartName.CHANGES, version, [line])
+        return replace(part, title=self._t("item_briefs.changes_since_committee"))
+
+    def _rendition_read_by_committee(self, version: Version) -> int | None:
+        """Return the text that the latest appraisal read, or None without an appraisal."""
+        reports = [it for it in self._newest if it.kind is Kind.VERIFICATION]
+        is_only_text = sum(it.kind is version.kind for it in self._newest) == 1
+        if not (reports and is_only_text):  # of several drafts, nothing says which it appraised
+            return None
+        report = max(reports, key=lambda it: it.id)
+        return text_read_for(self._request.site, self._connection, report.rendition, version.id)
+
+    def _with_answers(self, part: Part, version: Version) -> Part:
+        """Put each recorded answer beside its point. Unanswered points come first."""
+        query = select(answers.c.line, answers.c.text).filter_by(rendition=version.rendition)
+        recorded = dict(self._connection.execute(query).all())
+        # An uploaded response may answer the other points, and nothing here can tell.
+        has_response = any(it.kind is Kind.RESPONSE for it in self._newest)
+        is_complete = not has_response and any(line.key in recorded for line in part.lines)
+        lines = []
+        for line in part.lines:
+            unanswered = is_complete and line.key not in recorded and line.is_point
+            aside = self._t("item_briefs.unanswered") if unanswered else recorded.get(line.key, "")
+            label = self._t("item_briefs.drafter") if aside else ""
+            lines.append(replace(line, aside_label=label, aside=aside, unanswered=unanswered))
+        lines.sort(key=lambda line: not line.unanswered)
+        notes = [*part.notes, self._t("item_briefs.see_response")] if has_response else part.notes
+        return replace(part, lines=lines, notes=notes, source=version.body or part.source)
+
+    def _extract(self, version: Version, against: Version | None = None) -> Extract:
+        extract = load_extract(self._connection, version, against)
+        if extract is None:
+            self.unprepared.add(version.id)
+        return extract or Extract()
+
+    def _part(self, name: PartName, version: Version, lines: list[Line]) -> Part:
+        source = self._t(f"documents.kind_{version.kind}")
+        if version.kind is Kind.DRAFT_RESOLUTION:
+            source = self._t("compare.draft", number=version.number)
+        if sum(it.kind is version.kind for it in self._newest) > 1:
+            source = f"{source}: {version.title}"
+        title = self._t(f"item_briefs.part_{name}")
+        return Part(
+            name=name, title=title, lines=lines, shown=SHOWN, version=version.id, source=source
+        )
+
+    def _statement(self, key: str, version: Version) -> Line:
+        return Line(
+            key=fingerprint_of((version.id, key)),
+            pieces=[(self._t(key), "")],
+            quoted=False,
+            version=version.id,
+            page=1,
+        )
+
+    def _line(self, quotation: Quotation, version: Version) -> Line:
+        key = "item_briefs.attached_article" if quotation.attached else "item_briefs.article"
+        labels = (
+            quotation.fate and self._t(f"item_briefs.fate_{quotation.fate}"),
+            quotation.article and self._t(key, number=quotation.article),
+        )
+        where = "old_page" if quotation.fate == Fate.REMOVED else "page"
+        return Line(
+            # By its words, so that a hidden clause stays hidden in the next version.
+            key=fingerprint_of((version.document, quotation.lead, quotation.text, quotation.fate)),
+            pieces=quotation.pieces,
+            label=" · ".join(filter(None, labels)),
+            lead=quotation.lead,
+            where=self._t(f"item_briefs.{where}", page=quotation.page, number=version.number),
+            scanned=quotation.scanned,
+            version=version.id,
+            page=quotation.page,
+            y=quotation.y,
+            is_point=quotation.is_point,
+        )

@@ -1,0 +1,171 @@
+"""Reads a paper's pages as whole paragraphs, each with the headings and lead-ins above it."""
+
+from __future__ import annotations
+
+import re
+from itertools import pairwise
+from typing import TYPE_CHECKING
+
+from msgspec import Struct
+
+from office.documents.compare.quotations import quoted_positions
+from office.documents.compare.words import headers_of, read_page, text_of
+
+if TYPE_CHECKING:
+    from collections.abc import Collection, Iterator, Sequence
+
+    from office.documents.compare.reflow import Pages
+    from office.documents.compare.words import Words
+
+# The numbers that begin a paragraph, the highest first.
+NUMBERS = tuple(
+    re.compile(pattern)
+    for pattern in (
+        r"(?:Phần|PHẦN|Chương|CHƯƠNG) (?:[IVX\d]+|thứ \w+|THỨ \w+)\b[.:]? ?",
+        r"(?:Điều|ĐIỀU) ?(\d+[a-zđ]?) ?[.:] ?",
+        r"[A-E][.-] ",
+        r"[IVX]+ ?[./-] ",
+        r"\d{1,2}[a-zđ]?[.)/] (?!\d{3})|\d{1,2}\.(?=[^\W\d])",
+        r"\d{1,2}\.\d{1,2}\.? (?=\D)",
+        r"\d{1,2}\.\d{1,2}\.\d{1,2}\.? ",
+        r"[a-zđ]\d?(?:\) ?|[./] )",
+        r"[-–•*] ",
+        r"\+ ",
+    )
+)
+ARTICLE = 1
+BULLET = len(NUMBERS) - 2
+UNNUMBERED = len(NUMBERS)
+FULL_LINE = 60  # letters; a shorter paragraph without a full stop is a heading or a cell
+_ENDS_SENTENCE = (".", ";", ":", "!", "?", "”", '"')
+_SIGNATURE = re.compile(
+    r"\W*(?i:nơi nhận):?$|\W*Nơi nhận:|(?:TM\. |KT\. )?(?:CHỦ TỊCH|TRƯỞNG BAN)\b"
+)
+_ATTACHMENT = re.compile(r"(?:QUY ĐỊNH|QUY CHẾ|NỘI QUY|PHỤ LỤC|Phụ lục)\b")
+
+
+class Paragraph(Struct, eq=False):
+    """A paragraph as it is printed. `parent` is the heading or lead-in that it stands under."""
+
+    text: str
+    page: int
+    y: int
+    scanned: bool
+    in_table: bool
+    amending: bool = False  # it belongs to the new wording that a clause gives to another act
+    attached: bool = False  # it follows the signature
+    parent: Paragraph | None = None
+
+    @property
+    def level(self) -> int:
+        """The index in `NUMBERS` of its number."""
+        bare = self.text.lstrip('“" ')
+        return next((at for at, number in enumerate(NUMBERS) if number.match(bare)), UNNUMBERED)
+
+    @property
+    def words(self) -> str:
+        """The text without its number."""
+        number = NUMBERS[self.level].match(self.text) if self.level < UNNUMBERED else None
+        return self.text[number.end() :] if number and not self.amending else self.text
+
+    @property
+    def opens_list(self) -> bool:
+        return self.text.endswith((":", "như sau", "như sau."))
+
+    @property
+    def ancestors(self) -> list[Paragraph]:
+        """The paragraphs that it stands under, the highest first."""
+        return [*self.parent.ancestors, self.parent] if self.parent else []
+
+
+def read_paragraphs(pages: Pages, scanned: Collection[int] = ()) -> list[Paragraph]:
+    """Return a paper's paragraphs without page numbers, running heads and the signature."""
+    paragraphs: list[Paragraph] = []
+    for piece in _pieces(pages, scanned):
+        if paragraphs and _continues(paragraphs[-1], piece):
+            may_be_heading = piece.text[0].isupper() and piece.page == paragraphs[-1].page
+            paragraphs[-1].text += ("\n" if may_be_heading else " ") + piece.text
+            paragraphs[-1].scanned |= piece.scanned
+        else:
+            paragraphs.append(piece)
+    quoted = quoted_positions([paragraph.text for paragraph in paragraphs])
+    for position, paragraph in enumerate(paragraphs):
+        paragraph.amending = position in quoted or paragraph.text.startswith(("“", '"'))
+    paragraphs = list(_without_signatures(paragraphs))
+    _set_parents(paragraphs)
+    return paragraphs
+
+
+def _pieces(pages: Pages, scanned: Collection[int]) -> Iterator[Paragraph]:
+    read = [read_page(number, page) for number, page in enumerate(pages, 1)]
+    heads = set(headers_of(read))
+    for number, page in enumerate(read, 1):
+        for words in page:
+            if (text := text_of(words)) not in heads:
+                in_table = any(_is_beside(words, other) for other in page)
+                yield Paragraph(text, number, words[0].top, number in scanned, in_table)
+
+
+def _is_beside(words: Words, other: Words) -> bool:
+    return other is not words and max(words[0].top, other[0].top) < min(
+        words[-1].middle, other[-1].middle
+    )
+
+
+def _continues(before: Paragraph, piece: Paragraph) -> bool:
+    """Say whether a line or a page has cut a paragraph here."""
+    if before.in_table or piece.in_table or _SIGNATURE.match(piece.text):
+        return False
+    if before.text.endswith(_ENDS_SENTENCE):
+        return (
+            before.text.endswith(("”", '"'))
+            and piece.text[0].islower()
+            and (piece.level == UNNUMBERED)
+        )
+    if piece.level != UNNUMBERED:
+        # "… tại khoản" and "2. Điều 5" are one reference.
+        return before.text.endswith((" khoản", " điểm", " tại", " Điều"))
+    if piece.text[0].islower() or before.text.endswith(","):
+        return True
+    if before.text.isupper() or piece.text.isupper():
+        return False
+    # Rather join a heading to its text than part a sentence from its beginning.
+    return piece.page != before.page or (len(before.text) > FULL_LINE and before.level != ARTICLE)
+
+
+def _without_signatures(paragraphs: Sequence[Paragraph]) -> Iterator[Paragraph]:
+    signed = skipping = False
+    for paragraph in paragraphs:
+        if _SIGNATURE.match(paragraph.text) and len(paragraph.text.partition(":")[0]) < FULL_LINE:
+            signed = skipping = True
+        elif _ATTACHMENT.match(paragraph.text) or paragraph.level <= ARTICLE:
+            skipping = False
+        if not skipping:
+            paragraph.attached = signed
+            yield paragraph
+
+
+def _set_parents(paragraphs: Sequence[Paragraph]) -> None:
+    above: list[tuple[float, Paragraph]] = []
+    for paragraph, following in pairwise([*paragraphs, None]):
+        assert paragraph is not None
+        if _ATTACHMENT.match(paragraph.text) and not paragraph.amending:
+            above.clear()
+        rank = _rank(paragraph, following)
+        while above and above[-1][0] >= rank and not paragraph.in_table:
+            above.pop()
+        paragraph.parent = above[-1][1] if above else None
+        if not paragraph.in_table:
+            above.append((rank, paragraph))
+
+
+def _rank(paragraph: Paragraph, following: Paragraph | None) -> float:
+    """Return how deep a paragraph stands. One without a number stands just above its list."""
+    rank: float = paragraph.level
+    if rank == UNNUMBERED:
+        listed = following.level if following and paragraph.opens_list else BULLET
+        is_list = following and following.amending == paragraph.amending and listed > ARTICLE
+        rank = min(listed if is_list else BULLET, BULLET) - 0.5
+        if paragraph.opens_list and listed == UNNUMBERED:
+            rank -= 0.25
+    return rank + (UNNUMBERED + 1) * paragraph.amending

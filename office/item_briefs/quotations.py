@@ -1,0 +1,107 @@
+"""Cuts whole clauses out of a paper, with everything that limits them."""
+
+from __future__ import annotations
+
+import re
+from typing import TYPE_CHECKING
+
+from msgspec import Struct
+
+from office.item_briefs.paragraphs import ARTICLE, BULLET, NUMBERS, UNNUMBERED
+from office.item_briefs.shapes import Piece
+from office.record.resolutions.text.pieces import ENACTED
+
+if TYPE_CHECKING:
+    from collections.abc import Sequence
+
+    from office.item_briefs.paragraphs import Paragraph
+
+LONGEST = 1400  # letters; a longer clause is left out, never shortened
+LONGEST_HEADING = 120
+# A paragraph that begins so limits or explains the one before it.
+_LIMITS = re.compile(
+    r"\(|(?:Trường hợp|Trong trường hợp|Riêng|Trừ|Ngoại trừ|Nếu|Không|Điều kiện|Trong đó|Tuy nhiên"
+    r"|Chỉ|Ngoài ra|Quy định này|Mức (?:\w+ ){0,3}(?:này|trên|nêu trên))\b"
+)
+
+
+class Quotation(Struct, frozen=True, kw_only=True):
+    """Whole paragraphs of a paper, one a line, and the place where they begin."""
+
+    pieces: list[Piece]
+    lead: list[str] = []
+    article: str = ""
+    attached: bool = False
+    page: int
+    y: int
+    scanned: bool = False
+    is_point: bool = False
+    fate: str = ""  # of a changed clause, whose place is in the old version if it was removed
+
+    @property
+    def text(self) -> str:
+        return "".join(text for text, _ in self.pieces)
+
+
+class Extract(Struct, frozen=True):
+    """What was chosen from a paper, and among how many clauses or changes."""
+
+    quotations: list[Quotation] = []
+    total: int = 0
+
+
+def clause_at(paragraphs: Sequence[Paragraph], position: int) -> list[Paragraph]:
+    """Return a paragraph with the list that it opens and the paragraphs that limit it."""
+    first = paragraphs[position]
+    clause = [first]
+    for paragraph in paragraphs[position + 1 :]:
+        listed = any(own.opens_list and own in paragraph.ancestors for own in clause)
+        limits = paragraph.level == UNNUMBERED or (
+            paragraph.level >= BULLET and paragraph.parent in (first, first.parent)
+        )
+        if not (listed or (limits and _LIMITS.match(paragraph.words))):
+            break
+        if not paragraph.in_table:
+            clause.append(paragraph)
+    return clause
+
+
+def quote(clause: Sequence[Paragraph], strong: re.Pattern[str] | None = None) -> Quotation | None:
+    """Quote a clause, unless it is too long. What `strong` finds is marked."""
+    first = clause[0]
+    text = "\n".join([first.words, *(paragraph.text for paragraph in clause[1:])])
+    if len(text) > LONGEST:
+        return None
+    stands_alone = ENACTED.match(first.text)  # it merely follows the last article
+    leads = [above for above in first.ancestors if _governs(above) and not stands_alone]
+    return Quotation(
+        pieces=_marked(text, strong) if strong else [(text, "")],
+        lead=[above.words for above in leads],
+        article=article_of(first),
+        attached=first.attached,
+        page=first.page,
+        y=first.y,
+        scanned=any(paragraph.scanned for paragraph in (*leads, *clause)),
+    )
+
+
+def article_of(paragraph: Paragraph) -> str:
+    """Return the number of the paper's own article in which a paragraph stands, or ""."""
+    for above in (*paragraph.ancestors, paragraph):
+        if not above.amending and (number := NUMBERS[ARTICLE].match(above.text)):
+            return number[1]
+    return ""
+
+
+def _governs(above: Paragraph) -> bool:
+    """Say whether the paragraphs below depend on this one, as on "Không áp dụng đối với:"."""
+    is_sentence = above.text.endswith(".") and len(above.text) > LONGEST_HEADING
+    return bool(above.words) and (above.opens_list or not is_sentence)
+
+
+def _marked(text: str, strong: re.Pattern[str]) -> list[Piece]:
+    pieces, end = [], 0
+    for match in strong.finditer(text):
+        pieces += [(text[end : match.start()], ""), (match[0], "strong")]
+        end = match.end()
+    return [piece for piece in (*pieces, (text[end:], "")) if piece[0]]

@@ -1,0 +1,114 @@
+"""Finds an appraisal's conclusion and recommendations, and a report's section on shortcomings."""
+
+from __future__ import annotations
+
+import re
+from typing import TYPE_CHECKING
+
+from msgspec.structs import replace
+
+from office.item_briefs.paragraphs import BULLET, UNNUMBERED
+from office.item_briefs.quotations import LONGEST_HEADING, Extract, clause_at, quote
+
+if TYPE_CHECKING:
+    from collections.abc import Callable, Iterator, Sequence
+
+    from office.item_briefs.paragraphs import Paragraph
+
+MOST = 30
+_CLOSING = re.compile(
+    r"(?i)(?:(?:ý kiến|một số|các|những|nhận xét|đánh giá|kết luận|kiến nghị|đề nghị|đề xuất|và)"
+    r"[ ,]+)*(?:kết luận|kiến nghị|đề nghị|đề xuất)(?: chung| cụ thể| thẩm tra| của Ban\b.*)?[.:]?"
+)
+_RECOMMENDS = re.compile(
+    r"(?i)(?<!theo )(?<!xét )(?<!các )(?<!những )(?<!cử tri )(?<!quyết )"
+    r"\b(?:đề nghị|kiến nghị|khuyến nghị)\b(?! của)|\bBan\b[^.]{0,40}\b(?:yêu cầu|đề xuất|lưu ý)\b"
+    r"|\b(?:không|chưa) (?:nhất trí|tán thành|thống nhất|đồng ý)\b"
+)
+# The drafter owes no answer to agreement, or to advice for the council.
+_TO_COUNCIL = re.compile(
+    r"(?i)(?:đề nghị|kính trình) (?:Hội đồng nhân dân|HĐND)|^Ban [^.]{0,40}(?<!không )(?<!chưa )"
+    r"(?:nhất trí|tán thành|thống nhất)(?!.*(?:đề nghị|tuy nhiên))"
+)
+_FAREWELL = re.compile(r"Trên đây là\b")
+_FAULT = r"(?:tồn tại|hạn chế|khó khăn|yếu kém|vướng mắc|bất cập|khuyết điểm)"
+_SHORTCOMINGS = re.compile(
+    rf"(?i)(?:(?:về|những|một số|các|mặt|còn) )*{_FAULT}"
+    rf"(?:(?:,| và| -) (?:{_FAULT}|nguyên nhân|thách thức))*(?: chủ yếu| chính)?(?:[.:]|$| trong\b)"
+)
+_ADMITS = re.compile(rf"(?i)(?:bên cạnh|tuy nhiên|song)\b.*\bcòn\b.{{0,30}}{_FAULT}")
+_CAUSES = re.compile(r"(?i)(?:về )?(?:nguyên nhân|bài học|giải pháp)\b")
+
+
+def select_appraisal(paragraphs: Sequence[Paragraph]) -> Extract:
+    """Quote the closing section, and after it the recommendations that stand elsewhere."""
+    headings = [it for it in paragraphs if _is_heading(it) and _CLOSING.fullmatch(it.words)]
+    closing = _under(paragraphs, headings[-1]) if headings else set()
+
+    def recommends(paragraph: Paragraph) -> bool:
+        is_title = _is_heading(paragraph) and not paragraph.opens_list
+        return (
+            paragraph not in closing and not is_title and bool(_RECOMMENDS.search(paragraph.text))
+        )
+
+    found = _extract(
+        [*_clauses(paragraphs, closing.__contains__), *_clauses(paragraphs, recommends)]
+    )
+    marked = [replace(it, is_point=not _TO_COUNCIL.search(it.text)) for it in found.quotations]
+    return Extract(marked, found.total)
+
+
+def select_shortcomings(paragraphs: Sequence[Paragraph]) -> Extract:
+    """Quote the sections that a report itself heads as its shortcomings, without their causes."""
+    wanted: set[Paragraph] = set()
+    for paragraph in paragraphs:
+        if paragraph.in_table:
+            continue
+        if _SHORTCOMINGS.match(paragraph.words) or _ADMITS.match(paragraph.words):
+            below = _under(paragraphs, paragraph)
+            is_bare = _is_heading(paragraph) or (paragraph.opens_list and below)
+            wanted |= below if is_bare else {paragraph, *below}
+    causes = {it for it in wanted if _CAUSES.match(it.words)}
+    wanted = {it for it in wanted if causes.isdisjoint([it, *it.ancestors])}
+    return _extract(list(_clauses(paragraphs, wanted.__contains__)))
+
+
+def _is_heading(paragraph: Paragraph) -> bool:
+    is_short = len(paragraph.text) <= LONGEST_HEADING and not paragraph.in_table
+    is_sentence = paragraph.text.endswith((".", ";")) and len(paragraph.words.split()) > 7
+    return is_short and not is_sentence and (paragraph.level < BULLET or paragraph.text.isupper())
+
+
+def _under(paragraphs: Sequence[Paragraph], heading: Paragraph) -> set[Paragraph]:
+    """Return a section's paragraphs. A heading without a number ends at the next heading."""
+    if heading.level != UNNUMBERED or heading.opens_list or not _is_heading(heading):
+        return {paragraph for paragraph in paragraphs if heading in paragraph.ancestors}
+    section: set[Paragraph] = set()
+    for paragraph in paragraphs[paragraphs.index(heading) + 1 :]:
+        if paragraph.text.isupper():
+            break
+        section.add(paragraph)
+    return section
+
+
+def _clauses(
+    paragraphs: Sequence[Paragraph], is_wanted: Callable[[Paragraph], bool]
+) -> Iterator[list[Paragraph]]:
+    parents = {paragraph.parent for paragraph in paragraphs if not paragraph.in_table}
+    taken: set[Paragraph] = set()
+    inherited: set[Paragraph] = set()
+    for position, paragraph in enumerate(paragraphs):
+        if paragraph in taken or paragraph.in_table or _FAREWELL.match(paragraph.text):
+            continue
+        if not (is_wanted(paragraph) or paragraph.parent in inherited):
+            continue
+        if paragraph in parents and (paragraph.opens_list or _is_heading(paragraph)):
+            inherited.add(paragraph)  # it becomes the lead of its items
+            continue
+        taken.update(clause := clause_at(paragraphs, position))
+        yield clause
+
+
+def _extract(clauses: list[list[Paragraph]]) -> Extract:
+    quotations = [quotation for clause in clauses if (quotation := quote(clause))]
+    return Extract(quotations[:MOST], len(clauses))

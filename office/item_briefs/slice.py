@@ -1,0 +1,20 @@
+"""Registers the items' briefs."""
+
+from hub.web.access import SEAT_DOOR
+from office.documents.access import GUESTS, KEEPERS, MEMBERS, READERS
+from office.item_briefs import operations, views
+from office.item_briefs.extracts import PREPARE, prepare_issued
+from office.kit.slice import MY, SESSION, Page, Slice
+
+SLICE = Slice(
+    pages=[
+        Page("/shelf/brief", READERS, get=views.for_tablet, doors=SEAT_DOOR),
+        Page(f"{MY}/briefs/{{session}}", MEMBERS | GUESTS, views.for_delegate, doors=SEAT_DOOR),
+        Page(f"{SESSION}/documents/briefs", KEEPERS, views.preview, views.edit),
+    ],
+    jobs=[PREPARE],
+    changed=prepare_issued,
+    erased=operations.forget_erased,
+    made_secret=operations.forget_item,
+    manual="briefs",
+)

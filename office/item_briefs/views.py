@@ -1,0 +1,190 @@
+"""A brief for the tablet, for My work and for the clerk, and the booklet of all."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, NamedTuple
+from urllib.parse import urlencode
+
+from sqlalchemy import select
+
+from hub.catalogue import LANGUAGES, text
+from hub.meeting.base import NotFound, UserError
+from hub.meeting.kinds import ItemStage
+from office.documents.access import reader_of
+from office.documents.dossiers.paths import item_path
+from office.documents.shelf.lists import shelf_of
+from office.item_briefs import operations
+from office.item_briefs.booklet import printout
+from office.item_briefs.briefs import load_brief, open_places
+from office.item_briefs.shapes import PartName
+from office.item_briefs.tables import links
+from office.kit.changes import change
+from office.kit.council.profile import module_on
+from office.kit.download import download, make_file
+from office.kit.fingerprints import fingerprint_of
+from office.kit.formats import parse_id
+from office.kit.rendering import render
+from office.kit.responses import compressed_json, json_errors
+from office.kit.shortcuts import or_404
+from office.kit.tables.cells import tidy
+from office.ledger.tables import promises
+from office.my_work.briefing.content import describe_petitions
+from office.official.files import MAKERS
+from office.petitions.tables import petitions
+from office.session.access import get_session
+
+if TYPE_CHECKING:
+    from starlette.responses import Response
+
+    from hub.web.requests import PageRequest
+    from office.item_briefs.shapes import Brief
+    from office.kit.changes import Change
+    from office.session.access import SessionContext
+
+MOST_PROMISES = 300  # that the clerk can choose from, the latest first
+
+
+class AgendaLine(NamedTuple):
+    id: str
+    number: int
+    title: str
+
+
+@json_errors
+def for_tablet(request: PageRequest) -> Response:
+    wanted = request.query.get("language", "")
+    language = wanted if wanted in LANGUAGES else request.user.language
+    return compressed_json(request, load_brief(request, request.query.get("item", ""), language))
+
+
+def for_delegate(request: PageRequest) -> Response:
+    """List a meeting's items, or show the brief of `?item=` with its papers."""
+    context = get_session(request)
+    if "format" in request.query:
+        return _booklet(request, context)
+    with request.site.office.connect() as connection:
+        papers = shelf_of(connection, reader_of(request), context.number)["documents"]
+    if "item" not in request.query:
+        agenda = _agenda(request, context)
+        return render(request, "item_briefs/agenda.html", held=context, agenda=agenda)
+    line = _agenda_line(context, request.query["item"])
+    brief = load_brief(request, line.id, request.user.language)
+    return render(
+        request, "item_briefs/own.html", held=context, item=line, brief=brief, papers=papers
+    )
+
+
+def preview(request: PageRequest, refusal: UserError | None = None) -> Response:
+    """Show the brief of `?item=` with the keys that hide a line. Without one, send the booklet."""
+    context = get_session(request)
+    if "item" not in request.query:
+        return _booklet(request, context)
+    line = _agenda_line(context, request.query["item"])
+    brief = load_brief(request, line.id, request.user.language, preview=True)
+    it = promises.c
+    recent = select(it.id, it.session, it.body, it.text).order_by(it.day.desc(), it.id)
+    linked = select(links.c.id, petitions.c.code, it.body, it.text).select_from(
+        links.outerjoin(petitions, petitions.c.id == links.c.petition).outerjoin(
+            promises, it.id == links.c.promise
+        )
+    )
+    here = (links.c.session == context.number) & (links.c.item == line.id)
+    known = it.session.is_(None) | it.session.not_in(request.user.hidden_meetings())
+    with request.site.office.connect() as connection:
+        is_open = bool(open_places(connection, reader_of(request), line.id))
+        own_links = connection.execute(linked.where(here, known).order_by(links.c.id)).all()
+        choices = connection.execute(recent.where(known).limit(MOST_PROMISES)).all()
+    return render(
+        request,
+        "item_briefs/preview.html",
+        held=context,
+        item=line,
+        dossier=item_path(context.number, line.id),
+        brief=brief,
+        is_open=is_open,
+        may_link=is_open and context.meeting.host is None,
+        links=own_links,
+        promises=choices if module_on("supervision") else [],
+        has_petitions=module_on("petitions"),
+        fingerprint_of=fingerprint_of,
+        longest=operations.LONGEST_ANSWER,
+        typed=request.form,
+        refusal=refusal,
+    )
+
+
+def edit(request: PageRequest) -> Response:
+    context = get_session(request)
+    item = _agenda_line(context, request.query.get("item", "")).id
+    brief = load_brief(request, item, request.user.language, preview=True)
+    try:
+        with change(request.site.office, request.acting_user, request.now) as tx:
+            if not open_places(tx.connection, reader_of(request), item):
+                raise UserError("item_briefs.withheld")
+            _apply(tx, request, context, brief)
+    except UserError as error:
+        return preview(request, error)
+    anchor = f"line-{request.form['line']}" if "line" in request.form else "links"
+    return request.redirect(f"{request.user.path}?{urlencode({'item': item})}#{anchor}")
+
+
+def _apply(tx: Change, request: PageRequest, context: SessionContext, brief: Brief) -> None:
+    form, place = request.form, (context.number, brief.item)
+    act = form.get("act", "")
+    if act in ("hide", "show", "answer"):
+        parts = (part for part in brief.parts if act != "answer" or part.name is PartName.APPRAISAL)
+        line = next((it for part in parts for it in part.lines if it.key == form.get("line")), None)
+        if line is None or (act == "answer" and context.meeting.host):
+            raise UserError("item_briefs.line_gone")
+        if act == "answer":
+            operations.save_answer(tx, line, tidy(form.get("answer", "")), form.get("seen", ""))
+        else:
+            operations.set_hidden(tx, *place, line.key, hidden=act == "hide")
+    elif context.meeting.host:  # a body's organizers need not be allowed to read petitions
+        raise NotFound
+    elif act == "petition":
+        code = tidy(form.get("code", ""))
+        petition = operations.link_petition(tx, *place, code)
+        if not describe_petitions(tx.connection, request.today, {petition}, request.user.language):
+            raise UserError("item_briefs.petition_unsent", code=code)
+    elif act == "promise":
+        operations.link_promise(tx, *place, form.get("promise", ""))
+    else:
+        operations.unlink(tx, *place, parse_id(form.get("link", "")))
+
+
+def _agenda_line(context: SessionContext, item: str) -> AgendaLine:
+    meeting = context.meeting
+    or_404(item if item in meeting.agenda else None)
+    return AgendaLine(item, meeting.agenda.index(item) + 1, meeting.items[item].title)
+
+
+def _agenda(request: PageRequest, context: SessionContext) -> list[AgendaLine]:
+    """Return the items that have a paper for this reader, or a link."""
+    reader, meeting = reader_of(request), context.meeting
+    with request.site.office.connect() as connection:
+        papers = shelf_of(connection, reader, context.number)["documents"]
+        filled = {paper["item"] for paper in papers}
+        filled.update(connection.scalars(select(links.c.item).filter_by(session=context.number)))
+    return [
+        _agenda_line(context, item)
+        for item in meeting.agenda
+        if item in filled
+        and item != reader.closed_item
+        and meeting.items[item].stage is not ItemStage.DROPPED
+    ]
+
+
+def _booklet(request: PageRequest, context: SessionContext) -> Response:
+    language = request.user.language
+    briefs = {
+        f"{text(language, 'words.item', number=line.number)}. {line.title}": brief
+        for line in _agenda(request, context)
+        if (brief := load_brief(request, line.id, language)).parts or brief.preparing
+    }
+    if any(brief.preparing for brief in briefs.values()):
+        raise UserError("item_briefs.booklet_preparing")
+    if not briefs:
+        raise UserError("item_briefs.booklet_empty")
+    paper = printout(request, context.meeting.session.name, briefs)
+    return download(request, make_file(MAKERS["pdf"], paper), "diem-chinh.pdf")
