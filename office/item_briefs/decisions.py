@@ -6,6 +6,8 @@ import re
 from collections import Counter
 from typing import TYPE_CHECKING, NamedTuple
 
+from msgspec.structs import replace
+
 from office.item_briefs.paragraphs import UNNUMBERED
 from office.item_briefs.quotations import Extract, Quotation, article_of, clause_at, quote
 from office.record.resolutions.text.pieces import ENACTED
@@ -30,8 +32,8 @@ KINDS = {
     "date": rf"(?:(?<=từ )|(?<=đến )|(?<=trước )|(?<=hết )|(?<=nhất )|(?<=trong ))"
     rf"(?:ngày {_DAY}|(?:tháng \d{{1,2}} |quý [IV]+ )?năm (?:học )?\d{{4}})"
     rf"|(?:(?<=hạn )|(?<=quá )|(?<=vòng )|(?<=đa ))\d+ (?:ngày|tháng|năm)\b",
-    "repeal": r"\b(?:[Bb]ãi bỏ|hết hiệu lực|thay thế Nghị quyết|[Hh]ủy bỏ|[Cc]hấm dứt)\b",
-    "duty": r"\b(?:phải|có trách nhiệm|chịu trách nhiệm|không được|[Nn]ghiêm cấm|Miễn|Giảm"
+    "repeal": r"\b(?:[Bb]ãi bỏ|hết hiệu lực|này thay thế|[Hh]ủy bỏ|[Cc]hấm dứt)\b",
+    "duty": r"\b(?:phải|có trách nhiệm|chịu trách nhiệm|không được|[Cc]ấm|Miễn|Giảm|Không thu"
     r"|Giao(?! thông| dịch| đất| lưu)|Yêu cầu(?= Ủy| UBND| các)|[Hh][ằà]ng năm,? .{0,40}báo cáo)\b",
 }
 WEIGHTS_OF_FIGURES = 4  # the first kinds
@@ -39,8 +41,8 @@ _PATTERNS = {kind: re.compile(pattern) for kind, pattern in KINDS.items()}
 _FIGURES = re.compile("|".join(KINDS[kind] for kind in ("amount", "rate", "measure", "date")))
 # Every resolution says that the committee carries it out and that the council watches.
 _FORMULA = re.compile(
-    r"(?:Giao (?:cho )?)?(?:Thường trực .*giám sát|(?:Ủy ban nhân dân|UBND)\b.{0,50}"
-    r"(?:tổ chức|triển khai|chỉ đạo) (?:thực hiện|thi hành|triển khai))[^.;]{0,130}[./;]*$"
+    r"(?:Giao (?:cho )?)?(?:Thường trực .*giám sát|(?:[ỦU][yỷ] ban nhân dân|UBND)\b.{0,50}"
+    r"(?:tổ chức|triển khai|chỉ đạo) (?:thực hiện|thi hành|triển khai))[^.]{0,130}[./]*$"
 )
 # A draft's first clause says what it is for, with or without a figure.
 _DECIDES = re.compile(
@@ -48,6 +50,7 @@ _DECIDES = re.compile(
     r"|Quy định|Quyết định|Đặt tên|Điều chỉnh|Sửa đổi|Bổ sung|Xác nhận|Miễn nhiệm|Công nhận"
     r"|Nghị quyết này quy định|Phạm vi điều chỉnh:)"
 )
+_ASSIGNS = re.compile(r"\b(?:có trách nhiệm|nhiệm vụ.{0,30} sau)\b[^.]{0,12}$")
 _SEE_TABLE = re.compile(r"(?i)(?:phụ lục|biểu|danh mục|bảng)\b.{0,40}(?:kèm theo|đính kèm)")
 _SETS_FIGURES = re.compile(r"(?i)\b(?:mức|giá|phí|tỷ lệ|dự toán|vốn|danh mục|biên chế)\b")
 
@@ -94,6 +97,7 @@ def _candidates(
         if weight is None and position == 0 and _DECIDES.match(clause[0].words):
             weight = -1
         if weight is not None and (quotation := quote(clause, _FIGURES)):
+            quotation = replace(quotation, has_table=clause[-1] in tabled)
             yield Candidate(position, weight, turns[clause[0].parent, weight], quotation)
             turns[clause[0].parent, weight] += 1
 
@@ -131,6 +135,9 @@ def _weigh(clause: Sequence[Paragraph], *, has_table: bool) -> int | None:
     for weight, (kind, pattern) in enumerate(_PATTERNS.items()):
         if pattern.search(text) and not (kind == "duty" and _FORMULA.match(text)):
             return weight
+    parent = clause[0].parent
+    if parent and parent.opens_list and _ASSIGNS.search(parent.words) and not _FORMULA.match(text):
+        return list(KINDS).index("duty")
     # The figures themselves stand in a table, which the line opens.
     is_bare_reference = clause[0].level == UNNUMBERED and text.startswith("(")
     points_to_table = has_table or clause[-1].opens_list or _SEE_TABLE.search(text)

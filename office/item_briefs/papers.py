@@ -18,7 +18,7 @@ from office.item_briefs.quotations import Extract
 from office.item_briefs.shapes import Line, Part, PartName
 from office.item_briefs.tables import answers
 from office.kit.fingerprints import fingerprint_of
-from office.library.draft_check.views import warnings_on
+from office.library.draft_check.versions import warnings_on
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Sequence
@@ -179,6 +179,7 @@ class ItemPapers:
             quotation.article and self._t(key, number=quotation.article),
         )
         where = "old_page" if quotation.fate == Fate.REMOVED else "page"
+        where = "table_page" if quotation.has_table else where
         return Line(
             # By its words, so that a hidden clause stays hidden in the next version.
             key=fingerprint_of((version.document, quotation.lead, quotation.text, quotation.fate)),

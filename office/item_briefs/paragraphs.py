@@ -10,6 +10,7 @@ from msgspec import Struct
 
 from office.documents.compare.quotations import quoted_positions
 from office.documents.compare.words import headers_of, read_page, text_of
+from office.record.resolutions.text.pieces import ENACTED
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterator, Sequence
@@ -38,9 +39,11 @@ BULLET = len(NUMBERS) - 2
 UNNUMBERED = len(NUMBERS)
 FULL_LINE = 60  # letters; a shorter paragraph without a full stop is a heading or a cell
 _ENDS_SENTENCE = (".", ";", ":", "!", "?", "”", '"')
+_BEFORE_REFERENCE = (" khoản", " điểm", " tại", " Điều", " của", " vào", " và", ",")
 _SIGNATURE = re.compile(
     r"\W*(?i:nơi nhận):?$|\W*Nơi nhận:|(?:TM\. |KT\. )?(?:CHỦ TỊCH|TRƯỞNG BAN)\b"
 )
+_UNIT = re.compile(r"\(?(?:Đơn vị(?: tính)?|ĐVT) ?:")  # it stands above a table
 _ATTACHMENT = re.compile(r"(?:QUY ĐỊNH|QUY CHẾ|NỘI QUY|PHỤ LỤC|Phụ lục)\b")
 
 
@@ -102,7 +105,9 @@ def _pieces(pages: Pages, scanned: Collection[int]) -> Iterator[Paragraph]:
     for number, page in enumerate(read, 1):
         for words in page:
             if (text := text_of(words)) not in heads:
-                in_table = any(_is_beside(words, other) for other in page)
+                in_table = bool(_UNIT.match(text)) or any(
+                    _is_beside(words, other) for other in page
+                )
                 yield Paragraph(text, number, words[0].top, number in scanned, in_table)
 
 
@@ -116,21 +121,25 @@ def _continues(before: Paragraph, piece: Paragraph) -> bool:
     """Say whether a line or a page has cut a paragraph here."""
     if before.in_table or piece.in_table or _SIGNATURE.match(piece.text):
         return False
-    if before.text.endswith(_ENDS_SENTENCE):
-        return (
-            before.text.endswith(("”", '"'))
-            and piece.text[0].islower()
-            and (piece.level == UNNUMBERED)
-        )
-    if piece.level != UNNUMBERED:
-        # "… tại khoản" and "2. Điều 5" are one reference.
-        return before.text.endswith((" khoản", " điểm", " tại", " Điều"))
+    is_closed = before.text.endswith(_ENDS_SENTENCE)
+    if piece.level == BULLET and piece.words[:1].islower():  # "kinh tế" and "- xã hội"
+        return len(before.text) > FULL_LINE and not is_closed
+    if piece.level != UNNUMBERED:  # "… tại" and "Điều 5." are one reference
+        return before.text.endswith(_BEFORE_REFERENCE)
     if piece.text[0].islower() or before.text.endswith(","):
         return True
-    if before.text.isupper() or piece.text.isupper():
+    if before.text.isupper() or _stands_alone(piece):
         return False
-    # Rather join a heading to its text than part a sentence from its beginning.
-    return piece.page != before.page or (len(before.text) > FULL_LINE and before.level != ARTICLE)
+    # Rather join two paragraphs than part a sentence from the one that it limits.
+    is_full_line = len(before.text) > FULL_LINE and before.level != ARTICLE
+    return piece.page != before.page or (is_full_line and not is_closed)
+
+
+def _stands_alone(piece: Paragraph) -> bool:
+    is_title = piece.text.isupper() and piece.text[0].isalpha() and " " in piece.text
+    return (
+        is_title or piece.text.startswith(("“", "Trên đây là")) or bool(ENACTED.match(piece.text))
+    )
 
 
 def _without_signatures(paragraphs: Sequence[Paragraph]) -> Iterator[Paragraph]:

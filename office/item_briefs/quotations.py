@@ -35,6 +35,7 @@ class Quotation(Struct, frozen=True, kw_only=True):
     page: int
     y: int
     scanned: bool = False
+    has_table: bool = False  # its figures follow in a table
     is_point: bool = False
     fate: str = ""  # of a changed clause, whose place is in the old version if it was removed
 

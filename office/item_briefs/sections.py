@@ -46,7 +46,7 @@ def select_appraisal(paragraphs: Sequence[Paragraph]) -> Extract:
     closing = _under(paragraphs, headings[-1]) if headings else set()
 
     def recommends(paragraph: Paragraph) -> bool:
-        is_title = _is_heading(paragraph) and not paragraph.opens_list
+        is_title = _is_heading(paragraph) and not paragraph.text.endswith((":", ".", ";"))
         return (
             paragraph not in closing and not is_title and bool(_RECOMMENDS.search(paragraph.text))
         )
@@ -66,7 +66,8 @@ def select_shortcomings(paragraphs: Sequence[Paragraph]) -> Extract:
             continue
         if _SHORTCOMINGS.match(paragraph.words) or _ADMITS.match(paragraph.words):
             below = _under(paragraphs, paragraph)
-            is_bare = _is_heading(paragraph) or (paragraph.opens_list and below)
+            is_heading = _is_heading(paragraph) and (below or not paragraph.text.endswith("."))
+            is_bare = is_heading or (paragraph.opens_list and below)
             wanted |= below if is_bare else {paragraph, *below}
     causes = {it for it in wanted if _CAUSES.match(it.words)}
     wanted = {it for it in wanted if causes.isdisjoint([it, *it.ancestors])}

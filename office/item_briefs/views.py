@@ -10,7 +10,7 @@ from sqlalchemy import select
 from hub.catalogue import LANGUAGES, text
 from hub.meeting.base import NotFound, UserError
 from hub.meeting.kinds import ItemStage
-from office.documents.access import reader_of
+from office.documents.access import KEEPERS, MEMBERS, reader_of
 from office.documents.dossiers.paths import item_path
 from office.documents.shelf.lists import shelf_of
 from office.item_briefs import operations
@@ -62,12 +62,12 @@ def for_delegate(request: PageRequest) -> Response:
     context = get_session(request)
     if "format" in request.query:
         return _booklet(request, context)
+    agenda = _agenda(request, context)
+    if "item" not in request.query:
+        return render(request, "item_briefs/agenda.html", held=context, agenda=agenda)
+    line = or_404(next((line for line in agenda if line.id == request.query["item"]), None))
     with request.site.office.connect() as connection:
         papers = shelf_of(connection, reader_of(request), context.number)["documents"]
-    if "item" not in request.query:
-        agenda = _agenda(request, context)
-        return render(request, "item_briefs/agenda.html", held=context, agenda=agenda)
-    line = _agenda_line(context, request.query["item"])
     brief = load_brief(request, line.id, request.user.language)
     return render(
         request, "item_briefs/own.html", held=context, item=line, brief=brief, papers=papers
@@ -165,7 +165,9 @@ def _agenda(request: PageRequest, context: SessionContext) -> list[AgendaLine]:
     with request.site.office.connect() as connection:
         papers = shelf_of(connection, reader, context.number)["documents"]
         filled = {paper["item"] for paper in papers}
-        filled.update(connection.scalars(select(links.c.item).filter_by(session=context.number)))
+        if context.roles & (MEMBERS | KEEPERS):
+            linked = select(links.c.item).filter_by(session=context.number)
+            filled.update(connection.scalars(linked))
     return [
         _agenda_line(context, item)
         for item in meeting.agenda

@@ -126,7 +126,7 @@ SCENES = {
         "2026-12-10 09:25",
         ("remote-room", "closed-sittings", "elections", "verifiable", "verifiable-voting"),
     ),
-    "voters": Scene("2026-12-10 09:25", ("my-work", "voter-messages", "voter-questions")),
+    "voters": Scene("2026-12-10 09:25", ("my-work", "briefs", "voter-messages", "voter-questions")),
     "question": Scene("2026-12-10 09:25", ("tablet-question",)),
     "news": Scene("2026-12-07 15:00", ("news",)),
     "bodies": Scene("2026-12-03 08:10", ("online", "small-meetings")),

@@ -222,6 +222,8 @@ def check_readiness(council: Council) -> None:
         tried = voters[:: len(voters) // (1 if draft.to_all else 8) or 1]
         path = f"/shelf/versions/{draft.version}"
         refused = [voter for voter in tried if not opens(council.open(voter, path))]
+        for voter in tried[:1]:  # opening it looks for marks that have leaked
+            council.open(voter, f"/shelf/brief?session={draft.session}&item={draft.item}")
         item = f"/office/sessions/{draft.session}/documents/items/{draft.item}"
         clerk = council.people.with_role(*STAFF)[0]
         if refused and SENT_TO_DELEGATES in council.open(clerk, item).words():

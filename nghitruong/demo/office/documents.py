@@ -23,11 +23,13 @@ from office.documents.intake.tables import Stage, arrivals
 from office.documents.operations import Facts, add_document, add_version, issue
 from office.documents.rules import State
 from office.documents.tables import documents, openings, renditions, versions
+from office.item_briefs.operations import link_petition
 from office.kit.changes import Change, change
 from office.kit.files.content import save_file
 from office.kit.files.tables import files
 from office.kit.jobs import Job, JobKind, enqueue
 from office.kit.jobs.queue import queue_time
+from office.petitions.tables import petitions
 
 if TYPE_CHECKING:
     from hub.web.users import Site
@@ -51,6 +53,14 @@ def add_demo_documents(site: Site) -> None:
     leave_agenda(site.office, session, points_of(meeting))
     with write(site.office) as connection:
         enqueue(connection, MAKE, args, at=queue_time(connection) + PAUSE)
+
+
+def link_demo_petition(site: Site) -> None:
+    """Put the petition about the eroding coast on the brief of the first draft."""
+    with change(site.office, CLERK, site.now()) as tx:
+        coast = select(petitions.c.code).where(petitions.c.text.contains("bị xâm thực"))
+        for code in tx.connection.scalars(coast).all():
+            link_petition(tx, site.sessions.current() or 1, samples()[0].item, code)
 
 
 def _make(job: Job[SampleArgs]) -> None:

@@ -127,6 +127,7 @@ DATA: dict[str, Callable[[Site], None]] = {
     "office.centre.api_keys": centre.add_demo_keys,
     "office.centre.periodic": centre.add_demo_report,
     "office.my_work": backlog.add_demo_backlog,
+    "office.item_briefs": documents.link_demo_petition,
     "office.publishing": published_session.publish_demo_session,
     "office.publishing.look": library.set_look_and_add_library,
     "office.publishing.meetings": portal.publish_demo_meetings,

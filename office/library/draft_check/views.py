@@ -2,10 +2,7 @@
 
 from __future__ import annotations
 
-from datetime import date, timedelta
-from typing import TYPE_CHECKING, Any
-
-from sqlalchemy import select
+from typing import TYPE_CHECKING
 
 from hub.catalogue import LANGUAGES, text
 from office.documents.access import (
@@ -17,28 +14,23 @@ from office.documents.access import (
 )
 from office.documents.appraised import appraised_items, listed_in
 from office.documents.rules import Kind
-from office.documents.tables import documents, pages, versions
+from office.documents.tables import documents, versions
 from office.kit.formats import parse_id
 from office.kit.responses import json_errors, json_response
 from office.library.draft_check.check import check_text
 from office.library.draft_check.lookup import Library
-from office.library.draft_check.report import Entry, Report, Reporter
+from office.library.draft_check.report import Report, Reporter
+from office.library.draft_check.versions import check_versions, issued_on
 from office.library.search.access import findable_passages, may_search
-from office.outgoing.tables import outgoing
 from office.record.resolutions.access import visit
-from office.record.resolutions.effect import NUMBERED
-from office.record.resolutions.store import KEPT
-from office.record.resolutions.tables import resolutions, texts
-from office.record.resolutions.text.extraction import read_pages
-from office.record.resolutions.text.pieces import Piece
+from office.record.resolutions.tables import resolutions
 
 if TYPE_CHECKING:
-    from sqlalchemy import ColumnElement, Connection, Row
+    from sqlalchemy import ColumnElement
     from starlette.responses import Response
 
     from hub.web.requests import PageRequest
 
-MAX_PAGES = 100
 IS_DRAFT = documents.c.kind == Kind.DRAFT_RESOLUTION
 
 TitledReports = list[tuple[str, Report]]
@@ -53,7 +45,7 @@ def for_tablet(request: PageRequest) -> Response:
         version = version_for(connection, request.path["version"], allowed)
         if not may_search(request):
             return json_response(Report(text(language, "draft_check.no_access"), ""))
-        return json_response(_check_versions(request, connection, [version], language)[0])
+        return json_response(check_versions(request, connection, [version], language)[0])
 
 
 def for_version(request: PageRequest, subject: str) -> TitledReports | None:
@@ -79,23 +71,12 @@ def for_resolution(request: PageRequest, subject: str) -> TitledReports | None:
     with request.site.office.connect() as connection:
         if not (resolution.row and resolution.draft):
             return None
-        if _issued_on(connection, resolutions.c.id == resolution.row.id):
+        if issued_on(connection, resolutions.c.id == resolution.row.id):
             return None
         library = Library(connection, request.today, findable_passages(request))
         paragraphs = [piece.text for piece in resolution.pieces]
         findings = check_text(library, paragraphs, title=resolution.title)
         return [("", Reporter(request.user.language, library).report(findings))]
-
-
-def warnings_on(
-    request: PageRequest, connection: Connection, version: int, language: str
-) -> list[Entry]:
-    """Return the library's warnings about a draft. The caller checks that it may be read."""
-    if not may_search(request):
-        return []
-    rows = list(connection.execute(select_versions(versions.c.id == version)))
-    (report,) = _check_versions(request, connection, rows, language)
-    return next((group.entries for group in report.groups if group.name == "warnings"), [])
 
 
 def _check_newest(request: PageRequest, condition: ColumnElement[bool]) -> TitledReports:
@@ -104,39 +85,5 @@ def _check_newest(request: PageRequest, condition: ColumnElement[bool]) -> Title
     query = select_versions(condition & IS_DRAFT).order_by(versions.c.id)
     with request.site.office.connect() as connection:
         newest = list({row.document: row for row in connection.execute(query)}.values())
-        reports = _check_versions(request, connection, newest, request.user.language)
+        reports = check_versions(request, connection, newest, request.user.language)
     return [(row.title, report) for row, report in zip(newest, reports, strict=True)]
-
-
-def _check_versions(
-    request: PageRequest, connection: Connection, rows: list[Row[Any]], language: str
-) -> list[Report]:
-    libraries: dict[date, Library] = {}
-    reports = []
-    for version in rows:
-        # An adopted draft would otherwise be warned of its own repeals.
-        siblings = select(versions.c.id).filter_by(document=version.document)
-        issued = _issued_on(connection, texts.c.version.in_(siblings))
-        day = issued - timedelta(days=1) if issued else request.today
-        if day not in libraries:
-            libraries[day] = Library(connection, day, findable_passages(request))
-        reports.append(_check_version(connection, libraries[day], version, language))
-    return reports
-
-
-def _check_version(
-    connection: Connection, library: Library, version: Row[Any], language: str
-) -> Report:
-    query = select(pages.c.paragraphs).filter_by(rendition=version.rendition)
-    query = query.where(pages.c.text.is_not(None)).order_by(pages.c.number).limit(MAX_PAGES)
-    stored = connection.scalars(query).all()
-    reporter = Reporter(language, library)
-    if version.rendition_state != "ready" or not any(stored):
-        return reporter.without_text()
-    paragraphs = [Piece("", block).text for block in read_pages(stored)]
-    is_whole = len(stored) == version.pages
-    return reporter.report(check_text(library, paragraphs, title=version.title, is_whole=is_whole))
-
-
-def _issued_on(connection: Connection, condition: ColumnElement[bool]) -> date | None:
-    return connection.scalar(select(outgoing.c.day).select_from(KEPT).where(NUMBERED, condition))

@@ -1,0 +1,75 @@
+"""Checks the stored versions of drafts against the library."""
+
+from __future__ import annotations
+
+from datetime import date, timedelta
+from typing import TYPE_CHECKING, Any
+
+from sqlalchemy import select
+
+from office.documents.access import (
+    select_versions,
+)
+from office.documents.tables import pages, versions
+from office.library.draft_check.check import check_text
+from office.library.draft_check.lookup import Library
+from office.library.draft_check.report import Entry, Report, Reporter
+from office.library.search.access import findable_passages, may_search
+from office.outgoing.tables import outgoing
+from office.record.resolutions.effect import NUMBERED
+from office.record.resolutions.store import KEPT
+from office.record.resolutions.tables import texts
+from office.record.resolutions.text.extraction import read_pages
+from office.record.resolutions.text.pieces import Piece
+
+if TYPE_CHECKING:
+    from sqlalchemy import ColumnElement, Connection, Row
+
+    from hub.web.requests import PageRequest
+
+MAX_PAGES = 100
+
+
+def check_versions(
+    request: PageRequest, connection: Connection, rows: list[Row[Any]], language: str
+) -> list[Report]:
+    libraries: dict[date, Library] = {}
+    reports = []
+    for version in rows:
+        # An adopted draft would otherwise be warned of its own repeals.
+        siblings = select(versions.c.id).filter_by(document=version.document)
+        issued = issued_on(connection, texts.c.version.in_(siblings))
+        day = issued - timedelta(days=1) if issued else request.today
+        if day not in libraries:
+            libraries[day] = Library(connection, day, findable_passages(request))
+        reports.append(_check_version(connection, libraries[day], version, language))
+    return reports
+
+
+def _check_version(
+    connection: Connection, library: Library, version: Row[Any], language: str
+) -> Report:
+    query = select(pages.c.paragraphs).filter_by(rendition=version.rendition)
+    query = query.where(pages.c.text.is_not(None)).order_by(pages.c.number).limit(MAX_PAGES)
+    stored = connection.scalars(query).all()
+    reporter = Reporter(language, library)
+    if version.rendition_state != "ready" or not any(stored):
+        return reporter.without_text()
+    paragraphs = [Piece("", block).text for block in read_pages(stored)]
+    is_whole = len(stored) == version.pages
+    return reporter.report(check_text(library, paragraphs, title=version.title, is_whole=is_whole))
+
+
+def issued_on(connection: Connection, condition: ColumnElement[bool]) -> date | None:
+    return connection.scalar(select(outgoing.c.day).select_from(KEPT).where(NUMBERED, condition))
+
+
+def warnings_on(
+    request: PageRequest, connection: Connection, version: int, language: str
+) -> list[Entry]:
+    """Return the library's warnings about a draft. The caller checks that it may be read."""
+    if not may_search(request):
+        return []
+    rows = list(connection.execute(select_versions(versions.c.id == version)))
+    (report,) = check_versions(request, connection, rows, language)
+    return next((group.entries for group in report.groups if group.name == "warnings"), [])
