@@ -50,10 +50,10 @@ def _paragraphs(language: str, line: Line) -> Iterator[Paragraph]:
         t(f"item_briefs.printed_{mark}", words=piece) if mark in ("removed", "added") else piece
         for piece, mark in line.pieces
     )
-    source = joined(line.label, line.where, t("item_briefs.scanned") if line.scanned else "")
+    source = joined(line.where, t("item_briefs.scanned") if line.scanned else "")
     quotation = f"“{words}”" if line.quoted else words
-    if line.lead:
-        yield Paragraph(" / ".join(line.lead), Style.BASIS)
+    if line.label or line.lead:
+        yield Paragraph(joined(line.label, " / ".join(line.lead)), Style.BASIS)
     strong = tuple(piece for piece, mark in line.pieces if mark == "strong")
     for row in (f"- {quotation} ({source})" if source else f"- {quotation}").splitlines():
         yield Paragraph(row, bold=tuple(piece for piece in strong if piece in row))

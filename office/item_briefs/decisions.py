@@ -66,6 +66,8 @@ def select_decisions(paragraphs: Sequence[Paragraph]) -> Extract:
     """Choose the first clause of each kind, then spread the rest over the draft's lists."""
     clauses = list(_clauses(paragraphs))
     candidates = list(_candidates(clauses, paragraphs))
+    if any(candidate.weight == 0 for candidate in candidates):  # the amounts say what it is for
+        candidates = [candidate for candidate in candidates if candidate.weight >= 0]
     firsts = {candidate.weight: candidate.position for candidate in reversed(candidates)}
 
     def rank(candidate: Candidate) -> tuple[bool, bool, int, int]:

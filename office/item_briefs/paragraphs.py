@@ -122,10 +122,14 @@ def _continues(before: Paragraph, piece: Paragraph) -> bool:
     if before.in_table or piece.in_table or _SIGNATURE.match(piece.text):
         return False
     is_closed = before.text.endswith(_ENDS_SENTENCE)
-    if piece.level == BULLET and piece.words[:1].islower():  # "kinh tế" and "- xã hội"
-        return len(before.text) > FULL_LINE and not is_closed
+    is_cut = not is_closed and (len(before.text) > FULL_LINE or piece.page != before.page)
+    if piece.level == BULLET:  # "kinh tế" and "- xã hội"
+        return is_cut and (piece.words[:1].islower() or piece.page != before.page)
+    if piece.text.startswith("“"):
+        return is_cut and not before.opens_list
     if piece.level != UNNUMBERED:  # "… tại" and "Điều 5." are one reference
-        return before.text.endswith(_BEFORE_REFERENCE)
+        begins_nothing = not piece.words[:1].isupper() and piece.page != before.page
+        return before.text.endswith(_BEFORE_REFERENCE) or (is_cut and begins_nothing)
     if piece.text[0].islower() or before.text.endswith(","):
         return True
     if before.text.isupper() or _stands_alone(piece):
@@ -137,9 +141,7 @@ def _continues(before: Paragraph, piece: Paragraph) -> bool:
 
 def _stands_alone(piece: Paragraph) -> bool:
     is_title = piece.text.isupper() and piece.text[0].isalpha() and " " in piece.text
-    return (
-        is_title or piece.text.startswith(("“", "Trên đây là")) or bool(ENACTED.match(piece.text))
-    )
+    return is_title or piece.text.startswith("Trên đây là") or bool(ENACTED.match(piece.text))
 
 
 def _without_signatures(paragraphs: Sequence[Paragraph]) -> Iterator[Paragraph]:

@@ -24,6 +24,8 @@ _LIMITS = re.compile(
     r"|Chỉ|Ngoài ra|Quy định này|Mức (?:\w+ ){0,3}(?:này|trên|nêu trên))\b"
 )
 
+_PREAMBLE = re.compile(r"(?:báo cáo|có ý kiến|tổng hợp)[^.:]{0,90} như sau[:.]?$|^QUYẾT NGHỊ")
+
 
 class Quotation(Struct, frozen=True, kw_only=True):
     """Whole paragraphs of a paper, one a line, and the place where they begin."""
@@ -71,6 +73,8 @@ def quote(clause: Sequence[Paragraph], strong: re.Pattern[str] | None = None) ->
     """Quote a clause, unless it is too long. What `strong` finds is marked."""
     first = clause[0]
     text = "\n".join([first.words, *(paragraph.text for paragraph in clause[1:])])
+    if whole := re.fullmatch(r"“([^“”]+)”\.?", text):  # a line has its own quotation marks
+        text = whole[1]
     if len(text) > LONGEST:
         return None
     stands_alone = ENACTED.match(first.text)  # it merely follows the last article
@@ -97,7 +101,10 @@ def article_of(paragraph: Paragraph) -> str:
 def _governs(above: Paragraph) -> bool:
     """Say whether the paragraphs below depend on this one, as on "Không áp dụng đối với:"."""
     is_sentence = above.text.endswith(".") and len(above.text) > LONGEST_HEADING
-    return bool(above.words) and (above.opens_list or not is_sentence)
+    is_preamble = (
+        above.parent is None and above.level == UNNUMBERED and _PREAMBLE.search(above.text)
+    )
+    return bool(above.words) and not is_preamble and (above.opens_list or not is_sentence)
 
 
 def _marked(text: str, strong: re.Pattern[str]) -> list[Piece]:

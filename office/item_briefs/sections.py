@@ -23,7 +23,7 @@ _CLOSING = re.compile(
 _RECOMMENDS = re.compile(
     r"(?i)(?<!theo )(?<!xét )(?<!các )(?<!những )(?<!cử tri )(?<!quyết )"
     r"\b(?:đề nghị|kiến nghị|khuyến nghị)\b(?! của)|\bBan\b[^.]{0,40}\b(?:yêu cầu|đề xuất|lưu ý)\b"
-    r"|\b(?:không|chưa) (?:nhất trí|tán thành|thống nhất|đồng ý)\b"
+    r"|\b(?:không|chưa) (?:nhất trí|tán thành|thống nhất|đồng ý)\b|\bcần (?!thiết)"
 )
 # The drafter owes no answer to agreement, or to advice for the council.
 _TO_COUNCIL = re.compile(
@@ -44,9 +44,11 @@ def select_appraisal(paragraphs: Sequence[Paragraph]) -> Extract:
     """Quote the closing section, and after it the recommendations that stand elsewhere."""
     headings = [it for it in paragraphs if _is_heading(it) and _CLOSING.fullmatch(it.words)]
     closing = _under(paragraphs, headings[-1]) if headings else set()
+    parents = {paragraph.parent for paragraph in paragraphs} - {*headings[-1:]}
 
     def recommends(paragraph: Paragraph) -> bool:
-        is_title = _is_heading(paragraph) and not paragraph.text.endswith((":", ".", ";"))
+        is_sentence = paragraph.text.endswith((":", ".", ";"))
+        is_title = _is_heading(paragraph) and not is_sentence and paragraph not in parents
         return (
             paragraph not in closing and not is_title and bool(_RECOMMENDS.search(paragraph.text))
         )

@@ -10,7 +10,9 @@ SLICE = Slice(
     pages=[
         Page("/shelf/brief", READERS, get=views.for_tablet, doors=SEAT_DOOR),
         Page(f"{MY}/briefs/{{session}}", MEMBERS | GUESTS, views.for_delegate, doors=SEAT_DOOR),
+        Page(f"{MY}/briefs/{{session}}/pdf", MEMBERS | GUESTS, views.booklet, doors=SEAT_DOOR),
         Page(f"{SESSION}/documents/briefs", KEEPERS, views.preview, views.edit),
+        Page(f"{SESSION}/documents/briefs/pdf", KEEPERS, views.booklet),
     ],
     jobs=[PREPARE],
     changed=prepare_issued,

@@ -11,7 +11,7 @@ from hub.catalogue import LANGUAGES, text
 from hub.meeting.base import NotFound, UserError
 from hub.meeting.kinds import ItemStage
 from office.documents.access import KEEPERS, MEMBERS, reader_of
-from office.documents.dossiers.paths import item_path
+from office.documents.dossiers.paths import item_path, list_path
 from office.documents.shelf.lists import shelf_of
 from office.item_briefs import operations
 from office.item_briefs.booklet import printout
@@ -60,8 +60,6 @@ def for_tablet(request: PageRequest) -> Response:
 def for_delegate(request: PageRequest) -> Response:
     """List a meeting's items, or show the brief of `?item=` with its papers."""
     context = get_session(request)
-    if "format" in request.query:
-        return _booklet(request, context)
     agenda = _agenda(request, context)
     if "item" not in request.query:
         return render(request, "item_briefs/agenda.html", held=context, agenda=agenda)
@@ -75,10 +73,10 @@ def for_delegate(request: PageRequest) -> Response:
 
 
 def preview(request: PageRequest, refusal: UserError | None = None) -> Response:
-    """Show the brief of `?item=` with the keys that hide a line. Without one, send the booklet."""
+    """Show the brief of `?item=` with the keys that hide a line."""
     context = get_session(request)
     if "item" not in request.query:
-        return _booklet(request, context)
+        return request.redirect(list_path(context.number))
     line = _agenda_line(context, request.query["item"])
     brief = load_brief(request, line.id, request.user.language, preview=True)
     it = promises.c
@@ -177,8 +175,9 @@ def _agenda(request: PageRequest, context: SessionContext) -> list[AgendaLine]:
     ]
 
 
-def _booklet(request: PageRequest, context: SessionContext) -> Response:
-    language = request.user.language
+def booklet(request: PageRequest) -> Response:
+    """Send the briefs of all items as one PDF."""
+    context, language = get_session(request), request.user.language
     briefs = {
         f"{text(language, 'words.item', number=line.number)}. {line.title}": brief
         for line in _agenda(request, context)

@@ -30,6 +30,8 @@ def paginate(paragraphs, chance):
     words, pages = " \n".join(paragraphs).split(" "), []
     while words:
         size = chance.randint(80, 300)
+        while words[size:] and "\n" in "".join(words[size - 2 : size]):
+            size += 1  # a line never holds only a number
         pages.append(f"{len(pages) + 1}\n{' '.join(words[:size])}")
         words = words[size:]
     return pages
@@ -51,7 +53,7 @@ def check_against_source(paragraphs, seed):
         gaps = [flat[max(end for end in ends if end <= at) : at].split() for at in starts]
         assert any(len(gap) <= 2 and len("".join(gap)) <= 8 for gap in gaps), text
         last = squeezed(quotation.text)[-25:]
-        assert any(flat[:end].endswith(last) for end in ends), last
+        assert any(flat[:end].endswith((last, f"{last}”", f"{last}”.")) for end in ends), last
         assert text.split()[0] in pages[quotation.page - 1]
     return len(found)
 
@@ -169,3 +171,9 @@ def test_a_change_gives_both_versions_whole_under_their_lead_in():
         ["Không chi cho:"],
         "Quảng trường biển.",
     )
+
+
+def test_the_demonstrations_appraisal_gives_every_point_without_its_preamble():
+    text = next(it.text for it in samples() if it.kind == "verification")
+    lines = quoted(select_appraisal, text)
+    assert [lead for lead, _ in lines] == ["KIẾN NGHỊ"] + ["NHỮNG NỘI DUNG ĐỀ NGHỊ LÀM RÕ"] * 4

@@ -132,7 +132,7 @@ def test_the_librarys_warnings_stand_beside_the_clauses(papers, delegate):
 
 def test_a_hidden_line_is_gone_from_page_and_booklet_until_it_is_shown(papers, delegate, clerk):
     def booklet():
-        content = delegate.browser.get("/my/briefs/1?format=pdf").content
+        content = delegate.browser.get("/my/briefs/1/pdf").content
         with closing(pdfium.PdfDocument(content)) as pdf:
             return " ".join(page.get_textpage().get_text_range() for page in pdf)
 
