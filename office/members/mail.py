@@ -17,6 +17,7 @@ from hub.auth.posts import DELEGATION_POSTS
 from hub.catalogue import text
 from hub.clock import localtime
 from hub.meeting.base import UserError
+from office.kit.council.workspace import COUNCIL_WORK, current_workspace
 from office.kit.jobs import Job, JobKind, Outcome, Retry, enqueue
 from office.kit.notices.mail import RECEIVES_MAIL, get_mailbox, receiving_mailbox
 from office.kit.notices.sender import (
@@ -217,13 +218,15 @@ def _send(compose: Compose, job: Job, row: Row[Any]) -> None:
 
 
 def _has_left(connection: Connection, person: str, now: int) -> bool:
-    """Say whether a mandate has ended or is suspended. In the delegation, letters still come."""
+    """Say whether a mandate has ended or is suspended. The delegation's letters still come."""
     today = localtime(now).date()
     if not Mandates(connection).former([person], today):
         return False
     roles = {post.role for post in actor(connection, person, now).posts}
     is_suspended = person in connection.scalars(suspended_on(today)).all()
-    return not (roles & DELEGATION_POSTS if is_suspended else roles)
+    if is_suspended:
+        return current_workspace() == COUNCIL_WORK or not roles & DELEGATION_POSTS
+    return not roles
 
 
 def _record_failure(job: Job[BatchArgs], row: Row[Any], error: UserError) -> None:

@@ -24,6 +24,7 @@ from office.kit.files.content import send_file
 from office.kit.formats import parse_id
 from office.kit.hooks import Slot
 from office.kit.registry import load_sections
+from office.kit.roles import RECORD_KEEPERS
 from office.kit.search.rules import Query, clean_query, highlight, parse
 from office.session.access import get_session_by_number
 
@@ -58,6 +59,8 @@ def read(request: PageRequest) -> Response:
         "pieces": highlight(query, (page and page.text) or ""),
     }
     roles = request.user.roles_in(row.session)
+    is_private = row.session in request.site.sessions.schedule().private
+    about["may_redact"] = RECORD_KEEPERS & (roles if is_private else roles | request.user.roles)
     step = next_step_context(roles, [paper] if paper.latest.id == row.id else [])
     return render_page(request, "read", roles, version=row, **about, **shown, **sought, **step)
 

@@ -1,6 +1,7 @@
 """Who can act on a day, and what follows when the answer changes."""
 
 from datetime import date, timedelta
+from functools import partial
 from io import BytesIO
 from zipfile import ZipFile
 
@@ -14,6 +15,7 @@ from hub.meeting.base import UserError
 from hub.meeting.people import Role
 from office.assignments.contacts import with_deputies
 from office.kit.changes import change
+from office.kit.council.workspace import DELEGATION_WORK, call_in_workspace
 from office.kit.notices.readers import can_follow_links
 from office.kit.rights.ability import Action, get_obstacle
 from office.kit.rights.actors import people_in_units
@@ -21,6 +23,7 @@ from office.kit.rights.closed_accounts import copy_closed_accounts
 from office.kit.rights.tables import absences, deputy, post, suspension, unit
 from office.letters.reception import schedule
 from office.letters.reception.tables import days
+from office.members import mail
 from office.publishing import editions
 from office.publishing.meetings import offers, public
 from office.tasks.reminders import leave
@@ -228,3 +231,11 @@ def test_a_deputy_whose_account_an_older_version_closed_does_not_stand_in(counci
     assert UNATTENDED in council.house.clerk.open("/office").text
     assert submit(council.house.clerk, f"{ROSTER}/3/leave", day="01/01/2025", review=None)
     assert UNATTENDED not in council.house.clerk.open("/office").text
+
+
+def test_a_suspended_deputy_gets_the_delegations_letters_and_not_the_councils(council):
+    council.found("Đoàn ĐBQH", NGA, "delegation")
+    council.suspend()
+    with council.house.office.connect() as connection:
+        has_left = partial(mail._has_left, connection, NGA, council.house.now)
+        assert (has_left(), call_in_workspace(DELEGATION_WORK, has_left)) == (True, False)
