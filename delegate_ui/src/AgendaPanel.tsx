@@ -34,8 +34,11 @@ export function AgendaPanel({ tablet }: { tablet: Tablet }): JSX.Element {
   );
 }
 
-/** Another item is looked at beside the meeting; the current one leads back to it. */
+/** Opens an item. The current one leads back to the meeting instead, if it has no brief. */
 function look(tablet: Tablet, id: string, underWay: string | undefined): void {
-  tablet.view.value = id === underWay ? { is: "now" } : { is: "item", id };
+  const { briefs, shelf } = tablet.reader;
+  const { is } = briefs.of(id);
+  const mayHaveBrief = is === "shown" || (is === "loading" && shelf.value?.documents.some(({ item }) => item === id));
+  tablet.view.value = id === underWay && !mayHaveBrief ? { is: "now" } : { is: "item", id };
   tablet.tab.value = "now";
 }

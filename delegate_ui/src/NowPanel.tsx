@@ -10,7 +10,7 @@ import type { GroupRoomShape, SessionPart, SittingShape } from "../../hub/client
 import { Listed, Private, matterOn, titleClass } from "./Asked.tsx";
 import { Unreviewed } from "./box/Parts.tsx";
 import { ReadTextKey } from "./documents/BallotText.tsx";
-import { ItemDocuments } from "./documents/InSitting.tsx";
+import { ItemOpening, SessionDocuments } from "./documents/InSitting.tsx";
 import { OpenElections } from "./Elections.tsx";
 import { Floor } from "./Floor.tsx";
 import { momentOf, sittingAtHand } from "./page.ts";
@@ -50,6 +50,7 @@ function UnderWay({ tablet, id }: { tablet: Tablet; id: string | undefined }): J
   const group = groupAhead(tablet);
   const next = group ? undefined : agenda?.items[agenda.next ?? ""];
   const title = item?.title ?? next?.title ?? say(group ? "tablet.in_groups" : "tablet.no_item_yet");
+  const atHand = item ? id : next && agenda?.next;
   const room = tablet.live.parts.session.value?.rooms[tablet.live.welcome.value?.room ?? "hall"];
   return (
     <section class="pn now going" aria-labelledby="title" tabIndex={0}>
@@ -67,7 +68,7 @@ function UnderWay({ tablet, id }: { tablet: Tablet; id: string | undefined }): J
       <NextVote tablet={tablet} title={item?.title} />
       <Floor tablet={tablet}>
         <TopicLine tablet={tablet} />
-        <div class="rd-of-item"><ItemDocuments tablet={tablet} item={item ? id : next && agenda?.next} /></div>
+        <div class="rd-of-item">{atHand && <ItemOpening tablet={tablet} item={atHand} />}<SessionDocuments tablet={tablet} /></div>
         <div class="lists">
           <OpenLists tablet={tablet} />
           <OpenElections tablet={tablet} />
@@ -121,7 +122,7 @@ function Break({ tablet, sitting }: { tablet: Tablet; sitting: SittingShape | un
         remaining={() => (at === undefined ? null : (at - tablet.live.now.value) / 1000)}
         {...(at === undefined ? {} : { resumesAt: hour(at / 1000) })}
       />
-      <ItemDocuments tablet={tablet} />
+      <SessionDocuments tablet={tablet} />
     </section>
   );
 }
@@ -146,7 +147,7 @@ function Apart({ tablet, session, sitting, now }: ApartProps): JSX.Element {
         <p class="k">{say("tablet.closed_at", { time: moment(sitting.closed_at / 1000) })}</p>
       )}
       <Waiting tablet={tablet} />
-      <ItemDocuments tablet={tablet} />
+      <SessionDocuments tablet={tablet} />
     </section>
   );
 }

@@ -23,20 +23,23 @@ import { keysEdge } from "./box/KeysEdge.tsx";
 import { BoxStrips } from "./box/Strips.tsx";
 import { showsBallot } from "./documents/ballot-reading.ts";
 import { BallotEdge } from "./documents/BallotText.tsx";
+import { Lead } from "./documents/heading.tsx";
 import { DocumentsView } from "./documents/InSitting.tsx";
 import { GoneNotice } from "./documents/Notices.tsx";
 import { OverSitting } from "./documents/OverSitting.tsx";
-import { hidesSitting } from "./documents/showing.ts";
+import { hidesSitting, showsBrief } from "./documents/showing.ts";
 import { ExportNotice } from "./documents/notes/Export.tsx";
 import { ElectionsView } from "./Elections.tsx";
 import { Header } from "./Header.tsx";
 import { ManualView } from "./Help.tsx";
 import { JoinEdge, JoinView } from "./Prejoin.tsx";
 import { Leaving, LeavingEdge } from "./Leaving.tsx";
+import { narrow } from "./narrow.ts";
 import { messagesOf } from "./notices.ts";
 import { NominateEdge, NominateSure, NominateSureEdge, NominateView } from "./Nominating.tsx";
 import { NowPanel } from "./NowPanel.tsx";
 import { pageOf } from "./page.ts";
+import { back } from "./Panel.tsx";
 import { PastVote, PastVotes } from "./PastVotes.tsx";
 import { AskEdge, AskView, QuestionsView } from "./Questions.tsx";
 import { Scroller } from "./Scroller.tsx";
@@ -105,9 +108,10 @@ function Sitting({ afar }: AfarProps): JSX.Element {
 function Meeting({ afar }: AfarProps): JSX.Element {
   const { tablet } = afar;
   const remote = afar.shown.value;
+  const lead = showsBrief(tablet) ? <Lead back={say("tablet.agenda")} onBack={() => back(tablet)} title="" /> : undefined;
   return (
     <Scroller afar={afar}>
-      {remote ? <AfarHeader afar={afar} /> : <Header tablet={tablet} />}
+      {remote ? <AfarHeader afar={afar} /> : <Header tablet={tablet} lead={lead} class={lead && narrow.value ? "rd-bar" : ""} />}
       <Strips afar={afar} />
       {remote ? <AfarSitting afar={afar}><Right tablet={tablet} /></AfarSitting> : <Panels tablet={tablet} />}
     </Scroller>
@@ -139,10 +143,11 @@ function fillsWithResult({ live, view, tab, putAway }: Tablet): boolean {
 
 function Panels({ tablet }: { tablet: Tablet }): JSX.Element {
   const { is } = tablet.view.value;
-  const whole = is !== "now" && is !== "item";
+  const briefed = showsBrief(tablet);
+  const whole = briefed || (is !== "now" && is !== "item");
   if (fillsWithResult(tablet)) return <main class={tablet.fresh.value ? "sitting result" : "sitting result stale"}><NowPanel tablet={tablet} /></main>;
   return (
-    <main class={`sitting${whole ? " whole" : ""}${tablet.fresh.value ? "" : " stale"}`} data-tab={tablet.tab.value} data-view={is}>
+    <main class={`sitting${whole ? " whole" : ""}${briefed ? " briefed" : ""}${tablet.fresh.value ? "" : " stale"}`} data-tab={tablet.tab.value} data-view={is}>
       <Tabs tablet={tablet} />
       <AgendaPanel tablet={tablet} />
       <Right tablet={tablet} />

@@ -5,6 +5,7 @@ import { text } from "../../hub/client/catalogue.ts";
 import { sound } from "../../hub/client/alarm.ts";
 import { numberOf } from "../../hub/client/figures.ts";
 import { dated, planned } from "../../hub/client/format.ts";
+import { itemSubject } from "../../hub/client/item-subject.ts";
 import { Key } from "../../hub/client/parts/Key.tsx";
 import { SeatLegend } from "../../hub/client/parts/SeatMark.tsx";
 import { SeatPlan } from "../../hub/client/parts/SeatPlan.tsx";
@@ -13,7 +14,9 @@ import { WhyText } from "../../hub/client/parts/Why.tsx";
 import { ruleText } from "../../hub/client/why.ts";
 import { LanguageSwitch, ThemeSwitch } from "../../hub/client/parts/Switches.tsx";
 import { planOf } from "../../hub/client/scenes/plan.ts";
-import { ItemDocuments } from "./documents/InSitting.tsx";
+import { BriefParts, useBrief, useReturnToLine } from "./documents/brief/BriefParts.tsx";
+import { ItemPapers, ItemPapersKey } from "./documents/InSitting.tsx";
+import { dotted } from "./documents/naming.ts";
 import { messagesOf } from "./notices.ts";
 import { Panel } from "./Panel.tsx";
 import { nameOf } from "./people.ts";
@@ -28,14 +31,27 @@ export function ItemView({ tablet, id }: { tablet: Tablet; id: string }): JSX.El
   const item = agenda?.items[id];
   const number = numberOf(agenda, id);
   const stage = item && say(`tablet.item_${item.unvoted ? "unvoted" : item.decided ? "finished" : item.stage}`);
+  const name = number === undefined ? "" : text("words.item", { number });
+  const briefed = useBrief(tablet.reader, id).is === "shown";
+  useReturnToLine();
+  const facts = [
+    item?.presenter && say("tablet.presents", { name: item.presenter }),
+    item !== undefined && item.minutes > 0 && say("tablet.planned", { minutes: planned(item.minutes) }),
+  ].filter(Boolean);
   return (
-    <Panel tablet={tablet} title={number === undefined ? "" : text("words.item", { number })} {...(stage ? { note: stage } : {})}>
-      <div class="it">
-        <h1 class="serif">{item?.title}</h1>
-        {item?.presenter && <p class="k">{say("tablet.presents", { name: item.presenter })}</p>}
-        {item !== undefined && item.minutes > 0 && <p class="k">{say("tablet.planned", { minutes: planned(item.minutes) })}</p>}
-      </div>
-      <ItemDocuments tablet={tablet} item={id} />
+    <Panel tablet={tablet} title={name} {...(stage ? { note: stage } : {})}>
+      {briefed ? (
+        <>
+          <div class="br-title"><h1 class="serif">{name}. {itemSubject(item?.title ?? "", agenda)}</h1><ItemPapersKey tablet={tablet} item={id} /></div>
+          <BriefParts reader={tablet.reader} item={id} />
+          <p class="l k">{dotted(stage, ...facts)}</p>
+        </>
+      ) : (
+        <>
+          <div class="it"><h1 class="serif">{item?.title}</h1>{facts.map((fact) => <p class="k">{fact}</p>)}</div>
+          <ItemPapers tablet={tablet} item={id} />
+        </>
+      )}
       <Proceedings tablet={tablet} item={id} />
       <Summaries tablet={tablet} item={id} />
     </Panel>

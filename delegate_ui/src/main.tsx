@@ -33,6 +33,7 @@ import "./proposing.css";
 import "./afar/layout.css";
 import "./afar/narrow.css";
 import "./documents/reader.css";
+import "./documents/brief/brief.css";
 import "./documents/draft-check.css";
 import "./documents/notes/notes.css";
 import "../../hub/client/presenting/presenter.css";

@@ -24,7 +24,8 @@ import { type Explained, explain } from "../../hub/client/why.ts";
 
 /** What stands in the right panel; `now` follows the meeting. */
 export type View =
-  | { readonly is: "now" | "write" | "leave" | "join" | "seats" | "votes" | "versions" | "notices" | "settings" | "site" | "devices" | "why" | "manual" | "questions" | "question" | "elections" | "nominate" | "nominate_sure" | "amend" | "documents" | "speech" | "keys" }
+  | { readonly is: "now" | "write" | "leave" | "join" | "seats" | "votes" | "versions" | "notices" | "settings" | "site" | "devices" | "why" | "manual" | "questions" | "question" | "elections" | "nominate" | "nominate_sure" | "amend" | "speech" | "keys" }
+  | { readonly is: "documents"; readonly from?: string }
   | { readonly is: "item" | "vote" | "take_back"; readonly id: string }
   | { readonly is: "stand_down"; readonly election: string; readonly id: string };
 

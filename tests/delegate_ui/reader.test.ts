@@ -22,6 +22,7 @@ function shelved(changes: Partial<Source> = {}): Source {
   const pages = [1, 2, 3].map((number) => ({ number, width: 640, height: 905 }));
   return {
     shelf: async () => SHELF,
+    brief: async (item) => ({ item, parts: [], preparing: false }),
     version: async (id) => ({ id, number: 1, document: DRAFT, pages, outline: [] }),
     changes: async () => [],
     picture: async () => new Blob(), thumbnail: async () => new Blob(), tile: async () => new Blob(), words: async () => [], opened: async () => undefined,

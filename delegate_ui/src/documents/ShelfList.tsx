@@ -1,6 +1,6 @@
 /** Documents as rows: those of one item, or all of the session by item. Needs no live socket. */
 
-import type { JSX } from "preact";
+import type { ComponentChildren, JSX } from "preact";
 import { nameOf, subjectOf } from "../../../hub/client/documents/names.ts";
 import type { ShelvedDocument } from "../../../hub/client/documents/shelf.ts";
 import { say } from "../../../hub/client/documents/words.ts";
@@ -8,18 +8,26 @@ import { Icon } from "../../../hub/client/parts/Icon.tsx";
 import { dotted, itemName, newest, openNewest } from "./naming.ts";
 import type { Reader } from "./reader.ts";
 
-/** `most` cuts an item's list short. */
-export function ShelfList({ reader, item, most }: { reader: Reader; item?: string; most?: number | undefined }): JSX.Element | null {
+interface ShelfListProps {
+  reader: Reader;
+  item?: string;
+  /** Cuts an item's list short. */
+  most?: number | undefined;
+  /** Draws what stands above each item's documents in the session's list. */
+  above?: ((item: string) => ComponentChildren) | undefined;
+}
+
+export function ShelfList({ reader, item, most, above }: ShelfListProps): JSX.Element | null {
   const shelf = reader.shelf.value;
   if (shelf === undefined) return null;
-  if (item === undefined) return <Session reader={reader} />;
+  if (item === undefined) return <Session reader={reader} above={above} />;
   if (shelf.onPaper.includes(item)) return <p class="rd-paper"><Icon name="lock" />{say("reader.on_paper")}</p>;
   const documents = shelf.documents.filter((document) => document.item === item).slice(0, most);
   return documents.length > 0 ? <Rows reader={reader} documents={documents} /> : null;
 }
 
 /** What belongs to no item of the agenda comes first. */
-function Session({ reader }: { reader: Reader }): JSX.Element {
+function Session({ reader, above }: ShelfListProps): JSX.Element {
   const { documents = [], onPaper = [] } = reader.shelf.value ?? {};
   const items = reader.items.value;
   const general = documents.filter(({ item }) => !items.some(({ id }) => id === item));
@@ -27,7 +35,7 @@ function Session({ reader }: { reader: Reader }): JSX.Element {
     <>
       {general.length > 0 && <section><h3 class="rd-item">{say("reader.general")}</h3><Rows reader={reader} documents={general} /></section>}
       {items.filter(({ id }) => onPaper.includes(id) || documents.some(({ item }) => item === id)).map(({ id, title }) => (
-        <section key={id} data-item={id}><h3 class="rd-item"><span>{dotted(itemName(reader, id), title)}</span></h3><ShelfList reader={reader} item={id} /></section>
+        <section key={id} data-item={id}><h3 class="rd-item"><span>{dotted(itemName(reader, id), title)}</span></h3>{above?.(id)}<ShelfList reader={reader} item={id} /></section>
       ))}
     </>
   );

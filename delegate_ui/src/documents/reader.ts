@@ -8,6 +8,7 @@
 
 import { type ReadonlySignal, type Signal, batch, computed, effect, signal, untracked } from "@preact/signals";
 import { Gone, type Shelf, type ShelvedDocument, type Source, type Version, type Withdrawal } from "../../../hub/client/documents/shelf.ts";
+import { type Briefs, createBriefs } from "./brief/briefs.ts";
 import type { Plugin, Spot } from "./plugin.ts";
 import { type RecentSource, keepingRecent } from "./recent.ts";
 import { type Shelving, createShelving, documentOf } from "./shelving.ts";
@@ -65,6 +66,7 @@ interface Position {
 
 export interface Reader extends Position, Shelving {
   readonly source: RecentSource;
+  readonly briefs: Briefs;
   /** The agenda, in its order. */
   readonly items: Signal<readonly Item[]>;
   /** The open version once it has come, and its document on the shelf. */
@@ -101,10 +103,12 @@ export function createReader(from: Source): Reader {
   const id = computed(() => position.place.value?.version);
   const searching = signal(false);
   const act = signal<ActPlace | undefined>(undefined);
+  const covered = signal(false);
   const reader: Reader = {
-    ...shelving, ...position, source, plugins, searching, act,
+    ...shelving, ...position, source, plugins, searching, act, covered,
+    briefs: createBriefs(source, shelving, covered),
     items: signal([]), panel: signal(undefined), loss: signal(undefined), seeksChanges: signal(undefined),
-    failed: signal(false), covered: signal(false), online: signal(false),
+    failed: signal(false), online: signal(false),
     version: computed(() => (loaded.value?.id === id.value ? loaded.value : undefined)),
     document: computed(() => documentOf(shelving.shelf.value, id.value)),
     busy: computed(() => searching.value || act.value !== undefined || id.value !== undefined),

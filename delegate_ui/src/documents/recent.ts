@@ -38,6 +38,7 @@ export function keepingRecent(source: Source): RecentSource {
   const words = recent(KEPT.words, (version, page) => source.words(version, page));
   return {
     shelf: () => source.shelf(),
+    brief: (item, language) => source.brief(item, language),
     opened: (version, token) => source.opened(version, token),
     version: (id) => versions.get(id, 0),
     changes: (id) => changes.get(id, 0),

@@ -25,11 +25,18 @@ export function toReader({ view, tab }: Tablet): void {
   tab.value = "now";
 }
 
-/** The documents of the whole session. */
-export function toShelf({ reader, view, tab }: Tablet): void {
+/** Whether an item's brief is open. */
+export function showsBrief({ reader, view, tab }: Tablet): boolean {
+  return view.value.is === "item" && tab.value === "now" && reader.briefs.of(view.value.id).is === "shown";
+}
+
+/** The documents of the whole session. From a brief they open at its item, and lead back to it. */
+export function toShelf(tablet: Tablet): void {
+  const { reader, view, tab } = tablet;
+  const from = view.value.is === "item" && showsBrief(tablet) ? { from: view.value.id } : {};
   reader.searching.value = false;
   reader.close();
-  view.value = { is: "documents" };
+  view.value = { is: "documents", ...from };
   tab.value = "now";
 }
 

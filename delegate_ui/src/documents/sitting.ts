@@ -1,6 +1,7 @@
 /** Tells the reader what the meeting does. */
 
-import { computed, effect } from "@preact/signals";
+import { type ReadonlySignal, computed, effect } from "@preact/signals";
+import { GRID } from "../../../hub/client/documents/shelf.ts";
 import { inPrivate, sittingAtHand } from "../page.ts";
 import type { Tablet } from "../tablet.ts";
 import { readAhead } from "./ahead.ts";
@@ -35,7 +36,19 @@ export function readInSitting(tablet: Tablet): void {
   // Before it is needed, since the network may be gone by then. A failure is tried again with the first page.
   effect(() => { if (hasDocuments(tablet) && !reader.covered.value) loadScript().catch(() => undefined); });
   guardVotes(reader.covered, () => hidesSitting(tablet));
-  keepInAddress(reader);
+  openAskedItem(tablet);
+  keepInAddress(reader, computed(() => (tablet.view.value.is === "item" ? tablet.view.value.id : undefined)));
+}
+
+/** An address may name any item, so the view is left again if the agenda has no such one. */
+function openAskedItem({ live, view }: Tablet): void {
+  const id = itemInAddress();
+  if (id === undefined) return;
+  view.value = { is: "item", id };
+  effect(() => {
+    const agenda = live.parts.agenda.value;
+    if (agenda && !agenda.order.includes(id) && view.value.is === "item" && view.value.id === id) view.value = { is: "now" };
+  });
 }
 
 /** Whoever is shut out of a closed sitting no longer sees its item, so the last one known counts. */
@@ -84,15 +97,25 @@ export function currentAddress(): URL {
   return new URL(unwritten ?? location.href);
 }
 
-/** `?version=ID&page=N` opens the reader, and follows it, so that a reload or a change of room keeps the page. */
-export function keepInAddress(reader: Reader): void {
+export function itemInAddress(): string | undefined {
+  return new URLSearchParams(location.search).get("item") || undefined;
+}
+
+/**
+ * `?version=ID&page=N&y=N` opens the reader. The address follows it and the open `item`, so that a reload or a change
+ * of room keeps the page.
+ */
+export function keepInAddress(reader: Reader, item: ReadonlySignal<string | undefined>): void {
   const asked = new URLSearchParams(location.search);
-  if (/^\d{1,9}$/u.test(asked.get("version") ?? "")) reader.open(Number(asked.get("version")), Number(asked.get("page")) || undefined);
+  const y = Math.min(GRID, Math.max(0, Number(asked.get("y")) || 0));
+  if (/^\d{1,9}$/u.test(asked.get("version") ?? "")) reader.open(Number(asked.get("version")), Number(asked.get("page")) || undefined, y);
   const version = computed(() => reader.place.value?.version);
   effect(() => {
     const address = new URL(location.href);
-    for (const [name, value] of Object.entries({ version: version.value, page: reader.page.value })) {
-      if (version.value === undefined) address.searchParams.delete(name);
+    const page = version.value && reader.page.value;
+    if (String(version.value) !== asked.get("version") || String(page) !== asked.get("page")) address.searchParams.delete("y");
+    for (const [name, value] of Object.entries({ item: item.value, version: version.value, page })) {
+      if (value === undefined) address.searchParams.delete(name);
       else address.searchParams.set(name, String(value));
     }
     // Safari refuses more than three a second.

@@ -1,6 +1,7 @@
 // The documents that this person may read, as /shelf gives them.
 
 import { fetchPatiently } from "../patience.ts";
+import type { Brief } from "./brief.ts";
 
 /** Places on a page are counted in this many parts of its width and of its height. */
 export const GRID = 4096;
@@ -75,6 +76,7 @@ export interface Change {
 /** Where a screen reads from: the hub, or what the device has kept. */
 export interface Source {
   shelf(): Promise<Shelf>;
+  brief(item: string, language: "vi" | "en"): Promise<Brief>;
   version(id: number): Promise<Version>;
   changes(version: number): Promise<readonly Change[]>;
   picture(version: number, page: number): Promise<Blob>;
@@ -123,6 +125,7 @@ export function hubSource(door: "seat" | "desk" | "wall"): Source {
   const pageOf = (version: number, page: number) => `/versions/${version}/pages/${page}`;
   return {
     shelf: async () => (await get("")).json(),
+    brief: async (item, language) => (await fetched(`/shelf/brief?${new URLSearchParams({ item, language, door })}`)).json(),
     version: async (id) => (await get(`/versions/${id}`)).json(),
     changes: async (version) => (await get(`/versions/${version}/changes`)).json(),
     picture: async (version, page) => (await get(pageOf(version, page))).blob(),

@@ -1,7 +1,8 @@
 /** The kept documents and nothing of the sitting. The desk edge says how old they are. */
 
-import type { ReadonlySignal } from "@preact/signals";
+import { type ReadonlySignal, signal } from "@preact/signals";
 import type { JSX } from "preact";
+import { useEffect, useRef } from "preact/hooks";
 import { text } from "../../../../hub/client/catalogue.ts";
 import { say as readerSay } from "../../../../hub/client/documents/words.ts";
 import { dial } from "../../../../hub/client/format.ts";
@@ -10,18 +11,24 @@ import { GoldKey } from "../../../../hub/client/parts/GoldKey.tsx";
 import { Icon, Logo } from "../../../../hub/client/parts/Icon.tsx";
 import { Key } from "../../../../hub/client/parts/Key.tsx";
 import { Menu } from "../../../../hub/client/parts/Menu.tsx";
-import type { DrawHeader } from "../heading.tsx";
-import { dotted } from "../naming.ts";
+import { BriefParts, useBrief, useReturnToLine } from "../brief/BriefParts.tsx";
+import { type DrawHeader, Lead } from "../heading.tsx";
+import { dotted, itemName } from "../naming.ts";
 import { GoneNotice } from "../Notices.tsx";
-import type { Reader } from "../reader.ts";
+import type { Item, Reader } from "../reader.ts";
 import { ReaderView } from "../ReaderView.tsx";
 import { ShelfList } from "../ShelfList.tsx";
 import { beginSearch } from "../tools.ts";
+import { briefPlan } from "./briefs.ts";
 import type { Ledger } from "./plan.ts";
 import { toLiveScreen } from "./returning.ts";
 import { ledger } from "./sources.ts";
 import { whatIsMissing } from "./Status.tsx";
+import { vault } from "./vault.ts";
 import { say } from "./words.ts";
+
+/** The item whose brief is open. */
+export const openItem = signal<string | undefined>(undefined);
 
 const when = (ms: number): string => `${dial(ms).time} ${dial(ms).day}`;
 
@@ -33,9 +40,11 @@ export function OfflinePage({ reader, back }: { reader: Reader; back: ReadonlySi
   const known = ledger.value;
   if (known === undefined || !reader.shelf.value?.documents.length) return <Nothing />;
   const lost = text("words.lost_since", { time: when(known.heardAt) });
+  const item = reader.items.value.find(({ id }) => id === openItem.value);
+  const kept = item ? <KeptBrief key={item.id} reader={reader} item={item} /> : <Kept reader={reader} known={known} />;
   return (
     <div class="page of-page">
-      {reader.busy.value ? <ReaderView reader={reader} header={header}><Gap reader={reader} /></ReaderView> : <Kept reader={reader} known={known} />}
+      {reader.busy.value ? <ReaderView reader={reader} header={header}><Gap reader={reader} /></ReaderView> : kept}
       <DeskEdge
         stateFirst small={back.value ? lost : say("offline.may_have_changed")} bold={back.value ? say("offline.back") : lost}
         gold={back.value && <GoldKey mode="now" act="return" label={say("offline.return")} onAct={toLiveScreen} />}
@@ -70,7 +79,37 @@ function Kept({ reader, known }: { reader: Reader; known: Ledger }): JSX.Element
       <main class="of-shelf">
         <h1 id="kept" class="serif">{say("offline.title")}</h1>
         <p>{dotted(say("offline.kept_until", { count, time: when(known.keptUntil) }), others > 0 && say("offline.others", { count: others }))}</p>
-        <div class="rows" tabIndex={0} role="group" aria-labelledby="kept"><ShelfList reader={reader} /></div>
+        <div class="rows" tabIndex={0} role="group" aria-labelledby="kept"><ShelfList reader={reader} above={(item) => <BriefKey reader={reader} item={item} />} /></div>
+      </main>
+    </>
+  );
+}
+
+function BriefKey({ reader, item }: { reader: Reader; item: string }): JSX.Element | null {
+  const isKept = vault.value?.names.value.has(briefPlan.value.get(item)?.name ?? "") === true;
+  return isKept ? <BriefRow reader={reader} item={item} /> : null;
+}
+
+function BriefRow({ reader, item }: { reader: Reader; item: string }): JSX.Element | null {
+  if (useBrief(reader, item).is !== "shown") return null;
+  return <button type="button" class="br-more" onClick={() => { openItem.value = item; }}>{readerSay("reader.brief")}<Icon name="next" /></button>;
+}
+
+function KeptBrief({ reader, item }: { reader: Reader; item: Item }): JSX.Element {
+  const { is } = useBrief(reader, item.id);
+  const heading = useRef<HTMLHeadingElement>(null);
+  useEffect(() => heading.current?.focus(), []);
+  useReturnToLine();
+  return (
+    <>
+      {header(<Lead back={readerSay("reader.documents")} onBack={() => { openItem.value = undefined; }} title="" />)}
+      <div class="strips"><GoneNotice reader={reader} /></div>
+      <main class="of-shelf">
+        <div class="rows" tabIndex={0} role="group" aria-labelledby="item">
+          <div class="br-title"><h1 id="item" class="serif" tabIndex={-1} ref={heading}>{itemName(reader, item.id)}. {item.title}</h1></div>
+          {is === "shown" && <BriefParts reader={reader} item={item.id} />}
+          {is !== "shown" && is !== "loading" && <ShelfList reader={reader} item={item.id} />}
+        </div>
       </main>
     </>
   );

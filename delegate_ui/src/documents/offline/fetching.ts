@@ -18,6 +18,8 @@ export const full = signal(false);
 /** The hub's pause holds across votes and changes of the shelf (`performance.now`). */
 let notBefore = 0;
 
+export const hubPause = (): number => notBefore - performance.now();
+
 class Full extends Error {}
 
 /** Older browsers don't tell; there the write fails instead. */
@@ -51,7 +53,7 @@ export function fetchMissing(vault: Vault, wanted: readonly ShelvedVersion[]): (
   let request = new AbortController();
   let timer: ReturnType<typeof setTimeout>;
   let stopped = false;
-  const inTurn = (ms: number): void => { if (!stopped) timer = setTimeout(step, Math.max(ms, notBefore - performance.now())); };
+  const inTurn = (ms: number): void => { if (!stopped) timer = setTimeout(step, Math.max(ms, hubPause())); };
   const failed = (version: ShelvedVersion, error: unknown): void => {
     if (stopped) return;
     full.value = isFull(error);

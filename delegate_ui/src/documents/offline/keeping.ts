@@ -4,6 +4,7 @@ import { type ReadonlySignal, computed, effect, untracked } from "@preact/signal
 import type { ShelvedVersion } from "../../../../hub/client/documents/shelf.ts";
 import { ownName } from "../../people.ts";
 import type { Tablet } from "../../tablet.ts";
+import { briefPlan, fetchBriefs, isUnplanned, outdateBriefs, planBriefs } from "./briefs.ts";
 import { fetchMissing } from "./fetching.ts";
 import { install } from "./installing.ts";
 import { secretOf } from "./key.ts";
@@ -34,6 +35,7 @@ export function keepOffline(tablet: Tablet): void {
   dropUnwanted(own, wanted);
   writeLedger(tablet, own);
   fetchWanted(own, wanted, calm);
+  keepBriefs(tablet, own, calm);
   hearOfEnds(tablet);
   effect(() => { if (calm.value && reader.shelf.value?.documents.length) untracked(() => void install()); });
 }
@@ -72,6 +74,20 @@ function fetchWanted(own: ReadonlySignal<Vault | undefined>, wanted: ReadonlySig
   // A text, so that a shelf that says the same again interrupts nothing.
   const which = computed(() => wanted.value.map(({ id }) => id).join());
   effect(() => (own.value && calm.value && which.value ? fetchMissing(own.value, wanted.peek()) : undefined));
+}
+
+function keepBriefs({ reader }: Tablet, own: ReadonlySignal<Vault | undefined>, calm: ReadonlySignal<boolean>): void {
+  effect(() => {
+    const [into, shelf] = [own.value, reader.shelf.value];
+    const plan = into && shelf ? planBriefs(shelf, sessionOver.value) : new Map();
+    briefPlan.value = plan;
+    void into?.names.value;
+    into?.drop((name) => isUnplanned(plan, name)).catch(() => undefined);
+  });
+  effect(() => { if (!reader.online.value) outdateBriefs(); });
+  // A text, so that a shelf that says the same again interrupts nothing.
+  const which = computed(() => [...briefPlan.value.values()].map(({ name }) => name).join());
+  effect(() => (own.value && calm.value && which.value ? fetchBriefs(reader.source, own.value) : undefined));
 }
 
 /** The end of the sign-in, of the session, and of the time allowed without contact. */

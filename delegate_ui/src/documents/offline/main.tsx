@@ -8,14 +8,15 @@ import { watchLimits } from "../../../../hub/client/forms/limits.ts";
 import { dress } from "../../../../hub/client/theme.ts";
 import "../../tablet.css";
 import "../reader.css";
+import "../brief/brief.css";
 import "../notes/notes.css";
 import "./offline.css";
 import "../../compact.css";
 import { plugNotes } from "../notes/plugin.tsx";
 import { createReader } from "../reader.ts";
-import { keepInAddress } from "../sitting.ts";
+import { itemInAddress, keepInAddress } from "../sitting.ts";
 import { LOOK_MS } from "./lease.ts";
-import { OfflinePage, missingOf } from "./OfflinePage.tsx";
+import { OfflinePage, missingOf, openItem } from "./OfflinePage.tsx";
 import { returnWithHub } from "./returning.ts";
 import { copiesAlone, ledger } from "./sources.ts";
 
@@ -33,6 +34,7 @@ reader.plug({ remark: ({ id }) => missingOf(id) });
 setInterval(reader.refresh, LOOK_MS);
 
 void reader.refresh().then(() => {
-  keepInAddress(reader);
+  openItem.value = itemInAddress();
+  keepInAddress(reader, openItem);
   render(<OfflinePage reader={reader} back={back} />, document.getElementById("screen") ?? document.body);
 });

@@ -3,6 +3,7 @@
 import { signal } from "@preact/signals";
 import { type Change, Gone, type Paragraph, type Shelf, type Source, type Version } from "../../../../hub/client/documents/shelf.ts";
 import { plainStorage } from "../notes/storage.ts";
+import { briefPlan, fetchBrief, isUnplanned, keptBrief, planBriefs } from "./briefs.ts";
 import { lent, secretOf } from "./key.ts";
 import { canKeep, lease, renew } from "./lease.ts";
 import { hasSealedOutbox } from "./note-storage.ts";
@@ -18,7 +19,7 @@ export const heardAt = signal(0);
 /** What the offline page shows. */
 export const ledger = signal<Ledger | undefined>(undefined);
 
-type Pages = Omit<Source, "shelf" | "opened">;
+type Pages = Omit<Source, "shelf" | "brief" | "opened">;
 
 function keptOr(other: Pages): Pages {
   const from = (version: number) => (listed.peek().has(version) ? vault.peek() : undefined);
@@ -66,6 +67,11 @@ async function keepLease({ person, session, documents }: Shelf): Promise<void> {
 export function withCopies(hub: Source): Source {
   return {
     ...keptOr(hub),
+    brief: (item, language) => fetchBrief(hub, vault.peek(), item, language).catch(async (error) => {
+      const copy = await keptBrief(vault.peek(), item);
+      // An empty copy would pass a failure off as an empty brief.
+      return copy?.parts.length ? copy : Promise.reject(error);
+    }),
     async shelf() {
       if (!canKeep()) return hub.shelf();
       // With a refusal the hub takes the key back.
@@ -88,12 +94,18 @@ async function keptNow(): Promise<Shelf> {
   const ids = new Set(shelf.documents.flatMap(({ versions }) => versions.map(({ id }) => id)));
   listed.value = ids;
   ledger.value = known;
-  if (known) await own?.drop((name) => versionIn(name) !== undefined && !ids.has(versionIn(name) ?? 0));
+  briefPlan.value = planBriefs(known?.shelf ?? NOTHING, Date.now() >= (known?.sessionUntil ?? 0));
+  if (known) await own?.drop((name) => isUnplanned(briefPlan.peek(), name) || (versionIn(name) !== undefined && !ids.has(versionIn(name) ?? 0)));
   return shelf;
 }
 
 /** The offline page's source. Each shelf applies the time limits anew. */
 export function copiesAlone(): Source {
   const none = (): Promise<never> => Promise.reject(new Gone("not kept"));
-  return { ...keptOr({ version: none, changes: none, picture: none, thumbnail: none, tile: none, words: none }), shelf: () => keptNow().catch(() => NOTHING), opened: noteOpened };
+  return {
+    ...keptOr({ version: none, changes: none, picture: none, thumbnail: none, tile: none, words: none }),
+    shelf: () => keptNow().catch(() => NOTHING),
+    brief: async (item) => (await keptBrief(vault.peek(), item)) ?? none(),
+    opened: noteOpened,
+  };
 }
