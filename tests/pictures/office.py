@@ -8,7 +8,7 @@ from playwright.async_api import Error
 
 from hub.auth.service import Door
 from nghitruong.demo.office.units import OFFICIAL
-from nghitruong.demo.web.tasks import TASKS
+from nghitruong.demo.web.tasks import TASKS, first_draft
 from tests.office.documents.papers import papers_in
 from tests.pictures import papers, sitting
 from tests.pictures.council import ADMINISTRATOR, CHAIR, CLERK
@@ -98,7 +98,7 @@ async def play(studio):
 def _places(council):
     with papers_in(council.data) as store, store.office.connect() as connection:
         pages = {name: task.find(connection) for name, task in TASKS.items()}
-    version = pages["read"].rpartition("=")[2]
+        version = first_draft(connection).id
     return pages | {"session": council.path, "version": version, "meeting": council.held_meeting}
 
 

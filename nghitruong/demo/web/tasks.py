@@ -1,9 +1,10 @@
 """The prepared tasks of the start page: who does each, and on which page."""
 
 from collections.abc import Callable
-from typing import NamedTuple
+from typing import Any, NamedTuple
+from urllib.parse import urlencode
 
-from sqlalchemy import Connection, select
+from sqlalchemy import Connection, Row, select
 
 from nghitruong.demo.office.document_samples import samples
 from nghitruong.demo.office.units import DEPARTMENT
@@ -26,19 +27,24 @@ class Task(NamedTuple):
     made_by: str = ""  # the kind of job that prepares it after the first start
 
 
-def _document(connection: Connection) -> str | None:
-    """Wait for the first draft's last version, while the samples are still being made."""
+def first_draft(connection: Connection) -> Row[Any] | None:
+    """Return the newest issued version of the first draft resolution."""
     drafts = (versions.c.state == VersionState.ISSUED) & (documents.c.kind == "draft_resolution")
     newest = select_versions(drafts & documents.c.to_all).order_by(
         documents.c.id, versions.c.id.desc()
     )
-    row = connection.execute(newest).first()
+    return connection.execute(newest).first()
+
+
+def _brief(connection: Connection) -> str | None:
+    """Wait for the first draft's last version, while the samples are still being made."""
+    row = first_draft(connection)
     if row is None:
         return None
     is_revised = any(sample.revises == row.name for sample in samples())
     if is_revised and "intake.demo" in preparation(connection)[0]:
         return None
-    return f"/tablet?version={row.id}"
+    return f"/tablet?{urlencode({'item': row.item})}"
 
 
 def _petition(connection: Connection) -> str | None:
@@ -59,7 +65,7 @@ def _resolution(connection: Connection) -> str | None:
 
 
 TASKS = {
-    "read": Task("delegate", _document, "/tablet", "intake.demo"),
+    "read": Task("delegate", _brief, "/tablet", "intake.demo"),
     "answer": Task("official", _petition, ANSWERS),
     "sign": Task("chair", _resolution, SIGNING, "resolutions.demo"),
     "video": Task("display", lambda _: "/display", "/display"),

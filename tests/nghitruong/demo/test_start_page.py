@@ -172,6 +172,7 @@ async def test_each_task_card_leads_to_a_task_that_can_be_finished(demo, browser
     await page.locator("#tablet.next").wait_for()
     assert await faults_on(page) == []
     await choose("Đọc tài liệu")
+    await page.locator("[data-part=decisions] .br-line").first.click()
     await page.locator(".rd-pages[aria-label*='ven biển'] img").first.wait_for()
 
 
