@@ -108,10 +108,10 @@ function Sitting({ afar }: AfarProps): JSX.Element {
 function Meeting({ afar }: AfarProps): JSX.Element {
   const { tablet } = afar;
   const remote = afar.shown.value;
-  const lead = showsBrief(tablet) ? <Lead back={say("tablet.agenda")} onBack={() => back(tablet)} title="" /> : undefined;
+  const lead = showsBrief(tablet) ? <Lead back={say(narrow.value ? "tablet.back" : "tablet.agenda")} onBack={() => back(tablet)} title="" /> : undefined;
   return (
     <Scroller afar={afar}>
-      {remote ? <AfarHeader afar={afar} /> : <Header tablet={tablet} lead={lead} class={lead && narrow.value ? "rd-bar" : ""} />}
+      {remote ? <AfarHeader afar={afar} /> : <Header tablet={tablet} lead={lead} class={lead ? "rd-bar" : ""} />}
       <Strips afar={afar} />
       {remote ? <AfarSitting afar={afar}><Right tablet={tablet} /></AfarSitting> : <Panels tablet={tablet} />}
     </Scroller>

@@ -44,7 +44,7 @@ export function ItemView({ tablet, id }: { tablet: Tablet; id: string }): JSX.El
         <>
           <div class="br-title"><h1 class="serif">{name}. {itemSubject(item?.title ?? "", agenda)}</h1><ItemPapersKey tablet={tablet} item={id} /></div>
           <BriefParts reader={tablet.reader} item={id} />
-          <p class="l k">{dotted(stage, ...facts)}</p>
+          {facts.length > 0 && <p class="l k">{dotted(...facts)}</p>}
         </>
       ) : (
         <>

@@ -131,13 +131,15 @@ async def test_a_failure_is_told_above_the_list_of_papers(hall: Hall) -> None:
     async def refuse(route: Route) -> None:
         await route.fulfill(status=503)
 
-    async with briefed(hall):
+    async with briefed(hall) as papers:
+        for _ in range(3):
+            await asyncio.to_thread(papers.add, [FILLER], item=DISCUSSION)
         context = await hall.context(HA)
         await context.route("**/shelf/brief?*", refuse)
         tablet = await hall.page(context)
-        await tablet.page.goto(f"{hall.wire.url}/tablet?item={DISCUSSION}")
+        await tablet.key("Xem cả 5 tài liệu của mục này").click()
         await tablet.page.locator(".view").get_by_text("Chưa tải được điểm chính").wait_for()
-        assert await tablet.page.locator(".rd-rows button").count() == 2
+        assert await tablet.page.locator(".rd-rows button").count() == 5
 
 
 async def test_the_offline_page_has_the_brief_without_what_may_not_be_kept(

@@ -310,7 +310,7 @@ async def test_the_offline_page_fits(hall: Hall, size: str, theme: str, language
         await counts(tablet, "2 readable" if language == "en" else "2 tài liệu đọc được")
         await looked_over(tablet, f"offline-count-{size}")
         await reloaded_without_hub(hall, tablet)
-        await tablet.page.locator(f"[data-item='{DISCUSSION}'] button").wait_for()
+        await tablet.page.locator(f"[data-item='{DISCUSSION}'] .rd-rows button").wait_for()
         await looked_over(tablet, f"offline-list-{size}")
         await tablet.page.locator(".rd-rows button").first.click()
         await tablet.page.locator("[data-page='1'] [data-word]").first.wait_for()

@@ -54,6 +54,7 @@ async def test_withdrawal_the_issuers_rule_and_a_closed_sitting_delete_copies(ha
         papers.keep(2, "never")
         await counts(tablet, "3 tài liệu, 2 tài liệu đọc được khi mất mạng")
         await stores(tablet, {1, 3})
+        await tablet.key("Tài liệu").click()
         await row(tablet, "Chỉ đọc khi có mạng").click()
         await at_page(tablet, 1)
         await hall.ask(DecidePrivacy(sitting=SITTING, closed=True, reason="Nội dung mật"))

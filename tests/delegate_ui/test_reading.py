@@ -57,7 +57,7 @@ async def test_the_item_brings_its_documents_and_a_vote_leaves_the_page_as_it_wa
         tablet = await hall.tablet()
         page = tablet.page
         assert "Chưa mở" in await row(tablet, "Dự thảo nghị quyết").inner_text()
-        assert await page.locator(".rd-rows button").count() == 2
+        await page.locator(".br-first").get_by_text("10.000.000").wait_for()
         async with page.expect_response("**/opened*"):
             await reads(tablet)
         await from_contents(tablet, "Điều 2. Mức hỗ trợ")
@@ -106,8 +106,8 @@ async def test_other_items_the_whole_session_and_an_address(hall: Hall) -> None:
             await asyncio.to_thread(papers.add, DRAFT[:1], item=DISCUSSION)
         tablet = await hall.tablet()
         page = tablet.page
-        await tablet.key("Xem cả 5 tài liệu của mục này").click()
-        await page.locator(".rd-rows button").nth(4).wait_for()
+        await tablet.key("Tài liệu").click()
+        await page.locator(f"[data-item='{DISCUSSION}'] button").nth(4).wait_for()
         await page.get_by_role("button", name="UBND tỉnh tiếp thu").click()
         await page.get_by_text("Nội dung mật – tài liệu giấy").wait_for()
         await tablet.key("Xem tất cả (6)").click()

@@ -14,13 +14,15 @@ import { BriefLine } from "./BriefLine.tsx";
 
 const MOST_LINES = 3;
 
-/** Hides lines from the last one up, until `opening` ends inside the panel as that stands unscrolled. */
+/** Hides lines from the last one up, until `opening` ends inside its unscrolled panel, or from afar its column. */
 function fitLines(opening: HTMLElement, panel: Element): void {
+  const column = panel.closest(".af-side");
+  const scrolled = panel.scrollTop + (column?.scrollTop ?? 0);
   const lines = [...opening.querySelectorAll<HTMLElement>(".br-first > li")];
-  const overflows = (): boolean =>
-    opening.getBoundingClientRect().bottom + panel.scrollTop > panel.getBoundingClientRect().bottom;
   for (const line of lines) line.hidden = false;
-  while (lines.length > 0 && overflows()) lines.pop()?.setAttribute("hidden", "");
+  const limit = (column ?? panel).getBoundingClientRect().bottom;
+  while (lines.length > 0 && opening.getBoundingClientRect().bottom + scrolled > limit)
+    lines.pop()?.setAttribute("hidden", "");
 }
 
 /** Fits the lines again whenever the panel, or what stands above them in it, changes. Returns what ends it. */
@@ -36,7 +38,7 @@ function keepFitting(opening: HTMLElement, panel: Element): () => void {
   const observe = (): void => {
     fitLines(opening, panel);
     sizes.disconnect();
-    for (const element of [panel, ...panel.children]) sizes.observe(element);
+    for (const element of [panel.closest(".af-side") ?? panel, ...panel.children]) sizes.observe(element);
   };
   const contents = new MutationObserver(observe);
   contents.observe(panel, { childList: true });
