@@ -66,10 +66,7 @@ class ItemPapers:
         name, extract = PARTS[version.kind], self._extract(version)
         lines = [self._line(quotation, version) for quotation in extract.quotations]
         notes = [self._t("item_briefs.unread_pages")] if version.has_unread_pages else []
-        shown = len(lines) if name is PartName.DECISIONS else SHOWN
-        return replace(
-            self._part(name, version, lines), notes=notes, shown=shown, total=extract.total
-        )
+        return replace(self._part(name, version, lines), notes=notes, total=extract.total)
 
     def _warnings(self, version: Version) -> Part:
         lines = [

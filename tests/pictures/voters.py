@@ -16,6 +16,6 @@ async def play(studio):
     await delegates.show("#form")
     await studio.take("voter-messages", delegates)
     await studio.take("my-work", await studio.screens(DELEGATE, Door.SEAT, "/my"))
-    await studio.take("briefs", await studio.screens(DELEGATE, Door.SEAT, "/my/briefs/1?item=i41"))
+    await studio.take("briefs", await studio.screens(DELEGATE, Door.SEAT, "/tablet?item=i41"))
     clerks = await studio.screens(CLERK, Door.DESK, f"{studio.council.path}/voter-questions")
     await studio.take("voter-questions", clerks)
