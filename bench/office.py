@@ -91,7 +91,7 @@ def _start(hub: Hub, stack: ExitStack) -> list[Clerk]:
 
 def _time_today(hub: Hub) -> dict[str, object]:
     """Return the time of Today's page, and of a visit: the page with the counts that it fetches."""
-    cookies = hub.cookies("VP0", Door.DESK)
+    cookies = hub.cookies("VP0", Door.DESK, "today")
     with httpx.Client(base_url=hub.url, cookies=cookies, timeout=JOBS_SECONDS) as browser:
         counted = " ".join(re.findall(r'data-counted="([^"]*)"', browser.get("/office").text))
         counts = f"/office/counts?{urlencode({'only': counted})}"
