@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
@@ -26,6 +27,8 @@ if TYPE_CHECKING:
     from office.documents.access import Reader
     from office.item_briefs.records import Place
     from office.item_briefs.shapes import Line, Part
+
+_NEGATES = re.compile(r"(?i)\b(?:không|chưa|trừ|miễn|cấm|bỏ|hết hiệu lực|dừng|chấm dứt)\b")
 
 
 def load_brief(request: PageRequest, item: str, language: str, *, preview: bool = False) -> Brief:
@@ -90,7 +93,7 @@ def _finish(part: Part, hidden: set[str], language: str, *, preview: bool) -> Pa
 
 
 def _without_repeated_leads(lines: list[Line]) -> list[Line]:
-    """Leave out the headings that a line shares with the one above it, as the paper does."""
+    """Leave out the headings that a line shares with the one above it, unless they negate it."""
     result, above = [], list[str]()
     for line in lines:
         shared = 0
@@ -98,6 +101,7 @@ def _without_repeated_leads(lines: list[Line]) -> list[Line]:
             shared += 1
         if shared == len(line.lead) < len(above):
             shared -= 1  # else it would seem to stand under the deeper heading
-        result.append(replace(line, lead=line.lead[max(shared, 0) :]))
+        lead = [it for at, it in enumerate(line.lead) if at >= shared or _NEGATES.search(it)]
+        result.append(replace(line, lead=lead))
         above = line.lead
     return result

@@ -34,6 +34,9 @@ def select_changes(
             continue
         side = [own for it in differences if (own := it.new if now else it.old)]
         on_page = [it for it in (new if now else old) if it.page == clause.page]
+        cells = (it for it in (new if now else old) if it.in_table and it.parent)
+        if any(it.parent and f"{it.parent.words} {it.text}" in clause.text for it in cells):
+            continue  # a table's cells would run together
         printed = (
             it.y for it in on_page if it.words[:OPENING] == clause.text[: len(it.words[:OPENING])]
         )
@@ -45,6 +48,7 @@ def select_changes(
                 else [(clause.text, "")],
                 lead=_lead_ins(clause, side),
                 article=clause.place.article,
+                clause=clause.place.clause,
                 page=clause.page,
                 y=next(printed, 0),
                 scanned=any(it.scanned for it in (*old, *new)),

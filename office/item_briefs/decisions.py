@@ -51,6 +51,8 @@ _DECIDES = re.compile(
     r"|Nghị quyết này quy định|Phạm vi điều chỉnh:)"
 )
 _ASSIGNS = re.compile(r"\b(?:có trách nhiệm|nhiệm vụ.{0,30} sau)\b[^.]{0,12}$")
+_MONEY = re.compile(r"(\d+(?:\.\d{3})*(?:,\d+)?) ?(nghìn|ngàn|triệu|tỷ|tỉ|đồng)")
+_UNITS = {"nghìn": 1e3, "ngàn": 1e3, "triệu": 1e6, "tỷ": 1e9, "tỉ": 1e9}
 _SEE_TABLE = re.compile(r"(?i)(?:phụ lục|biểu|danh mục|bảng)\b.{0,40}(?:kèm theo|đính kèm)")
 _SETS_FIGURES = re.compile(r"(?i)\b(?:mức|giá|phí|tỷ lệ|dự toán|vốn|danh mục|biên chế)\b")
 
@@ -63,12 +65,14 @@ class Candidate(NamedTuple):
 
 
 def select_decisions(paragraphs: Sequence[Paragraph]) -> Extract:
-    """Choose the first clause of each kind, then spread the rest over the draft's lists."""
+    """Choose the largest amount and the first of each other kind, then some of each list."""
     clauses = list(_clauses(paragraphs))
     candidates = list(_candidates(clauses, paragraphs))
     if any(candidate.weight == 0 for candidate in candidates):  # the amounts say what it is for
         candidates = [candidate for candidate in candidates if candidate.weight >= 0]
     firsts = {candidate.weight: candidate.position for candidate in reversed(candidates)}
+    if amounts := [candidate for candidate in candidates if candidate.weight == 0]:
+        firsts[0] = max(amounts, key=lambda it: _largest_amount(it.quotation.text)).position
 
     def rank(candidate: Candidate) -> tuple[bool, bool, int, int]:
         is_first = firsts[candidate.weight] == candidate.position
@@ -86,7 +90,29 @@ def select_decisions(paragraphs: Sequence[Paragraph]) -> Extract:
         if not chosen or (len(chosen) < MOST and sum(map(len, longer)) <= LETTERS):
             chosen.append(candidate)
             texts = longer
-    return Extract([candidate.quotation for candidate in sorted(chosen)], len(clauses))
+    quotations = [candidate.quotation for candidate in sorted(chosen)]
+    if not any(it.has_table for it in quotations) and (table := _first_table(paragraphs)):
+        others = [it for it in quotations if it.text != table.text]
+        quotations = [*others[: MOST - 1], table]
+    return Extract(quotations, max(len(clauses), len(quotations)))
+
+
+def _largest_amount(text: str) -> float:
+    amounts = [0.0]
+    for figure, unit in _MONEY.findall(text):
+        number = float(figure.replace(".", "").replace(",", "."))
+        amounts.append(number * _UNITS.get(unit, 1))
+    return max(amounts)
+
+
+def _first_table(paragraphs: Sequence[Paragraph]) -> Quotation | None:
+    """Quote what stands above the first table of the articles or annexes, to lead there."""
+    for cell in paragraphs:
+        above = cell.parent
+        if cell.in_table and above and (above.attached or article_of(above)):
+            quotation = quote([above], _FIGURES)
+            return quotation and replace(quotation, has_table=True)
+    return None
 
 
 def _candidates(

@@ -171,9 +171,10 @@ class ItemPapers:
 
     def _line(self, quotation: Quotation, version: Version) -> Line:
         key = "item_briefs.attached_article" if quotation.attached else "item_briefs.article"
+        clause = self._t("item_briefs.clause", number=quotation.clause) if quotation.clause else ""
         labels = (
             quotation.fate and self._t(f"item_briefs.fate_{quotation.fate}"),
-            quotation.article and self._t(key, number=quotation.article),
+            quotation.article and self._t(key, number=quotation.article) + clause,
         )
         where = "old_page" if quotation.fate == Fate.REMOVED else "page"
         where = "table_page" if quotation.has_table else where

@@ -35,6 +35,8 @@ NUMBERS = tuple(
     )
 )
 ARTICLE = 1
+CLAUSE = 4
+POINT = 7
 BULLET = len(NUMBERS) - 2
 UNNUMBERED = len(NUMBERS)
 FULL_LINE = 60  # letters; a shorter paragraph without a full stop is a heading or a cell
@@ -43,6 +45,7 @@ _BEFORE_REFERENCE = (" khoản", " điểm", " tại", " Điều", " của", " v
 _SIGNATURE = re.compile(
     r"\W*(?i:nơi nhận):?$|\W*Nơi nhận:|(?:TM\. |KT\. )?(?:CHỦ TỊCH|TRƯỞNG BAN)\b"
 )
+_NEW_REMARK = re.compile(r"(?:Ngoài ra, )?(?:Ban|Đề nghị|Trên đây là)\b")
 _UNIT = re.compile(r"\(?(?:Đơn vị(?: tính)?|ĐVT) ?:")  # it stands above a table
 _ATTACHMENT = re.compile(r"(?:QUY ĐỊNH|QUY CHẾ|NỘI QUY|PHỤ LỤC|Phụ lục)\b")
 
@@ -74,6 +77,11 @@ class Paragraph(Struct, eq=False):
     @property
     def opens_list(self) -> bool:
         return self.text.endswith((":", "như sau", "như sau."))
+
+    @property
+    def is_item(self) -> bool:
+        """Whether it is a point or a bullet that says something itself, and so is no heading."""
+        return POINT <= self.level < UNNUMBERED and self.text.endswith((".", ";"))
 
     @property
     def ancestors(self) -> list[Paragraph]:
@@ -162,6 +170,9 @@ def _set_parents(paragraphs: Sequence[Paragraph]) -> None:
         assert paragraph is not None
         if _ATTACHMENT.match(paragraph.text) and not paragraph.amending:
             above.clear()
+        if above and above[-1][1].is_item and _NEW_REMARK.match(paragraph.text):
+            while above and (above[-1][1].is_item or above[-1][1].level == UNNUMBERED):
+                above.pop()  # the list and its lead-in have ended
         rank = _rank(paragraph, following)
         while above and above[-1][0] >= rank and not paragraph.in_table:
             above.pop()

@@ -7,7 +7,8 @@ from typing import TYPE_CHECKING
 
 from msgspec import Struct
 
-from office.item_briefs.paragraphs import ARTICLE, BULLET, NUMBERS, UNNUMBERED
+from office.documents.content import GRID
+from office.item_briefs.paragraphs import ARTICLE, BULLET, CLAUSE, NUMBERS, UNNUMBERED
 from office.item_briefs.shapes import Piece
 from office.record.resolutions.text.pieces import ENACTED
 
@@ -18,6 +19,7 @@ if TYPE_CHECKING:
 
 LONGEST = 1400  # letters; a longer clause is left out, never shortened
 LONGEST_HEADING = 120
+LONGEST_LIST = 40  # paragraphs
 # A paragraph that begins so limits or explains the one before it.
 _LIMITS = re.compile(
     r"\(|(?:Trường hợp|Trong trường hợp|Riêng|Trừ|Ngoại trừ|Nếu|Không|Điều kiện|Trong đó|Tuy nhiên"
@@ -33,6 +35,7 @@ class Quotation(Struct, frozen=True, kw_only=True):
     pieces: list[Piece]
     lead: list[str] = []
     article: str = ""
+    clause: str = ""
     attached: bool = False
     page: int
     y: int
@@ -56,9 +59,12 @@ class Extract(Struct, frozen=True):
 def clause_at(paragraphs: Sequence[Paragraph], position: int) -> list[Paragraph]:
     """Return a paragraph with the list that it opens and the paragraphs that limit it."""
     first = paragraphs[position]
+    if whole_list := _list_with_condition(paragraphs, position):
+        return whole_list
     clause = [first]
     for paragraph in paragraphs[position + 1 :]:
         listed = any(own.opens_list and own in paragraph.ancestors for own in clause)
+        listed |= paragraph.parent in clause and _follows_item(paragraph)
         limits = paragraph.level == UNNUMBERED or (
             paragraph.level >= BULLET and paragraph.parent in (first, first.parent)
         )
@@ -67,6 +73,25 @@ def clause_at(paragraphs: Sequence[Paragraph], position: int) -> list[Paragraph]
         if not paragraph.in_table:
             clause.append(paragraph)
     return clause
+
+
+def _follows_item(paragraph: Paragraph) -> bool:
+    is_plain = paragraph.level == UNNUMBERED and not paragraph.in_table
+    after_item = paragraph.parent is not None and paragraph.parent.is_item
+    return is_plain and after_item and not ENACTED.match(paragraph.text)
+
+
+def _list_with_condition(paragraphs: Sequence[Paragraph], position: int) -> list[Paragraph]:
+    """Return an item's whole list if a paragraph follows only the last item: it may limit all."""
+    item = paragraphs[position]
+    if not item.is_item or item.parent is None:
+        return []
+    near = paragraphs[max(0, position - LONGEST_LIST) : position + LONGEST_LIST]
+    items = [it for it in near if it.parent is item.parent and it.level == item.level]
+    followed = {it.parent for it in near if it.parent in items and _follows_item(it)}
+    if followed != {items[-1]}:
+        return []
+    return [it for it in near if (it in items or it.parent in items) and not it.in_table]
 
 
 def quote(clause: Sequence[Paragraph], strong: re.Pattern[str] | None = None) -> Quotation | None:
@@ -79,13 +104,16 @@ def quote(clause: Sequence[Paragraph], strong: re.Pattern[str] | None = None) ->
         return None
     stands_alone = ENACTED.match(first.text)  # it merely follows the last article
     leads = [above for above in first.ancestors if _governs(above) and not stands_alone]
+    # The paper opens at the lead-in, if that is on the same page.
+    lead_in = leads[-1] if leads and leads[-1].opens_list else first
     return Quotation(
         pieces=_marked(text, strong) if strong else [(text, "")],
         lead=[above.words for above in leads],
         article=article_of(first),
+        clause=_clause_number(first),
         attached=first.attached,
         page=first.page,
-        y=first.y,
+        y=lead_in.y if lead_in.page == first.page and first.y - lead_in.y < GRID // 4 else first.y,
         scanned=any(paragraph.scanned for paragraph in (*leads, *clause)),
     )
 
@@ -96,6 +124,12 @@ def article_of(paragraph: Paragraph) -> str:
         if not above.amending and (number := NUMBERS[ARTICLE].match(above.text)):
             return number[1]
     return ""
+
+
+def _clause_number(paragraph: Paragraph) -> str:
+    own = (it for it in (*paragraph.ancestors, paragraph) if not it.amending)
+    numbers = (re.match(r"\w+", it.text) for it in own if it.level == CLAUSE)
+    return next((number[0] for number in numbers if number), "")
 
 
 def _governs(above: Paragraph) -> bool:

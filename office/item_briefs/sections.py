@@ -30,6 +30,11 @@ _TO_COUNCIL = re.compile(
     r"(?i)(?:đề nghị|kính trình) (?:Hội đồng nhân dân|HĐND)|^Ban [^.]{0,40}(?<!không )(?<!chưa )"
     r"(?:nhất trí|tán thành|thống nhất)(?!.*(?:đề nghị|tuy nhiên))"
 )
+_OTHERS = re.compile(  # an appraisal also retells what was submitted
+    r"(?!.*\bBan\b)(?:(?:Theo|Tại) [^,]{0,80}, )?"
+    r"(?:[ỦU][yỷ] ban nhân dân|UBND|Sở|Cơ quan|Tờ trình|Dự thảo|Cử tri)\b"
+    r"[^,;]{0,60} (?:đề|kiến) nghị"
+)
 _FAREWELL = re.compile(r"Trên đây là\b")
 _FAULT = r"(?:tồn tại|hạn chế|khó khăn|yếu kém|vướng mắc|bất cập|khuyết điểm)"
 _SHORTCOMINGS = re.compile(
@@ -49,9 +54,9 @@ def select_appraisal(paragraphs: Sequence[Paragraph]) -> Extract:
     def recommends(paragraph: Paragraph) -> bool:
         is_sentence = paragraph.text.endswith((":", ".", ";"))
         is_title = _is_heading(paragraph) and not is_sentence and paragraph not in parents
-        return (
-            paragraph not in closing and not is_title and bool(_RECOMMENDS.search(paragraph.text))
-        )
+        sentences = re.split(r"(?<=\.)\s", paragraph.words)
+        is_own = any(_RECOMMENDS.search(it) and not _OTHERS.match(it) for it in sentences)
+        return is_own and paragraph not in closing and not is_title
 
     found = _extract(
         [*_clauses(paragraphs, closing.__contains__), *_clauses(paragraphs, recommends)]
@@ -79,7 +84,11 @@ def select_shortcomings(paragraphs: Sequence[Paragraph]) -> Extract:
 def _is_heading(paragraph: Paragraph) -> bool:
     is_short = len(paragraph.text) <= LONGEST_HEADING and not paragraph.in_table
     is_sentence = paragraph.text.endswith((".", ";")) and len(paragraph.words.split()) > 7
-    return is_short and not is_sentence and (paragraph.level < BULLET or paragraph.text.isupper())
+    return (
+        is_short
+        and not (is_sentence or paragraph.is_item)
+        and (paragraph.level < BULLET or paragraph.text.isupper())
+    )
 
 
 def _under(paragraphs: Sequence[Paragraph], heading: Paragraph) -> set[Paragraph]:

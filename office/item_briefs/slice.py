@@ -1,16 +1,22 @@
 """Registers the items' briefs."""
 
+from msgspec.structs import replace
+
 from hub.web.access import SEAT_DOOR
 from office.documents.access import GUESTS, KEEPERS, MEMBERS, READERS
 from office.item_briefs import operations, views
 from office.item_briefs.extracts import PREPARE, prepare_issued
+from office.kit.live.sockets import changes_page
 from office.kit.slice import MY, SESSION, Page, Slice
+
+CHANGES = changes_page(f"{MY}/briefs/{{session}}/changes", MEMBERS | GUESTS, ("document", "brief_"))
 
 SLICE = Slice(
     pages=[
         Page("/shelf/brief", READERS, get=views.for_tablet, doors=SEAT_DOOR),
         Page(f"{MY}/briefs/{{session}}", MEMBERS | GUESTS, views.for_delegate, doors=SEAT_DOOR),
         Page(f"{MY}/briefs/{{session}}/pdf", MEMBERS | GUESTS, views.booklet, doors=SEAT_DOOR),
+        replace(CHANGES, doors=SEAT_DOOR),
         Page(f"{SESSION}/documents/briefs", KEEPERS, views.preview, views.edit),
         Page(f"{SESSION}/documents/briefs/pdf", KEEPERS, views.booklet),
     ],

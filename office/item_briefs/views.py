@@ -63,7 +63,9 @@ def for_delegate(request: PageRequest) -> Response:
     agenda = _agenda(request, context)
     if "item" not in request.query:
         return render(request, "item_briefs/agenda.html", held=context, agenda=agenda)
-    line = or_404(next((line for line in agenda if line.id == request.query["item"]), None))
+    # An open page redraws itself, so an item that is withheld must still answer, with nothing.
+    gone = AgendaLine("", 0, text(request.user.language, "item_briefs.title"))
+    line = next((line for line in agenda if line.id == request.query["item"]), gone)
     with request.site.office.connect() as connection:
         papers = shelf_of(connection, reader_of(request), context.number)["documents"]
     brief = load_brief(request, line.id, request.user.language)

@@ -75,6 +75,10 @@ def test_each_quotation_of_a_real_resolution_is_a_whole_paragraph_of_its_source(
     ("pages", "expected"),
     [
         (
+            ["Điều 1. Mức chi:\na) Xã núi: 2 triệu đồng;\nb) Xã khác: 1 triệu đồng.\nNhà xa."],
+            ("Mức chi:", "Xã núi: 2 triệu đồng;\nb) Xã khác: 1 triệu đồng.\nNhà xa."),
+        ),
+        (
             ["Điều 1. Không hỗ trợ các trường hợp sau:\n1. Hộ có thu nhập trên 5 triệu đồng."],
             ("Không hỗ trợ các trường hợp sau:", "Hộ có thu nhập trên 5 triệu đồng."),
         ),
@@ -113,6 +117,10 @@ def test_the_selection_has_each_kind_and_counts_all_clauses():
     )
     assert [it.article for it in extract.quotations] == ["1"] * 6 + ["3"]
     assert extract.total == 22
+    assert (extract.quotations[5].clause, extract.quotations[5].text) == (
+        "20",
+        "Chi 2000.000 đồng.",
+    )
     assert extract.quotations[0].pieces == [("Chi ", ""), ("100.000 đồng", "strong"), (".", "")]
 
 
@@ -177,3 +185,21 @@ def test_the_demonstrations_appraisal_gives_every_point_without_its_preamble():
     text = next(it.text for it in samples() if it.kind == "verification")
     lines = quoted(select_appraisal, text)
     assert [lead for lead, _ in lines] == ["KIẾN NGHỊ"] + ["NHỮNG NỘI DUNG ĐỀ NGHỊ LÀM RÕ"] * 4
+
+
+def test_only_the_committees_own_points_are_quoted_each_under_its_own_lead_in():
+    text = (
+        "Ủy ban nhân dân tỉnh đề nghị nâng mức chi.\nBan đề nghị không thực hiện:\n"
+        "a) Hỗ trợ xe;\nb) Chi bằng tiền mặt.\nBan đề nghị báo cáo hằng năm."
+    )
+    assert quoted(select_appraisal, text) == [
+        ("Ban đề nghị không thực hiện:", "Hỗ trợ xe;"),
+        ("Ban đề nghị không thực hiện:", "Chi bằng tiền mặt."),
+        ("Ban đề nghị báo cáo hằng năm.",),
+    ]
+
+
+def test_a_table_gets_a_line_that_leads_to_it():
+    text = "Điều 1. Chi 5 triệu đồng.\nCHỦ TỊCH\nPHỤ LỤC\nĐơn vị tính: đồng"
+    quotations = select_decisions(read_paragraphs([text])).quotations
+    assert [(it.text, it.has_table) for it in quotations][1:] == [("PHỤ LỤC", True)]

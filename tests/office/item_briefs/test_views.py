@@ -1,10 +1,12 @@
 """A brief shows each reader only what they may open, and follows the papers."""
 
+import re
 from contextlib import closing
 from datetime import date
 
 import pypdfium2 as pdfium
 import pytest
+from playwright.sync_api import expect
 from sqlalchemy import select
 
 from db.engine import write
@@ -25,6 +27,7 @@ from tests.hub.meeting.sentences import CHAIR, CLERK
 from tests.office.documents.dossiers.sittings import LIST, programme, work_off
 from tests.office.documents.papers import papers_in
 from tests.office.petitions.likeness.said import raised
+from tests.pace import PATIENCE_MS
 
 pytestmark = pytest.mark.slow
 
@@ -94,7 +97,7 @@ def test_it_follows_new_versions_withdrawals_and_what_was_read(papers, delegate)
     assert texts(found["decisions"]) == ["Hỗ trợ <b>lúa 12 triệu đồng."]
     assert found["changes"]["title"] == "Changed since the appraisal"
     places = [(line["label"], line["version"]) for line in found["changes"]["lines"]]
-    assert places == [("Changed · Article 1", second), ("Removed · Article 1", first)]
+    assert places == [("Changed · Article 1(1)", second), ("Removed · Article 1(2)", first)]
     with write(papers.office) as connection:
         connection.execute(openings.insert().values(version=first, person="A5"))
     assert parts(delegate)["changes"]["title"] == "Changed since version 1, which you opened"
@@ -111,7 +114,7 @@ def test_it_follows_new_versions_withdrawals_and_what_was_read(papers, delegate)
 def test_a_paper_for_others_is_quoted_only_to_them(office, papers, delegate):
     add(papers, FIRST, to=["A6"])
     assert parts(delegate) == {}
-    assert delegate.open(OWN).status_code == 404
+    assert not re.search("triệu|bão, lũ", delegate.open(OWN).text)
     assert "decisions" in parts(office.visitor("A6", Door.SEAT))
 
 
@@ -217,4 +220,23 @@ def test_a_closed_sitting_withholds_its_items_brief(office):
     )
     delegate = office.opens(programme(), *((CHAIR, it) for it in script)).visitor("A5", Door.SEAT)
     assert (parts(delegate), list(parts(delegate, "2"))) == ({}, ["decisions"])
-    assert delegate.open(OWN).status_code == 404
+    assert not re.search("triệu|bão, lũ", delegate.open(OWN).text)
+
+
+def test_a_negating_lead_in_stands_above_each_of_its_lines(papers, delegate):
+    add(papers, ["Điều 1. Mức chi\n1. Không chi cho:\na) Xã có 5 tỷ đồng;\nb) Xã có 9 tỷ đồng."])
+    leads = [line["lead"] for line in parts(delegate)["decisions"]["lines"]]
+    assert leads == [["Mức chi", "Không chi cho:"], ["Không chi cho:"]]
+
+
+def test_an_open_page_drops_its_quotations_when_the_item_becomes_secret(office, papers, chromium):
+    add(papers, FIRST)
+    with chromium.new_context(base_url=office.hub.url) as context:
+        cookies = office.hub.cookies("A5", Door.SEAT).items()
+        context.add_cookies([{"name": k, "value": v, "url": office.hub.url} for k, v in cookies])
+        page = context.new_page()
+        page.goto(OWN)
+        expect(page.locator("main")).to_contain_text("10 triệu", timeout=PATIENCE_MS)
+        with papers.change() as tx:
+            mark_paper_item(tx, 1, office.meeting(), "3")
+        expect(page.locator("main")).not_to_contain_text("10 triệu", timeout=PATIENCE_MS)
