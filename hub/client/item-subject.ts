@@ -23,11 +23,6 @@ function afterFormula(title: string): string | undefined {
   return RESOLUTION.test(rest) ? rest.replace(RESOLUTION, "") : undefined;
 }
 
-/** Whether a title is that of a resolution, or of its adoption. */
-export function namesResolution(title: string): boolean {
-  return afterFormula(title) !== undefined;
-}
-
 /** "Thông qua dự thảo Nghị quyết quy định bảng giá đất" gives "Bảng giá đất". Other titles stay whole. */
 function bareSubject(title: string): string {
   const rest = afterFormula(title);

@@ -3,6 +3,7 @@
 import { adoptedIn, amendedNote, amendmentLine } from "./adopted-amendments.ts";
 import { text } from "./catalogue.ts";
 import { numberOf } from "./figures.ts";
+import { itemSubject } from "./item-subject.ts";
 import type { AgendaDifferenceShape, CandidateShape, ElectionShape, Parts, PastVoteShape, SheetShape, VotePart } from "./protocol.ts";
 import { replacementNote } from "./results.ts";
 import { aboutWords } from "./series-words.ts";
@@ -26,6 +27,9 @@ export interface Matter {
   readonly lines: readonly MatterLine[];
 }
 
+/** In letters. */
+const LONGEST_SUBJECT = 60;
+
 type Asked = VotePart | PastVoteShape;
 type Naming = (candidate: CandidateShape) => string;
 
@@ -37,6 +41,13 @@ export function shortened(title: string, letters: number): string {
 export function matterOf(known: Known, vote: Asked, nameOf: Naming = ({ name }) => name): Matter {
   const matter = subjectOf(known, vote, nameOf);
   return { ...matter, kind: [matter.kind, replacementNote(vote)].filter(Boolean).join(" · ") || undefined };
+}
+
+/** Name the draft of which a vote decides only a part: "Mục 5 (Bảng giá đất)". */
+export function draftOfPart({ agenda }: Known, { kind, item }: Asked): string | undefined {
+  const [number, title] = [numberOf(agenda, item), agenda?.items[item ?? ""]?.title];
+  if ((kind !== "amendment" && kind !== "issue") || number === undefined || title === undefined) return undefined;
+  return `${text("words.item", { number })} (${shortened(itemSubject(title, agenda), LONGEST_SUBJECT)})`;
 }
 
 function subjectOf(known: Known, vote: Asked, nameOf: Naming): Matter {

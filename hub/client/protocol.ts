@@ -160,6 +160,9 @@ export type Unreached = "cut_off" | "maybe_cut_off" | "unreported";
 /** When the hall and the tablets may see counts by choice of a named vote. */
 export type Visibility = "live" | "after_close" | "when_declared";
 
+/** What a vote decides. Open data and stored editions hold these values. */
+export type VoteKind = "resolution" | "drafts" | "amendment" | "issue" | "procedure" | "agenda" | "agenda_change" | "candidates" | "election" | "confirmation" | "confidence_rating" | "confidence_vote" | "relief" | "other";
+
 /** Where a vote stands; COUNTING is a closed secret vote whose box has not been counted yet. */
 export type VoteStage = "prepared" | "open" | "counting" | "closed" | "declared" | "annulled";
 
@@ -1220,6 +1223,7 @@ export interface AdoptedShape {
 /**
  * Part `vote`: the room's vote from prepared to declared or annulled.
  *
+ * `kind` says what it decides.
  * `private`: held in a closed sitting. `left`: what an interrupted clock stands at (µs).
  * Until it opens, `total`, `present`, `quorum` and `needed` of `base` are what they are now; from
  * then on they are frozen. `absent` are all who are not present; `shut_out` of them had come and
@@ -1301,6 +1305,7 @@ export interface VotePart {
   readonly unreached?: { readonly [K in Unreached]?: number };
   readonly unreached_people?: Readonly<Record<string, Unreached>>;
   readonly unreached_decide?: boolean;
+  readonly kind?: VoteKind;
 }
 
 /**
@@ -1449,6 +1454,7 @@ export interface PastVoteShape {
   readonly unissued?: number;
   readonly amendments?: readonly AdoptedShape[];
   readonly unreached?: { readonly [K in Unreached]?: number };
+  readonly kind?: VoteKind;
 }
 
 /** Part `votes`: the declared and annulled votes of the session. */

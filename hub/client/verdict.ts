@@ -3,28 +3,17 @@
 import { type Word, text } from "./catalogue.ts";
 import { numberOf } from "./figures.ts";
 import { percent } from "./format.ts";
-import { namesResolution } from "./item-subject.ts";
 import type { AgendaPart, PastVoteShape, ResultShape, VotePart } from "./protocol.ts";
 import { itemOf } from "./series.ts";
 import { language } from "./theme.ts";
 
-export type Decided = Pick<VotePart | PastVoteShape, "title" | "about" | "rule">;
+export type Decided = Pick<VotePart | PastVoteShape, "kind" | "rule">;
 
-function decidedThing({ about, title }: Decided): Word | undefined {
-  switch (about?.kind) {
-    case "amendment":
-      return "words.decided_amendment";
-    case "issue":
-      return "words.decided_issue";
-    case "agenda":
-      return about.of === undefined ? "words.decided_agenda" : "words.decided_agenda_change";
-    case "procedure":
-      return about.part === "candidates" ? "words.decided_candidates" : "words.decided_procedure";
-    case "consent":
-      return about.part === undefined ? "words.decided_drafts" : "words.decided_resolution";
-    default:
-      return namesResolution(title) ? "words.decided_resolution" : undefined;
-  }
+/** A ballot on persons has no verdict, and a vote of no known kind a bare one. */
+function decidedThing({ kind = "other" }: Decided): Word | undefined {
+  const isUnnamed =
+    kind === "other" || kind === "election" || kind === "confidence_rating" || kind === "confidence_vote";
+  return isUnnamed ? undefined : `words.decided_${kind}`;
 }
 
 /** Return "THÔNG QUA SỬA ĐỔI" and the like. A vote of no known kind gets the bare verdict. */

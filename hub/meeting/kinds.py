@@ -197,6 +197,25 @@ class SubjectKind(StrEnum):
     AGENDA = "agenda"  # the programme as it stands, or a proposed change of it
 
 
+class VoteKind(StrEnum):
+    """What a vote decides. Open data and stored editions hold these values."""
+
+    RESOLUTION = "resolution"
+    DRAFTS = "drafts"  # several at once
+    AMENDMENT = "amendment"
+    ISSUE = "issue"  # one point of a draft
+    PROCEDURE = "procedure"
+    AGENDA = "agenda"
+    AGENDA_CHANGE = "agenda_change"
+    CANDIDATES = "candidates"
+    ELECTION = "election"
+    CONFIRMATION = "confirmation"  # the resolution that confirms an election
+    CONFIDENCE_RATING = "confidence_rating"
+    CONFIDENCE_VOTE = "confidence_vote"
+    RELIEF = "relief"
+    OTHER = "other"
+
+
 class SeriesKind(StrEnum):
     """Votes that belong together: issue by issue then the whole, or several drafts at once."""
 

@@ -22,6 +22,7 @@ class Overview(NamedTuple):
     bodies: list[Debt]
     communes: list[Debt]  # named by their ids
     months: list[Month]
+    counted: list[Work]
 
     @property
     def total(self) -> int:
@@ -42,7 +43,8 @@ def count_overview(figures: Figures) -> Overview:
             bodies.append(Debt(body, count, days))
             communes.append(Debt(str(commune or ""), count, days))
     months = count_months(figures, Period.around(figures.today).before)
-    return Overview(dict(overdue.most_common()), rank_debts(bodies), rank_debts(communes), months)
+    ranked = dict(overdue.most_common())
+    return Overview(ranked, rank_debts(bodies), rank_debts(communes), months, figures.works)
 
 
 def count_months(figures: Figures, last: Period) -> list[Month]:

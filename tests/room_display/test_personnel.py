@@ -143,6 +143,20 @@ async def test_the_wall_says_who_is_elected_and_for_what_post(chamber: Chamber) 
     assert "Mã đối chiếu" not in await wall.locator(".layer").inner_text()
     assert said[0] == CHIEF
     assert said[1].endswith("Trúng cử")
+    assert "Chưa có người" not in await wall.locator(".w-question").inner_text()
     assert said[2] == DEPUTY
     assert said[3].endswith("25 Trúng cử")
     assert [row.rsplit(maxsplit=3)[1:] for row in said[4:]] == [["Không", "quá", "nửa"]] * 2
+
+
+async def test_the_wall_says_when_a_round_elects_nobody(chamber: Chamber) -> None:
+    def failed(past: Past) -> None:
+        house = Personnel(past)
+        vote = house.put(PrepareElection(title=ELECTED, election=house.listed(), parts=("p1",)))
+        house.counted(vote, CHOOSING, (30, 45))
+
+    meeting = await chamber.open(failed, council(committee_needed=False))
+    wall = await chamber.wall()
+    await chamber.ask(ShowScene(kind=SceneKind.RESULT, vote=[*meeting.votes][-1]))
+    await wall.locator(".layer:only-child .w-question", has_text="Chưa có người").wait_for()
+    await looked_at(wall, "personnel-nobody")

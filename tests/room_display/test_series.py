@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from typing import TYPE_CHECKING
 
 import pytest
@@ -17,6 +18,7 @@ from tests.browsing import ROOT, grave, pictured
 from tests.pace import PATIENCE_MS
 from tests.room_display.conftest import Past, shows
 from tests.room_display.council import CHAIR, LONG, LONGEST, SHORT
+from tests.room_display.measuring import readable
 
 if TYPE_CHECKING:
     from tests.room_display.conftest import Chamber
@@ -63,3 +65,24 @@ async def test_the_wall_lists_what_is_voted_on_together(chamber: Chamber) -> Non
     await chamber.ask(DeclareResult(vote=vote))
     await shows(wall, "result")
     await pictured(wall, ARTEFACTS / "series-result.png")
+
+
+async def test_the_result_of_one_issue_names_its_draft(chamber: Chamber) -> None:
+    def prepared(past: Past) -> None:
+        past.opened(LONG)
+        parts, series = (Part(title="Mức thu"), Part(title="Thời hạn")), past.meeting.next_id
+        past.did(CHAIR, PrepareSeries(kind=SeriesKind.ISSUES, item=LONG, title="Đất", parts=parts))
+        first = next(iter(past.meeting.procedure.series[series].parts))
+        about = Subject(kind=SubjectKind.ISSUE, of=series, part=first)
+        past.did(CHAIR, PrepareVote(title="Mức thu", item=LONG, about=about, seconds=600))
+
+    meeting = await chamber.open(prepared)
+    vote = meeting.rooms["hall"].vote or ""
+    for command in (OpenVote, CloseVote, DeclareResult):
+        await chamber.ask(command(vote=vote))
+    wall = await chamber.wall()
+    await shows(wall, "result")
+    named = re.compile(rf"^Mục {LONG} \([^()]{{20,61}}\) · Vấn đề 1/2: Mức\sthu$")
+    await expect(wall.locator(".w-question")).to_have_text(named, timeout=PATIENCE_MS)
+    await pictured(wall, ARTEFACTS / "issue-result.png")
+    await readable(wall)

@@ -155,8 +155,8 @@ function Clocks(): JSX.Element {
 function Verdicts(): JSX.Element {
   return (
     <Specimen title="Kết luận" wide>
-      <Verdict vote={{ title: TITLE }} result={RESULT} inFavour={61} />
-      <Verdict vote={{ title: TITLE }} result={{ ...RESULT, passed: false }} inFavour={41} />
+      <Verdict vote={{ kind: "resolution" }} result={RESULT} inFavour={61} />
+      <Verdict vote={{ kind: "resolution" }} result={{ ...RESULT, passed: false }} inFavour={41} />
       <NoVerdict outcome="annulled" note="lúc 10:44:02" />
     </Specimen>
   );

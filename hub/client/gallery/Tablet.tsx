@@ -68,7 +68,7 @@ export function TabletGallery(): JSX.Element {
           <PersonLine look="me" lead={<b class="disc">3</b>} name="Nguyễn Minh Kim Hà" trail="đăng ký lúc 09:29:02" />
           <PersonLine lead={<Icon name="page" />} name="Báo cáo thẩm tra, Ban Kinh tế - Ngân sách" trail="9 trang" />
         </ol>
-        <Verdict vote={{ title: TITLE }} result={RESULT} inFavour={61} />
+        <Verdict vote={{ kind: "resolution" }} result={RESULT} inFavour={61} />
         <ChoiceCounts counts={COUNTS} />
         <LinkState link={{ kind: "live" }} />
       </Specimen>

@@ -2,6 +2,7 @@
 
 import type { JSX } from "preact";
 import { countsSeen } from "../figures.ts";
+import { draftOfPart } from "../matter.ts";
 import { ChoiceCounts, OtherCounts } from "../parts/ResultCounts.tsx";
 import { Verdict } from "../parts/Verdict.tsx";
 import { HallSeats } from "./HallSeats.tsx";
@@ -23,7 +24,7 @@ export function Result({ picture, now }: SceneProps): JSX.Element | null {
   const { kind, title, lines } = wallMatter(picture, vote);
   return (
     <Wall picture={picture} now={now} name="result" vote={vote} steps={10} class={`as-${seats ? "seats" : "numbers"}${lines.length > 0 ? " w-listed" : ""}`}>
-      <Question vote={{ ...vote, title }} kind={kind} />
+      <Question vote={{ ...vote, title }} kind={[draftOfPart(picture, vote), kind].filter(Boolean).join(" · ")} />
       {lines.length > 0 && <Matter lines={lines} since={vote.declared_at ?? 0} now={now} />}
       <div class="w-box">
         <div class="w-verdict" data-box><Verdict vote={vote} result={vote.result} inFavour={counts.for} /></div>

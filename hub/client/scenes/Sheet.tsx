@@ -100,10 +100,11 @@ export function SheetResult({ picture, now }: SceneProps): JSX.Element | null {
     const below = line !== undefined && sheet.kind !== "election" && follows(line) !== undefined;
     return (below ? 2 : 1) + ("row" in entry && isWide(sheet.lines[entry.row]?.name) ? 1 : 0);
   };
+  const electsNobody = sheet.kind === "election" && result.lines.every(({ outcome }) => outcome !== "elected");
   const { entries, page } = entriesAt(sheet, height, (sheet.kind === "election" ? RESULTS + 1 : RESULTS) - stripRows(vote) - (vote.unreached ? 1 : 0), now.value);
   return (
     <Wall picture={picture} now={now} name="sheet-result" vote={vote} steps={5} class={`w-marks-${sheet.marks.length} w-of-${sheet.kind}`}>
-      <Question vote={vote} kind={matterOf(picture, vote).kind} />
+      <Question vote={vote} kind={[matterOf(picture, vote).kind, electsNobody && sayBallot("ballots.nobody_elected")].filter(Boolean).join(" · ")} />
       <div class="w-figures" data-box>
         <div class="w-row w-heads">
           <span class="w-papers">{sayBallot("ballots.valid")} <b>{result.valid}/{result.returned}</b></span>

@@ -1,19 +1,15 @@
-"""What a vote is on, for those who read its result outside the hall.
-
-The kinds are those of the hall's verdicts (hub/client/verdict.ts), and a few finer ones.
-"""
+"""Describes what a vote is on. The hall, the portal, feeds, news and open data all use it."""
 
 from __future__ import annotations
 
 import re
-from enum import StrEnum, auto
 from typing import TYPE_CHECKING
 
 from msgspec import Struct
 
 from hub.meeting.agenda.confirmations import ON_A_RESULT, ON_AN_ELECTION
 from hub.meeting.agenda.purposes import ABOUT_REMOVAL, RELIEF, RESOLUTION, plain, says
-from hub.meeting.kinds import SubjectKind
+from hub.meeting.kinds import SubjectKind, VoteKind
 from hub.meeting.personnel.sheet_views import rounds
 from hub.meeting.votes.drafts import drafts
 
@@ -25,25 +21,6 @@ NAMES_RESOLUTION = re.compile(
     r"^((thao luan|xem xet|bieu quyet|quyet dinh)( va)? )*(thong qua )?(toan van )?(du thao )?"
     r"nghi quyet\b"
 )
-
-
-class VoteKind(StrEnum):
-    """What a vote decides. Open data and stored editions hold these values."""
-
-    RESOLUTION = auto()
-    DRAFTS = auto()  # several at once
-    AMENDMENT = auto()
-    ISSUE = auto()  # one point of a draft
-    PROCEDURE = auto()
-    AGENDA = auto()
-    AGENDA_CHANGE = auto()
-    CANDIDATES = auto()
-    ELECTION = auto()
-    CONFIRMATION = auto()  # the resolution that confirms an election
-    CONFIDENCE_RATING = auto()
-    CONFIDENCE_VOTE = auto()
-    RELIEF = auto()
-    OTHER = auto()
 
 
 ON_A_PART = frozenset({VoteKind.AMENDMENT, VoteKind.ISSUE})
@@ -69,7 +46,7 @@ class Description(Struct, frozen=True):
 def describe(meeting: Meeting, vote: Vote) -> Description:
     """Describe a vote. Pass only as much of the meeting as the reader may know."""
     items = drafts(meeting, vote) or ((vote.item,) if vote.item else ())
-    return Description(_kind(meeting, vote), items, _lines(meeting, vote))
+    return Description(vote_kind(meeting, vote), items, _lines(meeting, vote))
 
 
 def _lines(meeting: Meeting, vote: Vote) -> tuple[Candidacy, ...]:
@@ -79,7 +56,8 @@ def _lines(meeting: Meeting, vote: Vote) -> tuple[Candidacy, ...]:
     return tuple(Candidacy(posts[line.part], again.get(line.part, 1)) for line in vote.sheet.lines)
 
 
-def _kind(meeting: Meeting, vote: Vote) -> VoteKind:
+def vote_kind(meeting: Meeting, vote: Vote) -> VoteKind:
+    """Return what a vote decides: by its ballot or its subject, or else by its title."""
     if vote.sheet:
         return VoteKind(vote.sheet.kind)
     if vote.about:

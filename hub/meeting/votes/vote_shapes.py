@@ -10,6 +10,7 @@ from hub.meeting.kinds import (
     SubjectKind,
     Unreached,
     Visibility,
+    VoteKind,
     VoteStage,
 )
 from hub.meeting.personnel.sheet_shapes import SheetEntriesShape, SheetResultShape, SheetShape
@@ -153,6 +154,7 @@ class AdoptedShape(Shape, frozen=True):
 class VotePart(Shape, frozen=True):
     """Part `vote`: the room's vote from prepared to declared or annulled.
 
+    `kind` says what it decides.
     `private`: held in a closed sitting. `left`: what an interrupted clock stands at (µs).
     Until it opens, `total`, `present`, `quorum` and `needed` of `base` are what they are now; from
     then on they are frozen. `absent` are all who are not present; `shut_out` of them had come and
@@ -234,6 +236,7 @@ class VotePart(Shape, frozen=True):
     unreached: dict[Unreached, int] | None = None
     unreached_people: dict[str, Unreached] | None = None
     unreached_decide: bool | None = None
+    kind: VoteKind | None = None
 
 
 class PastVoteShape(Shape, frozen=True):
@@ -271,6 +274,7 @@ class PastVoteShape(Shape, frozen=True):
     unissued: int | None = None
     amendments: tuple[AdoptedShape, ...] | None = None
     unreached: dict[Unreached, int] | None = None
+    kind: VoteKind | None = None
 
 
 class VotesPart(Shape, frozen=True):

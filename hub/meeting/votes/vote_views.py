@@ -16,6 +16,7 @@ from hub.meeting.verifiable.readiness import is_allowed
 from hub.meeting.viewers import ViewerKind
 from hub.meeting.votes import vote_shapes
 from hub.meeting.votes.adopted_amendments import adopted_amendments
+from hub.meeting.votes.descriptions import vote_kind
 from hub.meeting.votes.effective_results import Results, results_of
 from hub.meeting.votes.left_behind import is_left_behind
 from hub.meeting.votes.remote_hands import afar_shape, hands_shape
@@ -57,6 +58,7 @@ def vote_part(meeting: Meeting, vote_id: str, sees: VoteVisibility) -> vote_shap
     return vote_shapes.VotePart(
         rule=_rule(vote.rule),
         about=_about(vote),
+        kind=vote_kind(meeting, vote),
         texts=shared_texts(meeting, vote, warnings=sees.workings),
         amendments=_amendments(meeting, vote),
         left_behind=is_left_behind(meeting, vote) or None,
@@ -239,6 +241,7 @@ def _relations(meeting: Meeting, vote: Vote, results: Results) -> dict[str, Any]
     """Return the fields of a past vote that depend on the rest of the meeting."""
     later = results.replaced_by(vote.id)
     return {
+        "kind": vote_kind(meeting, vote),
         "status": results.status[vote.id] if later else None,
         "replaced_by": later or None,
         "standing": standing_shapes(meeting, vote),

@@ -8,8 +8,9 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from hub.bulletin import Declared, Rated
 from hub.catalogue import text
+from hub.meeting.kinds import VoteKind
 from hub.meeting.personnel.sheets import SheetMark
-from hub.meeting.votes.descriptions import INCIDENTAL, ON_A_PART, VoteKind
+from hub.meeting.votes.descriptions import INCIDENTAL, ON_A_PART
 from hub.meeting.votes.matters import wording
 
 if TYPE_CHECKING:
@@ -142,7 +143,8 @@ def _ballot(
         for line, who in zip(lines, _candidates(language, lines, description), strict=True)
         if line.elected or not elected
     )
-    return text(language, "ballots.outcome.elected" if elected else "bulletin.nobody"), people
+    verdict = "ballots.outcome.elected" if elected else "ballots.nobody_elected"
+    return text(language, verdict), people
 
 
 def _candidates(

@@ -2,10 +2,15 @@
 
 import pytest
 
+from hub.auth.service import Door
 from office.centre.charts import BOTTOM, LABEL_HEIGHT, RIGHT, TOP, lay_out_trend
 from office.centre.links import DESK
 from office.centre.rules import Month
+from tests.hub.auth.hall import ADMIN
+from tests.office.maps.province import add_communes
 from tests.office.registers.desk import read
+
+NOTHING_OVERDUE = "Không có việc nào quá hạn ban đầu"
 
 
 def trend_of(*counts: tuple[int, int]):
@@ -34,5 +39,16 @@ def test_the_sentence_counts_only_the_last_run_of_months(counts, said):
 
 
 def test_an_empty_installation_draws_no_zeros(backoffice):
-    assert "không có việc nào đang quá hạn" in read(backoffice.clerk, DESK)
+    assert NOTHING_OVERDUE in read(backoffice.clerk, DESK)
     assert 'class="trend"' not in backoffice.clerk.page
+
+
+def test_nothing_overdue_names_what_was_counted_and_goes_with_the_first_late_case(street):
+    (home,) = add_communes(street, "Ưu Lộc")
+    street.routed(commune=home)
+    clerk = street.house.signed_in(ADMIN, Door.DESK)
+    assert "kiến nghị cử tri, đơn thư công dân, nhiệm vụ được giao" in read(clerk, DESK)
+    of_commune = read(clerk, f"{DESK}?scope=commune:{home}")
+    assert "trong các loại: phản ánh hiện trường, kiến nghị cử tri. Các loại" in of_commune
+    street.pass_days(70)
+    assert NOTHING_OVERDUE not in read(street.house.signed_in(ADMIN, Door.DESK), DESK)

@@ -7,7 +7,8 @@ import pytest
 from msgspec.structs import replace
 
 from db.engine import write
-from hub.meeting.votes.descriptions import Description, VoteKind
+from hub.meeting.kinds import VoteKind
+from hub.meeting.votes.descriptions import Description
 from office.publishing.sessions.serializers import Telling
 from office.publishing.tables import annulled_votes
 from tests.hub.record.test_election_export import played

@@ -94,3 +94,12 @@ def test_a_display_gets_the_wall_only_while_a_technician_allows_it(street) -> No
     assert display.open(WALL).status_code == 303
     choose(house, withdraw=id)
     assert answers(display) == [403, 403]
+
+
+def test_the_sum_of_the_other_communes_opens_no_list_of_other_cases(street) -> None:
+    for commune in add_communes(street, *(f"Lộc {letter}" for letter in "ABCDEGHIKL")):
+        street.routed(commune=commune)
+    street.pass_days(70)
+    page = street.house.signed_in(ADMIN, Door.DESK).open(WALL).text
+    (others,) = (row for row in re.findall(r"(?s)<li.*?</li>", page) if "xã khác" in row)
+    assert "href" not in others
