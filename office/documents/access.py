@@ -31,6 +31,7 @@ if TYPE_CHECKING:
 
     from hub.meeting.state.host_state import Host
     from hub.web.requests import PageRequest
+    from hub.web.users import Site
 
 KEEPERS = ORGANIZERS  # they see drafts and withdrawn versions, but only in the office
 APPROVERS = frozenset({Role.SECRETARY, Role.PRESIDING})  # they see what is submitted to them
@@ -95,15 +96,21 @@ class Reader(Struct, frozen=True, kw_only=True):
         return [number for number, own in held.items() if own & roles]
 
 
+def closed_items(site: Site) -> frozenset[tuple[int, str]]:
+    """Return each session that sits in private now, with the item that it deals with."""
+    return frozenset(
+        (number, item)
+        for number, meeting in site.sessions.meetings().items()
+        if (item := item_behind_closed_doors(meeting))
+    )
+
+
 def reader_of(request: PageRequest) -> Reader:
     """Return who asks for a page."""
     named = parse_id(request.path.get("session") or request.query.get("session", ""))
     session = None if named in request.user.hidden_meetings() else named or next_session(request)
-    meetings = request.site.sessions.meetings().items()
     schedule = request.site.sessions.schedule()
-    closed = {
-        number: item for number, meeting in meetings if (item := item_behind_closed_doors(meeting))
-    }
+    closed = dict(closed_items(request.site))
     by_session = request.user.roles_by_session()
     appraises_in = (
         number

@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 
 from msgspec import Struct
 
+from office.documents.compare.clauses import ARTICLE_MARK, POINT_MARK
 from office.documents.compare.quotations import quoted_positions
 from office.documents.compare.words import headers_of, read_page, text_of
 from office.record.resolutions.text.pieces import ENACTED
@@ -23,13 +24,13 @@ NUMBERS = tuple(
     re.compile(pattern)
     for pattern in (
         r"(?:Phần|PHẦN|Chương|CHƯƠNG) (?:[IVX\d]+|thứ \w+|THỨ \w+)\b[.:]? ?",
-        r"(?:Điều|ĐIỀU) ?(\d+[a-zđ]?) ?[.:] ?",
+        ARTICLE_MARK.pattern,
         r"[A-E][.-] ",
         r"[IVX]+ ?[./-] ",
         r"\d{1,2}[a-zđ]?[.)/] (?!\d{3})|\d{1,2}\.(?=[^\W\d])",
         r"\d{1,2}\.\d{1,2}\.? (?=\D)",
         r"\d{1,2}\.\d{1,2}\.\d{1,2}\.? ",
-        r"[a-zđ]\d?(?:\) ?|[./] )",
+        rf"{POINT_MARK.pattern}|[a-zđ]\d?[./] ",
         r"[-–•*] ",
         r"\+ ",
     )

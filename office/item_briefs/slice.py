@@ -3,13 +3,18 @@
 from msgspec.structs import replace
 
 from hub.web.access import SEAT_DOOR
-from office.documents.access import GUESTS, KEEPERS, MEMBERS, READERS
+from office.documents.access import GUESTS, KEEPERS, MEMBERS, READERS, closed_items
 from office.item_briefs import operations, views
 from office.item_briefs.extracts import PREPARE, prepare_issued
 from office.kit.live.sockets import changes_page
 from office.kit.slice import MY, SESSION, Page, Slice
 
-CHANGES = changes_page(f"{MY}/briefs/{{session}}/changes", MEMBERS | GUESTS, ("document", "brief_"))
+CHANGES = changes_page(
+    f"{MY}/briefs/{{session}}/changes",
+    MEMBERS | GUESTS,
+    ("document", "brief_"),
+    read_state=closed_items,
+)
 
 SLICE = Slice(
     pages=[

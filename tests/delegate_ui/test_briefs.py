@@ -43,6 +43,11 @@ DRAFT = (
 )
 APPRAISAL = ("Báo cáo thẩm tra\nIII. KIẾN NGHỊ\nBan đề nghị làm rõ nguồn vốn bù đắp hụt thu.",)
 POINT = "làm rõ nguồn vốn"
+# The shelf is asked for every 11.25 to 18.75 s, at a moment that is drawn by chance.
+WITHOUT_POLLING = """
+  const later = setTimeout;
+  window.setTimeout = (step, ms) => (ms > 11250 && ms < 18750 && ms % 1 ? 0 : later(step, ms));
+"""
 
 
 def file_papers(papers: Papers) -> None:
@@ -125,6 +130,21 @@ async def test_a_withdrawal_and_a_secrecy_mark_need_no_answer_about_the_brief(ha
             connection.execute(paper_items.insert().values(session=1, item=DISCUSSION))
         await page.get_by_text("Nội dung mật – tài liệu giấy").wait_for()
         assert POINT not in await page.content()
+
+
+async def test_a_new_version_and_a_withdrawal_come_without_the_regular_request(hall: Hall) -> None:
+    async with briefed(hall) as papers:
+        context = await hall.context(HA)
+        await context.add_init_script(WITHOUT_POLLING)
+        tablet = await hall.page(context)
+        await opens_brief(tablet)
+        revised = await asyncio.to_thread(papers.revise, 1, ["Điều 1. Hỗ trợ 77 triệu đồng."])
+        await line(tablet, CLAUSE).wait_for(state="detached")
+        await asyncio.to_thread(papers.withdraw, revised)
+        await line(tablet, CLAUSE).wait_for()
+        with papers.change() as tx:
+            tx.insert(paper_items, session=1, item=DISCUSSION)
+        await tablet.page.get_by_text("Nội dung mật – tài liệu giấy").wait_for()
 
 
 async def test_a_failure_is_told_above_the_list_of_papers(hall: Hall) -> None:

@@ -1,6 +1,6 @@
 /** Tells the reader what the meeting does. */
 
-import { type ReadonlySignal, computed, effect } from "@preact/signals";
+import { type ReadonlySignal, computed, effect, untracked } from "@preact/signals";
 import { GRID } from "../../../hub/client/documents/shelf.ts";
 import { inPrivate, sittingAtHand } from "../page.ts";
 import type { Tablet } from "../tablet.ts";
@@ -8,6 +8,7 @@ import { readAhead } from "./ahead.ts";
 import { showsBallot, watchBallotReading } from "./ballot-reading.ts";
 import type { Reader } from "./reader.ts";
 import { loadScript } from "./reflow/loading.ts";
+import { listenToShelf } from "./shelf-changes.ts";
 import { hasDocuments, hidesSitting, isReading, openedUnder, toReader } from "./showing.ts";
 import { toolsOf } from "./tools.ts";
 import { guardVotes } from "./vote-guard.ts";
@@ -63,7 +64,7 @@ function withhold({ live, reader }: Tablet): void {
   });
 }
 
-/** Not during a vote: the hub has better things to do. */
+/** Ask for the shelf when the hub says that it has changed, and regularly in case that word is lost. Not during a vote. */
 function poll({ live, reader }: Tablet): void {
   const { agenda, own } = live.parts;
   const reads = computed(() => own.value?.roles.some((role) => !WITHOUT_SHELF.has(role)) === true);
@@ -77,6 +78,11 @@ function poll({ live, reader }: Tablet): void {
     };
     let timer = setTimeout(ask, reader.shelf.peek() ? Math.random() * SPREAD_MS : 0);
     return () => clearTimeout(timer);
+  });
+  effect(() => {
+    if (!reads.value || !reader.online.value) return undefined;
+    const changed = (): void => { if (!reader.covered.peek()) void reader.refresh(); };
+    return untracked(() => listenToShelf(() => live.hubNow(), changed));
   });
 }
 

@@ -8,10 +8,10 @@ from msgspec import Struct
 
 from office.documents.compare.breaks import Paragraph
 
-_ARTICLE = re.compile(r"(?:Điều|ĐIỀU)\s+(\d+[a-zđ]?)\s*[.:]\s*")
-_CLAUSE = re.compile(r"(\d{1,2}[a-zđ]?)\.\s+")
-_POINT = re.compile(r"([a-zđ]\d?)\)\s*")
-MARKS = _ARTICLE, _CLAUSE, _POINT
+ARTICLE_MARK = re.compile(r"(?:Điều|ĐIỀU)\s*(\d+[a-zđ]?)\s*[.:]\s*")
+CLAUSE_MARK = re.compile(r"(\d{1,2}[a-zđ]?)\.\s+")
+POINT_MARK = re.compile(r"([a-zđ]\d?)\)\s*")
+MARKS = ARTICLE_MARK, CLAUSE_MARK, POINT_MARK
 # What follows these belongs to no article.
 _OUTSIDE = re.compile(r"Chương [IVXL\d]+\b|CHƯƠNG |Mục \d+\.|Phụ lục\b|PHỤ LỤC|Nơi nhận:|CHỦ TỊCH")
 
@@ -59,11 +59,11 @@ def clauses_of(paragraphs: Sequence[Paragraph]) -> list[Clause]:
 
 
 def _numbered(paragraph: str, within: Place) -> tuple[Place | None, str]:
-    if marked := _ARTICLE.match(paragraph):
+    if marked := ARTICLE_MARK.match(paragraph):
         return Place(marked[1]), paragraph[marked.end() :]
-    if within.article and (marked := _CLAUSE.match(paragraph)):
+    if within.article and (marked := CLAUSE_MARK.match(paragraph)):
         return Place(within.article, marked[1]), paragraph[marked.end() :]
-    if within.article and (marked := _POINT.match(paragraph)):
+    if within.article and (marked := POINT_MARK.match(paragraph)):
         return within._replace(point=marked[1]), paragraph[marked.end() :]
     return Place() if _OUTSIDE.match(paragraph) else None, paragraph
 

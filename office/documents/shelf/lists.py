@@ -5,7 +5,7 @@ from __future__ import annotations
 from itertools import groupby
 from typing import TYPE_CHECKING, Any
 
-from sqlalchemy import select
+from sqlalchemy import func, select
 
 from office.documents.access import (
     SHELF,
@@ -16,14 +16,15 @@ from office.documents.access import (
 )
 from office.documents.appraised import AppraisedItems, appraised_items, listed_in
 from office.documents.compare.summary import changes_of
-from office.documents.rules import Kind
-from office.documents.tables import openings, paper_items, versions
+from office.documents.rules import Kind, State
+from office.documents.tables import openings, paper_items, renditions, versions
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
 
     from sqlalchemy import ColumnElement, Connection, Row
 
+    from hub.web.users import Site
     from office.documents.access import Reader
 
 FACTS = ("item", "kind", "day", "title", "body", "offline")
@@ -87,3 +88,17 @@ def _document(
     ]
     item = appraised.get((rows[0].session, rows[0].item), rows[0].item)
     return {**describe_document(rows[0]), "item": item, "versions": own}
+
+
+def count_published(site: Site) -> tuple[int, ...]:
+    """Count the issued and the withdrawn versions of all sessions, and the erased files."""
+    counts = (
+        select(func.count()).where(condition).scalar_subquery()
+        for condition in (
+            versions.c.state == State.ISSUED,
+            versions.c.state == State.WITHDRAWN,
+            renditions.c.state == "erased",
+        )
+    )
+    with site.office.connect() as connection:
+        return tuple(connection.execute(select(*counts)).one())

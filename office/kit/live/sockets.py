@@ -15,27 +15,41 @@ from office.kit.slice import Page
 
 if TYPE_CHECKING:
     from hub.web.access import Allowed
+    from office.kit.live.watcher import StateReader
 
 LIFE_SECONDS = 600  # then the page reconnects and is authorized again
 
 
-def changes_page(path: str, allowed: Allowed, tables: str | tuple[str, ...]) -> Page:
-    """Return the socket for changes to the logged tables whose names begin with `tables`."""
-    return Page(path, allowed, socket=partial(_listen, tables))
+def changes_page(
+    path: str,
+    allowed: Allowed,
+    tables: str | tuple[str, ...],
+    *,
+    read_state: StateReader | None = None,
+    scale: int = 1,
+) -> Page:
+    """Return the socket for changes to the logged tables whose names begin with `tables`.
+
+    It also tells when `read_state` returns something new. Sockets of one `scale` share a `Watcher`.
+    """
+    return Page(path, allowed, socket=partial(_listen, tables, read_state, scale))
 
 
-async def _listen(tables: str | tuple[str, ...], socket: WebSocket) -> None:
+async def _listen(
+    tables: str | tuple[str, ...], read_state: StateReader | None, scale: int, socket: WebSocket
+) -> None:
     state = socket.app.state
     person = socket.state.user.session.person
-    if not hasattr(state, "watcher"):
-        state.watcher = Watcher(state.site)
-    watcher: Watcher = state.watcher
+    if not hasattr(state, "watchers"):
+        state.watchers = {}
+    watcher: Watcher = state.watchers.setdefault(scale, Watcher(state.site, scale))
     await socket.accept()
     if not watcher.has_capacity(person):
         await socket.close(WS_1013_TRY_AGAIN_LATER)
         return
     since = socket.query_params.get("since", "")[:20]
-    listener = Listener(socket, person, tables, int(since) if since.isdecimal() else 0)
+    rendered_at = int(since) if since.isdecimal() else 0
+    listener = Listener(socket, person, tables, rendered_at, read_state)
     watcher.add(listener)
     try:
         watcher.start()

@@ -21,7 +21,11 @@ from hub.meeting.conditions import has_open_vote
 from office.kit.database.tables import changed_rows, changes
 
 if TYPE_CHECKING:
+    from collections.abc import Callable, Hashable
+
     from hub.web.users import Site
+
+    StateReader = Callable[[Site], Hashable]
 
 log = logging.getLogger(__name__)
 
@@ -58,6 +62,7 @@ class Listener:
     person: str
     tables: str | tuple[str, ...]  # table name prefixes
     rendered_at: int | None  # when the page was rendered; None after the first poll
+    read_state: StateReader | None = None  # the listener is also notified when its result changes
 
 
 def read_changes(site: Site, previous_id: int | None) -> RecentChanges:
@@ -73,10 +78,15 @@ def read_changes(site: Site, previous_id: int | None) -> RecentChanges:
 
 
 class Watcher:
-    """Polls for changes while there is at least one listener."""
+    """Polls for changes while there is at least one listener.
 
-    def __init__(self, site: Site) -> None:
+    `scale` multiplies the number of listeners and the pace, for listeners that reload little.
+    """
+
+    def __init__(self, site: Site, scale: int = 1) -> None:
         self._site = site
+        self._scale = scale
+        self._states: dict[StateReader, Hashable] = {}
         self._listeners: list[Listener] = []
         self._pending: dict[Listener, None] = {}  # an ordered set of listeners to notify
         self._last_id: int | None = None
@@ -84,7 +94,8 @@ class Watcher:
 
     def has_capacity(self, person: str) -> bool:
         count = sum(listener.person == person for listener in self._listeners)
-        return len(self._listeners) < MAX_LISTENERS and count < MAX_LISTENERS_PER_USER
+        has_room = len(self._listeners) < MAX_LISTENERS * self._scale
+        return has_room and count < MAX_LISTENERS_PER_USER
 
     def add(self, listener: Listener) -> None:
         self._listeners.append(listener)
@@ -95,7 +106,7 @@ class Watcher:
 
     def start(self) -> None:
         if self._task is None or self._task.done():
-            self._last_id = None
+            self._last_id, self._states = None, {}
             self._task = asyncio.create_task(self._watch(), name="office changes")
 
     async def _watch(self) -> None:
@@ -112,17 +123,25 @@ class Watcher:
         before = set(self._listeners)  # listeners added during the read wait for the next poll
         recent = await run_in_threadpool(read_changes, self._site, self._last_id)
         self._last_id = recent.last_id
+        readers = {listener.read_state for listener in before if listener.read_state}
+        changed = await run_in_threadpool(self._changed_states, readers) if readers else set()
         for listener in self._listeners:
             if listener not in before:
                 continue
             missed = (
                 listener.rendered_at is not None and listener.rendered_at - LATE_COMMIT <= recent.at
             )
-            if missed or any(name.startswith(listener.tables) for name in recent.tables):
+            written = any(name.startswith(listener.tables) for name in recent.tables)
+            if missed or written or listener.read_state in changed:
                 self._pending[listener] = None
             listener.rendered_at = None
-        for listener in list(self._pending)[: recent.pace.pages]:
+        for listener in list(self._pending)[: recent.pace.pages * self._scale]:
             self._pending.pop(listener, None)
             with suppress(WebSocketDisconnect, RuntimeError, OSError):  # it has disconnected
                 await asyncio.wait_for(listener.socket.send_text(CHANGED), SEND_SECONDS)
         return recent.pace.seconds
+
+    def _changed_states(self, readers: set[StateReader]) -> set[StateReader]:
+        """Call the readers, and return those whose result differs from their previous one."""
+        previous, self._states = self._states, {read: read(self._site) for read in readers}
+        return {read for read, state in self._states.items() if previous.get(read, state) != state}

@@ -1,5 +1,6 @@
 """Every quotation is whole, exact and at its place. Appraisals and reports here are made up."""
 
+import re
 from pathlib import Path
 from random import Random
 
@@ -14,6 +15,7 @@ from office.item_briefs.sections import select_appraisal, select_shortcomings
 from office.library.reading.paragraphs import paragraphs_of
 
 REAL = Path(__file__).parents[4] / "shared" / "data" / "resolutions"
+FIGURE = re.compile(r"(?<=.{12})\d+")
 SELECTORS = (select_decisions, select_appraisal, select_shortcomings)
 
 
@@ -179,6 +181,45 @@ def test_a_change_gives_both_versions_whole_under_their_lead_in():
         ["Không chi cho:"],
         "Quảng trường biển.",
     )
+
+
+def check_is_whole(text, paragraphs):
+    """Spaces do not count, since one parts the old words from the new."""
+    pattern = r"\s?".join(map(re.escape, "".join(text.split())))
+    is_whole = bool(re.search(rf"(?m)^(?:Điều )?\S{{0,5}} ?{pattern}$", "\n".join(paragraphs)))
+    assert is_whole, text
+
+
+def check_changes(paragraphs, seed):
+    """Change figures and remove clauses at random. Return how many changes were quoted."""
+    chance = Random(seed)
+    old = [squeezed(it) for it in paragraphs if it.strip() and not it.startswith("|")]
+    new = [
+        FIGURE.sub(str(chance.randint(100, 999)), it, count=1) if chance.random() < 0.6 else it
+        for it in old
+        if not re.match(r"\d\. ", it) or chance.random() > 0.1
+    ]
+    pages = [paginate(version, chance) for version in (old, new)]
+    found = select_changes(lines_of(*pages), *map(read_paragraphs, pages)).quotations
+    for quotation in found:
+        for version, left_out in ((old, "added"), (new, "removed")):
+            if quotation.fate != left_out:
+                text = "".join(it for it, mark in quotation.pieces if mark != left_out)
+                check_is_whole(text, version)
+    return len(found)
+
+
+@pytest.mark.parametrize("seed", range(3))
+def test_each_side_of_a_changed_clause_is_whole_in_its_version(seed):
+    drafts = (it for it in samples() if it.kind == "draft_resolution")
+    assert sum(check_changes(it.text.splitlines(), seed) for it in drafts) > 3
+
+
+@pytest.mark.slow
+@pytest.mark.skipif(not REAL.is_dir(), reason="needs the real resolutions")
+def test_each_side_of_a_changed_clause_of_a_real_resolution_is_whole():
+    files = sorted(REAL.glob("20*.md"))
+    assert sum(check_changes(paragraphs_of(it.read_text())[:150], 0) for it in files) > 100
 
 
 def test_the_demonstrations_appraisal_gives_every_point_without_its_preamble():

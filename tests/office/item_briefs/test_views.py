@@ -1,6 +1,8 @@
 """A brief shows each reader only what they may open, and follows the papers."""
 
+import asyncio
 import re
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing
 from datetime import date
 
@@ -35,6 +37,11 @@ PREVIEW, OWN = f"{LIST}/briefs?item=3", "/my/briefs/1?item=3"
 FIRST = ["Điều 1. Mức chi\n1. Hỗ trợ <b>lúa 10 triệu đồng.\n2. Hỗ trợ ngô 7 triệu đồng."]
 SECOND = ["Điều 1. Mức chi\n1. Hỗ trợ <b>lúa 12 triệu đồng."]
 APPRAISAL = ["I. NHẬN XÉT\n1. Đề nghị làm rõ nguồn vốn.\n2. Đề nghị bỏ khoản hỗ trợ ngô."]
+CLOSING = (
+    OpenSitting(sitting="B1"),
+    StartItem(item="3"),
+    DecidePrivacy(sitting="B1", closed=True, reason="Nhân sự"),
+)
 
 
 @pytest.fixture
@@ -79,6 +86,12 @@ def texts(part):
 def send(clerk, **fields):
     clerk.open(PREVIEW)
     return clerk.fill_in(PREVIEW, **fields)
+
+
+async def close_doors(office):
+    async with office.hub.screen(CHAIR, Door.DESK) as desk:
+        for command in CLOSING:
+            await desk.ask(command)
 
 
 def rendition_of(papers, version):
@@ -213,12 +226,7 @@ def test_a_closed_sitting_withholds_its_items_brief(office):
         add(papers, FIRST)
         papers.add(FIRST, item="2", kind=Kind.DRAFT_RESOLUTION)
         work_off(papers, PREPARE)
-    script = (
-        OpenSitting(sitting="B1"),
-        StartItem(item="3"),
-        DecidePrivacy(sitting="B1", closed=True, reason="Nhân sự"),
-    )
-    delegate = office.opens(programme(), *((CHAIR, it) for it in script)).visitor("A5", Door.SEAT)
+    delegate = office.opens(programme(), *((CHAIR, it) for it in CLOSING)).visitor("A5", Door.SEAT)
     assert (parts(delegate), list(parts(delegate, "2"))) == ({}, ["decisions"])
     assert not re.search("triệu|bão, lũ", delegate.open(OWN).text)
 
@@ -229,14 +237,21 @@ def test_a_negating_lead_in_stands_above_each_of_its_lines(papers, delegate):
     assert leads == [["Mức chi", "Không chi cho:"], ["Không chi cho:"]]
 
 
-def test_an_open_page_drops_its_quotations_when_the_item_becomes_secret(office, papers, chromium):
+@pytest.mark.parametrize("cause", ["secret", "closed sitting"])
+def test_an_open_page_drops_its_quotations_without_a_reload(office, papers, chromium, cause):
     add(papers, FIRST)
     with chromium.new_context(base_url=office.hub.url) as context:
         cookies = office.hub.cookies("A5", Door.SEAT).items()
         context.add_cookies([{"name": k, "value": v, "url": office.hub.url} for k, v in cookies])
         page = context.new_page()
-        page.goto(OWN)
+        # The paper is new, so the page is drawn once more as soon as it listens.
+        with page.expect_request_finished(lambda request: request.resource_type == "fetch"):
+            page.goto(OWN)
         expect(page.locator("main")).to_contain_text("10 triệu", timeout=PATIENCE_MS)
-        with papers.change() as tx:
-            mark_paper_item(tx, 1, office.meeting(), "3")
+        if cause == "secret":
+            with papers.change() as tx:
+                mark_paper_item(tx, 1, office.meeting(), "3")
+        else:
+            with ThreadPoolExecutor() as pool:  # the browser's driver has this thread's loop
+                pool.submit(asyncio.run, close_doors(office)).result()
         expect(page.locator("main")).not_to_contain_text("10 triệu", timeout=PATIENCE_MS)
