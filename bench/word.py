@@ -15,7 +15,7 @@ from typing import TYPE_CHECKING
 from bench.rounds import Unable
 from bench.word_causes import UNEXPLAINED, Causes
 from bench.word_texts import libreoffice_texts
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.kit.word_text.gaps import GAP
 from office.official.document import Paragraph, Table
 from office.official.files import read_draft

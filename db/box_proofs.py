@@ -13,7 +13,8 @@ from sqlalchemy import delete, exists, insert, select
 from db.box_keys import BoxName
 from db.verifiable_box import VerifiableBox
 from db.verifiable_tables import key_envelope, voter_credential
-from hub.meeting.base import SealedBallot, UserError
+from hub.errors import UserError
+from hub.meeting.base import SealedBallot
 from hub.meeting.state.box_state import SealingStage
 from hub.meeting.verifiable import key_ceremony as keys
 from hub.meeting.verifiable.decryption import TurnKey

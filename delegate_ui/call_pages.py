@@ -6,7 +6,8 @@ from starlette.responses import PlainTextResponse, Response
 from starlette.routing import Route
 
 from hub.auth.limits import address_key
-from hub.meeting.base import HUB_ACTOR, CommandContext, NotFound, UserError
+from hub.errors import NotFound, UserError
+from hub.meeting.base import HUB_ACTOR, CommandContext
 from hub.meeting.kinds import Stage
 from hub.meeting.media.call import CALLERS, MODERATORS, AskToJoin
 from hub.meeting.media.call_access import is_admitted_guest, is_running

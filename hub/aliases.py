@@ -10,6 +10,7 @@ import sys
 from functools import wraps
 from importlib import import_module
 from importlib.machinery import ModuleSpec, PathFinder, SourceFileLoader
+from pkgutil import resolve_name
 from typing import TYPE_CHECKING
 
 if TYPE_CHECKING:
@@ -47,11 +48,17 @@ MODULES = {
     "portal.receipts.views": "portal.receipts.rendering",
 }
 
-# By current module: an old name or `Class.attribute`, and its new name.
+# By current module: an old name or `Class.attribute`, and its new name, which is
+# `module:name` if it has moved.
 NAMES = {
     "hub.auth.audit": {"By": "ActingUser"},
     "hub.clock": {"hall_time": "localtime"},
-    "hub.meeting.base": {"Asked": "CommandContext", "Refused": "UserError"},
+    "hub.meeting.base": {
+        "Asked": "CommandContext",
+        "NotFound": "hub.errors:NotFound",
+        "Refused": "hub.errors:UserError",
+        "UserError": "hub.errors:UserError",
+    },
     "hub.meeting.viewers": {"Eyes": "ViewerKind"},
     "hub.web.requests": {
         "Ask": "PageRequest",
@@ -213,7 +220,7 @@ class _OldNamesLoader(SourceFileLoader):
         super().exec_module(module)
         for path, new in NAMES.get(self.name, {}).items():
             owner, name = _owner_and_name(module, path)
-            setattr(owner, name, getattr(owner, new))
+            setattr(owner, name, resolve_name(new) if ":" in new else getattr(owner, new))
         for path, keywords in KEYWORDS.get(self.name, {}).items():
             owner, name = _owner_and_name(module, path)
             setattr(owner, name, _accept_keywords(getattr(owner, name), keywords))

@@ -12,6 +12,7 @@ import msgspec
 from sqlalchemy.exc import SQLAlchemyError
 
 from db import journal
+from hub.errors import UserError
 from hub.meeting.base import (
     ANONYMOUS_ACTOR,
     BallotEvent,
@@ -20,7 +21,6 @@ from hub.meeting.base import (
     Event,
     SealedBallot,
     Stamp,
-    UserError,
 )
 from hub.meeting.registry import decode_event, encode_event
 from hub.meeting.state.meeting import Meeting

@@ -13,8 +13,9 @@ from typing import TYPE_CHECKING, Protocol
 from db.journal import Receipt
 from hub import wire
 from hub.digests import parse_digests
+from hub.errors import UserError
 from hub.media_frames import Answer, Publish, Subscribe, Turned
-from hub.meeting.base import SECOND, CommandContext, UserError
+from hub.meeting.base import SECOND, CommandContext
 from hub.metrics import UNREADABLE, outcome_label
 from hub.pointer_frames import Follow, Point
 

@@ -11,7 +11,7 @@ from collections import Counter
 from time import perf_counter
 from typing import TYPE_CHECKING
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 
 if TYPE_CHECKING:
     from collections.abc import Iterable

@@ -31,9 +31,10 @@ from hub.batch import (
     replay_rows,
 )
 from hub.clock import JournalClock
+from hub.errors import UserError
 from hub.journal_repair import JournalRepairer, RepairPending
 from hub.journal_tail import JournalTail
-from hub.meeting.base import SECOND, Command, CommandContext, UserError
+from hub.meeting.base import SECOND, Command, CommandContext
 from hub.meeting.sitting.clock_checks import resumed
 from hub.meeting.step import decide
 from hub.metrics import HubMetrics

@@ -11,7 +11,7 @@ from starlette.exceptions import HTTPException
 from starlette.routing import Mount, Route, WebSocketRoute
 
 from hub.catalogue import meeting_wording
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.web.access import ANYBODY, AccessTable, precedence
 from hub.web.rendering import may_see
 from hub.web.requests import get_endpoint, post_endpoint

@@ -7,7 +7,7 @@ import sys
 from pathlib import Path
 
 from hub.catalogue import text
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.ml_models.conversion.convert import convert as convert_model
 from office.ml_models.files import missing_files
 

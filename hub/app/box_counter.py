@@ -10,7 +10,7 @@ from sqlalchemy.exc import SQLAlchemyError
 
 from db.box_count import finalize_boxes
 from db.faults import STORAGE_FAULTS
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.meeting.deadlines import derived_id
 from hub.meeting.kinds import Form, VoteStage
 

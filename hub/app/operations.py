@@ -12,7 +12,8 @@ from hub.auth import accounts
 from hub.auth.accounts import NewAccount
 from hub.auth.audit import ActingUser
 from hub.batch import EMPTY_CHECKPOINT, Batch, Checkpoint, PendingCommand
-from hub.meeting.base import HUB_ACTOR, Command, CommandContext, UserError
+from hub.errors import UserError
+from hub.meeting.base import HUB_ACTOR, Command, CommandContext
 from hub.meeting.people import Role
 from hub.meeting.state.meeting import Meeting
 from hub.writer import append_batch

@@ -14,7 +14,8 @@ from hub.app.slots import (
     assign_lobby_slots,
     assign_slots,
 )
-from hub.meeting.base import HALL, UserError
+from hub.errors import UserError
+from hub.meeting.base import HALL
 from hub.meeting.conditions import business_room
 from hub.meeting.media.admission import ADMITTING
 from hub.meeting.media.gates import LOBBY, Track

@@ -15,7 +15,7 @@ from hub.auth.keys import token_digest
 from hub.auth.service import AuthService
 from hub.auth.totp import Enrolment
 from hub.auth.unicode_forms import all_forms, canonical
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.meeting.people import Role
 
 _BY_PERSON = select(account).where(account.c.person == bindparam("person"))

@@ -14,7 +14,7 @@ from hub.auth.accounts import CARD_DIGITS
 from hub.auth.audit import ActingUser, AuditAction, record_audit
 from hub.auth.keys import token_digest
 from hub.auth.service import AuthService
-from hub.meeting.base import UserError
+from hub.errors import UserError
 
 
 class NewCard(Struct, frozen=True, kw_only=True):

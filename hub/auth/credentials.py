@@ -9,7 +9,7 @@ from hub.auth.service import AuthService
 from hub.auth.sessions import Session
 from hub.auth.totp import Enrolment
 from hub.auth.unicode_forms import canonical
-from hub.meeting.base import UserError
+from hub.errors import UserError
 
 
 class Proof(Struct, frozen=True):

@@ -17,7 +17,7 @@ from hub.auth.audit import ActingUser, AuditAction, record_audit
 from hub.auth.devices import SHORT_ID_LENGTH, short_id
 from hub.auth.service import AuthService, ClientInfo, Door
 from hub.auth.sessions import NewSession, Session
-from hub.meeting.base import UserError
+from hub.errors import UserError
 
 LOOKALIKES = str.maketrans("oil", "011")  # short ids are hexadecimal
 

@@ -16,7 +16,8 @@ from hub.auth.audit import ActingUser, AuditAction, record_audit
 from hub.auth.keys import new_token
 from hub.auth.limits import address_key
 from hub.auth.service import MINUTE, AuthService, ClientInfo
-from hub.meeting.base import SECOND, UserError
+from hub.errors import UserError
+from hub.meeting.base import SECOND
 from hub.settings import Settings
 
 SHORT_ID_LENGTH = 6

@@ -7,7 +7,7 @@ import msgspec
 
 from hub.auth.keys import Key
 from hub.auth.service import MINUTE
-from hub.meeting.base import UserError
+from hub.errors import UserError
 
 FIELD_LIFETIME = 10 * MINUTE
 _PROOF_LENGTH = 64

@@ -14,7 +14,7 @@ from argon2.exceptions import InvalidHashError, VerificationError
 
 from hub.auth.keys import Key
 from hub.auth.unicode_forms import all_forms, canonical
-from hub.meeting.base import UserError
+from hub.errors import UserError
 
 WAIT_SECONDS = 20
 _slots = BoundedSemaphore(2)

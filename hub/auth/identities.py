@@ -14,7 +14,7 @@ from hub.auth import accounts, devices, lockout, sessions, sign_in
 from hub.auth.audit import ActingUser, AuditAction, record_audit
 from hub.auth.service import AuthService, ClientInfo, Door
 from hub.auth.sessions import NewSession
-from hub.meeting.base import UserError
+from hub.errors import UserError
 
 
 class Identity(Struct, frozen=True):

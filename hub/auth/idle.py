@@ -11,7 +11,8 @@ from hub.auth import sessions
 from hub.auth.audit import ActingUser
 from hub.auth.service import MINUTE, AuthService
 from hub.auth.sessions import Session
-from hub.meeting.base import HUB_ACTOR, SECOND, UserError
+from hub.errors import UserError
+from hub.meeting.base import HUB_ACTOR, SECOND
 
 RECORD_EVERY = 15 * SECOND
 

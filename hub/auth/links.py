@@ -33,7 +33,8 @@ from hub.auth.keys import new_token, token_digest
 from hub.auth.service import DAY, HOUR, AuthService, ClientInfo, Door
 from hub.auth.sessions import NewSession
 from hub.auth.totp import Enrolment
-from hub.meeting.base import HUB_ACTOR, UserError
+from hub.errors import UserError
+from hub.meeting.base import HUB_ACTOR
 from hub.meeting.people import Role
 
 FIRST_ADMINISTRATOR = "admin"

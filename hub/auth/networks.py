@@ -8,7 +8,7 @@ from hub.addresses import in_networks
 from hub.auth import devices
 from hub.auth.limits import address_key
 from hub.auth.service import DAY, AuthService, ClientInfo, Door
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.settings import Settings
 
 PRIVATE_NETWORKS = (

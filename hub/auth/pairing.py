@@ -12,7 +12,7 @@ from hub.auth.audit import ActingUser, AuditAction, record_audit
 from hub.auth.limits import address_key
 from hub.auth.service import MINUTE, AuthService, ClientInfo, Door
 from hub.auth.sessions import NewSession
-from hub.meeting.base import UserError
+from hub.errors import UserError
 
 DIGITS = 6
 CODE_LIFETIME = 5 * MINUTE

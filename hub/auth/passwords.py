@@ -9,7 +9,7 @@ from hub.auth.common_passwords import is_guessable
 from hub.auth.policy import password_length, policy_of
 from hub.auth.service import DAY
 from hub.auth.unicode_forms import canonical
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.meeting.people import Role
 from hub.settings import Settings
 

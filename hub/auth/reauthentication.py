@@ -13,7 +13,7 @@ from hub.auth.audit import ActingUser, AuditAction, record_audit
 from hub.auth.policy import policy_of
 from hub.auth.service import MINUTE, AuthService, ClientInfo
 from hub.auth.sessions import Session
-from hub.meeting.base import UserError
+from hub.errors import UserError
 
 Factor = Literal["code", "password", "none"]
 

@@ -15,7 +15,7 @@ from typing import TYPE_CHECKING
 from msgspec import DecodeError, Struct, json, msgpack
 
 from hub.auth import keys
-from hub.meeting.base import UserError
+from hub.errors import UserError
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Sequence, Set

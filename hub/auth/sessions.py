@@ -28,7 +28,7 @@ from db.sessions import session
 from hub.auth.audit import ActingUser, AuditAction, record_audit
 from hub.auth.keys import new_token, token_digest
 from hub.auth.service import DAY, HOUR, MINUTE, AuthService, ClientInfo, Door
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.settings import Settings
 
 AGENT_LENGTH = 200

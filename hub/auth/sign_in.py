@@ -17,7 +17,7 @@ from hub.auth.policy import policy_of
 from hub.auth.service import AuthService, ClientInfo, Door
 from hub.auth.sessions import NewSession
 from hub.auth.unicode_forms import canonical
-from hub.meeting.base import UserError
+from hub.errors import UserError
 
 
 class ClaimedIdentity(Struct, frozen=True, kw_only=True):

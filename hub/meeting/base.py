@@ -1,4 +1,4 @@
-"""The base types of the rules: Command, Event and UserError."""
+"""The base types of the rules: Command and Event."""
 
 from __future__ import annotations
 
@@ -18,25 +18,6 @@ HALL = "hall"
 HUB_ACTOR = "hub"
 ANONYMOUS_ACTOR = "-"  # the actor of an anonymous command
 SECOND = 1_000_000  # all times in the journal are integer microseconds
-
-
-NOT_FOUND = "doors.no_page"  # the reason of `NotFound`
-
-
-class UserError(Exception):
-    """An expected refusal that changes nothing. `reason` is a catalogue key shown to the user."""
-
-    def __init__(self, reason: str, **values: str | int) -> None:
-        super().__init__(reason)
-        self.reason = reason
-        self.values = values
-
-
-class NotFound(UserError):
-    """Something does not exist, or this user may not know that it does. A page answers 404."""
-
-    def __init__(self) -> None:
-        super().__init__(NOT_FOUND)
 
 
 class CommandContext(Struct, frozen=True, gc=False):

@@ -6,10 +6,11 @@ from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
 
+from hub.errors import UserError
 from hub.meeting.agenda.agenda import ItemFinished
 from hub.meeting.agenda.programme import ItemDropped
 from hub.meeting.agenda.step_back import with_step_back
-from hub.meeting.base import Stamp, UserError
+from hub.meeting.base import Stamp
 from hub.meeting.media.call_access import is_admitted_guest
 from hub.meeting.media.remote_floor import released_by_doors
 from hub.meeting.questioning.question_groups import GroupChanged, GroupsAdopted

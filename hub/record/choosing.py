@@ -6,7 +6,7 @@ from contextlib import suppress
 from typing import TYPE_CHECKING, NamedTuple
 
 from hub.auth import keys, recovery
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.record import backups, disks, encrypted_backups
 from hub.record.installations import Installation, backups_of, owners
 from hub.record.restore import find_backup, find_on_disk

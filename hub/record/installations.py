@@ -25,7 +25,7 @@ from db.journal import event
 from hub import progress
 from hub.auth import keys
 from hub.auth.audit import AuditAction
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.record import backups
 from hub.record.blocks import BlockStore, MissingBlock
 from hub.record.dump import NoTool, read_back

@@ -8,7 +8,7 @@ from contextlib import suppress
 from functools import cache, reduce
 from typing import TYPE_CHECKING
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.meeting.verifiable.hashes import framed
 
 if TYPE_CHECKING:

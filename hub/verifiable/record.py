@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 from msgspec import Struct
 from msgspec.structs import replace
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.meeting.kinds import VoteStage
 from hub.meeting.state.box_state import KeyShare
 from hub.meeting.verifiable.encrypted_ballots import box_of

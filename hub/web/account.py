@@ -6,7 +6,7 @@ from starlette.routing import Route
 from hub.auth import accounts, identities, rights, sessions
 from hub.auth.service import Door
 from hub.catalogue import LANGUAGES
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.web import users
 from hub.web.desks import home_path
 from hub.web.page_owner import sign_in_path

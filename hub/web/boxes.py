@@ -10,7 +10,7 @@ from starlette.routing import Route
 
 from db.box_keys import BoxName
 from db.verifiable_tables import ballots_in, envelopes_for
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.meeting.kinds import Stage, VoteStage
 from hub.meeting.people import Role
 from hub.meeting.verifiable.encrypted_ballots import box_of

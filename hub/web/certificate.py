@@ -3,7 +3,7 @@
 from starlette.responses import Response
 from starlette.routing import Route
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.web.download import download
 from hub.web.requests import PageRequest, get_endpoint
 

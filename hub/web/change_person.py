@@ -9,7 +9,8 @@ from starlette.routing import Route
 from hub.auth import accounts, devices, forms, rights, sign_in
 from hub.auth.service import Door
 from hub.auth.sessions import Session
-from hub.meeting.base import HALL, Command, CommandContext, UserError
+from hub.errors import UserError
+from hub.meeting.base import HALL, Command, CommandContext
 from hub.meeting.conditions import require_text
 from hub.meeting.kinds import Stage
 from hub.meeting.people import Role

@@ -9,7 +9,8 @@ from msgspec import Struct
 from hub.auth import rights
 from hub.auth.sessions import Session
 from hub.clock import localtime
-from hub.meeting.base import CommandContext, UserError
+from hub.errors import UserError
+from hub.meeting.base import CommandContext
 from hub.meeting.kinds import Stage
 from hub.meeting.sitting.attendance import COMING, CheckIn, sitting_at_hand
 from hub.meeting.sitting.roll import is_remote

@@ -6,7 +6,7 @@ from starlette.routing import Route
 from hub.auth import accounts, credentials, links, rights, totp
 from hub.auth.accounts import Account
 from hub.auth.credentials import Proof
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.web.links import enrolment_context, password_context, read_new_password, read_new_secret
 from hub.web.requests import PageRequest, get_endpoint, post_endpoint
 from hub.web.users import replace_session_cookie

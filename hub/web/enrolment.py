@@ -5,7 +5,7 @@ from starlette.routing import Route
 
 from hub.auth import accounts, desks, devices
 from hub.auth.exemptions import is_held_today
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.web.access import SCREENS, session_number
 from hub.web.requests import PageRequest, get_endpoint, post_endpoint
 

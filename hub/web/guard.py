@@ -19,7 +19,7 @@ from starlette.websockets import WebSocketClose
 from hub.auth import accounts, desks, networks, rights
 from hub.auth.policy import policy_of
 from hub.auth.service import Door
-from hub.meeting.base import NotFound, UserError
+from hub.errors import NotFound, UserError
 from hub.meeting.people import Role
 from hub.meeting.sitting.presidium import has_handed_over
 from hub.web import page_owner

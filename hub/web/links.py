@@ -12,7 +12,7 @@ from hub.auth.keys import Key
 from hub.auth.links import LinkInfo, Purpose
 from hub.auth.policy import password_length, policy_of
 from hub.auth.unicode_forms import canonical
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.meeting.people import Role
 from hub.settings import Settings
 from hub.web.rehearsal import join_rehearsal

@@ -4,7 +4,7 @@ from starlette.responses import Response
 from starlette.routing import Route
 
 from hub.clock import localtime
-from hub.meeting.base import NotFound
+from hub.errors import NotFound
 from hub.meeting.kinds import Stage
 from hub.meeting.people import Role
 from hub.meeting.sitting.schedule import Timing, first_day

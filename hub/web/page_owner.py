@@ -9,7 +9,7 @@ from typing import NamedTuple
 from hub.auth import accounts, forms
 from hub.auth.service import Door
 from hub.auth.sessions import Session
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.web.access import ANYBODY
 from hub.web.users import Site, User, device_id
 

@@ -11,7 +11,8 @@ from hub.auth.accounts import NewAccount
 from hub.auth.audit import ActingUser
 from hub.auth.service import Door
 from hub.catalogue import text
-from hub.meeting.base import HUB_ACTOR, CommandContext, UserError
+from hub.errors import UserError
+from hub.meeting.base import HUB_ACTOR, CommandContext
 from hub.meeting.kinds import Mark
 from hub.meeting.people import Person, Role
 from hub.meeting.sitting.membership import AddPerson

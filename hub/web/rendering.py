@@ -18,7 +18,7 @@ from hub.auth.posts import DELEGATION_POSTS
 from hub.auth.service import Door
 from hub.catalogue import LANGUAGES, catalogue, text
 from hub.clock import localtime
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.meeting.rules.grounds import BEHIND
 from hub.meeting.rules.rule_table import cited
 from hub.meeting.sitting.namesakes import with_apart

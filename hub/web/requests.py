@@ -13,7 +13,7 @@ from starlette.responses import RedirectResponse, Response
 from hub.auth.audit import ActingUser
 from hub.auth.sessions import Session
 from hub.clock import localtime
-from hub.meeting.base import NotFound, UserError
+from hub.errors import NotFound, UserError
 from hub.web.denials import audit_denial
 from hub.web.page_owner import check_form_token
 from hub.web.rendering import render_page, with_cookies

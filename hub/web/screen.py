@@ -5,7 +5,8 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from hub.auth import desks
-from hub.meeting.base import HALL, UserError
+from hub.errors import UserError
+from hub.meeting.base import HALL
 from hub.web.access import SCREENS, session_number
 from hub.web.bundle import screen_page
 from hub.web.desks import first_council_session, home_path

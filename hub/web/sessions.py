@@ -3,7 +3,8 @@
 from typing import Protocol
 
 from hub.clock import localtime
-from hub.meeting.base import Command, CommandContext, NotFound, UserError
+from hub.errors import NotFound, UserError
+from hub.meeting.base import Command, CommandContext
 from hub.meeting.sitting.outline import Outline
 from hub.meeting.sitting.schedule import Schedule
 from hub.meeting.sitting.session import PlanSession

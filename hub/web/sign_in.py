@@ -12,7 +12,7 @@ from hub.auth import accounts, devices, forms, rights, sessions, sign_in
 from hub.auth.audit import ActingUser
 from hub.auth.service import Door
 from hub.auth.sessions import NewSession
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.meeting.sitting.hours import clock_shape
 from hub.meeting.sitting.namesakes import with_apart
 from hub.web import desks, users

@@ -8,7 +8,7 @@ from markupsafe import Markup
 from starlette.responses import Response
 
 from hub.catalogue import text
-from hub.meeting.base import UserError
+from hub.errors import UserError
 
 UNSENT_PLACE = "<!--unsent-->"  # every base template has it
 _UNSENT = Markup('<section class="unsent-text"><p><b>{}</b></p>{}</section>')

@@ -13,7 +13,7 @@ from sqlalchemy.exc import TimeoutError as PoolTimeout
 from starlette.requests import HTTPConnection
 
 from db.faults import StorageFault, classify_error
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.web.rendering import render_page
 from hub.web.users import anonymous_user
 

@@ -18,7 +18,8 @@ from hub.auth.posts import DELEGATION_POSTS, POST_HOLDERS, Post, PostRole
 from hub.auth.service import DAY, AuthService, ClientInfo, Door
 from hub.auth.sessions import NewSession, Session
 from hub.catalogue import LANGUAGES
-from hub.meeting.base import SECOND, UserError
+from hub.errors import UserError
+from hub.meeting.base import SECOND
 from hub.meeting.kinds import Mark
 from hub.meeting.people import Role
 from hub.meeting.sitting.outline import Outline

@@ -28,9 +28,9 @@ from hub.auth.keys import load_key
 from hub.auth.service import AuthService
 from hub.batch import EMPTY_CHECKPOINT
 from hub.bus import Topic, decode_rows
+from hub.errors import NotFound, UserError
 from hub.journal_repair import sessions_to_repair
 from hub.journal_tail import JournalTail, tail_file
-from hub.meeting.base import NotFound, UserError
 from hub.meeting.conditions import has_begun
 from hub.meeting.sitting.clock_checks import sits
 from hub.memory import release_free_memory

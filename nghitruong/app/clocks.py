@@ -14,7 +14,8 @@ from statistics import median
 from typing import TYPE_CHECKING
 
 from hub.auth.clock_changes import restore_sessions, shift_expiries
-from hub.meeting.base import HUB_ACTOR, SECOND, CommandContext, UserError
+from hub.errors import UserError
+from hub.meeting.base import HUB_ACTOR, SECOND, CommandContext
 from hub.meeting.deadlines import derived_id
 from hub.meeting.kinds import Stage
 from hub.meeting.sitting.clock_checks import AGREE, Clocks, Seen, compare, slow_by

@@ -12,7 +12,8 @@ from sqlalchemy.exc import SQLAlchemyError
 from hub.app.socket_users import GuestUser
 from hub.auth.networks import may_administer
 from hub.conversation import TRY_LATER, Conversation, serve_socket
-from hub.meeting.base import HALL, UserError
+from hub.errors import UserError
+from hub.meeting.base import HALL
 from hub.meeting.people import Role
 from hub.meeting.step import roles_in_force
 from hub.meeting.viewer_roles import viewer_for

@@ -11,8 +11,9 @@ from hub import wire
 from hub.app.box_counter import BoxCounter
 from hub.app.pointer_relay import PointerRelay
 from hub.app.presence import Presence
+from hub.errors import UserError
 from hub.fanout import Fanout
-from hub.meeting.base import HUB_ACTOR, SECOND, CommandContext, UserError
+from hub.meeting.base import HUB_ACTOR, SECOND, CommandContext
 from hub.meeting.deadlines import derived_id, next_deadline
 from hub.meeting.kinds import VoteStage
 from hub.meeting.media.call import EndCall

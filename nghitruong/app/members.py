@@ -12,8 +12,8 @@ from typing import TYPE_CHECKING
 
 from sqlalchemy.exc import SQLAlchemyError
 
+from hub.errors import UserError
 from hub.meeting.agenda.purposes import RELIEF, says
-from hub.meeting.base import UserError
 from hub.meeting.conditions import has_begun
 from hub.meeting.kinds import Stage
 from hub.meeting.sitting.membership import (

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from sqlalchemy.exc import SQLAlchemyError
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.meeting.deadlines import derived_id
 from hub.meeting.kinds import Stage
 from hub.meeting.sitting.standby import RecordCopies

@@ -13,7 +13,7 @@ from db import journal
 from hub.app.operations import DuplicateSession, create_session, enrol
 from hub.auth.audit import ActingUser
 from hub.batch import BrokenJournal, Checkpoint, replay_rows
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.web.sessions import SessionLoading
 
 if TYPE_CHECKING:

@@ -19,7 +19,8 @@ from hub.app.replay import BackgroundReplay
 from hub.app.session_index import STAGES
 from hub.batch import BrokenJournal
 from hub.clock import localtime
-from hub.meeting.base import SECOND, UserError
+from hub.errors import UserError
+from hub.meeting.base import SECOND
 from hub.meeting.kinds import Stage
 from hub.meeting.sitting.schedule import Schedule, Timing
 

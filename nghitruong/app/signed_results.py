@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING
 
 from sqlalchemy import select
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.meeting.kinds import Stage
 from hub.meeting.votes.overturned_results import overturned_items
 

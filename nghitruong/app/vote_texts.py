@@ -9,7 +9,8 @@ import asyncio
 from contextlib import suppress
 from typing import TYPE_CHECKING
 
-from hub.meeting.base import HUB_ACTOR, CommandContext, UserError
+from hub.errors import UserError
+from hub.meeting.base import HUB_ACTOR, CommandContext
 from hub.meeting.deadlines import derived_id
 from hub.meeting.kinds import Stage
 from hub.meeting.votes.texts import RecordVoteTexts, text_items

@@ -12,7 +12,7 @@ import msgspec
 
 from hub import progress
 from hub.catalogue import text
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.record import backups
 from nghitruong.cli import (
     CommandError,

@@ -156,7 +156,7 @@ def _working(office: Engine, settings: Settings) -> Iterator[Event]:
 
 
 def _read(intake: UnattendedImport, files: list[tuple[Path, str]], stopped: Event) -> None:
-    from hub.meeting.base import UserError
+    from hub.errors import UserError
 
     try:
         for number, (file, message) in enumerate(files, 1):

@@ -11,7 +11,7 @@ import msgspec
 
 from hub import progress
 from hub.catalogue import text
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from nghitruong.cli import (
     CommandError,
     command_parser,

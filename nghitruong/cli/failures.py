@@ -15,7 +15,7 @@ from db.migrate import NewerTables
 from db.postgres import MIN_VERSION, ServerTooOld, UnsuitableServer
 from hub.auth.keys import BadKey
 from hub.batch import BrokenJournal, NewerJournal
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from nghitruong.app.storage import AlreadyServed, StandbyMissing
 from nghitruong.cli import CommandError, TemporaryError
 from nghitruong.cli.folder_check import folder_problem

@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING
 from hub import progress
 from hub.catalogue import text
 from hub.clock import Clock
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.web.rendering import error_message
 from nghitruong.cli import (
     CommandError,

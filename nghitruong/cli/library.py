@@ -119,7 +119,7 @@ def run_search(arguments: Namespace) -> int:
 def _in_office(settings: Settings, work: Callable[[Engine, Settings], list[Any]]) -> list[Any]:
     """Run `work` with the council's profile. A folder without data has no acts, and stays empty."""
     from db.engine import OFFICE_FILE
-    from hub.meeting.base import UserError
+    from hub.errors import UserError
     from office.kit.council.profile import call_with_profile
     from office.kit.council.store import load_profile
     from office.kit.database.engine import open_office

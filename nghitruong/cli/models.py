@@ -7,7 +7,7 @@ from functools import partial
 from typing import TYPE_CHECKING
 
 from hub.catalogue import text
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.progress import step
 from nghitruong.cli import CommandError, command_parser, load_settings, path, terminal_language
 from office.admin.models.install import install_choice, install_paths

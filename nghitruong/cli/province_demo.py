@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING
 from hub import logs, progress
 from hub.auth import recovery
 from hub.catalogue import text
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from nghitruong.app.sockets import try_listening
 from nghitruong.app.storage import is_locked
 from nghitruong.cli import CommandError, terminal_language

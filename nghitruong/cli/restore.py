@@ -17,7 +17,7 @@ from db.engine import OFFICE_FILE, live_engine, read_only_engine, write
 from hub.auth import keys, recovery
 from hub.auth.audit import sheet_holder
 from hub.catalogue import text
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.record import backups
 from hub.record.backup_writer import SETTINGS, BackupWriteError
 from hub.record.choosing import Choice, choose_backup, open_backup

@@ -14,7 +14,7 @@ from hub.auth import keys, recovery
 from hub.auth.audit import AuditAction, record_audit, sheet_holder
 from hub.catalogue import text
 from hub.clock import Clock
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.record.choosing import find_keys
 from hub.record.installations import installation_of
 from nghitruong.cli import CommandError, load_settings, terminal_language

@@ -84,7 +84,7 @@ def _hits(settings: Settings, arguments: Namespace) -> list[dict[str, object]]:
 
 
 def _filters(arguments: Namespace) -> Any:
-    from hub.meeting.base import UserError
+    from hub.errors import UserError
     from office.documents.fulltext.results import day_in
     from office.documents.fulltext.search import Filters
 

@@ -22,7 +22,7 @@ from hub.auth.key_history import register_key
 from hub.auth.keys import FILE, is_lost, is_missing, read_spares, restrict_permissions
 from hub.auth.shared_recovery import share_at_start
 from hub.catalogue import text
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.systemd import runtime_directory
 from nghitruong.app import portal_lease
 from nghitruong.app.application import Application

@@ -8,7 +8,7 @@ from getpass import getpass
 from typing import TYPE_CHECKING, Any
 
 from hub.catalogue import text
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from nghitruong.cli import CommandError, non_empty, plain_parser, terminal_language
 
 if TYPE_CHECKING:

@@ -13,9 +13,9 @@ from db.engine import LIVE_FILE, read_only_engine
 from hub import progress
 from hub.auth import keys, recovery
 from hub.catalogue import text
+from hub.errors import UserError
 from hub.journal_repair import TailState, compare_tail
 from hub.journal_tail import saved_tails
-from hub.meeting.base import UserError
 from hub.record.backup_writer import BackupWriteError, verify_copy
 from hub.record.backups import is_backup, is_encrypted
 from hub.record.choosing import open_backup

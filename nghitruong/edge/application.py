@@ -10,9 +10,10 @@ from typing import TYPE_CHECKING
 
 from hub import wire
 from hub.clock import Clock
+from hub.errors import UserError
 from hub.feed import SILENT_SECONDS, FeedStream, parse_stream
 from hub.media_frames import Caption, Recording
-from hub.meeting.base import SECOND, CommandContext, UserError
+from hub.meeting.base import SECOND, CommandContext
 from hub.metrics import AT_ONCE, HubMetrics
 from hub.wire import frame
 from nghitruong.edge.mirror import UNREADABLE, Mirror

@@ -9,7 +9,8 @@ from starlette.responses import RedirectResponse, Response
 
 from hub.auth import credentials, devices, forms, links, sessions, sign_in, totp
 from hub.auth.service import DAY, ClientInfo
-from hub.meeting.base import SECOND, UserError
+from hub.errors import UserError
+from hub.meeting.base import SECOND
 from hub.web.links import SECRET, enrolment_context, password_context, read_new_password
 from hub.web.users import DEVICE_DAYS, device_id, prefixed_cookie_name
 from nghitruong.province.rendering import render

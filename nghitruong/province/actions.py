@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, Annotated, Literal
 from msgspec import Meta, Struct
 
 from hub.auth import recovery
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.settings import Settings
 from hub.web.requests import Upload
 from nghitruong.province import commune_list, maintenance, moving, releases, restore_plan

@@ -10,7 +10,8 @@ from msgspec import DecodeError, Struct, json
 
 from hub.auth.keys import write_private
 from hub.catalogue import text
-from hub.meeting.base import SECOND, UserError
+from hub.errors import UserError
+from hub.meeting.base import SECOND
 from hub.settings import BadSettings, load
 from nghitruong.province.settings import PAGE_HOST
 from office.kit.notices.sender import RETRY_INTERVAL, send_mail

@@ -12,7 +12,7 @@ from sqlalchemy.exc import SQLAlchemyError
 
 from db.engine import write
 from hub.auth.audit import AuditAction, record_audit
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from nghitruong.province.actions import perform
 from office.admin.audit import forwarding, syslog
 from office.admin.audit.settings_file import log_settings

@@ -13,7 +13,7 @@ import msgspec
 
 from hub import progress
 from hub.auth.audit import shell_user
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from nghitruong.app.storage import is_locked
 from nghitruong.province.status import ProvinceStatus
 

@@ -15,7 +15,7 @@ from starlette.responses import PlainTextResponse, Response
 from starlette.routing import Route
 
 from hub.auth.audit import ActingUser
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from nghitruong.province.actions import Action
 from nghitruong.province.audit_log import AuditLog
 from nghitruong.province.settings import PAGE_HOST

@@ -16,7 +16,8 @@ from msgspec.structs import replace
 from db.engine import LIVE_FILE, OFFICE_FILE
 from hub.auth import recovery
 from hub.clock import localtime, machine_time
-from hub.meeting.base import SECOND, UserError
+from hub.errors import UserError
+from hub.meeting.base import SECOND
 from hub.record.installations import may_write
 from hub.settings import Settings, load
 from nghitruong.app import sleep

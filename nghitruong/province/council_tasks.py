@@ -15,7 +15,8 @@ from hub.auth.keys import load_key
 from hub.auth.service import AuthService
 from hub.catalogue import text
 from hub.clock import machine_time
-from hub.meeting.base import HUB_ACTOR, UserError
+from hub.errors import UserError
+from hub.meeting.base import HUB_ACTOR
 from nghitruong.province.records import Prepared, Report
 from office.admin.health.tables import health_problem
 from office.kit.changes import change

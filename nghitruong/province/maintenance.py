@@ -9,7 +9,7 @@ import msgspec
 from msgspec.structs import replace
 
 from hub.clock import machine_time
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.record.installations import own_backups
 from hub.settings import Settings
 from nghitruong.province.commands import CommandFailed, run_command

@@ -14,7 +14,7 @@ from msgspec.structs import replace
 from hub.auth import keys, recovery
 from hub.auth.keys import new_token, token_digest, write_private
 from hub.clock import localtime, machine_time
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.record import backups, disks
 from hub.record.choosing import Choice, choose_backup
 from hub.record.installations import owners

@@ -12,7 +12,7 @@ from string import Template
 from tempfile import TemporaryDirectory
 from typing import TYPE_CHECKING
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 
 if TYPE_CHECKING:
     from collections.abc import Iterator

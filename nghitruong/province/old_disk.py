@@ -13,7 +13,7 @@ from sqlalchemy.exc import SQLAlchemyError
 from db.engine import OFFICE_FILE, read_only_engine
 from hub import progress
 from hub.auth import recovery
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.record.backup_writer import BackupWriteError
 from hub.record.choosing import open_backup
 from hub.record.packing import unpacked

@@ -22,7 +22,7 @@ from hub.auth.audit import ActingUser, AuditAction
 from hub.auth.keys import token_digest
 from hub.auth.networks import may_administer
 from hub.catalogue import LANGUAGES, text
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.record.question_tables import as_csv
 from hub.web.download import file_response
 from hub.web.routes import BaseStaticFiles

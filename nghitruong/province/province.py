@@ -13,7 +13,7 @@ import msgspec
 
 from hub import progress
 from hub.auth.keys import write_private
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from nghitruong.province import maintenance, records, restoring
 from nghitruong.province.council import POLL_SECONDS, Council, Limits
 from nghitruong.province.notices import Notice

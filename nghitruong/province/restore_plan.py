@@ -18,7 +18,7 @@ from db.engine import LIVE_FILE
 from hub.auth import recovery
 from hub.auth.keys import write_private
 from hub.clock import localtime, machine_time
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.record.backups import sync_to_disk
 from hub.settings_file import format_settings
 from hub.web.rendering import format_timestamp

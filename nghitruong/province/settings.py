@@ -11,7 +11,7 @@ from msgspec import Meta, Struct
 
 from hub.addresses import is_network_list, strip_default_port
 from hub.auth.keys import write_private
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.settings import Host, Port, PositiveInt, SecurityLevel
 from hub.settings_file import format_settings, read_settings_file
 from nghitruong.app.worker_place import SOCKET_SUFFIX

@@ -12,7 +12,7 @@ from hub.auth import accounts, cleanup, idle, keys, links, sessions
 from hub.auth.audit import shell_user
 from hub.auth.service import AuthService
 from hub.clock import machine_time
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.meeting.people import Role
 from hub.settings import Settings
 from nghitruong.province.settings import PAGE_HOST

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 from hub.auth import recovery
 from hub.catalogue.errors import describe_os_error
 from hub.clock import machine_time
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.record.backups import complete_backups
 from hub.web.rendering import error_message
 from nghitruong.province import records_backup

@@ -8,7 +8,7 @@ from starlette.responses import Response
 
 from hub.auth import accounts, identities, links, lockout, rights, sessions
 from hub.auth.links import Purpose
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.meeting.people import Role
 from hub.web.links import qr_data_uri
 from hub.web.requests import PageRequest

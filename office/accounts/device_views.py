@@ -6,7 +6,8 @@ from sqlalchemy.exc import DBAPIError
 from starlette.responses import Response
 
 from hub.auth import accounts, desks, devices, pairing, sessions
-from hub.meeting.base import HALL, UserError
+from hub.errors import UserError
+from hub.meeting.base import HALL
 from hub.web.requests import PageRequest
 from hub.web.typed_text import within
 from office.accounts import lookup

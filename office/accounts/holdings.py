@@ -11,7 +11,7 @@ from sqlalchemy import Connection, Row, literal, select
 from hub.auth import accounts, devices, links, sessions
 from hub.catalogue import text
 from hub.clock import localtime
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.meeting.people import Role
 from hub.meeting.sitting.schedule import DUTIES, Timing
 from hub.web.rendering import format_timestamp

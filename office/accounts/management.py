@@ -8,7 +8,7 @@ from msgspec.structs import replace
 from sqlalchemy.exc import SQLAlchemyError
 
 from hub.auth import accounts, identities, links, lockout, sessions
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.meeting.people import Role
 from hub.web.requests import PageRequest
 from hub.web.typed_text import within

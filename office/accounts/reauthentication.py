@@ -9,7 +9,7 @@ from starlette.responses import Response
 from hub.auth import reauthentication
 from hub.auth.keys import Key
 from hub.auth.policy import policy_of
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.web.rendering import with_cookies
 from hub.web.requests import RATE_LIMIT_REASONS, PageRequest, Upload
 from hub.web.users import replace_session_cookie

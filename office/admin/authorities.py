@@ -8,7 +8,7 @@ from asn1crypto import pem, x509
 from msgspec import Struct
 
 from hub.auth.keys import write_private
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.admin.certificate_files import MAX_CERTIFICATES, local_day, read_certificates
 from office.signing.pdf.certificates import certificates_in, file_name, is_test, name_in
 

@@ -3,7 +3,7 @@
 from starlette.responses import Response
 
 from hub.catalogue.errors import describe_os_error
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.web.requests import PageRequest
 from office.admin.log import log_action
 from office.admin.pages import PATH, is_open_demonstration

@@ -12,7 +12,7 @@ from starlette.responses import Response
 
 from hub.auth.keys import BadKey, write_private
 from hub.catalogue.errors import describe_os_error
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.web.links import qr_data_uri
 from hub.web.requests import PageRequest
 from office.admin.log import log_action

@@ -4,7 +4,7 @@ from functools import partial
 
 from starlette.responses import Response
 
-from hub.meeting.base import NotFound, UserError
+from hub.errors import NotFound, UserError
 from hub.settings import Settings
 from hub.web.requests import PageRequest
 from office.admin.connections import declared_connections, require_testable, run_test, summarize

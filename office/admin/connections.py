@@ -8,7 +8,7 @@ from msgspec import Struct
 from sqlalchemy import Row, select
 
 from hub.catalogue import catalogue, fill
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.settings import Settings
 from hub.web.requests import PageRequest
 from office.admin.pages import is_open_demonstration

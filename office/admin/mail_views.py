@@ -4,7 +4,7 @@ from sqlalchemy import Engine, select
 from starlette.responses import Response
 
 from hub.catalogue import text
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.settings import Settings
 from hub.web.requests import PageRequest
 from office.admin.connection_views import render_connection

@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from starlette.responses import Response
 
 from hub.addresses import LOOPBACK
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.meeting.kinds import Stage
 from hub.web.requests import MAX_FIELDS, PageRequest
 from office.accounts.reauthentication import reauthenticated

@@ -15,7 +15,7 @@ from cryptography.x509.oid import ExtendedKeyUsageOID, NameOID
 from msgspec import Struct
 
 from hub.addresses import NAME, is_address
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.admin.certificate_files import (
     MAX_CERTIFICATES,
     local_day,

@@ -9,7 +9,7 @@ from db.engine import write
 from hub.addresses import in_networks
 from hub.auth.policy import LEVELS, RULES
 from hub.catalogue import text
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.settings import AXIS_URLS, NETWORK_LISTS, is_unencrypted
 from hub.web.requests import PageRequest
 from office.admin.log import log_action

@@ -2,7 +2,7 @@
 
 from starlette.responses import Response
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.web.requests import PageRequest
 from office.admin import connection_views
 from office.admin.connections import declared_connections, summarize

@@ -1,6 +1,6 @@
 """Take the small files of the certificate forms."""
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.web.requests import PageRequest
 
 MAX_BYTES = 256 << 10

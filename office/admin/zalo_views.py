@@ -7,7 +7,7 @@ from starlette.responses import Response
 
 from db.engine import write
 from hub.auth.service import MINUTE
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.settings import Settings
 from hub.web.guard import token_matches
 from hub.web.requests import PageRequest

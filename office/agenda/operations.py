@@ -11,9 +11,9 @@ from sqlalchemy import select
 
 from hub.auth.audit import ActingUser
 from hub.catalogue import text
+from hub.errors import UserError
 from hub.meeting.agenda.insertion import InsertItem
 from hub.meeting.agenda.programme import ChangeItem, DropItem
-from hub.meeting.base import UserError
 from hub.meeting.conditions import has_begun
 from hub.meeting.kinds import ItemKind, ItemStage
 from office.agenda.links import is_coming, item_column, linked_item, placements, save_link

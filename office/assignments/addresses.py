@@ -6,7 +6,7 @@ from urllib.parse import urlencode
 from sqlalchemy import Connection, Row, select
 from starlette.responses import Response
 
-from hub.meeting.base import NotFound
+from hub.errors import NotFound
 from hub.web.requests import PageRequest
 from office.assignments.kinds import assignment_kinds
 from office.assignments.links import Links

@@ -10,7 +10,7 @@ from msgspec import Struct
 from sqlalchemy import Connection, select
 
 from hub.auth import accounts
-from hub.meeting.base import NotFound, UserError
+from hub.errors import NotFound, UserError
 from hub.web.requests import PageRequest
 from office.assignments.addresses import links_at, revoke_address
 from office.assignments.links import Links, link_holder

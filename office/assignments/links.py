@@ -15,7 +15,7 @@ from starlette.responses import HTMLResponse
 from db.engine import write
 from hub.auth.audit import ActingUser
 from hub.auth.service import MINUTE
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.web.access import ANYBODY
 from office.assignments.tables import events
 from office.kit.link_keys import LinkKeys

@@ -11,7 +11,8 @@ from sqlalchemy import select
 from db.engine import write
 from hub.catalogue import text
 from hub.clock import localtime
-from hub.meeting.base import SECOND, UserError
+from hub.errors import UserError
+from hub.meeting.base import SECOND
 from office.assignments.kinds import Reminders, assignment_kinds
 from office.kit.notices.outbox import LANGUAGE, Outbox, fresh_key, next_mail
 from office.kit.notices.rules import mail_time

@@ -6,7 +6,7 @@ from functools import partial
 from msgspec.structs import replace
 from starlette.responses import Response
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.web.requests import PageRequest, error_status
 from office.kit.slice import Handler, Page
 

@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from datetime import date, timedelta
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 
 # A reminder dated further ahead than this was sent while the clock was wrong.
 CLOCK_LEAP = timedelta(days=30)

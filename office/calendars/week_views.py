@@ -6,7 +6,7 @@ from sqlalchemy import Connection, RowMapping
 from starlette.responses import Response
 
 from hub.auth import accounts
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.web.requests import PageRequest
 from office.calendars import store
 from office.calendars.calendar_entries import line_key

@@ -8,7 +8,8 @@ from starlette.responses import Response
 from hub.auth.accounts import list_accounts
 from hub.catalogue import text
 from hub.clock import localtime
-from hub.meeting.base import CommandContext, UserError
+from hub.errors import UserError
+from hub.meeting.base import CommandContext
 from hub.meeting.deadlines import derived_id
 from hub.meeting.sitting.outline import Outline
 from hub.meeting.sitting.schedule import Timing

@@ -6,7 +6,7 @@ from functools import partial
 from typing import TYPE_CHECKING, Any
 
 from hub.catalogue import text
-from hub.meeting.base import NotFound, UserError
+from hub.errors import NotFound, UserError
 from office.centre.case_rows import reads_titles, summarize_work
 from office.centre.desk import COLUMNS, Sheet
 from office.centre.filters import Choice

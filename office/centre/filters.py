@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 from sqlalchemy import select
 
 from hub.catalogue import text
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.centre.figures import Figures
 from office.centre.periods import MONTH, QUARTER, YEAR, Period, Scope, scope_in
 from office.kit.derived_columns import text_key

@@ -5,7 +5,7 @@ from datetime import date, timedelta
 from typing import NamedTuple, Self
 
 from hub.catalogue import text
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.kit.formats import parse_id
 
 MONTH, QUARTER, YEAR = 1, 3, 12

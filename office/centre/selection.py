@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import func, literal, select, union_all
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.centre.links import ALL_WORK, EVER, NONE, link
 from office.centre.periods import YEAR, Period, parse_period
 from office.centre.ratings import WORDS

@@ -9,7 +9,8 @@ from msgspec.structs import replace
 from sqlalchemy import Text, cast, or_, select
 
 from hub.auth.audit import ActingUser
-from hub.meeting.base import HUB_ACTOR, UserError
+from hub.errors import UserError
+from hub.meeting.base import HUB_ACTOR
 from hub.meeting.sitting.names import fold
 from office.citizen_inbox.matters import around, matter_of, own_rows, sender_of
 from office.citizen_inbox.mentions import Mask, mask_matter, texts_of

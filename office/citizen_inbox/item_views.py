@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Any
 from msgspec.structs import replace
 
 from hub.auth import accounts
-from hub.meeting.base import NotFound, UserError
+from hub.errors import NotFound, UserError
 from office.citizen_inbox import operations, queries
 from office.citizen_inbox.forms import ReplyForm, form_for
 from office.citizen_inbox.rules import (

@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from sqlalchemy import select
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.citizen_inbox.tables import items
 from office.consultations.tables import comments
 from office.delegate_messages.tables import messages

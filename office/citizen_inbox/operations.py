@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Any
 from sqlalchemy import select
 
 from hub.clock import localtime
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.citizen_inbox import evidence, queries
 from office.citizen_inbox.rules import CAN_REOPEN, MAX_WAITING, TRACK_OF, Kind, State, TrackName
 from office.citizen_inbox.tables import items, switches

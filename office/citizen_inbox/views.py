@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Any
 from sqlalchemy import func, select
 
 from hub.catalogue import text
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.citizen_inbox import operations, origins, queries
 from office.citizen_inbox.rules import PATH, Kind, State
 from office.citizen_inbox.tables import items

@@ -5,7 +5,7 @@ from __future__ import annotations
 from functools import partial
 from typing import TYPE_CHECKING, Any
 
-from hub.meeting.base import NotFound, UserError
+from hub.errors import NotFound, UserError
 from office.consultations import comments, queries, tables
 from office.consultations.access import PATH, get_consultation, is_organizer
 from office.consultations.comments import Wording

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 from sqlalchemy import exists, select
 
 from hub.clock import localtime
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.consultations import queries
 from office.consultations.rules import State, Verdict
 from office.consultations.tables import answers, comments

@@ -8,7 +8,7 @@ from msgspec.structs import replace
 from sqlalchemy import select
 
 from hub.catalogue import text
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.meeting.kinds import Mark
 from hub.web.users import OPEN_SECONDS
 from office.consultations.queries import MAY_BE_PUBLIC

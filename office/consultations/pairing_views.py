@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.consultations import operations, queries
 from office.consultations.access import PATH, get_consultation
 from office.consultations.outcomes import Outcomes

@@ -9,7 +9,7 @@ from msgspec import Struct
 from sqlalchemy import select
 
 from hub.clock import localtime
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.consultations import queries
 from office.consultations.queries import Consultation
 from office.consultations.rules import State, Verdict

@@ -5,7 +5,7 @@ from __future__ import annotations
 from io import BytesIO
 from typing import TYPE_CHECKING
 
-from hub.meeting.base import NotFound, UserError
+from hub.errors import NotFound, UserError
 from hub.web.users import OPEN_SECONDS
 from office.consultations import queries
 from office.consultations.access import PATH, get_consultation, is_organizer

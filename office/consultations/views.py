@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 from sqlalchemy import select
 
 from hub.catalogue import text
-from hub.meeting.base import NotFound, UserError
+from hub.errors import NotFound, UserError
 from hub.meeting.sitting.terms import distinct_names
 from office.consultations import drafts, operations, queries
 from office.consultations.access import PATH, get_consultation, is_organizer, visible

@@ -8,7 +8,8 @@ from typing import TYPE_CHECKING, Any
 from msgspec.structs import replace
 
 from hub.catalogue import text
-from hub.meeting.base import HUB_ACTOR, CommandContext, UserError
+from hub.errors import UserError
+from hub.meeting.base import HUB_ACTOR, CommandContext
 from hub.meeting.sitting.session_changes import DAY, CorrectSession, CorrectSitting
 from office.convening import mail, registration
 from office.convening.queries import SUBJECT

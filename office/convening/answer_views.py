@@ -6,7 +6,7 @@ from itertools import groupby
 from typing import TYPE_CHECKING, Any
 
 from db.engine import write
-from hub.meeting.base import NotFound, UserError
+from hub.errors import NotFound, UserError
 from hub.meeting.conditions import has_begun
 from hub.meeting.sitting.attendance import quorum_needed, total_delegates
 from office.convening import mail, queries

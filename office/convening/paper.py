@@ -9,7 +9,7 @@ import msgspec
 
 from hub.catalogue import text
 from hub.clock import machine_time
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.convening.placeholders import AGENDA, event_heading, format_placeholder, values_of
 from office.convening.rules import Wording
 from office.kit.download import make_file

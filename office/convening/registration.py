@@ -9,7 +9,7 @@ from sqlalchemy import select
 from db.summaries import read_outline_rows
 from hub.app.session_index import outline_from_rows
 from hub.catalogue import LANGUAGES, text
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.convening.queries import SUBJECT, load_details
 from office.convening.rules import blanks_in
 from office.kit.database.live import read_live

@@ -8,7 +8,7 @@ import msgspec
 from msgspec.structs import asdict
 from starlette.responses import Response
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.meeting.rules.time_limits import BY_CODE, citation_of
 from hub.web.download import safe_name
 from hub.web.requests import PageRequest, Upload

@@ -6,7 +6,7 @@ from functools import partial
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from db.engine import write
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.meeting.conditions import has_begun
 from office.convening import mail, queries, registration
 from office.convening.amending import why_unsendable

@@ -19,7 +19,7 @@ from docx.oxml import OxmlElement
 from docx.oxml.ns import qn
 from docx.shared import Mm, Pt
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.convening.placeholders import (
     AGENDA,
     fill,

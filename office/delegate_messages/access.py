@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from hub.clock import localtime
-from hub.meeting.base import NotFound
+from hub.errors import NotFound
 from hub.meeting.people import Role
 from office.delegate_messages import queries
 from office.delegate_messages.rules import WITH_DELEGATE, State

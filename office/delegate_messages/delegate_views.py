@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 from sqlalchemy import case
 
-from hub.meeting.base import NotFound
+from hub.errors import NotFound
 from office.delegate_messages import access, operations
 from office.delegate_messages.forms import AnswerForm, PetitionForm
 from office.delegate_messages.queries import MESSAGES

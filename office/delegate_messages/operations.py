@@ -9,7 +9,7 @@ from msgspec import json
 from sqlalchemy import select
 
 from hub.clock import localtime
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.delegate_messages import queries
 from office.delegate_messages.jobs import NOTIFY
 from office.delegate_messages.rules import (

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.meeting.questioning.questions import AskInWriting
 from hub.meeting.sitting.schedule import Timing
 from office.delegate_messages import access, operations, queries

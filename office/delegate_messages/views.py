@@ -5,7 +5,7 @@ from __future__ import annotations
 from functools import partial
 from typing import TYPE_CHECKING
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.delegate_messages import access, operations, queries
 from office.delegate_messages.forms import AnswerForm, SwitchForm
 from office.delegate_messages.rules import OPEN, OWED, PATH, State

@@ -8,7 +8,7 @@ from sqlalchemy import BindParameter, Select, bindparam, case, literal, select
 from starlette.responses import Response
 
 from hub.auth.posts import DELEGATION_POSTS, PostRole
-from hub.meeting.base import NotFound
+from hub.errors import NotFound
 from hub.web.access import Allowed, InAnySession
 from hub.web.requests import PageRequest
 from hub.web.users import Cookie, cookie_name

@@ -5,7 +5,8 @@ from starlette.responses import Response
 from db.engine import write
 from hub.auth.audit import AuditAction, record_audit
 from hub.clock import localtime
-from hub.meeting.base import HUB_ACTOR, CommandContext, UserError
+from hub.errors import UserError
+from hub.meeting.base import HUB_ACTOR, CommandContext
 from hub.meeting.conditions import has_begun
 from hub.meeting.sitting.schedule import Schedule
 from hub.meeting.sitting.session_changes import DeleteSession

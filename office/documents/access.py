@@ -9,7 +9,7 @@ from msgspec import Struct
 from msgspec.structs import replace
 from sqlalchemy import and_, exists, false, func, or_, select, true
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.meeting.people import Role
 from hub.meeting.state.host_state import BodyKind
 from hub.web.access import InAnySession

@@ -8,8 +8,8 @@ from typing import TYPE_CHECKING
 from msgspec import Struct, structs
 from sqlalchemy import func, select
 
+from hub.errors import UserError
 from hub.meeting.agenda.agenda_tree import with_parts
-from hub.meeting.base import UserError
 from office.documents.compare.summary import COUNT_CHANGES, CountArgs
 from office.documents.rules import Kind, State, check_step
 from office.documents.tables import documents, paper_items, recipients, renditions, versions

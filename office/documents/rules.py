@@ -3,7 +3,8 @@
 from datetime import date
 from enum import StrEnum, auto
 
-from hub.meeting.base import HALL, UserError
+from hub.errors import UserError
+from hub.meeting.base import HALL
 from hub.meeting.sitting.closed import UNDER_WAY
 from hub.meeting.state.meeting import Meeting, Session
 

@@ -7,8 +7,8 @@ from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import select
 
+from hub.errors import UserError
 from hub.meeting.agenda.purposes import RESOLUTION, has_one_draft, plain, same_draft, says
-from hub.meeting.base import UserError
 from hub.meeting.kinds import ItemKind
 from hub.meeting.state.meeting import Item
 from office.agenda.operations import Agenda, Matter, move_documents

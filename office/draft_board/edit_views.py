@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Any
 from sqlalchemy import select
 
 from hub.catalogue import text
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.web.users import OPEN_SECONDS
 from office.draft_board import agenda, operations
 from office.draft_board.follow import follow_session

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Any
 from sqlalchemy import select
 
 from hub.clock import localtime
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.agenda.links import save_link
 from office.deadlines.calculator import Deadlines
 from office.documents.operations import refuse_paper_item

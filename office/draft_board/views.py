@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import select
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.meeting.conditions import has_begun
 from hub.meeting.kinds import Stage
 from hub.web.users import OPEN_SECONDS

@@ -9,7 +9,8 @@ from msgspec import Struct
 from sqlalchemy import func, select
 
 from db.engine import chunked, write
-from hub.meeting.base import SECOND, UserError
+from hub.errors import UserError
+from hub.meeting.base import SECOND
 from office.documents.pipeline.erasure import HUB
 from office.exchange.edxml.messages import ORGAN_ID
 from office.exchange.levels import Relation, add_to_directory, relation_of, web_address

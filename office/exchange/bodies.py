@@ -12,7 +12,7 @@ from sqlalchemy import func, select
 
 from hub.catalogue import LANGUAGES
 from hub.clock import localtime
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.exchange.axis_list import FETCH, LONGEST_NAME, NEW, FetchArgs, search
 from office.exchange.levels import ALL_COMMUNES
 from office.exchange.operations import hindrance

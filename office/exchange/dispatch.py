@@ -9,7 +9,8 @@ from msgspec.structs import replace
 from sqlalchemy import select
 
 from db.engine import write
-from hub.meeting.base import SECOND, UserError
+from hub.errors import UserError
+from hub.meeting.base import SECOND
 from office.documents.pipeline.erasure import HUB
 from office.exchange.axis_list import HOUR, unlisted
 from office.exchange.edxml.faults import BadPackage

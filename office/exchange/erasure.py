@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import select
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.documents.pipeline.erasure import FINISH_ERASING, ErasedFiles
 from office.exchange.outbox import QUEUED, fault_of
 from office.exchange.receipts import restore_revoked

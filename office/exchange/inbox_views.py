@@ -8,7 +8,7 @@ from sqlalchemy import func, select
 
 from hub.catalogue import text
 from hub.clock import localtime
-from hub.meeting.base import NotFound, UserError
+from hub.errors import NotFound, UserError
 from office.exchange import decisions
 from office.exchange.edxml.statuses import StatusCode
 from office.exchange.erasure import erase_package

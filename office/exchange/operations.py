@@ -11,7 +11,7 @@ from sqlalchemy import select
 
 from hub.catalogue import text
 from hub.clock import localtime
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.documents.pipeline.traces import NO_NAME
 from office.exchange.edxml import messages
 from office.exchange.edxml.messages import (

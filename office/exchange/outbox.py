@@ -20,7 +20,7 @@ from office.kit.jobs.tables import jobs
 if TYPE_CHECKING:
     from sqlalchemy import Connection, Row
 
-    from hub.meeting.base import UserError
+    from hub.errors import UserError
     from office.exchange.edxml.messages import Message
     from office.exchange.edxml.statuses import StatusCode
     from office.kit.changes import Change

@@ -9,7 +9,7 @@ from msgspec.structs import replace
 from sqlalchemy import func, select
 
 from hub.clock import localtime
-from hub.meeting.base import NotFound, UserError
+from hub.errors import NotFound, UserError
 from office.exchange import operations
 from office.exchange.decisions import URGENCY
 from office.exchange.edxml.messages import Business, DocumentReference, Organ, Purpose, Replaced

@@ -8,7 +8,7 @@ from msgspec import to_builtins
 from sqlalchemy import select
 
 from db.engine import write
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.documents.pipeline.erasure import HUB
 from office.exchange import inbox as exchange_inbox
 from office.exchange.edxml.faults import SECRET, BadPackage

@@ -13,7 +13,8 @@ from sqlalchemy import select
 from db.engine import write
 from hub.catalogue import text
 from hub.clock import localtime
-from hub.meeting.base import SECOND, UserError
+from hub.errors import UserError
+from hub.meeting.base import SECOND
 from office.documents.pipeline.erasure import HUB, discard
 from office.exchange import outbox
 from office.exchange.axis_list import follow_folder, schedule_refresh

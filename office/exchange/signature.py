@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 
 from msgspec import Struct
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.kit.jobs import Retry
 from office.kit.processes import apart
 from office.signing.report import Trust

@@ -15,7 +15,7 @@ from signxml.algorithms import CanonicalizationMethod, DigestAlgorithm, Signatur
 from signxml.exceptions import InvalidSignature
 from signxml.verifier import SignatureConfiguration, XMLVerifier
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.exchange.edxml.charset import repair_package
 from office.exchange.edxml.faults import Leniency
 from office.exchange.edxml.fields import FRAMES

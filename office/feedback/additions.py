@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING
 
 from sqlalchemy import exists, func, select
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.feedback import dispatch, store
 from office.feedback.cues import is_emergency
 from office.feedback.intake import add_photos, clean_input

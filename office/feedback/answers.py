@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 from sqlalchemy import select
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.assignments.rules import check_extension
 from office.deadlines.calculator import Deadlines
 from office.feedback import notifications, store

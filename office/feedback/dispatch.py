@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 from sqlalchemy import select
 
 from hub.clock import localtime
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.deadlines.rules import Rule, stretch
 from office.feedback import notifications, store
 from office.feedback.deadlines import Timing

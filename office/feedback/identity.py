@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Any
 from msgspec import Struct, json, structs
 from sqlalchemy import Text, bindparam, cast, select
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.feedback.tables import looks, reporters
 from office.kit.citizen_words import Whose, erase_rows
 from office.kit.files.encryption import key_for

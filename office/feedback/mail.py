@@ -5,7 +5,7 @@ from typing import Any
 from sqlalchemy import Connection, Row, RowMapping, select
 
 from hub.catalogue import text
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.assignments.links import holder_name
 from office.assignments.mail import send_to_link
 from office.feedback import store

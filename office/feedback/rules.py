@@ -8,7 +8,7 @@ from enum import StrEnum, auto
 from math import cos, hypot, radians
 from typing import TYPE_CHECKING, Any
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.meeting.rules.time_limits import usual_days
 
 if TYPE_CHECKING:

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Any
 from sqlalchemy import func, select
 
 from hub.clock import localtime
-from hub.meeting.base import NotFound, UserError
+from hub.errors import NotFound, UserError
 from office.incoming.forms import USUAL, BookForm
 from office.incoming.tables import READ, State, identity, incoming
 from office.kit.acts import Bulk

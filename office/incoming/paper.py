@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 from db.engine import write
 from hub.auth import accounts
 from hub.clock import localtime
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.documents.pipeline.traces import NO_NAME
 from office.incoming import book, signatures
 from office.incoming.assignment_views import has_open_work

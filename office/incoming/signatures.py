@@ -8,7 +8,7 @@ from msgspec import Struct, convert, to_builtins
 from sqlalchemy import select
 
 from db.engine import write
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.incoming.tables import checks
 from office.kit.files.attachments import attach_upload
 from office.kit.files.content import read_stored_file

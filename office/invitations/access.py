@@ -1,6 +1,6 @@
 """Loads the meeting that a page names. One that the user may not know of looks like none."""
 
-from hub.meeting.base import NotFound, UserError
+from hub.errors import NotFound, UserError
 from hub.meeting.conditions import has_begun
 from hub.web.requests import PageRequest
 from office.kit.formats import parse_id

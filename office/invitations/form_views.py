@@ -7,7 +7,7 @@ from starlette.responses import Response
 
 from db.journal import meeting_of
 from hub.catalogue import text
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.meeting.state.host_state import BodyKind, Host, MeetingPurpose
 from hub.web.requests import PageRequest
 from office.agenda.operations import Matter

@@ -5,7 +5,7 @@ from starlette.responses import Response
 from db.engine import write
 from hub.auth import sessions, sign_in
 from hub.auth.service import Door
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.web.requests import PageRequest
 from hub.web.users import set_session_cookie
 from office.invitations.rules import OUTSIDE_PREFIX

@@ -10,7 +10,8 @@ from db.engine import write
 from hub.auth.service import DAY
 from hub.catalogue import text
 from hub.clock import localtime
-from hub.meeting.base import SECOND, UserError
+from hub.errors import UserError
+from hub.meeting.base import SECOND
 from hub.meeting.rules.day_count import HALL_ZONE
 from hub.web.download import MEDIA_TYPES
 from office.invitations.calendar_file import calendar_file, format_place

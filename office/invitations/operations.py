@@ -9,7 +9,7 @@ from sqlalchemy import select
 
 from hub.auth.audit import ActingUser
 from hub.catalogue import text
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.meeting.conditions import has_begun
 from hub.meeting.state.host_state import MeetingPurpose
 from hub.meeting.state.meeting import Item, Meeting

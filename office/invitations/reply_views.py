@@ -8,8 +8,8 @@ from starlette.responses import Response
 
 from db.engine import write
 from hub.auth.audit import ActingUser, AuditAction, record_audit
+from hub.errors import NotFound, UserError
 from hub.meeting.agenda.agenda_tree import with_parts
-from hub.meeting.base import NotFound, UserError
 from hub.meeting.conditions import has_begun
 from hub.meeting.kinds import Stage
 from hub.web.guest_links import link_token

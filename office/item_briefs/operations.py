@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 from sqlalchemy import select
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.documents.tables import documents, renditions, versions
 from office.item_briefs.tables import answers, extracts, hidden_lines, links
 from office.kit.fingerprints import fingerprint_of

@@ -8,7 +8,7 @@ from urllib.parse import urlencode
 from sqlalchemy import select
 
 from hub.catalogue import LANGUAGES, text
-from hub.meeting.base import NotFound, UserError
+from hub.errors import NotFound, UserError
 from hub.meeting.kinds import ItemStage
 from office.documents.access import KEEPERS, MEMBERS, reader_of
 from office.documents.dossiers.paths import item_path, list_path

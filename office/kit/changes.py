@@ -19,7 +19,7 @@ from sqlalchemy import Text, func, select
 from sqlalchemy.exc import IntegrityError
 
 from db.engine import write
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.kit.database.migrate import load_metadata
 from office.kit.database.rows import Values, change_digest, decode, encode, primary_key_of
 from office.kit.database.tables import changed_rows, changes

@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 from urllib.parse import urlencode
 
 from hub.catalogue import text
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.kit.acts import run_idempotent
 from office.kit.hooks import ConfirmationNeeded
 from office.kit.rendering import render

@@ -5,7 +5,7 @@ from collections.abc import Iterable
 from datetime import date
 
 from hub.catalogue import text
-from hub.meeting.base import UserError
+from hub.errors import UserError
 
 _DAY = re.compile(r"(\d{1,2})[/.-](\d{1,2})(?:[/.-](\d{4}))?", re.ASCII)
 _HOUR = re.compile(r"([01]?\d|2[0-3])(?:(?:[:.hg]|giờ)([0-5]\d)?)?", re.ASCII)

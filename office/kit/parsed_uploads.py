@@ -16,7 +16,7 @@ from sqlalchemy import delete, insert, select, update
 from db.engine import write
 from db.uploads import upload
 from hub.auth.service import MINUTE
-from hub.meeting.base import UserError
+from hub.errors import UserError
 
 if TYPE_CHECKING:
     from sqlalchemy import ColumnElement, Connection

@@ -25,7 +25,7 @@ from typing import IO, TYPE_CHECKING, TypeVar, TypeVarTuple, cast
 
 from msgspec import Raw, msgpack
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.kit.child_main import IDLE_SECONDS
 from office.kit.council.profile import call_with_profile, current_profile
 

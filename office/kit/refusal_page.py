@@ -6,7 +6,7 @@ from pathlib import PurePosixPath
 from typing import TYPE_CHECKING
 
 from hub.auth.rights import grants_posts
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.web.own_pages import find_own_page
 from hub.web.rendering import may_see
 from hub.web.requests import error_status

@@ -11,7 +11,7 @@ from jinja2 import ChoiceLoader, Environment, FileSystemLoader, PackageLoader, P
 from starlette.responses import HTMLResponse
 
 from hub.catalogue import is_offered, text
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.web.rendering import create_environment, render_to_string, with_cookies
 from hub.web.requests import error_status
 from hub.web.static_files import content_hash

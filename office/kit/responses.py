@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING
 import msgspec
 from starlette.responses import FileResponse, Response
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.web.rendering import error_message
 from hub.web.requests import error_status
 from hub.web.static_files import accepts_encoding

@@ -1,6 +1,6 @@
 """Choose the session for a page whose path names none."""
 
-from hub.meeting.base import NotFound
+from hub.errors import NotFound
 from hub.meeting.people import Role
 from hub.web.access import session_number
 from hub.web.requests import PageRequest

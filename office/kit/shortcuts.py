@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, TypeVar
 from urllib.parse import parse_qsl, quote, urlencode, urlsplit
 
-from hub.meeting.base import NotFound
+from hub.errors import NotFound
 
 if TYPE_CHECKING:
     from sqlalchemy import Connection, RowMapping, Table

@@ -14,7 +14,7 @@ from starlette.responses import Response
 from starlette.websockets import WebSocket
 
 from hub.auth.service import Door
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.meeting.state.host_state import Body
 from hub.meeting.state.meeting import Meeting
 from hub.settings import Settings

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 
 from sqlalchemy import exists, func, select
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.ledger.tables import links, promises, proposals, questions
 from office.ledger.thread import HEAD
 from office.petitions import store

@@ -10,7 +10,8 @@ from sqlalchemy import func, or_, select
 from db import journal
 from db.engine import write
 from hub.clock import localtime, machine_time
-from hub.meeting.base import SECOND, UserError
+from hub.errors import UserError
+from hub.meeting.base import SECOND
 from hub.meeting.state.question_state import QuestionStage
 from hub.record.sketch import council_journals
 from office.documents.access import secrets_of

@@ -10,7 +10,7 @@ from sqlalchemy import select
 
 from hub.catalogue import text
 from hub.clock import localtime
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.kit.formats import parse_id
 from office.kit.rendering import render
 from office.kit.rights import actor_of, may

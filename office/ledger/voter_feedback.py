@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from hub.catalogue import text
-from hub.meeting.base import NotFound, UserError
+from hub.errors import NotFound, UserError
 from office.kit.formats import parse_id
 from office.kit.rights import Policy, actor_of, require
 from office.kit.rights.groups import GROUPS, OFFICE

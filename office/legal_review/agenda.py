@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 
 from sqlalchemy import select
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.meeting.kinds import ItemKind
 from hub.meeting.sitting.schedule import Timing
 from hub.meeting.state.host_state import BodyKind, MeetingPurpose

@@ -8,7 +8,7 @@ from sqlalchemy import select
 
 from hub.catalogue import LANGUAGES, text
 from hub.clock import localtime
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.deadlines.calculator import Deadlines
 from office.kit.formats import parse_id
 from office.kit.rights.bodies import Body

@@ -12,7 +12,7 @@ from msgspec import Struct, json, structs
 from sqlalchemy import exists, or_, select
 
 from hub.auth.keys import Key, is_lost, load_key
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.kit.database.migrate import load_metadata
 from office.kit.shortcuts import or_404
 from office.kit.tables.cells import tidy

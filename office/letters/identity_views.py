@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 from msgspec import structs
 from sqlalchemy import select
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.kit.changes import change
 from office.kit.formats import parse_id
 from office.kit.forms.views import save_form

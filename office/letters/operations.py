@@ -10,7 +10,7 @@ from sqlalchemy import select
 
 from hub.catalogue import LANGUAGES, text
 from hub.clock import localtime
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.deadlines.calculator import Deadlines
 from office.deadlines.rules import Rule, stretch
 from office.letters import store

@@ -9,7 +9,7 @@ from sqlalchemy import false, select
 
 from hub.auth import accounts
 from hub.catalogue import text
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.web.rendering import format_timestamp
 from office.kit.changes import change
 from office.kit.formats import parse_id

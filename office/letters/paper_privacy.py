@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 from msgspec import json
 from sqlalchemy import select
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.kit.council.workspace import call_in_workspace
 from office.kit.jobs import enqueue
 from office.letters import amending, papers, store

@@ -10,7 +10,7 @@ from msgspec.structs import replace
 from sqlalchemy import select
 
 from hub.catalogue import LANGUAGES, text
-from hub.meeting.base import NotFound
+from hub.errors import NotFound
 from office.kit.changes import history
 from office.kit.council.workspace import call_in_workspace
 from office.kit.download import download, make_file

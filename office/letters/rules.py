@@ -5,7 +5,7 @@ from datetime import date
 from enum import StrEnum, auto
 from typing import Any
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 
 CROWD = 5  # people, from whom on a letter needs representatives
 

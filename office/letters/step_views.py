@@ -9,7 +9,7 @@ from sqlalchemy import select
 
 from hub.catalogue import LANGUAGES, text
 from hub.clock import localtime
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.kit.acts import run_idempotent, submission_key, undoable_changes
 from office.kit.changes import revisions
 from office.kit.council.workspace_sql import in_workspace

@@ -10,7 +10,7 @@ from msgspec import Struct, convert, to_builtins
 from msgspec.structs import asdict, replace
 from sqlalchemy import select
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.kit.shortcuts import or_404
 from office.library.adding import ActFacts, Source, find_same_number, insert_act, store_reading
 from office.library.reading.acts import ParsedAct, read_act

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import select
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.kit.shortcuts import or_404
 from office.library.doubts import load_questioned
 from office.library.tables import WAITING, other_texts

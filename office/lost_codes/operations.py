@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 from sqlalchemy import select
 
 from hub.catalogue import LANGUAGES, text
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.citizen_inbox import operations as inbox
 from office.citizen_inbox import queries
 from office.feedback import identity

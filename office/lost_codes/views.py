@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 from sqlalchemy import select
 
 from hub.auth import accounts
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.web.links import qr_data_uri
 from office.feedback.identity import Contact
 from office.kit.acts import run_idempotent

@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 from typing import TYPE_CHECKING, Any, NamedTuple
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.maps.islands import archipelago_at
 from office.maps.shapes import Box, Position, box_of
 

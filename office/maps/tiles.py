@@ -11,7 +11,7 @@ from itertools import product
 from math import asinh, pi, radians, tan
 from typing import IO, TYPE_CHECKING, Any
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.maps.geojson import VIETNAM
 from office.maps.islands import ARCHIPELAGOS
 from office.maps.shapes import Box

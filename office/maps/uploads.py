@@ -6,7 +6,7 @@ from itertools import chain
 from typing import IO, TYPE_CHECKING, Any
 
 from hub.clock import localtime
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.web.download import safe_name
 from office.kit.files.upload_jobs import ReceivedFile, upload_job
 from office.kit.jobs import Job, JobKind, Outcome

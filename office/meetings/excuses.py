@@ -2,7 +2,8 @@
 
 import secrets
 
-from hub.meeting.base import HUB_ACTOR, CommandContext, UserError
+from hub.errors import UserError
+from hub.meeting.base import HUB_ACTOR, CommandContext
 from hub.meeting.sitting.roll_updates import RecordExcuses
 from hub.web.users import OPEN_SECONDS, Site
 

@@ -7,7 +7,8 @@ from msgspec.structs import asdict, replace
 
 from hub.auth import accounts
 from hub.catalogue import text
-from hub.meeting.base import HALL, CommandContext, NotFound, UserError
+from hub.errors import NotFound, UserError
+from hub.meeting.base import HALL, CommandContext
 from hub.meeting.kinds import ItemStage
 from hub.meeting.people import Person, Role, Sex
 from hub.meeting.sitting.session import Plan, PlanSession, ReplanMeeting

@@ -9,7 +9,8 @@ from msgspec.structs import asdict
 from sqlalchemy import Connection, func, select
 
 from hub.clock import localtime
-from hub.meeting.base import HUB_ACTOR, UserError
+from hub.errors import UserError
+from hub.meeting.base import HUB_ACTOR
 from hub.meeting.sitting.outline import Outline
 from hub.meeting.sitting.schedule import Schedule, first_day
 from hub.web.users import Site

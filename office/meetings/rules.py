@@ -8,7 +8,7 @@ from msgspec import Struct
 from msgspec.structs import replace
 
 from hub.catalogue import text
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.meeting.kinds import ItemKind
 from hub.meeting.people import Person, Role
 from hub.meeting.rules.thresholds import MAJORITY_OF_TOTAL, TWO_THIRDS_OF_TOTAL

@@ -4,7 +4,8 @@ import secrets
 from collections.abc import Mapping
 
 from hub.clock import localtime
-from hub.meeting.base import HUB_ACTOR, CommandContext, UserError
+from hub.errors import UserError
+from hub.meeting.base import HUB_ACTOR, CommandContext
 from hub.meeting.sitting.suspensions import RecordSuspensions
 from hub.meeting.state.meeting import Meeting
 from hub.web.users import Site

@@ -16,7 +16,7 @@ from db.engine import write
 from hub.auth.posts import DELEGATION_POSTS
 from hub.catalogue import text
 from hub.clock import localtime
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.kit.council.workspace import COUNCIL_WORK, current_workspace
 from office.kit.jobs import Job, JobKind, Outcome, Retry, enqueue
 from office.kit.notices.mail import RECEIVES_MAIL, get_mailbox, receiving_mailbox

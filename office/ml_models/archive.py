@@ -8,7 +8,7 @@ from pathlib import Path, PurePosixPath
 from typing import IO, TYPE_CHECKING, Any
 from zipfile import BadZipFile, ZipFile, ZipInfo
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.ml_models.files import CHUNK_SIZE, MAX_MEGABYTES, Progress, require_space, standard_name
 
 if TYPE_CHECKING:

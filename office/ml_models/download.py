@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING
 
 from msgspec import Struct
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.kit.connections import http
 from office.kit.connections.errors import ServiceError
 from office.kit.jobs import Retry

@@ -5,7 +5,7 @@ import sys
 from functools import cache
 from subprocess import DEVNULL
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.kit.processes import ChildTimeout, python_environment, start_child, time_limit
 
 TRIAL_SECONDS = 30.0

@@ -14,7 +14,7 @@ from typing import TYPE_CHECKING, Annotated
 
 from msgspec import DecodeError, Meta, Struct, json
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.ml_models.processor import processor_is_too_old
 
 if TYPE_CHECKING:

@@ -5,7 +5,7 @@ from typing import Any, NamedTuple
 
 from sqlalchemy import Connection, Row, select
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.meeting.outside import without_any_closed_period
 from hub.meeting.questioning.question_stages import stage_of
 from hub.meeting.sitting.schedule import Timing

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 from starlette.responses import JSONResponse
 
 from hub.catalogue import text
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.kit.files.content import send_file
 from office.kit.formats import parse_id
 from office.kit.forms.views import render_form, save_form

@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import select
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.kit.jobs import enqueue
 from office.kit.notices import notify
 from office.kit.rights.departures import owner_or_clerks

@@ -9,7 +9,7 @@ from sqlalchemy import exists, select
 
 from db.engine import chunked, write
 from hub.auth.service import DAY
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.kit.files.content import save_file
 from office.kit.files.quota import require_quota
 from office.news.public import Photo

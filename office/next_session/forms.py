@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Mapping
 from datetime import time
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.meeting.people import Person
 from hub.meeting.sitting.names import sort_key
 from office.kit.formats import to_iso_datetime

@@ -7,7 +7,7 @@ from starlette.responses import Response
 
 from hub.auth.first_run import guide_or
 from hub.catalogue import text
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.meeting.kinds import Convener
 from hub.meeting.sitting.session import Plan
 from hub.meeting.state.meeting import Session, Sitting

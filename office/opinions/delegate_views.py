@@ -4,7 +4,7 @@ from sqlalchemy import Connection
 from starlette.responses import Response
 
 from db.engine import write
-from hub.meeting.base import NotFound, UserError
+from hub.errors import NotFound, UserError
 from hub.web.requests import PageRequest
 from office.kit.formats import parse_id
 from office.opinions import queries

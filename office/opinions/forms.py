@@ -5,7 +5,8 @@ from datetime import date, datetime
 from typing import Any
 
 from hub.clock import localtime
-from hub.meeting.base import SECOND, UserError
+from hub.errors import UserError
+from hub.meeting.base import SECOND
 from hub.meeting.rules.day_count import HALL_ZONE
 from office.kit.formats import to_iso_datetime
 from office.kit.forms import DateField, Field, Form, Invalid, LongTextField, NumberField, TextField

@@ -10,7 +10,7 @@ from sqlalchemy import ColumnElement, Connection, select
 
 from hub.catalogue import text
 from hub.clock import localtime
-from hub.meeting.base import NotFound
+from hub.errors import NotFound
 from office.kit.formats import format_weekday
 from office.opinions.rules import Answer, Inquiry
 from office.opinions.tables import answers, forms

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Any
 from hub.auth import accounts
 from hub.catalogue import LANGUAGES, text
 from hub.clock import localtime
-from hub.meeting.base import NotFound
+from hub.errors import NotFound
 from office.kit.changes import history
 from office.kit.download import download, make_file
 from office.kit.tables.cells import format_value

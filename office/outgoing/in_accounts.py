@@ -9,7 +9,7 @@ from sqlalchemy import select
 
 from db.summaries import read_outline_rows
 from hub.app.session_index import outline_from_rows
-from hub.meeting.base import NotFound
+from hub.errors import NotFound
 from hub.meeting.kinds import Mark
 from office.documents.pipeline.erasure import HUB
 from office.kit.changes import change

@@ -10,7 +10,7 @@ from sqlalchemy import select
 
 from hub.catalogue import text
 from hub.clock import localtime
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.kit.forms.views import render_form, save_form
 from office.outgoing.forms import HIGHEST, CodesForm, StartForm, codes_form
 from office.outgoing.issuers import issuer_names, name_among

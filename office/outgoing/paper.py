@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Any
 from sqlalchemy import select
 
 from hub.clock import localtime
-from hub.meeting.base import NotFound, UserError
+from hub.errors import NotFound, UserError
 from office.documents.pipeline.traces import NO_NAME
 from office.kit.acts import run_idempotent
 from office.kit.confirm import confirm_action, read_remark

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Any
 from sqlalchemy import Text, cast, exists, false, func, select
 
 from hub.catalogue import LANGUAGES, text
-from hub.meeting.base import NotFound
+from hub.errors import NotFound
 from hub.web.users import known_outlines
 from office.documents.tables import paper_items
 from office.kit.formats import parse_id

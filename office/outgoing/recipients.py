@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import select
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.kit.doubles import wording
 from office.kit.formats import parse_list
 from office.kit.registry import corrected_papers, delivery_channel

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 
 from sqlalchemy import select
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.web.rendering import may_see
 from office.kit.lists import ListColumn
 from office.kit.register.history import format_history

@@ -12,7 +12,8 @@ from typing import IO, TYPE_CHECKING
 from sqlalchemy import select
 
 from hub.catalogue import text
-from hub.meeting.base import SECOND, UserError
+from hub.errors import UserError
+from hub.meeting.base import SECOND
 from office.documents import operations as dossiers
 from office.documents import rules
 from office.documents.access import select_versions

@@ -11,7 +11,7 @@ from msgspec import Struct
 from sqlalchemy import func, or_, select
 
 from hub.catalogue import LANGUAGES, text
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.kit.council.workspace import (
     COUNCIL_WORK,
     DELEGATION_WORK,

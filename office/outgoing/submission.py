@@ -2,7 +2,7 @@
 
 from msgspec import Struct, structs
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.kit.changes import Change
 from office.official.document import Signer
 from office.outgoing.operations import State, active_edition, insert_paper, notify_next_signer

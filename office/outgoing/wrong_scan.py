@@ -9,7 +9,7 @@ from typing import IO, TYPE_CHECKING
 
 from sqlalchemy import select
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.documents.pipeline import parts
 from office.kit.files.content import read_stored_file
 from office.kit.tables.words import normalize_text

@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING
 import msgspec
 from msgspec import Struct
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.paperwork.drafts import FieldType, RecordField
 from office.paperwork.store import store_text, stored_text
 

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 
 import msgspec
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.kit.acts import run_idempotent
 from office.kit.fingerprints import fingerprint_of
 from office.kit.formats import parse_list

@@ -6,7 +6,7 @@ import re
 from difflib import SequenceMatcher
 from typing import TYPE_CHECKING
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.official.prose import blocks_of, words_of
 from office.paperwork.comparison import Comparison
 from office.paperwork.facts import RecordLine, Rule

@@ -13,7 +13,7 @@ from msgspec import Struct
 from sqlalchemy import select
 
 from hub.catalogue import text
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.web.rendering import error_message
 from office.kit.registry import corrected_papers
 from office.kit.roles import ORGANIZERS_AND_CHAIR

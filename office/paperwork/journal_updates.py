@@ -17,7 +17,8 @@ from hub.app.session_index import SessionIndex
 from hub.auth import accounts
 from hub.auth.audit import ActingUser
 from hub.clock import localtime, machine_time
-from hub.meeting.base import Command, CommandContext, UserError
+from hub.errors import UserError
+from hub.meeting.base import Command, CommandContext
 from hub.meeting.sitting.schedule import Schedule
 from hub.record.sketch import sketch_in
 from hub.web.users import OPEN_SECONDS

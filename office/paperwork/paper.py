@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 
 import msgspec
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.kit.fingerprints import fingerprint_of
 from office.official.document import Official, Paragraph, ReturnedBody, Style
 from office.official.finishing import without_type

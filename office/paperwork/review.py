@@ -9,7 +9,7 @@ from textwrap import shorten
 from typing import TYPE_CHECKING, NamedTuple
 
 from hub.catalogue import text
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.web.typed_text import one_line, within
 from office.kit.formats import format_days_off, parse_lines, to_iso_date, to_iso_datetime
 from office.kit.slice import SigningNote

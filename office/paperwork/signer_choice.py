@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from msgspec.structs import replace
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.kit.confirm import read_remark
 from office.paperwork.signers import edition_signers, signers_of, unnamed_head
 

@@ -14,7 +14,7 @@ from sqlalchemy import select
 
 from hub.auth import accounts
 from hub.catalogue import text
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.meeting.people import Role
 from hub.meeting.personnel.offices import Office, offices_in
 from office.kit.rights.ability import Action, find_unable

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Any
 from msgspec.structs import replace
 
 from hub.catalogue import text
-from hub.meeting.base import NotFound, UserError
+from hub.errors import NotFound, UserError
 from hub.web.typed_text import within
 from office.kit.acts import is_resubmission, run_idempotent
 from office.kit.council.workspace import call_in_workspace

@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING, NamedTuple
 import msgspec
 from msgspec.structs import replace
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.web.typed_text import one_line, within
 from office.kit.acts import is_resubmission, run_idempotent
 from office.kit.fingerprints import fingerprint_of

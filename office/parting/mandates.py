@@ -4,7 +4,7 @@ from datetime import date
 
 from sqlalchemy import RowMapping, Table, select
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.kit.changes import Change
 from office.kit.rights.tables import BODY_KINDS, post, suspension, unit
 from office.roster.operations import ONE_DAY

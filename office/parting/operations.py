@@ -7,7 +7,7 @@ from sqlalchemy import select
 from hub.auth import accounts
 from hub.auth.withdrawal import withdraw_credentials
 from hub.clock import localtime
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.web.requests import PageRequest
 from office.accounts.management import copy_closed
 from office.delegate_messages.tables import messages, steps

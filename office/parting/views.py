@@ -4,7 +4,7 @@ from sqlalchemy import select
 from starlette.responses import Response
 
 from hub.auth import accounts
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.meeting.people import Role
 from hub.meeting.sitting.schedule import Timing
 from hub.web.requests import PageRequest

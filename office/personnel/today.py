@@ -4,7 +4,8 @@ from collections.abc import Iterator
 from functools import partial
 
 from hub.catalogue import text
-from hub.meeting.base import SECOND, UserError
+from hub.errors import UserError
+from hub.meeting.base import SECOND
 from hub.meeting.kinds import ItemKind, Mark, Stage
 from hub.meeting.people import Role
 from hub.meeting.state.meeting import Meeting

@@ -9,7 +9,8 @@ from starlette.responses import Response
 
 from hub.auth import accounts
 from hub.catalogue import text
-from hub.meeting.base import HALL, UserError
+from hub.errors import UserError
+from hub.meeting.base import HALL
 from hub.meeting.kinds import VoteStage
 from hub.meeting.people import Role
 from hub.meeting.personnel.election_results import RecordApproval

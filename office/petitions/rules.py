@@ -4,7 +4,7 @@ import re
 from datetime import date
 from enum import StrEnum, auto
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 
 REPORT_PAPER, LETTER_PAPER = "petition-report", "petitions"  # what their subjects begin with
 

@@ -8,7 +8,8 @@ from sqlalchemy import RowMapping, select
 
 from hub.catalogue import text
 from hub.clock import localtime
-from hub.meeting.base import HUB_ACTOR, CommandContext, UserError
+from hub.errors import UserError
+from hub.meeting.base import HUB_ACTOR, CommandContext
 from hub.meeting.people import Role
 from hub.meeting.sitting.schedule import Schedule
 from hub.meeting.state.host_state import Host, MeetingPurpose

@@ -11,7 +11,7 @@ import msgspec
 from msgspec.structs import replace
 from sqlalchemy import select
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.meeting.sitting.notes import RemoveNote, WriteNote
 from hub.meeting.state.host_state import Note, NoteKind
 from office.ledger.tables import FROM_HEARING, promises

@@ -10,7 +10,7 @@ import msgspec
 from msgspec.structs import replace
 from sqlalchemy import Connection, Row, select
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.meeting.state.host_state import Host, Note, NoteKind
 from office.documents.tables import paper_items
 from office.kit.changes import Change

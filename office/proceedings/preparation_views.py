@@ -3,7 +3,7 @@
 from sqlalchemy import Connection, RowMapping
 from starlette.responses import Response
 
-from hub.meeting.base import NotFound, UserError
+from hub.errors import NotFound, UserError
 from hub.web.requests import PageRequest
 from office.invitations.access import get_managed
 from office.kit.acts import run_idempotent

@@ -6,7 +6,7 @@ from functools import partial
 
 from msgspec.structs import replace
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.meeting.sitting.notes import MAX_NOTE_LENGTH
 from hub.meeting.state.host_state import Note, NoteKind
 from office.kit.formats import format_days_off

@@ -7,7 +7,7 @@ from sqlalchemy import Engine, Row, select
 
 from db import journal
 from hub.catalogue import text
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.settings import Settings
 from hub.web.requests import PageRequest
 from office.kit.database.live import read_live

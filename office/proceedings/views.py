@@ -9,7 +9,7 @@ from sqlalchemy import Connection, Row, select
 from starlette.responses import Response
 
 from hub.catalogue import text
-from hub.meeting.base import NotFound, UserError
+from hub.errors import NotFound, UserError
 from hub.meeting.conditions import has_begun
 from hub.meeting.people import Role
 from hub.meeting.sitting.notes import NOTE_TAKERS, RemoveNote, WriteNote

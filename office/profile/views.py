@@ -6,7 +6,7 @@ from functools import partial
 from typing import TYPE_CHECKING
 
 from hub.auth.first_run import guide_or
-from hub.meeting.base import NotFound
+from hub.errors import NotFound
 from office.kit.changes import change
 from office.kit.council.profile import PROFILE_PAGE, module_on
 from office.kit.council.store import read_profile

@@ -6,7 +6,8 @@ from typing import Any
 from sqlalchemy import Connection, select
 
 from hub.auth import accounts
-from hub.meeting.base import SECOND, UserError
+from hub.errors import UserError
+from hub.meeting.base import SECOND
 from hub.meeting.rules.day_count import HALL_ZONE
 from hub.web.requests import PageRequest
 from office.kit.formats import to_iso_datetime

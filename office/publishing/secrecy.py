@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 from sqlalchemy import select
 
 from db.engine import chunked
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.documents.tables import paper_items, renditions
 from office.kit.jobs import enqueue
 from office.publishing.editions import erase

@@ -6,7 +6,8 @@ from datetime import date, datetime, time, timedelta
 from typing import TYPE_CHECKING
 
 from hub.clock import localtime
-from hub.meeting.base import SECOND, UserError
+from hub.errors import UserError
+from hub.meeting.base import SECOND
 from hub.meeting.rules.day_count import HALL_ZONE
 from office.opinions.forms import MOST_OPTIONS
 from office.opinions.tables import forms

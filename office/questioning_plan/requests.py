@@ -11,7 +11,7 @@ from sqlalchemy import select
 from db import journal
 from db.summaries import read_summaries
 from hub.clock import localtime
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.record.sketch import sketch_in
 from office.documents.operations import Facts, add_document
 from office.documents.pipeline.queue import start_rendition

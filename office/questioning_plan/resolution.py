@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import select
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.meeting.kinds import ItemKind, ItemStage
 from hub.meeting.rules.day_count import read_day
 from hub.meeting.state.question_state import GroupStage

@@ -4,8 +4,8 @@ import re
 from collections.abc import Mapping, Sequence
 from enum import StrEnum, auto
 
+from hub.errors import UserError
 from hub.meeting.agenda.purposes import plain
-from hub.meeting.base import UserError
 from office.opinions.rules import Share
 
 _ON_QUESTIONING = re.compile(r"\bnghi quyet\b.*\bchat van\b")

@@ -9,7 +9,7 @@ from sqlalchemy import select
 from sqlalchemy.exc import SQLAlchemyError
 
 from hub.catalogue import text
-from hub.meeting.base import NotFound, UserError
+from hub.errors import NotFound, UserError
 from hub.meeting.conditions import has_begun, refuse_closed_session
 from hub.meeting.kinds import ItemKind, Mark
 from hub.meeting.kinds import Stage as SessionStage

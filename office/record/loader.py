@@ -9,7 +9,7 @@ from msgspec.structs import replace
 from sqlalchemy import select
 
 from db.engine import read_only_engine
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.record.folder import LEFT_BEHIND, RecordLocation, verify_session
 from hub.record.replay import VerificationError
 from office.documents.tables import paper_items

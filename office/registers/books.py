@@ -9,7 +9,7 @@ from sqlalchemy import func, select
 
 from hub.catalogue import LANGUAGES, text
 from hub.clock import localtime
-from hub.meeting.base import NotFound
+from hub.errors import NotFound
 from office.kit.formats import parse_id
 from office.kit.forms.fields import YEARS
 from office.kit.jobs.display import recent_jobs

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 from sqlalchemy import select
 
 from hub.clock import localtime
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.meeting.sitting.hours import FIRST_DAY
 from office.kit.tables.cells import format_value
 from office.registers.tables import years

@@ -10,7 +10,7 @@ from typing import IO, TYPE_CHECKING
 from sqlalchemy import select
 
 from db.engine import write
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.documents.pipeline import parts
 from office.documents.pipeline.children import start_parser
 from office.documents.pipeline.converter import OFFICE, PHOTOS, Bench, Stamped, convert

@@ -3,7 +3,7 @@
 from starlette.responses import Response
 
 from hub.clock import localtime
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.web.requests import PageRequest
 from office.kit.changes import change
 from office.kit.slice import Page, Slice

@@ -7,7 +7,8 @@ from sqlalchemy import select
 
 from db.engine import write
 from hub.auth.audit import ActingUser
-from hub.meeting.base import HUB_ACTOR, UserError
+from hub.errors import UserError
+from hub.meeting.base import HUB_ACTOR
 from office.kit.changes import change
 from office.kit.jobs import Job, JobKind, enqueue
 from office.letters.sealing import OVERWRITE

@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 from sqlalchemy import select
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.kit.jobs import enqueue
 from office.kit.redaction import redact_texts
 from office.letters.identity import Identities

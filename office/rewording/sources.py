@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 from msgspec import structs
 from sqlalchemy import select
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.citizen_inbox.matters import around, sender_of
 from office.consultations.tables import comments
 from office.feedback import tables as feedback

@@ -11,7 +11,7 @@ from starlette.responses import Response
 
 from hub.auth import accounts
 from hub.catalogue import text
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.meeting.sitting.names import fold
 from hub.meeting.sitting.schedule import JOBS
 from hub.web.requests import PageRequest

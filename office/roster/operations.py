@@ -6,7 +6,7 @@ from typing import Any
 
 from sqlalchemy import Row, Table, select
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.kit.changes import Change
 from office.kit.derived_columns import derived_values
 from office.kit.rights.actors import covers

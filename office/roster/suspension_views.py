@@ -6,7 +6,7 @@ from typing import Any
 from sqlalchemy import Connection, Row
 from starlette.responses import Response
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.web.requests import PageRequest
 from office.kit.acts import submission_key
 from office.kit.changes import Change

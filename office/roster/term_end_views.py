@@ -4,7 +4,7 @@ from msgspec.structs import replace
 from starlette.responses import Response
 
 from hub.auth import accounts
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.web.requests import PageRequest
 from office.accounts.management import close_account
 from office.kit.acts import run_idempotent

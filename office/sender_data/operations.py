@@ -8,7 +8,7 @@ from msgspec import structs
 from sqlalchemy import select
 
 from hub.catalogue import LANGUAGES, text
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.consultations.comments import NAMED
 from office.consultations.tables import comments
 from office.feedback import identity

@@ -9,7 +9,8 @@ from typing import TYPE_CHECKING
 from msgspec import Struct
 
 from hub.auth import accounts, rights
-from hub.meeting.base import CommandContext, NotFound, UserError
+from hub.errors import NotFound, UserError
+from hub.meeting.base import CommandContext
 from hub.meeting.people import Role
 from hub.meeting.state.meeting import Meeting
 from hub.web.access import Everyone

@@ -2,7 +2,8 @@
 
 from msgspec.structs import replace
 
-from hub.meeting.base import CommandContext, UserError
+from hub.errors import UserError
+from hub.meeting.base import CommandContext
 from hub.meeting.kinds import Convener
 from hub.meeting.people import Role
 from hub.meeting.sitting.bodies import council_sessions

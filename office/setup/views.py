@@ -6,7 +6,7 @@ from starlette.responses import Response
 
 from hub.auth import first_run
 from hub.catalogue import text
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.web.requests import PageRequest
 from office.kit.rendering import render
 from office.kit.today import Todo

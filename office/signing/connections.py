@@ -5,7 +5,7 @@ from __future__ import annotations
 from contextlib import contextmanager
 from typing import TYPE_CHECKING
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.kit.connections import ServiceConnection, record_error, record_success
 from office.kit.processes import apart
 

@@ -8,7 +8,8 @@ from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import func, select
 
-from hub.meeting.base import SECOND, UserError
+from hub.errors import UserError
+from hub.meeting.base import SECOND
 from hub.web.rendering import may_see
 from hub.web.requests import PageRequest
 from office.kit.files.content import read_stored_file

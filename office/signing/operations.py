@@ -9,7 +9,7 @@ from msgspec import Struct
 from sqlalchemy import select
 
 from hub.clock import localtime
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.documents.pipeline.erasure import discard
 from office.kit.changes import change
 from office.kit.files.content import read_stored_file, save_file

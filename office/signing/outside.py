@@ -6,7 +6,7 @@ from functools import partial
 from typing import TYPE_CHECKING, Any
 
 from hub.auth.audit import ActingUser
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.kit.changes import change
 from office.kit.jobs import Outcome
 from office.kit.processes import apart

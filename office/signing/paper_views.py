@@ -8,7 +8,7 @@ from urllib.parse import urlsplit
 
 from msgspec.structs import asdict
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.web.rendering import may_see
 from hub.web.requests import error_status
 from office.kit.council.workspace import call_in_workspace

@@ -9,7 +9,7 @@ from sqlalchemy import select
 
 from hub.auth import rights
 from hub.auth.service import Door
-from hub.meeting.base import NotFound, UserError
+from hub.errors import NotFound, UserError
 from hub.meeting.people import Role
 from hub.web.users import known_outlines
 from office.kit.formats import parse_id

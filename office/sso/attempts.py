@@ -8,7 +8,7 @@ from db.accounts import sso_attempt
 from db.engine import write
 from hub.auth.keys import new_token, token_digest
 from hub.auth.service import MINUTE
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.web.requests import PageRequest
 
 LIFETIME = 10 * MINUTE

@@ -20,7 +20,8 @@ from msgspec import Meta, Struct
 from hub.auth.identities import Identity
 from hub.auth.keys import Key, new_token
 from hub.auth.policy import requires_fresh_sign_on
-from hub.meeting.base import SECOND, UserError
+from hub.errors import UserError
+from hub.meeting.base import SECOND
 from hub.settings import Settings
 from office.kit.connections import ServiceError, http
 from office.kit.connections.errors import clean_answer

@@ -12,7 +12,7 @@ from urllib.parse import urlencode
 from hub.auth import identities, policy, rights, sessions
 from hub.auth.identities import CodeRequired, Identity
 from hub.auth.limits import address_key
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.web.desks import is_desk
 from hub.web.requests import RATE_LIMIT_REASONS
 from hub.web.sign_in import complete_staff_sign_in, render_staff_form

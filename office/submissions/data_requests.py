@@ -10,7 +10,7 @@ from msgspec import Struct, convert
 from sqlalchemy import select
 
 from hub.clock import localtime
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.deadlines.calculator import Deadlines
 from office.feedback.messages.jobs import post_message
 from office.kit.formats import parse_id

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import select
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.kit.download import download
 from office.kit.files import viruses
 from office.kit.files.content import read_stored_file, save_file

@@ -8,7 +8,7 @@ from sqlalchemy import select
 
 from hub.catalogue import text
 from hub.clock import localtime
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.kit.council.profile import current_profile
 from office.kit.notices.outbox import Outbox
 from office.kit.notices.sender import deliver_mail

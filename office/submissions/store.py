@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Any
 from msgspec import Struct, json, structs
 from sqlalchemy import select
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.kit.files.encryption import key_for
 from office.kit.fingerprints import digest_of
 from office.letters.identity import Identities, Writer, release_writers

@@ -11,7 +11,7 @@ from msgspec import Struct
 from sqlalchemy import Row, select
 
 from hub.clock import localtime
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.feedback import identity
 from office.feedback.links import holder
 from office.feedback.personal_data import erase_reporter

@@ -8,7 +8,7 @@ from msgspec.structs import replace
 from sqlalchemy import case, select
 
 from hub.catalogue import text
-from hub.meeting.base import NotFound, UserError
+from hub.errors import NotFound, UserError
 from office.kit.changes import change
 from office.kit.confirm import confirm_action
 from office.kit.formats import parse_id

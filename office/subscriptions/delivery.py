@@ -13,7 +13,7 @@ from sqlalchemy import select
 
 from db.engine import write
 from hub.clock import localtime
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.kit.jobs import Retry
 from office.kit.notices.sender import RETRY_INTERVAL, RETRY_PERIOD, UNREACHABLE
 from office.kit.zalo.outbox import delivery_of, send_to_citizen

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Any
 from sqlalchemy import select
 
 from db.engine import write
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.kit.jobs import Retry
 from office.kit.notices.sender import RETRY_INTERVAL, UNREACHABLE
 from office.kit.zalo.outbox import send_to_citizen

@@ -7,7 +7,7 @@ from sqlalchemy import Connection, func, select
 
 from db.engine import chunked, write
 from hub.auth.service import DAY, MINUTE
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.settings import Settings
 from office.kit.jobs import Job, JobKind, enqueue
 from office.kit.jobs.queue import microseconds, run_again

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Any
 from urllib.parse import quote
 
 from hub.catalogue import text
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.kit.council.profile import current_profile
 from office.kit.jobs import Retry
 from office.kit.notices.sender import UNREACHABLE, deliver_mail

@@ -13,7 +13,7 @@ from sqlalchemy import exists, func, select
 
 from hub.auth.service import DAY
 from hub.clock import localtime
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.kit.citizen_words import Whose, erase_rows
 from office.kit.files.encryption import key_for
 from office.kit.formats import parse_id

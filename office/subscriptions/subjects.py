@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from hub.catalogue import text
 from hub.clock import localtime
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.web.typed_text import within
 from office.consultations import public as consultations
 from office.feedback.intake import clean_input

@@ -3,7 +3,7 @@
 from starlette.responses import Response
 
 from db.engine import write
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.web.requests import PageRequest
 from office.kit.jobs.queue import run_now
 from office.kit.rendering import render

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.kit.acts import ActionSummary, run_idempotent, submission_key, undoable_changes
 from office.kit.confirm import confirm_action
 from office.kit.notices import notify

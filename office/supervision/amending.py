@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Any
 
 from msgspec.structs import replace
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.kit.formats import parse_id
 from office.kit.tables.cells import format_value
 from office.paperwork.answers import take_requests

@@ -29,7 +29,7 @@ if TYPE_CHECKING:
 
     from sqlalchemy import Connection
 
-    from hub.meeting.base import UserError
+    from hub.errors import UserError
     from hub.web.requests import PageRequest
     from office.kit.changes import Change
     from office.paperwork.drafts import Draft

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 from msgspec.structs import replace
 
 from hub.catalogue import text
-from hub.meeting.base import NotFound, UserError
+from hub.errors import NotFound, UserError
 from office.kit.acts import run_idempotent
 from office.kit.confirm import confirm_action
 from office.kit.download import download, make_file

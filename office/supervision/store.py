@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Any
 from msgspec import Struct, convert
 from sqlalchemy import Select, Text, bindparam, cast, exists, func, select
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.deadlines.calculator import Deadlines, entered_before_upgrade
 from office.kit.council.cached_sql import cached_sql
 from office.kit.derived_columns import empty_text_values

@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import date, timedelta
 from typing import TYPE_CHECKING, Any
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.meeting.rules.time_limits import BY_CODE, citation_of
 from office.kit.tables.cells import format_value
 from office.supervision.rules import COUNCIL, STANDING_COMMITTEE, Kind

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 from sqlalchemy import select
 
 from hub.clock import localtime
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.assignments.rules import check_extension, check_later
 from office.kit.derived_columns import empty_text_values
 from office.tasks import notifications, store

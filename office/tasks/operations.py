@@ -10,7 +10,7 @@ from sqlalchemy import func, select
 
 from hub.catalogue import text
 from hub.clock import localtime
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.kit.changes import history
 from office.kit.derived_columns import derived_values, empty_text_values
 from office.kit.hooks import Origin

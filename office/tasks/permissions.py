@@ -8,7 +8,7 @@ from msgspec.structs import replace
 from sqlalchemy import select
 
 from hub.auth.posts import DELEGATION_POSTS, HEADS
-from hub.meeting.base import NotFound
+from hub.errors import NotFound
 from office.kit.council.cached_sql import cached_sql
 from office.kit.council.workspace import call_in_workspace
 from office.kit.council.workspace_sql import in_workspace

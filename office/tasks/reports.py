@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Any
 from sqlalchemy import func, select
 
 from hub.clock import localtime
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.kit.derived_columns import empty_text_values
 from office.kit.files.tables import attachments
 from office.tasks import notifications, store

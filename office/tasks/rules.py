@@ -3,7 +3,7 @@
 from datetime import date
 from enum import StrEnum, auto
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 
 
 class Status(StrEnum):

@@ -8,7 +8,7 @@ from starlette.responses import Response
 
 from hub.auth import accounts
 from hub.clock import localtime
-from hub.meeting.base import NotFound, UserError
+from hub.errors import NotFound, UserError
 from hub.web.requests import PageRequest
 from office.kit.acts import run_idempotent, submission_key, undoable_changes
 from office.kit.changes import Change

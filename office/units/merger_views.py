@@ -6,7 +6,7 @@ from sqlalchemy import Connection, RowMapping
 from starlette.responses import Response
 
 from hub.catalogue import text
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.web.requests import PageRequest
 from office.kit.acts import run_idempotent
 from office.kit.changes import Change, history, version

@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 from starlette.responses import JSONResponse
 
-from hub.meeting.base import NotFound
+from hub.errors import NotFound
 from hub.meeting.people import Role
 from hub.meeting.sitting.schedule import Timing
 from office.delegate_messages.access import seal_of

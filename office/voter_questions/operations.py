@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Any
 from msgspec import json, structs
 from sqlalchemy import func, select
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.kit.notices import notify
 from office.submissions import store
 from office.submissions.mail import tell_sender

@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import timedelta
 from typing import TYPE_CHECKING
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.delegate_messages.access import seal_of
 from office.kit.acts import run_idempotent
 from office.kit.changes import Stale, version

@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import date
 from typing import TYPE_CHECKING
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.meeting.kinds import Stage
 from hub.meeting.state.question_state import GroupStage
 from office.delegate_messages.access import seal_of

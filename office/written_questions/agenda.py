@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, NamedTuple
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.meeting.kinds import ItemKind
 from hub.meeting.sitting.schedule import first_day
 from hub.meeting.state.host_state import BodyKind, MeetingPurpose

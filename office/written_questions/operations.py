@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Any
 from msgspec.structs import asdict, replace
 
 from hub.clock import localtime
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.deadlines.calculator import Deadlines
 from office.deadlines.rules import rule_on
 from office.kit.notices import notify

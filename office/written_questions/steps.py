@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.kit.tables.words import normalize_text
 from office.meetings.rules import FRONT
 from office.roster.queries import bodies_on

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 from sqlalchemy import select
 from sqlalchemy.exc import SQLAlchemyError
 
-from hub.meeting.base import NotFound, UserError
+from hub.errors import NotFound, UserError
 from hub.meeting.questioning.written_answers import ReceiveAnswer
 from hub.meeting.sitting.schedule import Timing
 from hub.web.rendering import may_see

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from hub.meeting.base import NotFound
+from hub.errors import NotFound
 from hub.meeting.sitting.names import fold
 from office.exchange.public import commune_portals
 from office.profile.rules import parse_name

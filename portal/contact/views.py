@@ -5,7 +5,7 @@ from __future__ import annotations
 from functools import partial
 from typing import TYPE_CHECKING
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.citizen_inbox import operations
 from office.citizen_inbox.queries import takes_submissions
 from office.citizen_inbox.reception import reception

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 
 from sqlalchemy.exc import SQLAlchemyError
 
-from hub.meeting.base import NotFound
+from hub.errors import NotFound
 from office.kit.council.profile import call_with_profile
 from office.kit.council.store import last_profile
 from portal.council.layout import last_layout_state, render_in_layout, render_page
@@ -17,7 +17,7 @@ from portal.kit.rendering import render, status_of
 if TYPE_CHECKING:
     from starlette.responses import Response
 
-    from hub.meeting.base import UserError
+    from hub.errors import UserError
     from portal.kit.requests import PortalRequest
 
 TEMPLATE = "council/refused.html"

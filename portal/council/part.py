@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 from starlette.responses import Response
 
-from hub.meeting.base import NotFound
+from hub.errors import NotFound
 from office.kit.files.content import read_stored_file
 from office.publishing.look.public import look_of
 from portal.council.layout import render_page

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Any
 from sqlalchemy import select
 
 from hub.clock import localtime
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.centre.periodic.snapshot import ReportRow, decode_report
 from office.centre.periodic.tables import reports as stored
 from office.centre.periods import parse_period

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Any, TypeVar
 from sqlalchemy import func
 
 from hub.clock import localtime
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.centre.figures import Figures
 from office.centre.periods import parse_period, scope_in
 from office.centre.rules import Count, Klass, Work

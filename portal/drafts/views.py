@@ -5,7 +5,7 @@ from __future__ import annotations
 from functools import partial
 from typing import TYPE_CHECKING
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.web.download import file_response
 from office.consultations import comments, public, queries
 from office.consultations.outcomes import Outcomes, describe_fate

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from msgspec.structs import replace
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.meeting.sitting.names import fold
 from office.kit.search.scoring import TAIL
 from office.library.search.labels import MAX_REPEALED

@@ -11,7 +11,8 @@ from weakref import WeakKeyDictionary
 
 from msgspec.structs import replace
 
-from hub.meeting.base import SECOND, UserError
+from hub.errors import UserError
+from hub.meeting.base import SECOND
 from office.publishing.editions import stamp
 from portal.kit.modules import link_on
 from portal.kit.spelling import terms_of

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 from sqlalchemy import select
 
 from db.engine import write
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.web.typed_text import within
 from office.citizen_inbox.receipts import checked_case, reader_of_report
 from office.deadlines.calculator import Deadlines

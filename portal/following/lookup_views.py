@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from portal.following.rendering import draw, open_case
 
 if TYPE_CHECKING:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from hub.clock import localtime
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.citizen_inbox import receipts
 from office.citizen_inbox.status import status_of_moved_case
 from office.deadlines.calculator import Deadlines

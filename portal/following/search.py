@@ -13,7 +13,7 @@ from sqlalchemy import func, select
 
 from db.engine import chunked
 from hub.catalogue import LANGUAGES, text
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.feedback import store
 from office.feedback.public import public_cases
 from office.feedback.tables import answers, cases

@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 from starlette.responses import RedirectResponse, Response
 
-from hub.meeting.base import NotFound, UserError
+from hub.errors import NotFound, UserError
 from office.feedback import answers, identity, store
 from office.feedback.previews import get_viewer_kind
 from office.feedback.public import ViewerKind, public_case

@@ -12,7 +12,7 @@ from starlette.responses import Response
 from starlette.routing import compile_path
 
 from hub.auth.limits import address_key
-from hub.meeting.base import NotFound, UserError
+from hub.errors import NotFound, UserError
 from hub.web.security import HEADERS, POLICY, YEAR
 from portal.kit.cache import CacheKey, EncodedResponse, encode_response
 from portal.kit.handlers import (

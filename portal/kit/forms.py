@@ -8,7 +8,7 @@ import secrets
 import unicodedata
 from typing import TYPE_CHECKING
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.web.download import safe_name
 from office.feedback.photos.storage import prepare_photo
 from office.kit.files.file_types import detect_type

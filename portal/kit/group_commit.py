@@ -8,7 +8,7 @@ from threading import Lock, Thread
 from typing import TYPE_CHECKING, Any, NamedTuple, TypeVar
 
 from db.engine import write
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.kit.registry import secrecy_slices
 
 if TYPE_CHECKING:

@@ -16,7 +16,7 @@ from sqlalchemy.exc import TimeoutError as PoolTimeout
 from starlette.exceptions import HTTPException
 from starlette.formparsers import MultiPartException
 
-from hub.meeting.base import NotFound, UserError
+from hub.errors import NotFound, UserError
 from hub.web.requests import parse_form
 from hub.web.security import limit_body
 from hub.web.typed_text import normalized, with_unsent

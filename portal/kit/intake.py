@@ -14,7 +14,7 @@ from msgspec import json
 from msgspec.structs import replace
 
 from hub.auth.limits import address_key
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.documents.pipeline.erasure import discard
 from office.feedback import identity, intake, store, switches
 from office.feedback.photos.storage import prepare_photo

@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 from hub.auth.limits import RateLimit
-from hub.meeting.base import SECOND, UserError
+from hub.errors import UserError
+from hub.meeting.base import SECOND
 
 HOUR = 3600 * SECOND
 MAX_CLIENTS = 100_000  # addresses or devices for each limit

@@ -11,7 +11,7 @@ if TYPE_CHECKING:
 
     from starlette.responses import Response
 
-    from hub.meeting.base import UserError
+    from hub.errors import UserError
     from portal.kit.requests import PortalRequest
 
     Handler = Callable[[PortalRequest], Response]

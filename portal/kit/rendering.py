@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 from jinja2 import Environment, FileSystemLoader, PackageLoader, PrefixLoader
 from starlette.responses import HTMLResponse, JSONResponse
 
-from hub.meeting.base import NOT_FOUND
+from hub.errors import NOT_FOUND
 from hub.web.rendering import create_environment, error_message
 from office import library
 from office.kit.council.profile import module_on
@@ -22,7 +22,7 @@ from portal.kit.staticfiles import part_folders, static_url
 if TYPE_CHECKING:
     from starlette.responses import Response
 
-    from hub.meeting.base import UserError
+    from hub.errors import UserError
     from portal.kit.requests import PortalRequest
 
 STATUS = {

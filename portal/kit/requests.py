@@ -11,7 +11,7 @@ from starlette.responses import RedirectResponse, Response
 from hub.auth.limits import address_key
 from hub.catalogue import text
 from hub.clock import localtime
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.web.requests import Upload
 from portal.kit.portal import Portal
 

@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING
 
 from starlette.responses import Response
 
-from hub.meeting.base import NotFound
+from hub.errors import NotFound
 from hub.web.rendering import STATIC, STYLE
 from hub.web.security import YEAR
 

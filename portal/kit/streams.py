@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING
 
 from msgspec import json
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 
 if TYPE_CHECKING:
     from collections.abc import Awaitable, Callable, Hashable, Iterator

@@ -4,7 +4,7 @@ import re
 import unicodedata
 from typing import Literal
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.kit.tracking_codes import LOOK_ALIKE, SECRET, digits_in
 from office.submissions.codes import TYPED_PREFIX
 

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 from starlette.responses import RedirectResponse, Response
 
 from hub.auth.limits import address_key
-from hub.meeting.base import NotFound, UserError
+from hub.errors import NotFound, UserError
 from office.kit.council.profile import module_on
 from office.kit.formats import parse_id
 from office.kit.tables.words import normalize_text

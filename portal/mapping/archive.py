@@ -6,7 +6,7 @@ import secrets
 from threading import Lock
 from typing import TYPE_CHECKING
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.kit.files.content import storage_key
 from office.kit.files.store import FolderStore, open_store, store_errors
 

@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING, Any
 
 from starlette.responses import FileResponse, JSONResponse, Response
 
-from hub.meeting.base import NotFound
+from hub.errors import NotFound
 from hub.web.security import YEAR
 from office.kit.formats import parse_id
 from office.kit.shortcuts import or_404

@@ -5,7 +5,7 @@ from __future__ import annotations
 from itertools import groupby
 from typing import TYPE_CHECKING
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.delegate_messages import operations, queries
 from office.delegate_messages.track import TRACK
 from portal.council.layout import render_page

@@ -12,7 +12,7 @@ from msgspec.structs import replace
 from starlette.responses import Response
 
 from hub.catalogue import LANGUAGES
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from portal.kit.rendering import status_of
 
 if TYPE_CHECKING:

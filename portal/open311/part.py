@@ -2,7 +2,7 @@
 
 from functools import partial
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from portal.kit.page import Page
 from portal.kit.requests import PortalRequest
 from portal.open311 import serializers, services, submission

@@ -10,7 +10,8 @@ from urllib.parse import parse_qsl
 from sqlalchemy import select
 
 from hub.clock import localtime
-from hub.meeting.base import SECOND, UserError
+from hub.errors import UserError
+from hub.meeting.base import SECOND
 from hub.meeting.rules.day_count import HALL_ZONE
 from office.feedback.rules import code_in
 from office.feedback.store import IS_OPEN

@@ -6,7 +6,7 @@ from datetime import datetime, time
 from typing import TYPE_CHECKING
 
 from hub.clock import localtime
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.meeting.rules.day_count import HALL_ZONE
 from office.feedback import store
 from office.feedback.public import PublicCase, main_case, public_cases

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.feedback.intake import KINDS
 from office.places.queries import gazetteer
 from portal.open311.formats import TYPES

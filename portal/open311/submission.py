@@ -8,7 +8,7 @@ from zlib import crc32
 import msgspec
 
 from hub.auth.limits import address_key
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.web.typed_text import within
 from office.centre.api_keys import keys
 from office.feedback.identity import Contact

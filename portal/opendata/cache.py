@@ -9,7 +9,8 @@ from weakref import WeakKeyDictionary
 from sqlalchemy import func, select
 from starlette.responses import Response, StreamingResponse
 
-from hub.meeting.base import SECOND, UserError
+from hub.errors import UserError
+from hub.meeting.base import SECOND
 from office.kit.database.tables import redactions
 from office.publishing.editions import stamp
 from portal.kit.cache import EncodedResponse, encode_response

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 from starlette.responses import JSONResponse
 
 from hub.clock import localtime
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.web.typed_text import within
 from office.feedback import identity, store
 from office.feedback.intake import KINDS, LONGEST_WORDS, Report

@@ -22,7 +22,7 @@ from portal.kit.rendering import render, status_of
 if TYPE_CHECKING:
     from starlette.responses import Response
 
-    from hub.meeting.base import UserError
+    from hub.errors import UserError
     from portal.kit.requests import PortalRequest
 
 SCRIPTS = ("importing", "view", "photo", "pictures", "place", "outbox", "sent", "report")

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from hub.meeting.base import NotFound
+from hub.errors import NotFound
 from office.kit.formats import parse_id
 from office.kit.tables.words import normalize_text
 from office.publishing.petitions.public import find_by_keys

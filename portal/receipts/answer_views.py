@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 from msgspec.structs import replace
 from sqlalchemy import select
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.web.download import file_response
 from office.citizen_inbox import receipts
 from office.citizen_inbox.status import status_of_moved_case

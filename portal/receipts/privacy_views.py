@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.web.download import file_response
 from office.deadlines.calculator import Deadlines
 from office.feedback.intake import CITIZEN

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 from msgspec.structs import replace
 
 from hub.clock import localtime
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.citizen_inbox.receipts import status_of
 from office.kit.shortcuts import or_404
 from office.kit.text import format_timestamp

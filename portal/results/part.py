@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from hub.meeting.base import NotFound
+from hub.errors import NotFound
 from hub.web.download import file_response
 from office.kit.files.content import stored_content
 from office.publishing.outcomes.public import proof

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from db.engine import write
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.subscriptions import rules, store
 from office.subscriptions.jobs import invite_soon
 from office.subscriptions.subjects import TOPIC, Directory, Kind, Subject

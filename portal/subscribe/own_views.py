@@ -8,7 +8,8 @@ from weakref import WeakKeyDictionary
 from sqlalchemy import select
 
 from db.engine import write
-from hub.meeting.base import SECOND, UserError
+from hub.errors import UserError
+from hub.meeting.base import SECOND
 from office.kit.formats import parse_id
 from office.publishing.editions import stamp
 from office.subscriptions import rules, store

@@ -7,7 +7,8 @@ import pytest
 
 from db import journal
 from hub.batch import Batch, Checkpoint, PendingCommand, replay_rows, split_bursts
-from hub.meeting.base import SECOND, BallotEvent, CommandContext, UserError
+from hub.errors import UserError
+from hub.meeting.base import SECOND, BallotEvent, CommandContext
 from hub.meeting.kinds import AttendanceKind, Choice, Form, SceneKind
 from hub.meeting.personnel.sheet_ballots import DropSheet
 from hub.meeting.sitting.attendance import RecordAttendance

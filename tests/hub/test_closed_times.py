@@ -11,9 +11,10 @@ import pytest
 from msgspec.structs import replace
 
 from db.journal import Head
+from hub.errors import UserError
 from hub.meeting import views
 from hub.meeting.agenda.insertion import InsertItem
-from hub.meeting.base import HALL, SECOND, CommandContext, UserError
+from hub.meeting.base import HALL, SECOND, CommandContext
 from hub.meeting.kinds import VoteStage
 from hub.meeting.sitting.closed import DecidePrivacy, sits_in_private
 from hub.meeting.state.privacy_state import Privacy

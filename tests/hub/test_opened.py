@@ -18,7 +18,8 @@ from db.box_keys import BoxName, KeyFolder
 from hub import settings
 from hub.app import replay
 from hub.auth.service import DAY, Door
-from hub.meeting.base import HALL, HUB_ACTOR, CommandContext, UserError
+from hub.errors import UserError
+from hub.meeting.base import HALL, HUB_ACTOR, CommandContext
 from hub.meeting.kinds import AttendanceKind
 from hub.meeting.sitting.attendance import RecordAttendance
 from hub.meeting.sitting.session import OpenSitting, PlanSession

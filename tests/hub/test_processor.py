@@ -16,7 +16,8 @@ from db.engine import live_engine
 from db.tables import live
 from hub.batch import BrokenJournal
 from hub.clock import Clock
-from hub.meeting.base import Command, CommandContext, Event, UserError
+from hub.errors import UserError
+from hub.meeting.base import Command, CommandContext, Event
 from hub.meeting.sitting.session import OpenSitting, PlanSession
 from hub.processor import MeetingProcessor
 from tests.failures import expects_error

@@ -14,7 +14,8 @@ from hub import settings
 from hub.app.devices import Device, DeviceKey
 from hub.app.operations import create_session, enrol
 from hub.auth import pairing
-from hub.meeting.base import HUB_ACTOR, SECOND, CommandContext, UserError
+from hub.errors import UserError
+from hub.meeting.base import HUB_ACTOR, SECOND, CommandContext
 from hub.meeting.sitting.session import PlanSession
 from hub.metrics import SECONDS, Histogram, outcome_label
 from nghitruong.app.application import Application

@@ -2,7 +2,7 @@
 
 import pytest
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.meeting.sitting.session import OpenSitting
 from office.kit.formats import to_iso_datetime
 from tests.hub.meeting.sentences import CHAIR

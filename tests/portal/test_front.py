@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 from starlette.responses import PlainTextResponse
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from portal.application import pages
 from portal.kit.app import PortalApp
 from portal.kit.cache import OVERHEAD, Cache, CacheKey, encode_response

@@ -8,7 +8,7 @@ import pytest
 from sqlalchemy import event, select
 from starlette.responses import PlainTextResponse
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from nghitruong.demo.office.feedback_pictures import picture
 from office.feedback.intake import Report, receive_all
 from office.feedback.tables import cases, looks, photos, reporters

@@ -16,7 +16,7 @@ from sqlalchemy import select
 from hub.auth import accounts, sign_in
 from hub.auth.audit import ActingUser
 from hub.auth.service import SECOND, Door
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.documents.compare.clauses import Place
 from office.kit.files.content import read_stored_file
 from office.letters.identity import Identities

@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING, ClassVar
 
 from msgspec.structs import replace
 
+from hub.errors import UserError
 from hub.meeting.agenda.agenda_tree import belongs, headings, known_item, without_agenda_undo
 from hub.meeting.agenda.forecast import budget
 from hub.meeting.agenda.next_items import (
@@ -16,7 +17,7 @@ from hub.meeting.agenda.next_items import (
     waiting,
 )
 from hub.meeting.agenda.progress import decided_ahead, left_unvoted, progress
-from hub.meeting.base import HALL, Command, CommandContext, Event, Stamp, UserError
+from hub.meeting.base import HALL, Command, CommandContext, Event, Stamp
 from hub.meeting.conditions import (
     business_room,
     check_agenda_change,

@@ -7,10 +7,11 @@ from typing import TYPE_CHECKING
 from msgspec import Struct
 from msgspec.structs import replace
 
+from hub.errors import UserError
 from hub.meeting.agenda.agenda import ReopenItem
 from hub.meeting.agenda.insertion import InsertItem
 from hub.meeting.agenda.programme import ChangeItem, DropItem, MoveItem
-from hub.meeting.base import HUB_ACTOR, CommandContext, Event, Stamp, UserError
+from hub.meeting.base import HUB_ACTOR, CommandContext, Event, Stamp
 from hub.meeting.kinds import ItemStage
 
 if TYPE_CHECKING:

@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.meeting.kinds import ItemKind, ItemStage
 from hub.meeting.memo import MemoizedMap, memoize_last, memoize_stable
 from hub.meeting.sitting.discussion import GROUP_ROOM, group_rooms

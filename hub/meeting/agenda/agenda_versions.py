@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING, ClassVar
 
 from msgspec.structs import replace
 
+from hub.errors import UserError
 from hub.meeting.agenda.agenda_changes import (
     Change,
     Difference,
@@ -14,7 +15,7 @@ from hub.meeting.agenda.agenda_changes import (
     would_differ,
 )
 from hub.meeting.agenda.agenda_tree import without_agenda_undo
-from hub.meeting.base import Command, CommandContext, Event, Stamp, UserError
+from hub.meeting.base import Command, CommandContext, Event, Stamp
 from hub.meeting.conditions import refuse_closed_session, refuse_outside_hall, require_text
 from hub.meeting.kinds import Outcome, SubjectKind
 from hub.meeting.people import Role

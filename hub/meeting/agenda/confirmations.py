@@ -8,9 +8,9 @@ from __future__ import annotations
 import re
 from typing import TYPE_CHECKING, NamedTuple
 
+from hub.errors import UserError
 from hub.meeting.agenda.progress import goes_on, progress
 from hub.meeting.agenda.purposes import RESOLUTION, TEXTS, says
-from hub.meeting.base import UserError
 from hub.meeting.kinds import VoteStage
 from hub.meeting.personnel.offices import Office, abbreviated, office_of, parse_posts
 from hub.meeting.votes.effective_results import is_adopted, results_of

@@ -9,6 +9,7 @@ from __future__ import annotations
 from itertools import islice
 from typing import TYPE_CHECKING
 
+from hub.errors import UserError
 from hub.meeting.agenda.agenda import FinishItem, StartItem
 from hub.meeting.agenda.back_to_ballot import back_to_ballot, prepared_again
 from hub.meeting.agenda.body_guidance import body_steps
@@ -35,7 +36,7 @@ from hub.meeting.agenda.purposes import (
 from hub.meeting.agenda.repeat_votes import after_annulment, on_reopened, programme_again
 from hub.meeting.agenda.steps import Place, Step
 from hub.meeting.agenda.succession import successor
-from hub.meeting.base import HALL, HUB_ACTOR, CommandContext, UserError
+from hub.meeting.base import HALL, HUB_ACTOR, CommandContext
 from hub.meeting.conditions import MAX_TITLE_LENGTH
 from hub.meeting.kinds import (
     ItemKind,

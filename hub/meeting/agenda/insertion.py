@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING, ClassVar
 
 from msgspec.structs import replace
 
+from hub.errors import UserError
 from hub.meeting.agenda.agenda_tree import (
     NEW,
     check_place,
@@ -15,7 +16,7 @@ from hub.meeting.agenda.agenda_tree import (
     without_agenda_undo,
 )
 from hub.meeting.agenda.programme import PREPARING, check_sitting, checked_minutes, optional_text
-from hub.meeting.base import Command, CommandContext, Event, Stamp, UserError
+from hub.meeting.base import Command, CommandContext, Event, Stamp
 from hub.meeting.conditions import (
     check_agenda_change,
     refuse_closed_session,

@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING, ClassVar
 
 from msgspec.structs import replace
 
+from hub.errors import UserError
 from hub.meeting.agenda.agenda_tree import (
     BEGUN,
     check_place,
@@ -14,7 +15,7 @@ from hub.meeting.agenda.agenda_tree import (
     with_parts,
     without_agenda_undo,
 )
-from hub.meeting.base import HALL, Command, CommandContext, Event, Stamp, UserError
+from hub.meeting.base import HALL, Command, CommandContext, Event, Stamp
 from hub.meeting.conditions import (
     check_agenda_change,
     has_begun,

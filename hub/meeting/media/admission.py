@@ -10,7 +10,8 @@ from typing import TYPE_CHECKING, ClassVar
 
 from msgspec.structs import replace
 
-from hub.meeting.base import Command, Event, UserError
+from hub.errors import UserError
+from hub.meeting.base import Command, Event
 from hub.meeting.conditions import refuse_closed_session, require_text
 from hub.meeting.people import Party, Role
 from hub.meeting.sitting.attendance import REMOTE, ROLL, sitting_at_hand

@@ -7,7 +7,8 @@ from typing import TYPE_CHECKING, ClassVar
 
 from msgspec.structs import replace
 
-from hub.meeting.base import HALL, Command, CommandContext, Event, Stamp, UserError
+from hub.errors import UserError
+from hub.meeting.base import HALL, Command, CommandContext, Event, Stamp
 from hub.meeting.conditions import require_text
 from hub.meeting.kinds import AttendanceKind
 from hub.meeting.media.call_access import active_callers, is_paused, is_running

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.meeting.conditions import business_room
 from hub.meeting.media.admission import is_afar
 from hub.meeting.media.call_access import active_callers, filmed

@@ -5,8 +5,8 @@ from __future__ import annotations
 import re
 from typing import TYPE_CHECKING
 
+from hub.errors import UserError
 from hub.meeting.agenda.progress import THE_BOARD
-from hub.meeting.base import UserError
 from hub.meeting.personnel.elections import CandidatesClosed
 from hub.meeting.sitting.namesakes import told_apart
 from hub.meeting.votes.committee import OPEN_FORMS, CommitteeChosen, check_members

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 from msgspec import Struct
 from msgspec.structs import replace
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.meeting.kinds import Base
 from hub.meeting.personnel.sheets import InvalidScope, PercentBase, Sheet, SheetKind
 from hub.meeting.rules.thresholds import (

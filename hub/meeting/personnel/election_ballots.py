@@ -6,7 +6,8 @@ from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
 
-from hub.meeting.base import CommandContext, Event, UserError
+from hub.errors import UserError
+from hub.meeting.base import CommandContext, Event
 from hub.meeting.personnel.election_results import (
     find_election,
     is_postponed,

@@ -6,7 +6,8 @@ from typing import TYPE_CHECKING, ClassVar
 
 from msgspec.structs import replace
 
-from hub.meeting.base import Command, CommandContext, Event, Stamp, UserError
+from hub.errors import UserError
+from hub.meeting.base import Command, CommandContext, Event, Stamp
 from hub.meeting.conditions import refuse_outside_hall, require_text
 from hub.meeting.people import Role
 from hub.meeting.state.election_state import Approval, Candidate, Election

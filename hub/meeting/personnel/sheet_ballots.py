@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, ClassVar
 
-from hub.meeting.base import Command, CommandContext, Event, SealedBallot, Stamp, UserError
+from hub.errors import UserError
+from hub.meeting.base import Command, CommandContext, Event, SealedBallot, Stamp
 from hub.meeting.kinds import Form, VoteStage
 from hub.meeting.people import Role
 from hub.meeting.personnel.sheets import (

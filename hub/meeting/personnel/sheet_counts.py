@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, ClassVar, NamedTuple
 
-from hub.meeting.base import Command, CommandContext, Event, Stamp, UserError
+from hub.errors import UserError
+from hub.meeting.base import Command, CommandContext, Event, Stamp
 from hub.meeting.kinds import Form, VoteStage
 from hub.meeting.personnel.sheets import LineTally, SheetMark, SheetTally, sums_wrong
 from hub.meeting.votes.hands import BEFORE_DECLARING, OFFICE, SECOND_PERSON

@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, ClassVar
 
-from hub.meeting.base import Command, CommandContext, Event, UserError
+from hub.errors import UserError
+from hub.meeting.base import Command, CommandContext, Event
 from hub.meeting.conditions import MAX_TITLE_LENGTH, require_text
 from hub.meeting.kinds import Form, Visibility
 from hub.meeting.people import Role

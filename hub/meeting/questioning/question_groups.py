@@ -10,8 +10,9 @@ from typing import TYPE_CHECKING, ClassVar
 
 from msgspec.structs import replace
 
+from hub.errors import UserError
 from hub.meeting.agenda.agenda_tree import known_item
-from hub.meeting.base import HALL, Command, CommandContext, Event, Stamp, UserError
+from hub.meeting.base import HALL, Command, CommandContext, Event, Stamp
 from hub.meeting.conditions import (
     has_begun,
     refuse_closed_session,

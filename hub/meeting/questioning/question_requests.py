@@ -7,7 +7,8 @@ from unicodedata import normalize
 
 from msgspec.structs import replace
 
-from hub.meeting.base import HALL, Command, CommandContext, Event, Stamp, UserError
+from hub.errors import UserError
+from hub.meeting.base import HALL, Command, CommandContext, Event, Stamp
 from hub.meeting.conditions import MAX_TITLE_LENGTH, business_room, refuse_has_floor
 from hub.meeting.kinds import RequestKind, RequestStage
 from hub.meeting.questioning.question_stages import (

@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.meeting.kinds import ItemKind, RequestKind, RequestStage
 from hub.meeting.state.question_state import Called, GroupStage, QuestionStage
 

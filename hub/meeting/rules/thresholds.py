@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.meeting.kinds import Base, Choice
 from hub.meeting.rules import laws
 from hub.meeting.state.vote_state import Rule

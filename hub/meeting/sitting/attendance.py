@@ -6,7 +6,8 @@ from typing import TYPE_CHECKING, ClassVar
 
 from msgspec.structs import replace
 
-from hub.meeting.base import HALL, SECOND, Command, CommandContext, Event, Stamp, UserError
+from hub.errors import UserError
+from hub.meeting.base import HALL, SECOND, Command, CommandContext, Event, Stamp
 from hub.meeting.conditions import refuse_closed_session, require_sitting, require_text
 from hub.meeting.kinds import AttendanceKind, Stage
 from hub.meeting.memo import memoize_last

@@ -6,7 +6,8 @@ and the journal names the secretary as the actor.
 
 from collections.abc import Collection
 
-from hub.meeting.base import HALL, Command, UserError
+from hub.errors import UserError
+from hub.meeting.base import HALL, Command
 from hub.meeting.people import Role
 from hub.meeting.sitting.attendance import present_delegates
 from hub.meeting.state.meeting import Meeting

@@ -4,9 +4,10 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, ClassVar
 
+from hub.errors import UserError
 from hub.meeting.agenda.agenda import CHAIR, ItemFinished, ItemStarted, end_business
 from hub.meeting.agenda.next_items import rooms_to_come, turn_of_groups
-from hub.meeting.base import Command, CommandContext, Event, UserError
+from hub.meeting.base import Command, CommandContext, Event
 from hub.meeting.conditions import refuse_agenda_vote, refuse_outside_hall, require_open_sitting
 from hub.meeting.sitting.discussion import group_rooms
 

@@ -4,8 +4,9 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, ClassVar
 
+from hub.errors import UserError
 from hub.meeting.agenda.next_items import next_item
-from hub.meeting.base import HALL, Command, CommandContext, Event, Stamp, UserError
+from hub.meeting.base import HALL, Command, CommandContext, Event, Stamp
 from hub.meeting.conditions import (
     MAX_MESSAGE_LENGTH,
     business_room,

@@ -9,7 +9,8 @@ from typing import TYPE_CHECKING, ClassVar
 
 from msgspec.structs import replace
 
-from hub.meeting.base import SECOND, Command, CommandContext, Event, Stamp, UserError
+from hub.errors import UserError
+from hub.meeting.base import SECOND, Command, CommandContext, Event, Stamp
 from hub.meeting.conditions import refuse_closed_session
 from hub.meeting.people import Role
 from hub.meeting.state.hour_state import Amiss, ClockShape, Hours, HourShape, Spell, Unit

@@ -6,7 +6,8 @@ from typing import TYPE_CHECKING, ClassVar
 
 from msgspec.structs import replace
 
-from hub.meeting.base import HALL, HUB_ACTOR, Command, CommandContext, Event, Stamp, UserError
+from hub.errors import UserError
+from hub.meeting.base import HALL, HUB_ACTOR, Command, CommandContext, Event, Stamp
 from hub.meeting.conditions import MAX_TITLE_LENGTH, has_begun, refuse_closed_session, require_text
 from hub.meeting.people import Person, Role
 from hub.meeting.shapes import PeoplePart, PersonShape

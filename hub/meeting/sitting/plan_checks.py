@@ -6,8 +6,9 @@ from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
 
+from hub.errors import UserError
 from hub.meeting.agenda.agenda_tree import NEW, tree_order
-from hub.meeting.base import HALL, UserError
+from hub.meeting.base import HALL
 from hub.meeting.kinds import ItemStage, Stage
 from hub.meeting.questioning.question_plan import refuse_wrong_questioning
 from hub.meeting.rules.rule_book import refuse_wrong_rules

@@ -10,7 +10,8 @@ from typing import TYPE_CHECKING, ClassVar
 
 from msgspec.structs import replace
 
-from hub.meeting.base import HALL, HUB_ACTOR, Command, CommandContext, Event, Stamp, UserError
+from hub.errors import UserError
+from hub.meeting.base import HALL, HUB_ACTOR, Command, CommandContext, Event, Stamp
 from hub.meeting.conditions import business_room, refuse_joined_room, require_open_sitting
 from hub.meeting.kinds import Stage
 from hub.meeting.people import Role

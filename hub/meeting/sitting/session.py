@@ -7,8 +7,9 @@ from typing import TYPE_CHECKING, ClassVar
 from msgspec import Struct
 from msgspec.structs import replace
 
+from hub.errors import UserError
 from hub.meeting.agenda.agenda_tree import tree_order
-from hub.meeting.base import HALL, Command, CommandContext, Event, Stamp, UserError
+from hub.meeting.base import HALL, Command, CommandContext, Event, Stamp
 from hub.meeting.conditions import refuse_closed_session, refuse_outside_hall, require_sitting
 from hub.meeting.kinds import Convener, Mark, Stage
 from hub.meeting.people import Group, Person, Role

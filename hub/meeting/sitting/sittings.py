@@ -7,8 +7,9 @@ from typing import TYPE_CHECKING, ClassVar
 
 from msgspec.structs import replace
 
+from hub.errors import UserError
 from hub.meeting.agenda.agenda import end_business, go_on_all, halt_all
-from hub.meeting.base import HALL, SECOND, Command, CommandContext, Event, Stamp, UserError
+from hub.meeting.base import HALL, SECOND, Command, CommandContext, Event, Stamp
 from hub.meeting.conditions import (
     refuse_closed_session,
     refuse_open_vote,

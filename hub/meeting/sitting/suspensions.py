@@ -6,7 +6,8 @@ from typing import TYPE_CHECKING, ClassVar
 
 from msgspec.structs import replace
 
-from hub.meeting.base import HALL, Command, CommandContext, Event, UserError
+from hub.errors import UserError
+from hub.meeting.base import HALL, Command, CommandContext, Event
 from hub.meeting.conditions import refuse_closed_session
 from hub.meeting.people import Person, Role
 from hub.meeting.sitting.attendance import present_delegates

@@ -10,7 +10,8 @@ from typing import TYPE_CHECKING, ClassVar
 
 from msgspec.structs import replace
 
-from hub.meeting.base import HALL, SECOND, Command, CommandContext, Event, Stamp, UserError
+from hub.errors import UserError
+from hub.meeting.base import HALL, SECOND, Command, CommandContext, Event, Stamp
 from hub.meeting.conditions import require_open_sitting
 from hub.meeting.kinds import RequestKind
 from hub.meeting.sitting.session import CHAIR

@@ -6,7 +6,8 @@ from typing import TYPE_CHECKING, ClassVar
 
 from msgspec.structs import replace
 
-from hub.meeting.base import HALL, Command, CommandContext, Event, Stamp, UserError
+from hub.errors import UserError
+from hub.meeting.base import HALL, Command, CommandContext, Event, Stamp
 from hub.meeting.conditions import require_open_sitting
 from hub.meeting.kinds import RequestKind
 from hub.meeting.sitting.session import CHAIR

@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, ClassVar
 
-from hub.meeting.base import Command, CommandContext, Event, UserError
+from hub.errors import UserError
+from hub.meeting.base import Command, CommandContext, Event
 from hub.meeting.conditions import business_room
 from hub.meeting.kinds import RequestKind
 from hub.meeting.people import Party, Role

@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING, ClassVar
 
 from msgspec.structs import replace
 
+from hub.errors import UserError
 from hub.meeting.agenda.step_back import (
     ON_ITEMS,
     STEPS,
@@ -19,7 +20,7 @@ from hub.meeting.agenda.step_back import (
     with_item_before,
     with_vote_before,
 )
-from hub.meeting.base import HALL, SECOND, Command, CommandContext, Event, Stamp, UserError
+from hub.meeting.base import HALL, SECOND, Command, CommandContext, Event, Stamp
 from hub.meeting.conditions import require_open_sitting
 from hub.meeting.kinds import MicrophoneMode, RequestKind, RequestStage
 from hub.meeting.people import Role

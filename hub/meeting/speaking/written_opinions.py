@@ -6,7 +6,8 @@ from typing import TYPE_CHECKING, ClassVar
 
 from msgspec.structs import replace
 
-from hub.meeting.base import HALL, Command, CommandContext, Event, Stamp, UserError
+from hub.errors import UserError
+from hub.meeting.base import HALL, Command, CommandContext, Event, Stamp
 from hub.meeting.conditions import business_room, require_text
 from hub.meeting.kinds import ItemStage, RequestKind, RequestStage, Stage
 from hub.meeting.speaking.speakers import SPEAKERS, floor_people, out_of_queue, own_open_request

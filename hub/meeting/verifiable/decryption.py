@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, ClassVar
 
-from hub.meeting.base import Command, CommandContext, Event, Stamp, UserError
+from hub.errors import UserError
+from hub.meeting.base import Command, CommandContext, Event, Stamp
 from hub.meeting.kinds import VoteStage
 from hub.meeting.state.box_state import KeyShare, Objection
 from hub.meeting.verifiable.encrypted_ballots import DELEGATE, box_of, with_box

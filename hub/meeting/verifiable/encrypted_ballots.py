@@ -7,7 +7,8 @@ from typing import TYPE_CHECKING, Annotated, ClassVar
 from msgspec import Meta
 from msgspec.structs import replace
 
-from hub.meeting.base import Command, CommandContext, Event, Stamp, UserError
+from hub.errors import UserError
+from hub.meeting.base import Command, CommandContext, Event, Stamp
 from hub.meeting.conditions import refuse_closed_session
 from hub.meeting.kinds import Form
 from hub.meeting.people import Role

@@ -6,7 +6,8 @@ from typing import TYPE_CHECKING, ClassVar
 
 from msgspec.structs import replace
 
-from hub.meeting.base import Command, CommandContext, Event, Stamp, UserError
+from hub.errors import UserError
+from hub.meeting.base import Command, CommandContext, Event, Stamp
 from hub.meeting.conditions import refuse_closed_session, refuse_outside_hall, require_open_sitting
 from hub.meeting.people import Role
 from hub.meeting.state.box_state import Dealing, Hex32, Sealing, SealingFault, SealingStage, Trustee

@@ -5,7 +5,7 @@ from __future__ import annotations
 from enum import StrEnum
 from typing import TYPE_CHECKING
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.meeting.kinds import Form
 from hub.meeting.sitting.attendance import (
     present_delegates,

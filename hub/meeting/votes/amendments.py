@@ -6,8 +6,9 @@ from typing import TYPE_CHECKING, ClassVar
 
 from msgspec.structs import replace
 
+from hub.errors import UserError
 from hub.meeting.agenda.agenda_tree import known_item
-from hub.meeting.base import Command, CommandContext, Event, Stamp, UserError
+from hub.meeting.base import Command, CommandContext, Event, Stamp
 from hub.meeting.conditions import refuse_closed_session, refuse_outside_hall, require_text
 from hub.meeting.kinds import ItemStage, Outcome
 from hub.meeting.people import Role

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, ClassVar
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.meeting.kinds import Form
 from hub.meeting.people import Role
 from hub.meeting.votes.ballots import CastBallot

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from hub.errors import UserError
 from hub.meeting.agenda.purposes import RESOLUTION, has_a_text, says
-from hub.meeting.base import UserError
 from hub.meeting.kinds import SubjectKind, VoteStage
 from hub.meeting.votes.drafts import drafts
 from hub.meeting.votes.effective_results import results_of, would_replace

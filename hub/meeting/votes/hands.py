@@ -7,7 +7,8 @@ from typing import TYPE_CHECKING, ClassVar
 
 from msgspec.structs import replace
 
-from hub.meeting.base import Command, CommandContext, Event, Stamp, UserError
+from hub.errors import UserError
+from hub.meeting.base import Command, CommandContext, Event, Stamp
 from hub.meeting.kinds import Form, VoteStage
 from hub.meeting.people import Role
 from hub.meeting.state.vote_state import Counted, Entry

@@ -4,15 +4,8 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, ClassVar, Self
 
-from hub.meeting.base import (
-    BallotEvent,
-    Command,
-    CommandContext,
-    Event,
-    SealedBallot,
-    Stamp,
-    UserError,
-)
+from hub.errors import UserError
+from hub.meeting.base import BallotEvent, Command, CommandContext, Event, SealedBallot, Stamp
 from hub.meeting.kinds import Choice, Form, VoteStage
 from hub.meeting.people import Role
 from hub.meeting.state.vote_state import Given

@@ -7,8 +7,9 @@ from typing import TYPE_CHECKING, ClassVar
 from msgspec import Struct
 from msgspec.structs import replace
 
+from hub.errors import UserError
 from hub.meeting.agenda.agenda_tree import known_item
-from hub.meeting.base import HALL, Command, CommandContext, Event, Stamp, UserError
+from hub.meeting.base import HALL, Command, CommandContext, Event, Stamp
 from hub.meeting.conditions import refuse_closed_session, require_text
 from hub.meeting.kinds import Outcome, SeriesKind, SubjectKind, VoteStage
 from hub.meeting.people import Role

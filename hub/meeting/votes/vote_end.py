@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, ClassVar
 
-from hub.meeting.base import SECOND, Command, CommandContext, Event, Stamp, UserError
+from hub.errors import UserError
+from hub.meeting.base import SECOND, Command, CommandContext, Event, Stamp
 from hub.meeting.kinds import Form, VoteStage
 from hub.meeting.people import Role
 from hub.meeting.votes.vote_quorum import refuse_halted, with_halt

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from hub.errors import UserError
 from hub.meeting.agenda.confirmations import refuse_unelected
 from hub.meeting.agenda.purposes import is_removal
-from hub.meeting.base import UserError
 from hub.meeting.conditions import refuse_closed_session
 from hub.meeting.kinds import Form, SubjectKind, VoteStage
 from hub.meeting.personnel.election_results import refuse_outdated

@@ -6,8 +6,9 @@ from typing import TYPE_CHECKING, ClassVar
 
 from msgspec.structs import replace
 
+from hub.errors import UserError
 from hub.meeting.agenda.agenda_versions import adoption
-from hub.meeting.base import Command, CommandContext, Event, Stamp, UserError
+from hub.meeting.base import Command, CommandContext, Event, Stamp
 from hub.meeting.conditions import refuse_closed_session, require_text
 from hub.meeting.kinds import VoteStage
 from hub.meeting.people import Role

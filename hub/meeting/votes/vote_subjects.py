@@ -5,9 +5,9 @@ from __future__ import annotations
 from itertools import chain
 from typing import TYPE_CHECKING
 
+from hub.errors import UserError
 from hub.meeting.agenda.agenda_changes import differences, events_of
 from hub.meeting.agenda.purposes import is_procedural
-from hub.meeting.base import UserError
 from hub.meeting.kinds import ItemStage, Outcome, SeriesKind, SubjectKind, VoteStage
 from hub.meeting.state.vote_state import Subject
 from hub.meeting.votes.drafts import OF_A_SERIES, deciding

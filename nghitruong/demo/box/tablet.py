@@ -6,7 +6,7 @@ import asyncio
 from base64 import b64decode
 from typing import TYPE_CHECKING, Any
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.meeting.state.box_state import SealingFault
 from hub.meeting.verifiable.encrypted_ballots import EnrolCredential
 from hub.meeting.verifiable.key_ceremony import UNDER_WAY, RejectSealing, WipeKey

@@ -2,9 +2,10 @@
 
 from contextlib import suppress
 
+from hub.errors import UserError
 from hub.meeting.agenda.agenda import StartItem
 from hub.meeting.agenda.next_items import next_item
-from hub.meeting.base import HALL, SECOND, UserError
+from hub.meeting.base import HALL, SECOND
 from hub.meeting.kinds import VoteStage
 from hub.meeting.sitting.attendance import present_delegates
 from hub.meeting.speaking.floor import GiveFloor, GiveFloorTo

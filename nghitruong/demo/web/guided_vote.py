@@ -5,7 +5,8 @@ from contextlib import suppress
 from enum import StrEnum, auto
 
 from hub.catalogue import text
-from hub.meeting.base import HALL, SECOND, Command, CommandContext, UserError
+from hub.errors import UserError
+from hub.meeting.base import HALL, SECOND, Command, CommandContext
 from hub.meeting.conditions import refuse_closed_session, require_open_sitting
 from hub.meeting.kinds import Form, ItemKind, Stage, SubjectKind, VoteStage
 from hub.meeting.sitting.attendance import CheckIn

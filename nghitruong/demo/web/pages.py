@@ -17,7 +17,8 @@ from hub.addresses import LOOPBACK
 from hub.auth import links, rights, sessions, sign_in
 from hub.auth.service import AuthService, Door
 from hub.catalogue import text
-from hub.meeting.base import HALL, NotFound, UserError
+from hub.errors import NotFound, UserError
+from hub.meeting.base import HALL
 from hub.settings import Settings
 from hub.web import desks, users
 from hub.web.bundle import bundle_dir

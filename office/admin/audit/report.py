@@ -6,7 +6,7 @@ from urllib.parse import urlencode
 
 from sqlalchemy import Engine
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.meeting.sitting.names import fold
 from office.admin.audit.entries import ACTIONS
 from office.admin.audit.queries import LogFilter, find_position, read_log

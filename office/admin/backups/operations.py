@@ -18,7 +18,7 @@ from hub import progress
 from hub.auth import keys, recovery, shared_recovery
 from hub.auth.backups import BackupFacts, Writer
 from hub.auth.key_history import used_keys
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.record import backups, disks, encrypted_backups, installations
 from hub.record.backup_writer import (
     BackupMismatch,

@@ -7,7 +7,7 @@ from starlette.responses import Response
 from hub.addresses import LOOPBACK, lan_addresses
 from hub.auth import links, recovery, shared_recovery
 from hub.auth.audit import sheet_holder
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.web.requests import PageRequest
 from office.kit.rendering import render
 

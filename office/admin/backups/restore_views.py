@@ -8,7 +8,7 @@ from starlette.responses import Response
 
 from hub.auth import links, recovery
 from hub.auth.audit import sheet_holder
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.web.requests import PageRequest
 from office.admin.backups import restoring
 from office.admin.pages import is_open_demonstration, refuse_on_province_server

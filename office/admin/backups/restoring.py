@@ -24,7 +24,7 @@ from hub.auth.audit import ActingUser, AuditAction, record_audit
 from hub.auth.key_history import used_keys
 from hub.auth.service import AuthService
 from hub.clock import Clock
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.meeting.people import Role
 from hub.record import backups, disks
 from hub.record.choosing import choose_among, open_backup

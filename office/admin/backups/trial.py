@@ -7,7 +7,8 @@ from msgspec import structs
 
 from hub.auth import recovery
 from hub.auth.audit import ActingUser
-from hub.meeting.base import HUB_ACTOR, UserError
+from hub.errors import UserError
+from hub.meeting.base import HUB_ACTOR
 from hub.record import backups, installations
 from office.admin.backups import extras, meter, restoring
 from office.admin.backups.operations import recovery_state

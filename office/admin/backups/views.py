@@ -8,7 +8,7 @@ from starlette.responses import Response
 from db.engine import write
 from hub.auth import first_run, keys, recovery, shared_recovery
 from hub.auth.backups import backed_up_folders
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.record import disks, installations
 from hub.web.requests import PageRequest
 from office.admin.backups.jobs import BACK_UP, HOURLY, MOVE, REMOVE_UNENCRYPTED, TRY_RESTORE

@@ -12,7 +12,8 @@ from hub import progress
 from hub.auth.backups import BackupFacts, Writer, record_backup
 from hub.catalogue import LANGUAGES, text
 from hub.clock import Clock
-from hub.meeting.base import HUB_ACTOR, UserError
+from hub.errors import UserError
+from hub.meeting.base import HUB_ACTOR
 from hub.record import disks, installations
 from hub.record.backup_writer import BackupMismatch, BackupWriteError
 from hub.record.dump import NoTool, ToolFailed

@@ -22,7 +22,7 @@ from hub.auth.audit import AuditAction
 from hub.auth.service import MINUTE
 from hub.catalogue import text
 from hub.clock import machine_time
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.meeting.sitting.clock_checks import AGREE
 from hub.meeting.sitting.hours import FIRST_DAY
 from hub.record.failures import ReadFailure, classify_failure

@@ -5,7 +5,7 @@ from contextlib import closing, suppress
 from sqlalchemy.exc import SQLAlchemyError
 from starlette.responses import Response
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.web.requests import PageRequest
 from office.admin.health.alerts import clear_alerts, on_other_hubs
 from office.admin.health.findings import PATH, Status, with_status

@@ -13,7 +13,7 @@ from typing import IO, TYPE_CHECKING
 
 from msgspec import json
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.progress import step
 from office.kit.processes import (
     Child,

@@ -4,7 +4,8 @@ from msgspec import Struct
 from sqlalchemy import select
 
 from db.engine import write
-from hub.meeting.base import SECOND, UserError
+from hub.errors import UserError
+from hub.meeting.base import SECOND
 from office.admin.models import install
 from office.kit.files.tables import uploads
 from office.kit.files.upload_jobs import delete_parts, open_upload

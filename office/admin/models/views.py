@@ -8,7 +8,7 @@ from sqlalchemy import Select, select
 
 from db.engine import write
 from hub.catalogue import text
-from hub.meeting.base import NotFound, UserError
+from hub.errors import NotFound, UserError
 from hub.web.download import download, safe_name
 from office.accounts.reauthentication import is_confirmed
 from office.admin.log import log_action

@@ -12,7 +12,7 @@ from db.engine import write
 from hub.auth.audit import ActingUser
 from hub.catalogue import text
 from hub.clock import localtime
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.web.download import MEDIA_TYPES
 from office.centre.periodic import paper, snapshot
 from office.centre.periodic.tables import mails, plans, reports

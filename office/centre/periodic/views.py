@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Any
 from sqlalchemy import func, select
 
 from hub.auth import accounts
-from hub.meeting.base import NotFound, UserError
+from hub.errors import NotFound, UserError
 from office.centre.charts import lay_out_trend
 from office.centre.figures import Figures
 from office.centre.links import DESK, REPORTS, desk_link

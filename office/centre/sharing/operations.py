@@ -9,7 +9,7 @@ from sqlalchemy import select
 
 from hub.catalogue import text
 from hub.clock import localtime
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.centre.sharing.counting import count_totals
 from office.centre.sharing.tables import consent
 from office.documents.pipeline.erasure import HUB

@@ -9,7 +9,7 @@ from sqlalchemy import select
 from sqlalchemy.exc import SQLAlchemyError
 
 from hub.auth import pairing
-from hub.meeting.base import NotFound
+from hub.errors import NotFound
 from office.accounts.paths import DEVICES
 from office.centre.wall.tables import allowed
 from office.kit.changes import change

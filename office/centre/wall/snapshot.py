@@ -10,7 +10,8 @@ from weakref import WeakKeyDictionary
 from sqlalchemy import func, select
 
 from hub.clock import localtime
-from hub.meeting.base import SECOND, UserError
+from hub.errors import UserError
+from hub.meeting.base import SECOND
 from hub.meeting.conditions import has_open_vote
 from office.centre.decisions import Decision, decisions
 from office.centre.figures import Figures

@@ -4,7 +4,7 @@ from sqlalchemy import Connection
 from starlette.responses import Response
 
 from db.engine import write
-from hub.meeting.base import NotFound
+from hub.errors import NotFound
 from hub.web.requests import PageRequest
 from office.convening.comments.subjects import Subject, subjects_of
 from office.convening.comments.tables import comments

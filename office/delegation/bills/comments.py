@@ -6,7 +6,7 @@ from sqlalchemy import Connection, RowMapping, Text, cast, exists, select
 from starlette.responses import Response
 
 from hub.auth import accounts
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.web.requests import PageRequest
 from office.delegation.bills.articles import article_of, article_order
 from office.delegation.bills.forms import CommentForm

@@ -6,7 +6,7 @@ import re
 from typing import TYPE_CHECKING, NamedTuple
 from xml.etree.ElementTree import SubElement
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.documents.compare.breaks import DRAFT_LABEL, RULE
 from office.kit.fonts import clean_for_print
 from office.kit.old_fonts import Passage, Run, to_unicode

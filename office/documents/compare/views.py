@@ -9,7 +9,7 @@ from msgspec import Struct
 from sqlalchemy import Row, select
 
 from hub.catalogue import text
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.documents.access import findable, reader_of, select_versions, version_in_office
 from office.documents.compare.rules import ClauseDiff
 from office.documents.compare.summary import compare_sources, load_source

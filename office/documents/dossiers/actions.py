@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.documents.dossiers import paths
 from office.documents.dossiers.context import places_in, render_page
 from office.documents.dossiers.folders import folders_of, in_session, version_status, versions_where

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Any
 from sqlalchemy import func, select
 
 from hub.auth import accounts
-from hub.meeting.base import NotFound
+from hub.errors import NotFound
 from office.documents.access import SHELF
 from office.documents.compare.summary import changes_of
 from office.documents.dossiers.audience import reach_of

@@ -11,11 +11,11 @@ from msgspec import Struct
 from msgspec.structs import replace
 from sqlalchemy import Row, Select, func, select
 
+from hub.errors import NotFound
 from hub.meeting.agenda.agenda_tree import headings
 from hub.meeting.agenda.confirmations import confirmations
 from hub.meeting.agenda.progress import progress
 from hub.meeting.agenda.purposes import Purpose
-from hub.meeting.base import NotFound
 from hub.meeting.kinds import ItemKind, ItemStage, Stage
 from hub.meeting.state.meeting import Item, Meeting
 from hub.meeting.votes.drafts import drafts

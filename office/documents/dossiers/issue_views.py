@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, NamedTuple
 
 from hub.catalogue import text
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.meeting.state.host_state import BodyKind
 from office.documents.access import APPROVERS, GUESTS, MEMBERS
 from office.documents.dossiers import paths

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, NamedTuple
 from sqlalchemy import select
 from sqlalchemy.exc import IntegrityError
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.documents.compare.tables import responses
 from office.documents.dossiers import paths
 from office.documents.dossiers.dossier import get_version, show_dossier

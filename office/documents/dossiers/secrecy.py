@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 from sqlalchemy import select
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.documents.access import KEEPERS, select_versions
 from office.documents.compare.tables import responses
 from office.documents.dossiers import paths

@@ -8,7 +8,7 @@ from sqlalchemy import func, select
 
 from hub.auth.service import MINUTE
 from hub.clock import localtime
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.documents.dossiers import paths
 from office.documents.dossiers.audience import audience_of, by_group, openers_of, reach_of
 from office.documents.dossiers.context import render_page

@@ -10,7 +10,7 @@ from sqlalchemy import select
 from hub.auth import accounts
 from hub.auth.rights import LEADING
 from hub.auth.service import Door
-from hub.meeting.base import NotFound, UserError
+from hub.errors import NotFound, UserError
 from hub.meeting.sitting.schedule import Timing
 from office.documents.access import KEEPERS, findable, reader_of, version_in_office
 from office.documents.compare.summary import changes_of

@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 from db.engine import write
 from hub.catalogue import text
-from hub.meeting.base import NotFound, UserError
+from hub.errors import NotFound, UserError
 from hub.web.typed_text import within
 from office.documents.intake.agenda import points_of
 from office.documents.intake.auto_file import queue_sorting

@@ -10,7 +10,7 @@ from tempfile import TemporaryFile
 from typing import IO, TYPE_CHECKING, NamedTuple
 from zipfile import ZIP_DEFLATED, ZIP_STORED, BadZipFile, ZipFile, ZipInfo
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.web.download import safe_name
 from office.documents.intake.mail.parser import attached_documents, is_mail
 from office.documents.intake.names import decode_name

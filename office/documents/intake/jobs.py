@@ -9,7 +9,7 @@ from msgspec import convert
 from sqlalchemy import select
 
 from db.engine import write
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.documents.intake.archives import MOST_FILES, Piece
 from office.documents.intake.operations import Delivery, admit, take
 from office.kit.files.store import open_store, store_errors

@@ -9,7 +9,8 @@ from sqlalchemy import exists, select
 
 from db.engine import write
 from hub.clock import machine_time
-from hub.meeting.base import HUB_ACTOR, UserError
+from hub.errors import UserError
+from hub.meeting.base import HUB_ACTOR
 from hub.web.download import safe_name
 from office.documents.content import Remark
 from office.documents.intake.agenda import stored_agenda

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 from msgspec import Struct
 from sqlalchemy import select
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.documents.access import secrets_of
 from office.documents.intake.duplicates import Twin, document_of, heading_of, twin_now
 from office.documents.intake.guessing.heading import Heading

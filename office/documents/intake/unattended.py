@@ -14,7 +14,7 @@ from hub.auth.audit import ActingUser
 from hub.catalogue import text
 from hub.catalogue.errors import describe_os_error
 from hub.clock import machine_time
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.documents.intake.agenda import stored_agenda
 from office.documents.intake.archives import Piece, is_junk, size_refusal
 from office.documents.intake.auto_file import enqueue_sorting, needs_sorting

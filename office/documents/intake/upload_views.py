@@ -9,7 +9,8 @@ from msgspec import to_builtins
 from sqlalchemy import select
 
 from db.engine import write
-from hub.meeting.base import SECOND, UserError
+from hub.errors import UserError
+from hub.meeting.base import SECOND
 from office.documents.access import findable, reader_of, select_versions
 from office.documents.intake.agenda import leave_agenda, points_of
 from office.documents.intake.archives import Piece, size_refusal

@@ -10,7 +10,7 @@ from starlette.responses import Response
 
 from db.engine import write
 from hub.catalogue import text
-from hub.meeting.base import NotFound, UserError
+from hub.errors import NotFound, UserError
 from office.documents.access import findable, reader_of, select_versions
 from office.documents.intake import upload_views
 from office.documents.intake.agenda import points_of

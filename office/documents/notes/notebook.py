@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Any
 from msgspec import json
 from sqlalchemy import exists, func, or_, select
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.documents.access import SHELF, in_the_open, once_issued
 from office.documents.notes.rules import outcome
 from office.documents.notes.shapes import Saved

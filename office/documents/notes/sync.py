@@ -8,7 +8,7 @@ from msgspec import DecodeError, Meta, Raw, Struct, json
 from sqlalchemy import func
 
 from db.engine import write
-from hub.meeting.base import NotFound, UserError
+from hub.errors import NotFound, UserError
 from hub.web.rendering import error_message
 from office.documents.access import reader_of
 from office.documents.notes.notebook import Notebook

@@ -12,7 +12,7 @@ from sqlalchemy import select
 from starlette.responses import Response
 
 from hub.auth import offline_keys
-from hub.meeting.base import NotFound
+from hub.errors import NotFound
 from hub.meeting.state.meeting import Meeting
 from hub.web.rendering import with_cookies
 from hub.web.users import set_copies_cookie

@@ -7,7 +7,7 @@ from typing import IO, TYPE_CHECKING, TypeVar
 
 from msgspec import msgpack
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.documents import rendering
 from office.documents.rendering.messages import ENDED_FROM_OUTSIDE, Answer, receive, send
 from office.kit import processes

@@ -6,7 +6,7 @@ import re
 import shutil
 from typing import IO, TYPE_CHECKING, NamedTuple
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.documents.content import Remark
 from office.documents.pipeline import libre_office, parts
 from office.documents.rendering.messages import Survey

@@ -12,7 +12,7 @@ from sqlalchemy import select
 
 from db.engine import write
 from hub.auth.keys import load_key
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.documents.content import Remark
 from office.documents.page_tiles import replace_tiles
 from office.documents.pipeline import parts, results, sanitizer, workspace

@@ -9,7 +9,7 @@ from msgspec import to_builtins
 from sqlalchemy import exists, func, select
 
 from hub.auth.keys import load_key
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.documents.content import Remark
 from office.documents.pipeline.parts import OCR, missing_parts
 from office.documents.pipeline.tables import unfinished

@@ -8,7 +8,8 @@ from typing import TYPE_CHECKING, Any
 from sqlalchemy import select
 from starlette.responses import Response
 
-from hub.meeting.base import HALL, HUB_ACTOR, CommandContext, NotFound, UserError
+from hub.errors import NotFound, UserError
+from hub.meeting.base import HALL, HUB_ACTOR, CommandContext
 from hub.meeting.conditions import business_room
 from hub.meeting.sitting.presentations import Present, capacity_of
 from hub.web.users import csrf_token

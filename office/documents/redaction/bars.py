@@ -4,7 +4,7 @@ from collections.abc import Iterator, Sequence
 from itertools import groupby
 from typing import NamedTuple
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.documents.content import GRID, Area, Word
 from office.kit.tables.words import normalize_text
 

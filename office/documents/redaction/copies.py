@@ -9,7 +9,7 @@ from msgspec import convert
 from sqlalchemy import select
 
 from db.engine import write
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.documents.content import Area, Findings
 from office.documents.pipeline.erasure import discard
 from office.documents.redaction.bars import MOST_BARS, Bar

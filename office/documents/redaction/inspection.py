@@ -5,7 +5,7 @@ from __future__ import annotations
 from time import monotonic
 from typing import TYPE_CHECKING
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.documents.content import Findings, Hidden, Remark
 from office.documents.pipeline import workspace
 from office.documents.pipeline.converter import OFFICE, Bench, convert

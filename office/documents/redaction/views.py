@@ -9,7 +9,7 @@ from sqlalchemy import select
 
 from db.engine import write
 from hub.catalogue import LANGUAGES, text
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.documents.access import findable, reader_of, version_for
 from office.documents.content import GRID, Word
 from office.documents.dossiers.paths import READ, item_path, public_copy_path, read_path

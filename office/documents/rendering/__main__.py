@@ -11,7 +11,7 @@ import traceback
 
 from msgspec import Raw, msgpack
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.documents.content import Remark
 from office.documents.rendering.messages import Answer, receive, send
 from office.documents.rendering.tasks import Tasks

@@ -14,7 +14,7 @@ from typing import NamedTuple
 
 from PIL import Image
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.documents.rendering.layout import Box, Line, join_boxes, lines_of
 from office.documents.rendering.messages import ENDED_FROM_OUTSIDE
 from office.documents.rendering.pictures import dark, paper_of

@@ -8,7 +8,7 @@ from contextlib import suppress
 from typing import IO, NamedTuple
 from zipfile import ZipFile
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.documents.rendering.cleaning.archive import Archive
 from office.documents.rendering.cleaning.docx import clean_docx
 from office.documents.rendering.cleaning.excel import clean_xlsx, freeze_xls_formulas

@@ -11,7 +11,7 @@ import pypdfium2 as pdfium
 from msgspec.structs import replace
 from pypdfium2 import raw
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.documents.content import GRID, Heading
 from office.documents.rendering.annotations import flatten
 from office.documents.rendering.geometry import annotation_areas, draw_bar

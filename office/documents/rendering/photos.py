@@ -9,7 +9,7 @@ from typing import IO
 import pypdfium2 as pdfium
 from PIL import ExifTags, Image, ImageOps, ImageSequence
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.documents.rendering.pdf import MOST_PAGES
 from office.documents.rendering.tiles import A3_SIDE
 from office.kit.images import open_image

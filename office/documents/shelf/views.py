@@ -9,7 +9,7 @@ from sqlalchemy import select
 from starlette.responses import Response
 
 from db.engine import write
-from hub.meeting.base import NotFound, UserError
+from hub.errors import NotFound, UserError
 from hub.web.rendering import error_message
 from hub.web.users import csrf_token
 from office.documents.access import findable, reader_of, select_versions, to_appraise, version_for

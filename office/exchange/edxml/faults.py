@@ -1,6 +1,6 @@
 """Why a package is neither read nor written."""
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 
 LIMIT = 100 << 20  # bytes of a whole package, unless the settings say otherwise
 CHUNK = 3 << 16  # a multiple of three, so that base64 needs no padding in between

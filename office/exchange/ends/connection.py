@@ -2,7 +2,7 @@
 
 from sqlalchemy import Engine
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.settings import Settings
 from office.kit.connections import ServiceConnection
 

@@ -5,7 +5,7 @@ from typing import IO, Literal, Protocol
 
 from msgspec import Struct
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 
 Kind = Literal["edoc", "status"]
 Progress = Literal["processing", "done", "fail"]

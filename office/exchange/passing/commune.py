@@ -8,7 +8,7 @@ from sqlalchemy import select
 
 from hub.catalogue import text
 from hub.clock import localtime
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.deadlines.calculator import Deadlines
 from office.exchange.edxml.messages import Organ
 from office.exchange.edxml.statuses import RECALLS, StatusCode, moves_forward

@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 from sqlalchemy import select
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.exchange.erasure import erase_package
 from office.exchange.outbox import QUEUED, fault_of
 from office.exchange.passing.tables import arrivals, passes

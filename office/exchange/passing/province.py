@@ -11,7 +11,7 @@ from sqlalchemy import select
 from db.engine import chunked
 from hub.catalogue import text
 from hub.clock import localtime
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.exchange.edxml.messages import DocumentReference, Organ
 from office.exchange.edxml.statuses import StatusCode
 from office.exchange.level_messages import Answer, Reply, make_document, next_revision, queue_data

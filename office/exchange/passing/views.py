@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import select
 
-from hub.meeting.base import NotFound, UserError
+from hub.errors import NotFound, UserError
 from office.exchange.levels import superior_of
 from office.exchange.outbox import send_again
 from office.exchange.passing import commune, province

@@ -18,7 +18,7 @@ import msgspec
 
 from hub.addresses import LOOPBACK
 from hub.catalogue import text
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.exchange.edxml.faults import CHUNK, LIMIT, BadPackage, require_within
 from office.exchange.edxml.messages import ORGAN_ID
 from office.exchange.ends.axis import Answer, Failure

@@ -8,7 +8,7 @@ import msgspec
 from msgspec import Struct
 from msgspec.structs import replace
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.exchange.edxml.messages import Message, Status
 from office.exchange.edxml.reader import read
 from office.exchange.edxml.validation import require_organs

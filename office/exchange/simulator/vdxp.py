@@ -11,7 +11,7 @@ from http import HTTPStatus
 import msgspec
 from msgspec import Struct
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.exchange.simulator import wire
 from office.exchange.simulator.faults import Faults
 from office.exchange.simulator.state import State

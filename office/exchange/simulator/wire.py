@@ -9,7 +9,7 @@ import msgspec
 from msgspec import Struct
 
 from hub.catalogue import text
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.exchange.edxml.messages import ORGAN_ID
 from office.exchange.simulator.bodies import DEMO_COUNCIL
 

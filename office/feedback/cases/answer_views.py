@@ -8,7 +8,7 @@ from sqlalchemy import select
 
 from hub.auth import accounts
 from hub.catalogue import text
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.web.security import WITH_POSITION
 from office.feedback import answers as feedback_answers
 from office.feedback import dispatch, reopening, store

@@ -5,7 +5,7 @@ from typing import Any
 from sqlalchemy import Connection, RowMapping
 from starlette.responses import Response
 
-from hub.meeting.base import NotFound, UserError
+from hub.errors import NotFound, UserError
 from hub.web.requests import PageRequest
 from office.assignments.link_panel import LinkPanel, LinkTarget
 from office.feedback import store

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 
 from sqlalchemy import exists, select
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.feedback import answers as feedback_answers
 from office.feedback import notifications, store
 from office.feedback.intake import add_photos

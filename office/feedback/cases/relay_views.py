@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.feedback import additions, notifications, store
 from office.feedback.cases.forms import RelayForm
 from office.feedback.cues import warnings_in

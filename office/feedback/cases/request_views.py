@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.feedback import answers, dispatch, store
 from office.feedback.cases.forms import ExtensionForm, NotOursForm, QuestionForm
 from office.feedback.cases.roles import hold_of

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 from sqlalchemy import select
 
 from hub.catalogue import text
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.feedback import additions, store
 from office.feedback import answers as feedback_answers
 from office.feedback.cases import proof

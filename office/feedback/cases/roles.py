@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, NamedTuple
 
-from hub.meeting.base import NotFound
+from hub.errors import NotFound
 from office.assignments.links import link_holder
 from office.feedback import store
 from office.feedback.answer_links import LINKS

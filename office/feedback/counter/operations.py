@@ -10,7 +10,8 @@ from sqlalchemy import select
 
 from hub.auth.service import DAY
 from hub.clock import localtime
-from hub.meeting.base import SECOND, UserError
+from hub.errors import UserError
+from hub.meeting.base import SECOND
 from hub.web.typed_text import within
 from office.feedback import dispatch, identity, store
 from office.feedback.counter import slips

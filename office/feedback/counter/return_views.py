@@ -9,7 +9,7 @@ from sqlalchemy import func, select
 
 from hub.auth.service import DAY
 from hub.catalogue import text
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.feedback import answers, dispatch, identity, store
 from office.feedback.counter import slips
 from office.feedback.counter.tables import visits

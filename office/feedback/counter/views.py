@@ -9,7 +9,7 @@ from sqlalchemy import select
 from db.engine import write
 from hub.auth.posts import PostRole
 from hub.catalogue import text
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.web.rendering import error_message
 from hub.web.users import csrf_token
 from office.feedback import store, switches

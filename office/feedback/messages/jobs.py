@@ -8,7 +8,7 @@ from sqlalchemy import func, select
 
 from db.engine import write
 from hub.auth.service import DAY, MINUTE
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.feedback import identity, store
 from office.feedback.messages.tables import mails, swept, texts, zalo_news
 from office.feedback.rules import Channel, Reason, State, Step

@@ -11,7 +11,7 @@ from sqlalchemy import func, select
 from db.engine import write
 from hub.auth.service import DAY
 from hub.catalogue import LANGUAGES, text
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.feedback import identity, store
 from office.feedback.links import link_url
 from office.feedback.messages.gateway import UNREACHABLE, send_text

@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 from sqlalchemy import true
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.feedback import store
 from office.feedback.old_cases.importer import IMPORTER, PATH
 from office.feedback.old_cases.operations import take_back

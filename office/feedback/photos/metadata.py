@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 
 SIDE = 1600
 LARGEST_AS_IT_IS = 400_000  # bytes

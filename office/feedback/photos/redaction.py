@@ -7,7 +7,7 @@ from math import ceil, floor
 
 from msgspec import DecodeError, json
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 
 Box = tuple[float, float, float, float]  # left, top, width and height as shares of the picture
 MOST_BOXES = 40

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 
 from sqlalchemy import select
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.feedback.photos.comparison import is_copy
 from office.feedback.photos.metadata import as_it_is, clean_photo
 from office.feedback.tables import photos

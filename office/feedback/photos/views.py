@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 from urllib.parse import urlencode
 
 from db.engine import write
-from hub.meeting.base import NotFound, UserError
+from hub.errors import NotFound, UserError
 from office.feedback import store
 from office.feedback.permissions import ANSWER, READ, SCREEN
 from office.feedback.photos.redaction import COLUMNS, ROWS, Box, boxes_in, cover_regions

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.feedback.permissions import SCREEN
 from office.feedback.rules import Reason, State
 from office.feedback.screening.actions import ACTS

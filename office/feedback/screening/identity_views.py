@@ -8,7 +8,7 @@ from sqlalchemy import false, select
 
 from hub.auth import accounts
 from hub.auth.posts import PostRole
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.web.rendering import format_timestamp
 from office.feedback import identity
 from office.feedback.permissions import SCREEN

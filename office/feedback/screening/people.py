@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING
 
 from sqlalchemy import select
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.feedback import identity, store
 from office.feedback.tables import reporters
 from office.kit.zalo.consent import mobile_number

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Any
 from sqlalchemy import select
 
 from hub.catalogue import LANGUAGES, text
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.feedback import additions, identity, store
 from office.feedback.cues import cues_in, warnings_in
 from office.feedback.previews import preview_url

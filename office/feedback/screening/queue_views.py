@@ -10,7 +10,7 @@ from starlette.responses import HTMLResponse
 
 from hub.catalogue import LANGUAGES, text
 from hub.clock import localtime
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.deadlines.calculator import describe_deadline
 from office.feedback import dispatch, store
 from office.feedback.deadlines import Timing

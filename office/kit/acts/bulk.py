@@ -15,7 +15,7 @@ from msgspec import Struct
 from sqlalchemy import select
 
 from hub.auth.audit import ActingUser
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.kit.acts.idempotency import is_resubmission, record_batches, submission_key
 from office.kit.acts.tables import action_batches
 from office.kit.changes import Change, change

@@ -11,7 +11,8 @@ from sqlalchemy import select
 from sqlalchemy.exc import DBAPIError
 
 from db.engine import write
-from hub.meeting.base import SECOND, UserError
+from hub.errors import UserError
+from hub.meeting.base import SECOND
 from office.kit.acts.idempotency import RETENTION, submission_key
 from office.kit.acts.tables import action_batches
 from office.kit.fingerprints import fingerprint_of

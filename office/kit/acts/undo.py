@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from sqlalchemy import func, select
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.kit.acts.idempotency import run_idempotent
 from office.kit.acts.tables import action_batches
 from office.kit.database.tables import changed_rows, changes

@@ -4,7 +4,7 @@ import json
 from collections.abc import Iterable
 from urllib.parse import quote, quote_plus
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 
 MAX_ANSWER_LENGTH = 300
 

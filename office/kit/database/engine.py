@@ -9,7 +9,7 @@ from sqlalchemy.exc import SQLAlchemyError
 
 from db.engine import office_engine
 from db.integrity import is_corruption
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.kit.database.migrate import find_migrations, upgrade
 
 if TYPE_CHECKING:

@@ -19,7 +19,7 @@ from sqlalchemy.exc import SQLAlchemyError
 from db.engine import locked
 from db.postgres import disable_timeouts
 from db.tables import office
-from hub.meeting.base import UserError
+from hub.errors import UserError
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping

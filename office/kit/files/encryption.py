@@ -7,7 +7,7 @@ from itertools import chain
 from typing import IO, TYPE_CHECKING
 
 from hub.auth.keys import Key, is_missing, load_key
-from hub.meeting.base import UserError
+from hub.errors import UserError
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Iterator

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Any
 from msgspec import Struct
 from sqlalchemy import Table, func, select
 
-from hub.meeting.base import NotFound, UserError
+from hub.errors import NotFound, UserError
 from hub.web.download import MEDIA_TYPES, safe_name
 from office.kit.files.attachments import attach
 from office.kit.files.content import save_file, send_file

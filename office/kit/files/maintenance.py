@@ -10,7 +10,8 @@ from sqlalchemy import Text, cast, exists, func, or_, select
 from db.engine import chunked, write
 from hub.auth.audit import ActingUser
 from hub.auth.service import DAY
-from hub.meeting.base import SECOND, UserError
+from hub.errors import UserError
+from hub.meeting.base import SECOND
 from office.kit.changes import Change, change, history
 from office.kit.database import rows
 from office.kit.database.migrate import load_metadata

@@ -15,7 +15,7 @@ from starlette.requests import ClientDisconnect
 from starlette.responses import Response
 
 from db.engine import write
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.web.requests import build_request
 from office.kit.files.store import CHUNK_SIZE
 from office.kit.files.tables import uploads

@@ -12,7 +12,7 @@ from msgspec import Struct
 from sqlalchemy import select
 
 from hub.auth.audit import ActingUser
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.settings import Settings
 from hub.web.download import safe_name
 from office.kit.changes import Change, change

@@ -12,7 +12,7 @@ from threading import BoundedSemaphore
 from time import monotonic
 from typing import IO, TYPE_CHECKING
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.web.download import safe_name
 from office.kit.files import scanner_memory
 from office.kit.files.store import CHUNK_SIZE

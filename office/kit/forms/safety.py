@@ -9,7 +9,7 @@ from urllib.parse import urlencode
 
 import msgspec
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.web.typed_text import normalized, with_unsent
 from office.kit.acts.repeats import Unfinished, handle_once, sent_elsewhere
 from office.kit.doubles import CONFIRMED, AlreadyListed, unconfirmed_form

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 import msgspec
 from sqlalchemy import ColumnElement, Select, select
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.kit.council.cached_sql import cached_sql
 from office.kit.imports.draft import Draft
 from office.kit.imports.tables import drafts

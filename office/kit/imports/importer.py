@@ -11,7 +11,7 @@ from sqlalchemy import select
 
 from db.engine import write
 from hub.catalogue import LANGUAGES, text
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.kit.acts import Bulk, is_resubmission, submission_key, undoable_changes
 from office.kit.acts.bulk import BATCH_SIZE
 from office.kit.changes import change

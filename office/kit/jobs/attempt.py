@@ -13,7 +13,8 @@ from sqlalchemy.exc import SQLAlchemyError
 
 from db.engine import write, write_rows
 from db.faults import is_busy
-from hub.meeting.base import SECOND, UserError
+from hub.errors import UserError
+from hub.meeting.base import SECOND
 from office.kit.council.profile import call_with_profile
 from office.kit.council.serving import serving
 from office.kit.council.store import load_profile

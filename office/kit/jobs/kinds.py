@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Any, Generic, TypeVar, cast
 from msgspec import Struct, convert
 from sqlalchemy import Connection, Engine
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.settings import Settings
 from office.kit.jobs.tables import jobs
 

@@ -14,7 +14,8 @@ from sqlalchemy import bindparam, case, func, select, text
 
 from db.engine import write
 from hub.clock import localtime, machine_time
-from hub.meeting.base import SECOND, UserError
+from hub.errors import UserError
+from hub.meeting.base import SECOND
 from office.kit.council.workspace import current_workspace
 from office.kit.jobs.kinds import Interrupted
 from office.kit.jobs.tables import ACTIVE, STOPPED, State, jobs

@@ -12,7 +12,7 @@ from db.engine import write
 from hub.auth.posts import POST_HOLDERS
 from hub.auth.service import DAY
 from hub.catalogue import text
-from hub.meeting.base import NotFound
+from hub.errors import NotFound
 from office.kit.jobs import Job, JobKind, queue
 from office.kit.jobs.display import PATH, describe
 from office.kit.jobs.tables import ACTIVE, State, jobs

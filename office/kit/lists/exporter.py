@@ -11,7 +11,7 @@ from sqlalchemy import select
 
 from hub.catalogue import text
 from hub.clock import localtime
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.kit.acts import run_idempotent
 from office.kit.files.content import save_file, send_file
 from office.kit.formats import format_number

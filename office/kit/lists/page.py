@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 from sqlalchemy import Integer, bindparam
 
 from hub.catalogue import is_offered, text
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.kit.council.cached_sql import cached_sql
 from office.kit.lists.listing import PAGE_SIZES, parse_filter_date
 from office.kit.lists.saved_views import get_saved_views, may_share_views

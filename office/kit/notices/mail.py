@@ -10,7 +10,8 @@ from sqlalchemy import ColumnElement, Connection, Row, func, select, update
 from db.engine import write
 from hub.catalogue import text
 from hub.clock import localtime
-from hub.meeting.base import SECOND, UserError
+from hub.errors import UserError
+from hub.meeting.base import SECOND
 from office.kit.council.modules import is_link_off, topics_off
 from office.kit.council.workspace import COUNCIL_WORK, DELEGATION_WORK, call_in_workspace
 from office.kit.jobs import Job, JobKind, Outcome, Retry, enqueue

@@ -5,7 +5,7 @@ import socket
 import ssl
 
 from hub.catalogue import text
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.settings import Settings
 from office.kit.connections.errors import clean_answer
 from office.kit.connections.tls import certificate_fault

@@ -15,7 +15,7 @@ from db.tables import office
 from hub.auth.service import DAY
 from hub.catalogue import LANGUAGES
 from hub.clock import localtime
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.settings import Settings
 from hub.web.rendering import error_message
 from office.kit import citizen_words

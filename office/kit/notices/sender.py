@@ -15,7 +15,7 @@ from typing import TYPE_CHECKING, NamedTuple, TypeVar
 from sqlalchemy.exc import SQLAlchemyError
 
 from hub.auth.service import DAY, MINUTE
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.kit.connections import record_error, record_success
 from office.kit.jobs import Job, JobKind, Outcome, Retry
 

@@ -12,7 +12,7 @@ from email.utils import formataddr, formatdate, make_msgid
 from time import monotonic
 
 from hub.catalogue import text
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.settings import Settings
 from office.kit.connections.tls import tls_context
 from office.kit.jobs import Retry

@@ -10,7 +10,7 @@ from sqlalchemy import select
 from sqlalchemy.exc import IntegrityError
 
 from hub.catalogue import LANGUAGES
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.kit.acts import Bulk
 from office.kit.files.attachments import Attachments
 from office.kit.imports.importer import Importer

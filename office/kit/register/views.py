@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Any
 from hub.auth.audit import ActingUser
 from hub.catalogue import LANGUAGES, text
 from hub.clock import localtime
-from hub.meeting.base import NotFound
+from hub.errors import NotFound
 from office.kit.acts import get_action_summary, run_idempotent, submission_key, undoable_changes
 from office.kit.changes import change
 from office.kit.files.attachments import attach

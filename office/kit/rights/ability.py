@@ -13,7 +13,7 @@ from sqlalchemy import ColumnElement, Connection, Select, case, exists, literal,
 
 from hub.auth import accounts
 from hub.catalogue import text
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.meeting.people import Role
 from hub.web.requests import PageRequest
 from hub.web.users import Site

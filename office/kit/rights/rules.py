@@ -7,7 +7,7 @@ from msgspec import Struct
 from msgspec.structs import replace
 
 from hub.auth.posts import Post, PostRole
-from hub.meeting.base import NotFound
+from hub.errors import NotFound
 from hub.meeting.people import Role
 from office.kit.council.workspace import (
     for_delegation,

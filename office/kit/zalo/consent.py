@@ -8,7 +8,7 @@ from msgspec import Struct
 from sqlalchemy import Connection, Engine, Row, select
 
 from db.engine import write
-from hub.meeting.base import NotFound, UserError
+from hub.errors import NotFound, UserError
 from hub.settings import Settings
 from office.kit.files.encryption import key_for
 from office.kit.forms.fields import normalize_phone

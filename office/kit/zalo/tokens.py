@@ -13,7 +13,8 @@ from sqlalchemy import Connection, Engine, select
 from db.engine import write
 from hub.auth.keys import Key
 from hub.auth.service import DAY, MINUTE
-from hub.meeting.base import SECOND, UserError
+from hub.errors import UserError
+from hub.meeting.base import SECOND
 from hub.settings import Settings
 from office.kit.connections import ServiceError
 from office.kit.files.encryption import key_for

@@ -5,7 +5,7 @@ from starlette.responses import Response
 from db.engine import write
 from hub.auth import accounts
 from hub.auth.service import Door
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.web.requests import PageRequest
 from office.kit.rendering import render
 from office.kit.zalo import consent

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 
 from sqlalchemy import select
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.meeting.kinds import ItemKind
 from office.agenda.operations import Agenda, Matter
 from office.documents.filing import file_version, typeset_draft

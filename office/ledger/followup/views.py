@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 from sqlalchemy.exc import SQLAlchemyError
 
 from hub.catalogue import text
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.meeting.conditions import refuse_closed_session
 from hub.meeting.kinds import Stage
 from hub.meeting.sitting.schedule import Timing, first_day

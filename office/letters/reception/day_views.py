@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Any
 from sqlalchemy import select
 
 from hub.clock import localtime
-from hub.meeting.base import NotFound, UserError
+from hub.errors import NotFound, UserError
 from office.deadlines.calculator import Deadlines, describe_deadline
 from office.kit.acts import run_idempotent
 from office.kit.acts.idempotency import is_resubmission

@@ -9,7 +9,7 @@ from sqlalchemy import func, select
 
 from hub.catalogue import LANGUAGES, text
 from hub.clock import localtime
-from hub.meeting.base import NotFound, UserError
+from hub.errors import NotFound, UserError
 from office.kit.derived_columns import derived_values
 from office.kit.doubles import ask_if_listed
 from office.letters import operations, store

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 from msgspec import structs
 
 from hub.catalogue import text
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.web.download import safe_name
 from office.kit.files.attachments import pending_uploads
 from office.kit.files.encryption import SEALED

@@ -5,7 +5,7 @@ from collections.abc import Callable, Iterator
 from datetime import date, timedelta
 from enum import StrEnum, auto
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 
 DAY = timedelta(days=1)
 LONGEST_SERIES = 366 * DAY

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Any
 from sqlalchemy import select
 
 from hub.clock import localtime
-from hub.meeting.base import NotFound, UserError
+from hub.errors import NotFound, UserError
 from office.deadlines.calculator import Deadlines
 from office.kit.notices import notify
 from office.kit.rights.ability import Action, can_act, get_obstacle, require_able

@@ -9,7 +9,7 @@ from sqlalchemy import func, select
 
 from hub.catalogue import text
 from hub.clock import localtime
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.kit.acts import get_action_summary, run_idempotent, submission_key, undoable_changes
 from office.kit.download import download
 from office.kit.formats import parse_id

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Any
 from msgspec import structs
 
 from hub.clock import localtime
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.kit.acts import run_idempotent
 from office.kit.acts.idempotency import is_resubmission
 from office.kit.formats import parse_id

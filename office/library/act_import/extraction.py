@@ -8,7 +8,7 @@ from contextlib import ExitStack
 from pathlib import PurePath
 from typing import IO, TYPE_CHECKING, NamedTuple
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.documents.compare.words import headers_of, read_page, text_of
 from office.documents.pipeline import parts
 from office.documents.pipeline.converter import OFFICE, PHOTOS, Stamped, convert

@@ -10,7 +10,8 @@ from hub import progress
 from hub.auth.audit import ActingUser
 from hub.catalogue import terminal_language, text
 from hub.catalogue.errors import describe_os_error
-from hub.meeting.base import HUB_ACTOR, UserError
+from hub.errors import UserError
+from hub.meeting.base import HUB_ACTOR
 from hub.vote_signal import wait_for_vote
 from office.documents.intake.archives import Piece, size_refusal
 from office.kit.files.file_types import detect_type

@@ -13,7 +13,8 @@ from sqlalchemy import func, select
 from db.engine import write
 from hub.auth.audit import ActingUser
 from hub.clock import machine_time
-from hub.meeting.base import SECOND, UserError
+from hub.errors import UserError
+from hub.meeting.base import SECOND
 from hub.vote_signal import POLL_SECONDS, should_wait_for_vote
 from hub.web.download import safe_name
 from office.documents.intake.archives import Piece

@@ -8,7 +8,7 @@ from typing import IO, TYPE_CHECKING
 from msgspec.structs import replace
 
 from hub.clock import machine_time
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.documents.pipeline.erasure import discard
 from office.kit.changes import change
 from office.kit.files import viruses

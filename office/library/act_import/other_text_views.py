@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 from sqlalchemy import select
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.documents.compare.breaks import Paragraph
 from office.documents.compare.clauses import Clause, clauses_of
 from office.documents.compare.rules import Fate, compare

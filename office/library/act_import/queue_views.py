@@ -10,7 +10,7 @@ from urllib.parse import urlencode
 from sqlalchemy import func, select
 
 from db.engine import write
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.documents.intake.archives import Piece, size_refusal
 from office.kit.files.uploads import error_response, start_upload
 from office.kit.formats import parse_id

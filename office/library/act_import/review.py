@@ -10,7 +10,7 @@ from sqlalchemy import Text, cast, func, literal, select
 from hub.auth.audit import ActingUser
 from hub.catalogue import text
 from hub.clock import machine_time
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.kit.changes import change
 from office.kit.council.profile import COUNCIL, current_profile
 from office.kit.formats import parse_id

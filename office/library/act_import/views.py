@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 from sqlalchemy import func, select
 
 from hub.catalogue import text
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.vote_signal import should_wait_for_vote
 from office.documents.intake.archives import JUNK
 from office.kit.changes import change

@@ -10,7 +10,7 @@ from zipfile import ZipFile
 
 from msgspec import Struct
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.official.document import Block, Paragraph, Table
 
 if TYPE_CHECKING:

@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.meeting.sitting.terms import distinct_names
 from hub.web.users import known_outlines
 from office.documents.access import findable, readable, reader_of

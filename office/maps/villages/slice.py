@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Any, cast
 from msgspec.structs import astuple, replace
 
 from hub.clock import localtime
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.kit.imports.importer import Importer
 from office.kit.register import Register, register_slice
 from office.kit.rights.groups import OFFICE_ONLY

@@ -5,7 +5,7 @@ from sqlalchemy import Connection
 from starlette.responses import Response
 
 from hub.auth import accounts
-from hub.meeting.base import NotFound, UserError
+from hub.errors import NotFound, UserError
 from hub.meeting.state.host_state import Body, BodyKind
 from hub.web.rendering import may_see
 from hub.web.requests import PageRequest

@@ -5,7 +5,7 @@ import json
 import sys
 from pathlib import Path
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.kit.priority import lower_priority
 
 

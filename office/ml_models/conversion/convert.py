@@ -9,7 +9,7 @@ import ctranslate2
 import numpy as np
 from tokenizers import Tokenizer
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.ml_models.conversion import bert, whisper
 from office.ml_models.conversion.pytorch import ForbiddenObject, read_pytorch
 from office.ml_models.conversion.weights import Weights, read_safetensors

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, NamedTuple, TypeVar
 
 from msgspec.structs import replace
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.kit.fonts import clean_for_print
 from office.kit.old_fonts import Passage, Run, to_unicode
 from office.kit.tables.formats import DAMAGED, signatures

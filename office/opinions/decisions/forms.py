@@ -7,7 +7,7 @@ from datetime import datetime
 from msgspec import to_builtins
 
 from hub.clock import localtime
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.meeting.state.host_state import Body, BodyKind
 from office.kit.council.profile import current_profile
 from office.kit.formats import to_iso_datetime

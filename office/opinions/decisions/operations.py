@@ -9,7 +9,7 @@ from msgspec import to_builtins
 from msgspec.structs import asdict
 
 from hub.clock import localtime
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.meeting.kinds import Choice
 from hub.meeting.state.host_state import Body
 from office.kit.changes import Change

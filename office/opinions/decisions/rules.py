@@ -6,7 +6,8 @@ from enum import StrEnum, auto
 
 from msgspec import Struct
 
-from hub.meeting.base import SECOND, UserError
+from hub.errors import UserError
+from hub.meeting.base import SECOND
 from hub.meeting.kinds import Choice
 from hub.meeting.rules.thresholds import breaks_tie, needed, passes
 from hub.meeting.state.host_state import Body, Host, Threshold

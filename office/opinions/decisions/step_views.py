@@ -5,7 +5,7 @@ from collections.abc import Callable
 from starlette.responses import Response
 
 from hub.auth import accounts
-from hub.meeting.base import NotFound, UserError
+from hub.errors import NotFound, UserError
 from hub.meeting.kinds import Choice
 from hub.web.requests import PageRequest
 from office.kit.changes import Change, change

@@ -7,7 +7,7 @@ from typing import Any
 from starlette.responses import Response
 
 from hub.auth import accounts
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.meeting.state.host_state import Body, BodyKind
 from hub.web.rendering import may_see
 from hub.web.requests import PageRequest

@@ -8,7 +8,7 @@ from sqlalchemy import select
 
 from hub.catalogue import text
 from hub.clock import localtime
-from hub.meeting.base import NOT_FOUND, NotFound, UserError
+from hub.errors import NOT_FOUND, NotFound, UserError
 from office.deadlines.calculator import Deadlines
 from office.deadlines.rules import rule_on
 from office.kit.changes import change

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 from sqlalchemy import func, select
 
 from hub.clock import localtime
-from hub.meeting.base import NotFound, UserError
+from hub.errors import NotFound, UserError
 from office.kit.acts import run_idempotent, submission_key, undoable_changes
 from office.kit.council.workspace_sql import in_workspace
 from office.kit.formats import parse_id

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.kit.acts import run_idempotent
 from office.kit.formats import parse_id
 from office.kit.jobs import enqueue

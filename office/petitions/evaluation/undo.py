@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.kit.acts import undoable_changes
 from office.kit.changes import change, revisions
 from office.kit.notices.tables import notice

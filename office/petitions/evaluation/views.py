@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 from hub.catalogue import text
 from hub.clock import localtime
-from hub.meeting.base import NotFound, UserError
+from hub.errors import NotFound, UserError
 from hub.web.download import MEDIA_TYPES
 from office.deadlines.calculator import Deadlines, describe_deadline
 from office.kit.acts import run_idempotent, submission_key

@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from sqlalchemy import or_, select
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.petitions import store
 from office.petitions.likeness.rules import MOST_PARTS, Verdict
 from office.petitions.likeness.tables import pairs, verdicts

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from hub.catalogue import text
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.kit.acts import run_idempotent, submission_key
 from office.kit.formats import parse_id
 from office.kit.rendering import render

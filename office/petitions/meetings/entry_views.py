@@ -9,7 +9,7 @@ from sqlalchemy import select
 from sqlalchemy.exc import IntegrityError
 
 from hub.catalogue import text
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.web.rendering import error_message
 from hub.web.typed_text import within
 from hub.web.users import csrf_token

@@ -8,7 +8,7 @@ from sqlalchemy import select
 
 from hub.auth.posts import PostRole
 from hub.clock import localtime
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.web.typed_text import within
 from office.kit.acts import get_action_summary, run_idempotent, submission_key
 from office.kit.formats import parse_id

@@ -12,7 +12,7 @@ from sqlalchemy import select
 from hub.auth import accounts
 from hub.catalogue import text
 from hub.clock import localtime
-from hub.meeting.base import NotFound, UserError
+from hub.errors import NotFound, UserError
 from hub.web.download import MEDIA_TYPES
 from office.kit.council.workspace import (
     COUNCIL_WORK,

@@ -8,7 +8,7 @@ from msgspec import Struct
 from sqlalchemy import select
 
 from hub.clock import localtime
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.kit.fingerprints import fingerprint_of
 from office.petitions import store
 from office.petitions.directory import Directory

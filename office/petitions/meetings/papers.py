@@ -10,7 +10,7 @@ from msgspec import Struct
 from msgspec.structs import replace
 
 from hub.catalogue import LANGUAGES, text
-from hub.meeting.base import NotFound
+from hub.errors import NotFound
 from office.kit.changes import version
 from office.kit.download import download, make_file
 from office.kit.formats import parse_id

@@ -4,7 +4,7 @@ import re
 from datetime import date, timedelta
 from enum import StrEnum, auto
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 
 
 class Stage(StrEnum):

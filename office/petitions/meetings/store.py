@@ -10,7 +10,7 @@ from sqlalchemy import select
 
 from hub.catalogue import text
 from hub.clock import localtime
-from hub.meeting.base import NotFound, UserError
+from hub.errors import NotFound, UserError
 from office.kit.acts import run_idempotent, undoable_changes
 from office.kit.council.workspace import (
     COUNCIL_WORK,

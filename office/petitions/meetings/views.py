@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from hub.meeting.base import NotFound, UserError
+from hub.errors import NotFound, UserError
 from office.deadlines.calculator import Deadlines
 from office.kit.acts import get_action_summary, run_idempotent, submission_key
 from office.kit.council.workspace import for_delegation

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 from msgspec import Struct
 from msgspec.structs import replace
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.kit.jobs import JobKind
 from office.paperwork.moved import moved
 from office.petitions.report import paper

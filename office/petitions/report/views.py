@@ -9,7 +9,7 @@ from msgspec.structs import replace
 
 from hub.catalogue import text
 from hub.clock import localtime
-from hub.meeting.base import NotFound, UserError
+from hub.errors import NotFound, UserError
 from office.kit.download import download, make_file
 from office.kit.rendering import paper_mark, render
 from office.kit.rights import actor_of, may

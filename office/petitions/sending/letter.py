@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Any
 from sqlalchemy import select
 
 from hub.catalogue import text
-from hub.meeting.base import NotFound, UserError
+from hub.errors import NotFound, UserError
 from office.assignments.link_panel import LinkPanel, LinkTarget
 from office.kit.acts import run_idempotent
 from office.kit.formats import parse_id

@@ -9,7 +9,7 @@ from msgspec import Struct
 
 from hub.auth.audit import ActingUser
 from hub.clock import localtime
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.kit.changes import change
 from office.kit.download import make_file
 from office.kit.jobs import Job, JobKind, Outcome

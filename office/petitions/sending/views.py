@@ -9,7 +9,7 @@ from sqlalchemy import Select, func, select
 
 from hub.catalogue import text
 from hub.clock import localtime
-from hub.meeting.base import NotFound, UserError
+from hub.errors import NotFound, UserError
 from office.kit.acts import run_idempotent
 from office.kit.changes import change
 from office.kit.council.cached_sql import cached_sql

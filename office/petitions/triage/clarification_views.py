@@ -9,7 +9,7 @@ from sqlalchemy import select
 
 from hub.auth.posts import DELEGATION_POSTS
 from hub.clock import localtime
-from hub.meeting.base import NotFound
+from hub.errors import NotFound
 from office.kit.acts import run_idempotent
 from office.kit.formats import parse_id
 from office.kit.notices import notify

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, NamedTuple
 from sqlalchemy import func, select
 
 from hub.catalogue import text
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.web.rendering import may_see
 from office.kit.formats import parse_id
 from office.kit.lists.page import parse_ids

@@ -9,7 +9,7 @@ from sqlalchemy import select
 
 from hub.catalogue import text
 from hub.clock import localtime
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.deadlines.calculator import Deadlines, describe_deadline
 from office.kit.acts import run_idempotent, submission_key, undoable_changes
 from office.kit.changes import revisions, version

@@ -10,7 +10,7 @@ from msgspec import Struct
 from sqlalchemy import Text, cast, select
 
 from hub.catalogue import text
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.feedback.photos.metadata import clean_photo
 from office.kit.files.content import read_stored_file, save_file
 from office.kit.files.evidence import IMAGE_TYPES

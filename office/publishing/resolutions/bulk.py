@@ -10,7 +10,7 @@ from sqlalchemy import func, select
 from db.engine import write
 from hub.auth.audit import ActingUser
 from hub.clock import localtime
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.kit.changes import change
 from office.kit.fingerprints import fingerprint_of
 from office.kit.jobs import Job, JobKind, Outcome, enqueue

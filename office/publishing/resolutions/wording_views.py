@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Any
 from sqlalchemy import select
 
 from db.engine import write
-from hub.meeting.base import NotFound, UserError
+from hub.errors import NotFound, UserError
 from office.kit.edit_conflicts import merged_text
 from office.kit.rendering import render
 from office.kit.shortcuts import truthy_or_404

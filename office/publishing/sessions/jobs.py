@@ -10,7 +10,7 @@ from msgspec.structs import replace
 
 from db.engine import write
 from hub.clock import localtime
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.convening.queries import issue_of
 from office.documents.redaction.audit import audit
 from office.documents.redaction.copies import make_copy

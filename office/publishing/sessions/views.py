@@ -9,7 +9,7 @@ from sqlalchemy import select
 
 from db.engine import write
 from hub.catalogue import text
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.meeting.kinds import ItemStage
 from hub.meeting.sitting.terms import distinct_names
 from hub.meeting.votes.effective_results import results_of

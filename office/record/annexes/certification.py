@@ -10,7 +10,7 @@ from sqlalchemy import select
 
 from hub.auth.audit import ActingUser
 from hub.catalogue import text
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.documents.operations import refuse_paper_item
 from office.kit.changes import change
 from office.kit.jobs import Job, JobKind, Outcome

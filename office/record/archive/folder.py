@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 import msgspec
 
 from hub.clock import machine_time
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.record.moments import moment
 from office.record.account import Part
 from office.record.archive import documents, papers, recordings, verify

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 
 from msgspec import Struct
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.meeting.sitting.names import fold
 from office.kit.files.content import hash_chunks, storage_key
 from office.kit.files.store import open_store, require_disk_space, store_errors

@@ -10,7 +10,7 @@ import msgspec
 
 from db import journal
 from db.box_lines import CountedLine
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.meeting.state.meeting import Meeting
 from hub.meeting.votes.votes import UNDECIDED
 from hub.record.boxes import EMPTY, Box

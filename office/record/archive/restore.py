@@ -11,7 +11,7 @@ from db.box_lines import counted_line
 from db.box_loss import store_bare_trackers
 from db.engine import live_engine, write
 from db.migrate import upgrade
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.kit.database.engine import open_office
 from office.record.archive import verify
 from office.record.archive.folder import METADATA, SCHEMA

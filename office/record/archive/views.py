@@ -8,7 +8,7 @@ from sqlalchemy import select
 
 from db.engine import write
 from hub.auth.audit import AuditAction, record_audit
-from hub.meeting.base import NotFound, UserError
+from hub.errors import NotFound, UserError
 from hub.meeting.people import Role
 from hub.meeting.votes.votes import UNDECIDED
 from office.documents.dossiers.bundle.storage import stored_bundles

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import select
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.kit.council.profile import COUNCIL
 from office.kit.council.store import read_profile
 from office.outgoing.operations import State

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 from msgspec import Struct
 from sqlalchemy import select, true
 
-from hub.meeting.base import NotFound
+from hub.errors import NotFound
 from office.kit.rights import Policy
 from office.kit.rights.groups import COMMITTEES, OFFICE
 from office.outgoing.operations import STANDING

@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 from msgspec import Struct
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.meeting.people import Role
 from office.kit.roles import RECORD_KEEPERS
 from office.kit.slice import SESSION

@@ -8,7 +8,7 @@ from msgspec.structs import replace
 from sqlalchemy import select
 
 from db.engine import write
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.kit.fingerprints import fingerprint_of
 from office.official.document import Paragraph
 from office.record.minutes.rules import mark

@@ -8,7 +8,7 @@ from msgspec.structs import replace
 from sqlalchemy import select
 
 from hub.catalogue import text
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.meeting.sitting.schedule import first_day
 from office.agenda.links import placements
 from office.agenda.operations import Agenda, Matter

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 from msgspec import Struct, to_builtins
 from sqlalchemy import select
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.documents.tables import paper_items
 from office.official.document import Paragraph
 from office.record.minutes.rules import (

@@ -8,7 +8,7 @@ from msgspec.structs import asdict
 from sqlalchemy import select
 
 from hub.catalogue import LANGUAGES, text
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.convening.forms import DaysField
 from office.kit.changes import change
 from office.kit.fingerprints import fingerprint_of

@@ -9,7 +9,7 @@ from msgspec import Struct
 from msgspec.structs import replace
 
 from hub.auth.audit import ActingUser
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.web.typed_text import one_line, within
 from office.kit.acts import run_idempotent
 from office.kit.changes import change

@@ -9,7 +9,7 @@ from msgspec.structs import replace
 from sqlalchemy import func, select
 from starlette.responses import PlainTextResponse, Response
 
-from hub.meeting.base import NotFound, UserError
+from hub.errors import NotFound, UserError
 from hub.web.rendering import with_cookies
 from office.kit.changes import change
 from office.kit.download import download

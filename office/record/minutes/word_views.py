@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 from db.engine import write
 from hub.auth.audit import AuditAction, record_audit
-from hub.meeting.base import NotFound, UserError
+from hub.errors import NotFound, UserError
 from office.kit.download import download, make_file
 from office.kit.files.content import send_file
 from office.kit.rendering import render

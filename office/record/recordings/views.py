@@ -9,7 +9,8 @@ from starlette.responses import JSONResponse, Response
 from db.engine import write
 from hub.auth.audit import AuditAction, record_audit
 from hub.catalogue import text
-from hub.meeting.base import SECOND, NotFound, UserError
+from hub.errors import NotFound, UserError
+from hub.meeting.base import SECOND
 from hub.meeting.kinds import Stage
 from hub.meeting.media.clips import FLOOR, HALF_HEIGHT, Made, Subject, Wanted, waveform
 from hub.web.rendering import with_cookies

@@ -12,7 +12,7 @@ import msgspec
 
 from db import journal
 from db.engine import read_only_engine
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.meeting.media.clips import Span
 from hub.record.replay import VerificationError
 from office.kit.processes import apart, make_file

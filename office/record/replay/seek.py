@@ -7,7 +7,8 @@ from datetime import date
 from typing import TYPE_CHECKING
 
 from hub.clock import localtime
-from hub.meeting.base import SECOND, UserError
+from hub.errors import UserError
+from hub.meeting.base import SECOND
 from hub.meeting.conditions import business_room
 from office.record.replay.pictures import picture_of, room_of
 from office.record.replay.shapes import Moment

@@ -9,7 +9,8 @@ from msgspec.structs import replace
 from sqlalchemy import select
 from starlette.responses import HTMLResponse
 
-from hub.meeting.base import HALL, SECOND, UserError
+from hub.errors import UserError
+from hub.meeting.base import HALL, SECOND
 from hub.meeting.people import Role
 from hub.web.rendering import render_to_string
 from hub.web.security import POLICY

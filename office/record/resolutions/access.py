@@ -8,7 +8,7 @@ from msgspec import Struct
 from sqlalchemy import Row
 
 from db.engine import write
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.kit.jobs import enqueue
 from office.kit.jobs.queue import active_args
 from office.kit.roles import CLOSED_RECORD_READERS

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import select
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.web.typed_text import within
 from office.documents.access import findable, reader_of
 from office.kit.acts import run_idempotent

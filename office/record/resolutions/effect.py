@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Any
 from msgspec.structs import replace
 from sqlalchemy import Text, cast, select, true
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.documents.compare.clauses import Place
 from office.kit.act_numbers import read_number
 from office.kit.council.profile import COUNCIL

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from hub.meeting.base import NotFound
+from hub.errors import NotFound
 from office.kit.files.content import send_file
 from office.kit.formats import parse_id
 from office.outgoing.operations import State

@@ -10,7 +10,7 @@ from sqlalchemy import select
 
 from db import journal
 from hub.catalogue import text
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.documents.compare.rules import diff_words
 from office.kit.database.live import read_live
 from office.kit.slice import SigningNote

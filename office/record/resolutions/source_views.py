@@ -6,7 +6,7 @@ import io
 from typing import TYPE_CHECKING, Any
 
 from hub.catalogue import text
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.web.download import safe_name
 from office.documents.access import findable, reader_of, select_versions, version_for
 from office.documents.operations import Facts, add_document

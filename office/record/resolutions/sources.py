@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import exists, select
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.documents.access import Reader, in_the_open, select_versions
 from office.documents.pipeline.tables import unfinished
 from office.documents.rules import Kind, State

@@ -9,7 +9,7 @@ from msgspec import to_builtins
 from sqlalchemy import select
 
 from hub.auth.audit import ActingUser
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.kit.roles import ORGANIZERS, RECORD_READERS
 from office.kit.slice import SESSION
 from office.outgoing.tables import outgoing

@@ -10,7 +10,8 @@ from sqlalchemy import select
 from db import journal
 from db.engine import write
 from hub.catalogue import text
-from hub.meeting.base import SECOND, UserError
+from hub.errors import UserError
+from hub.meeting.base import SECOND
 from hub.record.sketch import council_journals
 from office.kit.changes import Change, change
 from office.kit.database.live import read_live

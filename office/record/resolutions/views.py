@@ -9,7 +9,7 @@ import msgspec
 
 from db.engine import write
 from hub.clock import localtime
-from hub.meeting.base import NotFound, UserError
+from hub.errors import NotFound, UserError
 from office.documents.access import findable, reader_of, select_versions
 from office.documents.compare.rules import ClauseDiff, diff_words
 from office.documents.compare.summary import encoded_lines

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.web.typed_text import within
 from office.official.document import Picture
 from office.paperwork.file_changes import apply_changes

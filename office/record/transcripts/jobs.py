@@ -9,7 +9,8 @@ from typing import TYPE_CHECKING, NamedTuple
 from sqlalchemy import select
 
 from db.engine import write
-from hub.meeting.base import SECOND, UserError
+from hub.errors import UserError
+from hub.meeting.base import SECOND
 from hub.meeting.media.clips import MADE
 from office.kit.formats import parse_id
 from office.kit.jobs import Job, JobKind, Retry

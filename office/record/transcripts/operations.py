@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Any
 from sqlalchemy import select
 
 from db.engine import write
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.kit.fingerprints import fingerprint_of
 from office.kit.formats import parse_id
 from office.record.transcripts import storage

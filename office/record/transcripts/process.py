@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 
 from msgspec import json
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.documents.pipeline.children import job_time_limit
 from office.kit.processes import Child, start_child
 from office.record.transcripts import recogniser

@@ -9,7 +9,8 @@ from sqlalchemy import select
 from starlette.responses import FileResponse
 
 from hub.clock import localtime
-from hub.meeting.base import SECOND, UserError
+from hub.errors import UserError
+from hub.meeting.base import SECOND
 from office.kit.formats import parse_id
 from office.kit.jobs.tables import State, jobs
 from office.kit.rendering import render

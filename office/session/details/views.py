@@ -6,9 +6,9 @@ from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
 
+from hub.errors import UserError
 from hub.meeting.agenda.agenda_tree import known_item
 from hub.meeting.agenda.programme import LONGEST, PREPARING, ChangeItem
-from hub.meeting.base import UserError
 from hub.meeting.conditions import has_begun, require_sitting
 from hub.meeting.kinds import ItemKind
 from hub.meeting.sitting.outline import outline_of

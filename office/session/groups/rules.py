@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 from msgspec import Struct
 
 from hub.catalogue import text
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.meeting.kinds import ItemKind, ItemStage
 from hub.meeting.people import Person
 from hub.meeting.sitting.discussion import group_rooms, groups_places

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections import Counter
 from typing import TYPE_CHECKING
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.meeting.kinds import Stage
 from hub.meeting.sitting.group_rooms import GiveUpGroupRoom, ShareDelegatesOut, shares_of
 from hub.meeting.sitting.names import sort_key

@@ -8,7 +8,8 @@ from typing import TYPE_CHECKING
 from msgspec.structs import replace
 
 from hub.catalogue import text
-from hub.meeting.base import HALL, UserError
+from hub.errors import UserError
+from hub.meeting.base import HALL
 from hub.meeting.conditions import MAX_TITLE_LENGTH
 from hub.meeting.people import Person, Role
 from hub.meeting.sitting.home import HOME

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, NamedTuple
 from msgspec.structs import replace
 
 from hub.auth import accounts
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.meeting.sitting.outline import outline_of
 from hub.meeting.sitting.plan_checks import refuse_wrong_plan
 from hub.meeting.state.meeting import Meeting

@@ -23,7 +23,7 @@ from office.session.seats.picture import picture_of
 if TYPE_CHECKING:
     from starlette.responses import Response
 
-    from hub.meeting.base import UserError
+    from hub.errors import UserError
     from hub.web.requests import PageRequest
     from office.session.importing.plan import PreparedImport
 

@@ -10,7 +10,7 @@ from db.journal import meeting_of
 from hub.auth import accounts
 from hub.auth.service import DAY
 from hub.catalogue import LANGUAGES, text
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.meeting.kinds import Mark
 from office.kit.changes import change
 from office.kit.demo_hooks import demo_hooks

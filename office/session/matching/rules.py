@@ -15,7 +15,7 @@ from typing import TYPE_CHECKING
 from msgspec import Struct
 from msgspec.structs import replace
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.meeting.people import Person
 from hub.meeting.sitting.names import fold
 from hub.meeting.sitting.session import Plan

@@ -12,7 +12,8 @@ from db.journal import Row
 from db.summaries import read_outline_rows, read_respondent_rows
 from hub.auth import accounts
 from hub.clock import localtime
-from hub.meeting.base import HUB_ACTOR, CommandContext, UserError
+from hub.errors import UserError
+from hub.meeting.base import HUB_ACTOR, CommandContext
 from hub.meeting.kinds import Convener
 from hub.meeting.people import Person
 from hub.meeting.questioning.office_holders import UnlistOfficeHolder

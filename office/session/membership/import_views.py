@@ -9,7 +9,7 @@ from starlette.responses import Response
 
 from hub.auth import accounts, first_run
 from hub.auth.service import DAY
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.meeting.sitting.plan_checks import refuse_wrong_plan
 from hub.web.requests import PageRequest
 from office.kit.acts.idempotency import is_resubmission, submission_key

@@ -10,7 +10,7 @@ from starlette.responses import Response
 
 from db.summaries import read_outline_rows
 from hub.auth import accounts
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.meeting.sitting.session import Plan
 from hub.record.sketch import sketch_in
 from hub.web.requests import PageRequest

@@ -10,7 +10,8 @@ from starlette.responses import JSONResponse
 
 from hub.auth import forms
 from hub.auth.identity_check import verify_identity
-from hub.meeting.base import CommandContext, UserError
+from hub.errors import UserError
+from hub.meeting.base import CommandContext
 from hub.meeting.votes.desk_counts import EnterFigures, counted_by
 from hub.meeting.votes.hands import OFFICE
 from hub.web.rendering import error_message, with_cookies

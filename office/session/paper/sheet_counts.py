@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 from msgspec.structs import asdict
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.meeting.kinds import Form, VoteStage
 from hub.meeting.personnel.sheet_counts import PAPERS, ConfirmSheets, EnterSheets, differences
 from hub.meeting.personnel.sheets import MARKS, MOST_CANDIDATES, InvalidScope

@@ -9,7 +9,7 @@ from msgspec.structs import replace
 
 from hub.catalogue import text
 from hub.clock import localtime
-from hub.meeting.base import NotFound, UserError
+from hub.errors import NotFound, UserError
 from hub.meeting.kinds import AttendanceKind, Choice
 from hub.meeting.personnel.sheets import MOST_LINES
 from hub.meeting.sitting.attendance import (

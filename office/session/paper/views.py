@@ -7,7 +7,8 @@ from urllib.parse import urlencode
 
 from db.engine import write
 from hub.auth.audit import AuditAction, record_audit
-from hub.meeting.base import HALL, NotFound, UserError
+from hub.errors import NotFound, UserError
+from hub.meeting.base import HALL
 from hub.meeting.kinds import Form, ItemKind, VoteStage
 from hub.meeting.sitting.attendance import present_delegates, sitting_at_hand, total_delegates
 from hub.meeting.votes.votes import put_by

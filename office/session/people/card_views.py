@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 from hub.auth import accounts, cards
 from hub.catalogue import text
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.meeting.sitting import names
 from hub.meeting.sitting.namesakes import with_apart
 from hub.web.rendering import format_timestamp, translate_name

@@ -5,7 +5,8 @@ from itertools import count
 from msgspec.structs import replace
 from starlette.responses import Response
 
-from hub.meeting.base import HALL, HUB_ACTOR, CommandContext, UserError
+from hub.errors import UserError
+from hub.meeting.base import HALL, HUB_ACTOR, CommandContext
 from hub.meeting.conditions import MAX_TITLE_LENGTH
 from hub.meeting.sitting.attendance import REMOTE
 from hub.meeting.sitting.rooms import AddRoom

@@ -6,7 +6,8 @@ from typing import TYPE_CHECKING
 
 from hub.auth import accounts
 from hub.catalogue import text
-from hub.meeting.base import HUB_ACTOR, CommandContext, UserError
+from hub.errors import UserError
+from hub.meeting.base import HUB_ACTOR, CommandContext
 from hub.meeting.conditions import has_begun
 from hub.meeting.kinds import Stage
 from hub.meeting.people import Role

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from hub.meeting.base import NotFound, UserError
+from hub.errors import NotFound, UserError
 from hub.meeting.questioning.office_holders import ListOfficeHolder, UnlistOfficeHolder
 from hub.meeting.questioning.promises import RewordPromise, WithdrawPromise
 from hub.meeting.questioning.question_groups import AdoptGroups, DropGroup, ProposeGroup

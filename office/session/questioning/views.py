@@ -9,7 +9,8 @@ from sqlalchemy.exc import SQLAlchemyError
 
 from db.engine import write
 from hub.auth.audit import AuditAction, record_audit
-from hub.meeting.base import Command, NotFound, UserError
+from hub.errors import NotFound, UserError
+from hub.meeting.base import Command
 from hub.meeting.kinds import ItemKind, ItemStage
 from hub.meeting.public_record import public_record
 from hub.meeting.questioning.office_holders import ListOfficeHolder

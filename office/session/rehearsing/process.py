@@ -13,7 +13,7 @@ from typing import IO, TYPE_CHECKING
 import msgspec
 from msgspec import Struct
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.kit.processes import start_background
 
 if TYPE_CHECKING:

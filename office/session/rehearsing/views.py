@@ -9,7 +9,7 @@ from starlette.responses import JSONResponse, Response
 from db.engine import write
 from hub.auth.audit import AuditAction, record_audit
 from hub.catalogue.errors import describe_os_error
-from hub.meeting.base import NotFound, UserError
+from hub.errors import NotFound, UserError
 from hub.meeting.kinds import Stage
 from hub.web.links import qr_data_uri
 from hub.web.rehearsal import MAX_TABLETS

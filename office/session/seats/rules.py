@@ -7,7 +7,8 @@ from typing import TYPE_CHECKING
 import msgspec
 from msgspec.structs import replace
 
-from hub.meeting.base import HALL, UserError
+from hub.errors import UserError
+from hub.meeting.base import HALL
 from hub.meeting.people import Role
 from hub.meeting.sitting.membership import ChangePerson
 from hub.meeting.sitting.rooms import refuse_wrong_seats

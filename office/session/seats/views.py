@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.meeting.sitting import names
 from hub.meeting.sitting.namesakes import told_apart
 from hub.meeting.sitting.rooms import ChangeSeats

@@ -7,7 +7,8 @@ from msgspec import convert
 from sqlalchemy import select
 
 from db.engine import write
-from hub.meeting.base import HUB_ACTOR, Command, CommandContext, UserError
+from hub.errors import UserError
+from hub.meeting.base import HUB_ACTOR, Command, CommandContext
 from hub.meeting.conditions import has_begun
 from hub.meeting.people import Role
 from hub.web.users import OPEN_SECONDS, Site

@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 from msgspec import Struct
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.meeting.rules.setting_table import BY_KEY, Setting, Value, refuse_wrong_setting
 from office.kit.formats import format_duration, parse_days_off
 

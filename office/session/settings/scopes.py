@@ -8,7 +8,8 @@ from sqlalchemy.exc import SQLAlchemyError
 
 from db.engine import write
 from hub.auth.audit import AuditAction, record_audit
-from hub.meeting.base import CommandContext, Stamp, UserError
+from hub.errors import UserError
+from hub.meeting.base import CommandContext, Stamp
 from hub.meeting.conditions import has_begun
 from hub.meeting.kinds import Stage
 from hub.meeting.people import Role

@@ -6,7 +6,7 @@ from typing import Any
 from msgspec.structs import asdict
 from starlette.responses import Response
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.meeting.conditions import has_begun
 from hub.meeting.kinds import Base, Stage
 from hub.meeting.people import Role

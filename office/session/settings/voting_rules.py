@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 from msgspec import Struct
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.meeting.kinds import Base
 from hub.meeting.rules.rule_book import OF_THE_LAW
 from hub.meeting.rules.thresholds import (

@@ -5,7 +5,7 @@ from __future__ import annotations
 from functools import partial
 from typing import TYPE_CHECKING
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.kit.connections import ServiceConnection
 from office.signing.mobile.accounts import read_accounts
 from office.signing.mobile.services import NAMES, clean_user_id, is_set_up

@@ -14,7 +14,8 @@ from sqlalchemy import select
 from db.engine import write
 from hub.auth.audit import ActingUser
 from hub.clock import machine_time
-from hub.meeting.base import SECOND, UserError
+from hub.errors import UserError
+from hub.meeting.base import SECOND
 from office.kit.connections import ServiceError, recording
 from office.kit.jobs import JobKind
 from office.kit.jobs.queue import queue_time, run_again

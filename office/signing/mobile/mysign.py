@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Annotated, Any
 
 from msgspec import Meta, Struct
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.kit.connections import ServiceError, http
 from office.signing.mobile import services
 from office.signing.mobile.services import UNLIMITED, Credential, decode_base64

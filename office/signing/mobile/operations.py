@@ -10,7 +10,7 @@ from sqlalchemy import select
 
 from db.engine import write
 from hub.auth.service import DAY
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.kit.connections import ServiceError, current_settings, record_error, record_success
 from office.kit.formats import parse_id
 from office.kit.jobs import enqueue

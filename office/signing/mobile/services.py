@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Protocol
 
 from msgspec import Struct
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence

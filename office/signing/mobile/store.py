@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Any
 from msgspec import Struct
 from sqlalchemy import select
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.signing.mobile.services import Credential
 from office.signing.mobile.tables import ItemState, Phase, batches, items
 from office.signing.papers import PATH as SIGNING

@@ -9,7 +9,7 @@ from sqlalchemy import select
 
 from db.engine import write
 from hub.catalogue import text
-from hub.meeting.base import NotFound, UserError
+from hub.errors import NotFound, UserError
 from hub.meeting.kinds import Mark
 from hub.web.users import known_outlines
 from office.kit.formats import parse_id

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Any
 from pyhanko.pdf_utils.reader import PdfFileReader
 from pyhanko.sign.fields import MDPPerm, enumerate_sig_fields
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.official.document import DATE_FIELD, NUMBER_FIELD, SEAL_FIELD
 from office.signing.child_tasks import AddedSignatures, OutsideSignatures
 from office.signing.pdf.certificates import MAX_CHAIN, name_in, presented, require_fit

@@ -12,7 +12,7 @@ from asn1crypto import pem, x509
 from pyhanko_certvalidator import CertificateValidator, ValidationContext
 from pyhanko_certvalidator.errors import PathError, RevokedError, ValidationError
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.meeting.rules.day_count import HALL_ZONE
 from hub.meeting.sitting.names import fold
 from office.signing.pdf.algorithms import CertificatePolicy, SignatureValidator

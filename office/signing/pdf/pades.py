@@ -25,7 +25,7 @@ from pyhanko_certvalidator.fetchers.aiohttp_fetchers import AIOHttpFetcherBacken
 from pyhanko_certvalidator.registry import SimpleCertificateStore
 
 from hub.clock import localtime
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.signing.child_tasks import PreparedSignature
 from office.signing.keys.file import trial_key
 from office.signing.pdf.appearance import draw_into

@@ -11,7 +11,7 @@ from pyhanko.pdf_utils.form_tools import get_single_field_annot
 from pyhanko.pdf_utils.reader import PdfFileReader
 from pyhanko.sign.fields import enumerate_sig_fields
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.kit.images import UNREADABLE, open_image
 from office.signing.pdf.certificates import is_test
 from office.signing.pdf.structure import pages_in

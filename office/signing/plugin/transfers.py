@@ -13,7 +13,7 @@ from db.engine import write
 from db.uploads import upload
 from hub.auth.keys import token_digest
 from hub.auth.service import MINUTE
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.web.requests import PageRequest
 from office.signing.operations import Task
 from office.signing.stamps import Holder

@@ -6,7 +6,7 @@ from functools import partial
 from starlette.responses import Response
 
 from hub.catalogue import text
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.web.requests import PageRequest
 from office.kit.connections import ServiceError, record_error, record_success
 from office.kit.processes import apart

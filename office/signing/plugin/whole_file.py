@@ -11,7 +11,7 @@ from starlette.exceptions import HTTPException
 from starlette.requests import Request
 from starlette.responses import JSONResponse, Response
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.meeting.sitting.names import fold
 from hub.web.rendering import error_message
 from hub.web.requests import MAX_FIELDS, PageRequest, Upload, build_request

@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING, Annotated
 import msgspec
 from msgspec import Meta, Struct
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.signing.pdf.certificates import name_in
 
 if TYPE_CHECKING:

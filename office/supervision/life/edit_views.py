@@ -6,7 +6,7 @@ from contextlib import suppress
 from typing import TYPE_CHECKING, Any
 
 from hub.catalogue import text
-from hub.meeting.base import NotFound, UserError
+from hub.errors import NotFound, UserError
 from office.documents.access import reader_of
 from office.documents.pipeline.erasure import discard
 from office.kit.acts import run_idempotent, submission_key, undo_action

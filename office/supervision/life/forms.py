@@ -7,7 +7,7 @@ from datetime import date
 from typing import TYPE_CHECKING
 
 from hub.catalogue import text
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.kit.act_numbers import normalize_number
 from office.kit.forms import ChoiceField, DateField, Field, Form, Invalid, LongTextField, TextField
 from office.kit.tables.cells import format_value

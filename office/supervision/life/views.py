@@ -10,7 +10,7 @@ from urllib.parse import urlencode
 from msgspec import convert
 from sqlalchemy import func, select
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.deadlines.calculator import Deadlines
 from office.documents.access import reader_of
 from office.kit.acts import get_action_summary

@@ -9,7 +9,7 @@ from msgspec import Struct
 from sqlalchemy import func, select
 
 from hub.clock import localtime
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.kit.files.content import save_file
 from office.kit.files.quota import require_quota
 from office.kit.files.store import require_disk_space

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Any
 
 from hub.clock import localtime
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.kit.fingerprints import fingerprint_of
 from office.kit.notices import notify
 from office.kit.rights.actors import people_in_units

@@ -6,7 +6,7 @@ from functools import partial
 from typing import TYPE_CHECKING, Any
 
 from hub.catalogue import text
-from hub.meeting.base import NotFound
+from hub.errors import NotFound
 from office.kit.download import download, make_file
 from office.kit.files.content import read_stored_file
 from office.kit.search.sources import joined

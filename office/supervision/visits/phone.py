@@ -11,7 +11,7 @@ from starlette.responses import Response
 
 from db.engine import write
 from hub.auth import accounts
-from hub.meeting.base import NotFound, UserError
+from hub.errors import NotFound, UserError
 from hub.web.typed_text import within
 from hub.web.users import csrf_token
 from office.kit.acts import submission_key

@@ -8,7 +8,7 @@ from sqlalchemy import func, select
 
 from hub.catalogue import text
 from hub.clock import localtime
-from hub.meeting.base import NotFound, UserError
+from hub.errors import NotFound, UserError
 from hub.meeting.people import Role
 from office.kit.formats import parse_id
 from office.kit.rights import actor_of

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Any
 from msgspec.structs import replace
 from sqlalchemy import true
 
-from hub.meeting.base import NotFound, UserError
+from hub.errors import NotFound, UserError
 from office.kit.acts import get_action_summary, run_idempotent, submission_key, undo_action
 from office.kit.changes import change
 from office.kit.files.attachments import Attachments

@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from sqlalchemy import select
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.meeting.kinds import ItemKind, Mark, Stage
 from office.agenda.links import is_coming, linked_subjects, placements
 from office.agenda.operations import Agenda, Matter

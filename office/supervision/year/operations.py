@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Any
 from sqlalchemy import select
 
 from hub.clock import localtime
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.agenda.links import forget_links, item_column
 from office.kit.council.workspace_sql import in_workspace
 from office.kit.derived_columns import empty_text_values

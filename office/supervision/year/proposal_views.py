@@ -8,7 +8,7 @@ from sqlalchemy import select
 
 from hub.auth import accounts
 from hub.catalogue import text
-from hub.meeting.base import NotFound, UserError
+from hub.errors import NotFound, UserError
 from office.kit.acts import run_idempotent
 from office.kit.council.workspace_sql import in_workspace
 from office.kit.formats import parse_id

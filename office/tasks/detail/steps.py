@@ -10,7 +10,7 @@ from sqlalchemy import select
 from hub.auth import accounts
 from hub.catalogue import text
 from hub.clock import localtime
-from hub.meeting.base import NotFound, UserError
+from hub.errors import NotFound, UserError
 from office.kit.formats import format_number, parse_id
 from office.kit.forms import Form
 from office.kit.holdings.departure import departure_of

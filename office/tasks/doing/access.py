@@ -11,7 +11,7 @@ from msgspec.structs import replace
 from sqlalchemy import select
 
 from hub.auth.audit import ActingUser
-from hub.meeting.base import NotFound, UserError
+from hub.errors import NotFound, UserError
 from hub.web.requests import PageRequest
 from office.assignments.links import link_holder
 from office.kit.formats import parse_id

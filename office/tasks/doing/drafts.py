@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Any
 from sqlalchemy import select
 
 from hub.catalogue import LANGUAGES, text
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.kit.tables.cells import tidy
 from office.tasks import reports as task_reports
 from office.tasks.doing.access import doer

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from hub.catalogue import text
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.kit.changes import change
 from office.tasks import extensions as task_extensions
 from office.tasks.doing.access import Doer, doer

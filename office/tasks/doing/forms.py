@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Any
 
 from hub.catalogue import text
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.kit.forms import ChoiceField, DateField, Form, LongTextField, NumberField, TextField
 from office.kit.tables.cells import format_value
 from office.petitions.answering.forms import PromisedDay

@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import select
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.assignments.contacts import people_of_lead
 from office.assignments.kinds import Helping
 from office.assignments.link_panel import LinkPanel, LinkTarget

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Any
 from sqlalchemy import exists, select
 
 from hub.catalogue import text
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.assignments.mail import send_to_link
 from office.kit.council.workspace import COUNCIL_WORK, call_in_workspace
 from office.kit.notices.formatting import format_notice

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 from sqlalchemy import select
 
 from hub.catalogue import text
-from hub.meeting.base import NotFound, UserError
+from hub.errors import NotFound, UserError
 from office.kit.changes import change, revisions
 from office.kit.files.content import send_file
 from office.kit.files.evidence import IMAGE_TYPES, send_attachment

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.deadlines.calculator import Deadlines
 from office.kit.derived_columns import empty_text_values
 from office.kit.tables.cells import format_value

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from hub.meeting.base import NotFound, UserError
+from hub.errors import NotFound, UserError
 from office.kit.changes import change
 from office.kit.files.content import send_file
 from office.kit.rendering import render

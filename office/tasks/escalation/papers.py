@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
 
-from hub.meeting.base import NotFound
+from hub.errors import NotFound
 from office.kit.changes import change
 from office.kit.fingerprints import fingerprint_of
 from office.kit.formats import parse_id

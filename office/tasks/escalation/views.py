@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Any
 
 from hub.catalogue import text
-from hub.meeting.base import NotFound, UserError
+from hub.errors import NotFound, UserError
 from office.deadlines.calculator import Deadlines, describe_deadline
 from office.kit.acts import get_action_summary, run_idempotent, submission_key, undo_action
 from office.kit.formats import parse_id

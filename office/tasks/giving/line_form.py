@@ -8,7 +8,7 @@ from msgspec import structs
 
 from hub.auth import accounts
 from hub.catalogue import text
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.kit.acts import submission_key
 from office.kit.rights.actors import people_in_units
 from office.kit.rights.tables import unit

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 from sqlalchemy import select
 
 from hub.auth import accounts
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.assignments.contacts import is_reachable, people_of_lead
 from office.kit.acts import get_action_summary, run_idempotent, submission_key, undoable_changes
 from office.kit.rendering import render

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Any
 from msgspec.structs import replace
 
 from hub.catalogue import text
-from hub.meeting.base import NotFound
+from hub.errors import NotFound
 from hub.meeting.rules.thresholds import percent as hundredths
 from office.kit.download import download, make_file
 from office.kit.formats import format_number

@@ -4,7 +4,7 @@ import re
 from datetime import date, timedelta
 from typing import NamedTuple
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 
 EXTENSIBLE = ("tasks", "recommendations")
 OF_WORK = (*EXTENSIBLE, "petitions")

@@ -12,7 +12,7 @@ from sqlalchemy import select
 from db import journal
 from db.engine import write
 from hub.catalogue import LANGUAGES, text
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.meeting.kinds import Form, ItemKind, RequestKind, Stage, VoteStage
 from hub.meeting.sitting.terms import name_with_term
 from hub.meeting.state.question_state import QuestionStage

@@ -9,7 +9,7 @@ from sqlalchemy import select
 
 from hub.catalogue import text
 from hub.clock import localtime
-from hub.meeting.base import NotFound
+from hub.errors import NotFound
 from office.kit.acts import get_action_summary, run_idempotent, submission_key, undo_action
 from office.kit.formats import parse_id
 from office.kit.forms import DateField, Field, Form, Invalid, NumberField, TextField

@@ -9,7 +9,7 @@ from sqlalchemy import Select, func, select
 
 from hub.auth import accounts
 from hub.catalogue import text
-from hub.meeting.base import NotFound, UserError
+from hub.errors import NotFound, UserError
 from office.kit.acts import get_action_summary, run_idempotent, submission_key, undoable_changes
 from office.kit.council.cached_sql import cached_sql
 from office.kit.forms import DateField, Field, Invalid

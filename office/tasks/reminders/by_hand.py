@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Any
 from sqlalchemy import select
 
 from db.engine import write
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.assignments.reminders import send_reminder
 from office.kit.lists.page import parse_ids
 from office.kit.rendering import render

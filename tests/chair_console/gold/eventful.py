@@ -10,9 +10,10 @@ from itertools import count
 
 from msgspec.structs import replace
 
+from hub.errors import UserError
 from hub.meeting import views
 from hub.meeting.agenda.agenda import FinishItem, ItemStarted, StartItem
-from hub.meeting.base import HALL, UserError
+from hub.meeting.base import HALL
 from hub.meeting.kinds import AttendanceKind, ItemKind, RequestKind, SubjectKind
 from hub.meeting.people import Person, Role
 from hub.meeting.questioning.promises import CapturePromise, RewordPromise, WithdrawPromise

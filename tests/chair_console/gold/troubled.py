@@ -5,8 +5,9 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from hub.batch import EMPTY_CHECKPOINT, Batch, PendingCommand
+from hub.errors import UserError
 from hub.meeting.agenda.agenda import ReopenItem
-from hub.meeting.base import HALL, HUB_ACTOR, CommandContext, UserError
+from hub.meeting.base import HALL, HUB_ACTOR, CommandContext
 from hub.meeting.kinds import (
     AttendanceKind,
     Choice,

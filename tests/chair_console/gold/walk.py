@@ -8,7 +8,8 @@ from typing import TYPE_CHECKING
 import msgspec
 from msgspec.structs import replace
 
-from hub.meeting.base import HALL, UserError
+from hub.errors import UserError
+from hub.meeting.base import HALL
 from hub.meeting.kinds import AttendanceKind, Choice, Form, Stage, VoteStage
 from hub.meeting.people import Person, Role
 from hub.meeting.questioning.question_groups import AdoptGroups

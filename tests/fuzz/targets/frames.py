@@ -11,8 +11,9 @@ import msgspec
 from websockets.frames import Opcode
 
 from hub import wire
+from hub.errors import UserError
 from hub.media_frames import Look, Publish, Subscribe
-from hub.meeting.base import SECOND, Command, CommandContext, Stamp, UserError
+from hub.meeting.base import SECOND, Command, CommandContext, Stamp
 from hub.meeting.media.gates import Track
 from hub.meeting.registry import decode_event, encode_event
 from hub.meeting.state.meeting import Meeting

@@ -4,7 +4,7 @@ from contextlib import suppress
 
 from msgspec import msgpack
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.documents.compare.docx_text import read_docx_text
 from office.kit.tables.formats import open_file
 from office.kit.tables.problems import Unreadable

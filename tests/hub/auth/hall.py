@@ -16,7 +16,8 @@ from hub.auth.audit import ActingUser
 from hub.auth.links import Purpose
 from hub.auth.service import AuthService, ClientInfo, Door
 from hub.auth.totp import Enrolment
-from hub.meeting.base import HUB_ACTOR, SECOND, UserError
+from hub.errors import UserError
+from hub.meeting.base import HUB_ACTOR, SECOND
 from hub.meeting.people import Role
 from hub.settings import Settings
 from office.kit.database.engine import open_office

@@ -5,7 +5,7 @@ from itertools import combinations
 import pytest
 
 from hub.auth import keys, recovery
-from hub.meeting.base import UserError
+from hub.errors import UserError
 
 
 def refusal(function, *args):

@@ -7,7 +7,7 @@ import pytest
 from hub.auth import accounts, devices, sessions, sign_in
 from hub.auth.audit import ActingUser, AuditAction
 from hub.auth.service import Door
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from tests.hub.auth.hall import (
     CLERK,
     HA,

@@ -7,7 +7,8 @@ from typing import TYPE_CHECKING, Any, get_origin
 
 from msgspec.structs import fields, replace
 
-from hub.meeting.base import HUB_ACTOR, SECOND, Command, CommandContext, Event, UserError
+from hub.errors import UserError
+from hub.meeting.base import HUB_ACTOR, SECOND, Command, CommandContext, Event
 from hub.meeting.kinds import AttendanceKind, Form, Stage, VoteStage
 from hub.meeting.media import call
 from hub.meeting.people import Person, Role

@@ -6,7 +6,8 @@ from typing import TYPE_CHECKING, Self
 
 import pytest
 
-from hub.meeting.base import SECOND, Command, CommandContext, Event, Stamp, UserError
+from hub.errors import UserError
+from hub.meeting.base import SECOND, Command, CommandContext, Event, Stamp
 from hub.meeting.kinds import ItemKind
 from hub.meeting.people import Group, Person, Role
 from hub.meeting.registry import decode_event, encode_event

@@ -2,7 +2,7 @@
 
 import pytest
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.meeting.conditions import (
     business_room,
     check_agenda_change,

@@ -5,7 +5,8 @@ from typing import Any
 import pytest
 from msgspec.structs import fields
 
-from hub.meeting.base import Command, CommandContext, UserError
+from hub.errors import UserError
+from hub.meeting.base import Command, CommandContext
 from hub.meeting.people import Role
 from hub.meeting.registry import COMMANDS
 from hub.meeting.step import check_permission

@@ -2,7 +2,8 @@
 
 import pytest
 
-from hub.meeting.base import CommandContext, UserError
+from hub.errors import UserError
+from hub.meeting.base import CommandContext
 from hub.meeting.people import Role
 from hub.meeting.sitting.notices import CallSecretary
 from hub.meeting.sitting.session import OpenSitting, PlanSession

@@ -7,7 +7,8 @@ from typing import TYPE_CHECKING, Self
 import pytest
 from msgspec.structs import replace
 
-from hub.meeting.base import HUB_ACTOR, Command, UserError
+from hub.errors import UserError
+from hub.meeting.base import HUB_ACTOR, Command
 from hub.meeting.kinds import AttendanceKind, Choice, Form
 from hub.meeting.people import Person, Role
 from hub.meeting.rules.settings import Settings

@@ -10,8 +10,9 @@ from msgspec.structs import replace
 
 from db import journal
 from hub.batch import EMPTY_CHECKPOINT, Batch, PendingCommand
+from hub.errors import UserError
 from hub.meeting.agenda.agenda import FinishItem, StartItem
-from hub.meeting.base import HUB_ACTOR, SECOND, CommandContext, UserError
+from hub.meeting.base import HUB_ACTOR, SECOND, CommandContext
 from hub.meeting.kinds import AttendanceKind, Choice, Form
 from hub.meeting.rules.settings import Settings
 from hub.meeting.sitting.attendance import RecordAttendance

@@ -12,7 +12,7 @@ from msgspec.structs import replace
 
 from db import journal
 from db.engine import LIVE_FILE
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.record.encrypted import ballot_problem
 from hub.record.proof import verify_journal
 from hub.record.replay import VerificationError

@@ -11,7 +11,8 @@ from db.box_count import finalize_boxes
 from db.box_keys import BoxName, KeyFolder
 from db.verifiable_tables import ballots_in, envelopes_for
 from hub.batch import EMPTY_CHECKPOINT, PendingCommand
-from hub.meeting.base import HUB_ACTOR, CommandContext, UserError
+from hub.errors import UserError
+from hub.meeting.base import HUB_ACTOR, CommandContext
 from hub.meeting.kinds import Choice, Form
 from hub.meeting.rules.settings import Settings
 from hub.meeting.sitting.attendance import CheckIn

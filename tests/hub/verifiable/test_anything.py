@@ -6,8 +6,8 @@ from contextlib import suppress
 
 import pytest
 
+from hub.errors import UserError
 from hub.fanout import Fanout
-from hub.meeting.base import UserError
 from hub.meeting.kinds import AttendanceKind
 from hub.meeting.sitting.attendance import RecordAttendance
 from hub.meeting.sitting.closed import DecidePrivacy

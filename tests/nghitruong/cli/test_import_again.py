@@ -10,7 +10,8 @@ import pytest
 
 from hub.app.operations import change_session
 from hub.batch import EMPTY_CHECKPOINT
-from hub.meeting.base import HUB_ACTOR, CommandContext, UserError
+from hub.errors import UserError
+from hub.meeting.base import HUB_ACTOR, CommandContext
 from hub.meeting.sitting.session import OpenSitting, PlanSession
 from tests.hub.meeting.sentences import CHAIR, plan
 from tests.hub.served import Hub

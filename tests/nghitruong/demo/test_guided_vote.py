@@ -7,8 +7,9 @@ import pytest
 
 from hub.batch import EMPTY_CHECKPOINT, Batch, Checkpoint, PendingCommand
 from hub.clock import localtime
+from hub.errors import UserError
 from hub.meeting.agenda.agenda import FinishItem, StartItem
-from hub.meeting.base import HALL, HUB_ACTOR, SECOND, CommandContext, UserError
+from hub.meeting.base import HALL, HUB_ACTOR, SECOND, CommandContext
 from hub.meeting.kinds import Choice
 from hub.meeting.media.remote_floor import AutoPauseClock
 from hub.meeting.sitting.demonstration import SwitchSimulation

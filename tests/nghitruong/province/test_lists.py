@@ -7,7 +7,7 @@ from types import SimpleNamespace
 import pytest
 from openpyxl import Workbook
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from nghitruong.province.actions import Action, _read_entries
 from nghitruong.province.commune_list import read_file, read_lines
 from nghitruong.province.records import host_name

@@ -10,7 +10,8 @@ from starlette.testclient import TestClient
 
 from hub.auth import audit
 from hub.catalogue import catalogue
-from hub.meeting.base import SECOND, UserError
+from hub.errors import UserError
+from hub.meeting.base import SECOND
 from nghitruong.province import settings as province_settings
 from nghitruong.province.actions import Name
 from nghitruong.province.commands import environment

@@ -22,7 +22,7 @@ from hub.app.address_monitor import AddressMonitor
 from hub.auth import certificates
 from hub.auth.installed_certificate import FILE, load_installed
 from hub.auth.keys import write_private
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.settings import Settings
 from nghitruong.app.server import Server, do_nothing, tls_options
 from office.admin import authorities

@@ -5,9 +5,10 @@ from unittest.mock import patch
 import pytest
 
 from hub.clock import localtime
+from hub.errors import UserError
 from hub.meeting.agenda.agenda import ReopenItem
 from hub.meeting.agenda.programme import DropItem
-from hub.meeting.base import CommandContext, UserError
+from hub.meeting.base import CommandContext
 from hub.meeting.kinds import ItemKind
 from hub.meeting.people import Role
 from hub.meeting.sitting.session import OpenSitting

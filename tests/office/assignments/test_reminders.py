@@ -3,7 +3,7 @@
 import pytest
 
 from db.engine import write
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.assignments import mail
 from office.feedback import answers, dispatch, store
 from office.kit.notices.tables import mailbox, notice

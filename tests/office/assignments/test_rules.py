@@ -4,7 +4,7 @@ from datetime import date, timedelta
 
 import pytest
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.assignments.rules import check_extension, counts_as_sent, escalates
 
 DUE = date(2027, 3, 10)

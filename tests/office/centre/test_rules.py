@@ -4,7 +4,7 @@ from datetime import date
 
 import pytest
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.centre.periods import Scope, parse_period, scope_in
 from office.centre.rules import Count, Stars, StoredDeadline, rank_bodies
 

@@ -9,7 +9,7 @@ import pytest
 from docx.oxml import OxmlElement
 
 from hub.catalogue import LANGUAGES
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.web.rendering import error_message
 from office.convening.paper import usual_template
 from office.convening.placeholders import placeholders_by_label

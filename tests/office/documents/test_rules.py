@@ -6,7 +6,7 @@ from itertools import product
 import pytest
 from msgspec.structs import replace
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.meeting.kinds import Stage
 from hub.meeting.state.meeting import HALL, Meeting, Room, Session, Sitting
 from office.documents.rules import State, check_step, item_behind_closed_doors, opening_day

@@ -13,7 +13,8 @@ from hub.app.operations import change_session, create_session
 from hub.auth.service import Door
 from hub.batch import Checkpoint
 from hub.clock import localtime
-from hub.meeting.base import HUB_ACTOR, CommandContext, NotFound
+from hub.errors import NotFound
+from hub.meeting.base import HUB_ACTOR, CommandContext
 from hub.meeting.kinds import Convener, ItemKind
 from hub.meeting.sitting.outline import outline_of
 from hub.meeting.sitting.schedule import Schedule

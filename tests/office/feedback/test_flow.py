@@ -5,7 +5,7 @@ from datetime import timedelta
 import pytest
 from sqlalchemy import select
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.feedback import answers, dispatch, identity, rules, store
 from office.feedback.identity import Contact
 from office.feedback.intake import Report, join

@@ -10,7 +10,7 @@ import httpx
 import pytest
 
 from hub.auth.service import Door
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.web.download import safe_name
 from office.kit.download import make_file
 from tests.hub.served import a_hub

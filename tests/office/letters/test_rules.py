@@ -5,7 +5,7 @@ from datetime import date
 
 import pytest
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.letters.rules import (
     STEPS,
     Act,

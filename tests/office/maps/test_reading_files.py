@@ -5,7 +5,7 @@ from datetime import date
 
 import pytest
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.maps.geojson import read_outlines
 from office.maps.shapes import contains, inner_point
 from office.maps.tiles import facts_of

@@ -5,7 +5,7 @@ from datetime import datetime
 import pytest
 from msgspec.structs import replace
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.meeting.people import Person, Role
 from hub.meeting.sitting.attendance import CheckIn
 from hub.meeting.sitting.membership import AddPerson

@@ -8,7 +8,7 @@ from zipfile import ZIP_STORED, ZipFile
 import numpy as np
 import pytest
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.settings import Settings
 from office.admin.models.install import install_paths
 from office.ml_models.conversion.convert import convert

@@ -5,7 +5,7 @@ import socket
 import pytest
 from msgspec.structs import replace
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.kit.jobs import Retry
 from office.kit.jobs.kinds import Interrupted
 from office.ml_models.download import download

@@ -6,7 +6,7 @@ import pytest
 from msgspec.structs import replace
 
 from hub.catalogue import text
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from nghitruong.__main__ import main
 from office.admin.models.install import install_paths
 from office.ml_models import choices, store

@@ -12,7 +12,7 @@ from docx.enum.text import WD_ALIGN_PARAGRAPH
 from docx.oxml import OxmlElement
 from docx.oxml.ns import qn
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.official.document import Paragraph, Picture, Style, Table
 from office.official.files import official_docx, read_blocks, read_returned
 from tests.fuzz.limits import processor_limit

@@ -5,7 +5,7 @@ from msgspec import to_builtins
 from msgspec.structs import replace
 
 from db.engine import write
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.kit.changes import change
 from office.members.rules import roster_of
 from office.opinions.rules import Answer, Inquiry, Stage, answer_to, result_of

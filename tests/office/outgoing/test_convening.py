@@ -5,7 +5,7 @@ from datetime import timedelta
 import pytest
 from msgspec.structs import asdict
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.convening import queries, registration
 from office.convening.mail import keep_details
 from office.convening.rules import Details, Summons

@@ -4,7 +4,7 @@ from datetime import date
 
 import pytest
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.official.document import Signer
 from office.outgoing import operations
 from office.outgoing.operations import State

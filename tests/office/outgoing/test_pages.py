@@ -7,7 +7,7 @@ import pytest
 
 from hub.auth.service import Door
 from hub.clock import localtime
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.documents.tables import paper_items
 from office.kit.database.tables import changed_rows
 from office.outgoing import operations

@@ -23,7 +23,7 @@ import sys
 from datetime import date
 from pathlib import Path
 from hub.auth.audit import ActingUser
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.kit.changes import change
 from office.kit.database.engine import open_office
 from office.outgoing import operations

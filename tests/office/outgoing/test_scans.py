@@ -9,7 +9,7 @@ from msgspec.structs import replace
 from PIL import Image
 
 from hub.auth.service import SECOND
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.documents import operations as dossiers
 from office.documents.pipeline.queue import start_rendition
 from office.documents.tables import renditions, versions

@@ -4,7 +4,7 @@ from datetime import date
 
 import pytest
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.outgoing import operations
 from office.outgoing.numbers import go_on_from
 from office.outgoing.recipients import addressees

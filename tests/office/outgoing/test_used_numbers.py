@@ -5,7 +5,7 @@ from datetime import timedelta
 import pytest
 from sqlalchemy import select
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.convening.registration import record_sending
 from office.outgoing import operations
 from office.outgoing.numbers import go_on_from

@@ -2,7 +2,7 @@
 
 import pytest
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.official.document import Official
 from office.official.prose import blocks_of, words_of
 from office.paperwork.comparison import Comparison

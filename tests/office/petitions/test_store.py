@@ -5,7 +5,7 @@ from datetime import date
 import pytest
 from sqlalchemy import Engine, select
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.kit.changes import change
 from office.petitions import store
 from office.petitions.rules import Source, State, days_late, deadline_code

@@ -6,7 +6,7 @@ import pytest
 
 from hub.auth import accounts
 from hub.auth.audit import ActingUser
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.meeting.sitting.notes import WriteNote
 from hub.meeting.state.host_state import MeetingPurpose, NoteKind
 from office.kit.notices.tables import notice

@@ -2,8 +2,8 @@
 
 import pytest
 
+from hub.errors import UserError
 from hub.meeting.agenda.programme import DropItem
-from hub.meeting.base import UserError
 from hub.meeting.kinds import Choice
 from hub.meeting.sitting.notes import WriteNote
 from hub.meeting.sitting.sittings import CloseSitting

@@ -6,7 +6,7 @@ import pytest
 from msgspec.structs import replace
 from sqlalchemy import event, select
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.documents.tables import paper_items
 from office.kit.changes import change
 from office.publishing import editions, secrecy, tables

@@ -2,7 +2,7 @@
 
 import pytest
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.opinions.rules import Share
 from office.questioning_plan.rules import (
     Progress,

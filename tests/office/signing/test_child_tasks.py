@@ -6,7 +6,7 @@ import pytest
 from msgspec.structs import replace
 from PIL import Image
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.kit.files.content import read_stored_file
 from office.signing.keys.file import FileKey, trial_key
 from office.signing.preview import ink_of, layout_of, signed_page

@@ -16,7 +16,7 @@ from pyhanko.sign.fields import (
 )
 from pyhanko.sign.signers import PdfSignatureMetadata, sign_pdf
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.settings import Settings
 from office.signing.pdf.certificates import require_fit
 from office.signing.stamps import Holder

@@ -12,7 +12,7 @@ from pyhanko.pdf_utils.generic import ArrayObject, DictionaryObject, TextStringO
 from pyhanko.pdf_utils.reader import PdfFileReader
 from pyhanko.pdf_utils.writer import copy_into_new_writer
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.kit.files.tables import attachments
 from office.kit.processes import apart
 from office.signing.child_tasks import outside_signatures

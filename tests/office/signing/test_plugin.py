@@ -13,7 +13,7 @@ from pyhanko.sign.fields import MDPPerm
 from hub.auth.service import MINUTE
 from hub.catalogue import text
 from hub.clock import machine_time
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.kit.stored_settings.allowed import clean
 from office.outgoing.series import Allotment
 from office.signing.child_tasks import Occasion, added_signatures

@@ -3,7 +3,7 @@
 import pytest
 
 from hub.catalogue import text
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.kit.tables.cells import format_value
 from office.supervision.tables import bodies, supervisions
 from office.tasks.tables import tasks

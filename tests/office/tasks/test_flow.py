@@ -3,7 +3,7 @@
 import pytest
 from sqlalchemy import select
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.kit.rights import actor
 from office.tasks import extensions as task_extensions
 from office.tasks import operations, store

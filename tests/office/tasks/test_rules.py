@@ -4,7 +4,7 @@ from datetime import date
 
 import pytest
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.tasks import rules
 
 DUE, AFTER = date(2027, 8, 6), date(2027, 8, 7)

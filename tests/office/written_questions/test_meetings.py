@@ -7,7 +7,7 @@ import pytest
 from msgspec.structs import replace
 
 from hub.auth.service import Door
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.meeting.kinds import ItemKind
 from hub.meeting.questioning.office_holders import ListOfficeHolder
 from hub.meeting.questioning.question_groups import ProposeGroup

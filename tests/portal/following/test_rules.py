@@ -2,7 +2,7 @@
 
 import pytest
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.feedback.rules import with_check_digit
 from portal.following.rules import code_of, point_in
 

@@ -8,7 +8,7 @@ from time import monotonic
 import pytest
 from starlette.responses import JSONResponse
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from portal.kit.bulletins import BulletinStore
 from portal.kit.streams import Streams
 from tests.pace import PATIENCE

@@ -6,7 +6,7 @@ from starlette.responses import HTMLResponse
 
 from hub.catalogue import text
 from hub.clock import localtime
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.web.rendering import error_message
 from office.submissions.tracks import Status, Step, Track
 from portal.application import pages

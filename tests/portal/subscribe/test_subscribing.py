@@ -4,7 +4,7 @@ import pytest
 from sqlalchemy import select
 
 from db.tables import office
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.subscriptions import rules
 from office.subscriptions.tables import digests, subscribers, subscriptions
 from portal.kit.requests import PortalRequest

@@ -9,7 +9,7 @@ from zipfile import ZipFile, ZipInfo
 
 from hub.catalogue import text
 from hub.clock import localtime
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.documents.dossiers import paths
 from office.documents.dossiers.bundle.contents import Member, Order, line_of, members_of, name_of
 from office.documents.dossiers.bundle.storage import drop_bundles

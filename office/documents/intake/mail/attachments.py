@@ -6,7 +6,7 @@ import re
 from io import BytesIO
 from typing import NamedTuple
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.kit.files.file_types import detect_type
 
 MAX_PARTS = 2000

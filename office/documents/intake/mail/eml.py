@@ -15,7 +15,7 @@ from itertools import count
 from typing import TYPE_CHECKING, Any
 from urllib.parse import unquote
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.documents.intake.mail.attachments import MAX_PARTS, Attachment
 from office.documents.intake.names import decode_name
 

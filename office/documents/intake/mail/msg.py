@@ -5,7 +5,7 @@ from __future__ import annotations
 import struct
 from typing import IO, TYPE_CHECKING
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.documents.intake.mail.attachments import MAX_PARTS, Attachment
 from office.documents.intake.names import decode_name
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from io import BytesIO
 from typing import IO
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.documents.intake.mail.attachments import Attachment, documents_among
 from office.documents.intake.mail.eml import is_eml, read_eml
 from office.documents.intake.mail.msg import is_msg, read_msg

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.kit.fonts import clean_for_print
 from office.official.document import Picture
 from office.paperwork.rewording import keeps_verdict

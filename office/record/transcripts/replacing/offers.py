@@ -5,7 +5,7 @@ from __future__ import annotations
 from contextlib import suppress
 from typing import TYPE_CHECKING
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.record.transcripts.replacing.queries import MAX_OFFERS, SessionText
 from office.record.transcripts.replacing.rules import Correction, parse_correction
 from office.record.transcripts.speeches import speeches_of

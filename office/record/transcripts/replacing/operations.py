@@ -8,7 +8,7 @@ from msgspec import convert, to_builtins
 from msgspec.structs import replace
 from sqlalchemy import select
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.record.transcripts import storage
 from office.record.transcripts.queries import Word
 from office.record.transcripts.replacing.queries import SessionText, by_speech

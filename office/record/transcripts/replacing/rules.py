@@ -7,7 +7,7 @@ from difflib import SequenceMatcher
 from functools import lru_cache
 from typing import TYPE_CHECKING, NamedTuple
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.meeting.sitting.names import TONES, fold
 from office.record.transcripts.rules import split
 

@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 from urllib.parse import urlencode
 
 from db.engine import write
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.kit.acts import submission_key
 from office.kit.fingerprints import fingerprint_of
 from office.kit.formats import parse_id

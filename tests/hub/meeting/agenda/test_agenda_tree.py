@@ -3,6 +3,7 @@
 import pytest
 from msgspec.structs import replace
 
+from hub.errors import UserError
 from hub.meeting.agenda.agenda import FinishItem, StartItem
 from hub.meeting.agenda.agenda_tree import (
     belongs,
@@ -17,7 +18,6 @@ from hub.meeting.agenda.agenda_tree import (
 )
 from hub.meeting.agenda.next_items import next_item
 from hub.meeting.agenda.programme import DropItem, MoveItem
-from hub.meeting.base import UserError
 from hub.meeting.state.meeting import Item
 from tests.hub.meeting.pieces import opened, with_groups
 from tests.hub.meeting.sentences import CHAIR, Sitting85

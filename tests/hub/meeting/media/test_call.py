@@ -4,8 +4,9 @@ import pytest
 from msgspec.structs import replace
 
 from hub.app.slots import ForwardingState, SlotCounts, Subscription, assign_slots
+from hub.errors import UserError
 from hub.meeting import views
-from hub.meeting.base import HALL, HUB_ACTOR, UserError
+from hub.meeting.base import HALL, HUB_ACTOR
 from hub.meeting.media import reception
 from hub.meeting.media.call import (
     MAX_CALLERS,

@@ -4,7 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from hub.meeting.base import HALL, UserError
+from hub.errors import UserError
+from hub.meeting.base import HALL
 from hub.meeting.media.admission import Admit
 from hub.meeting.media.reception import (
     hears,

@@ -7,7 +7,8 @@ from typing import TYPE_CHECKING
 import pytest
 from msgspec.structs import replace
 
-from hub.meeting.base import HALL, UserError
+from hub.errors import UserError
+from hub.meeting.base import HALL
 from hub.meeting.media.admission import Admit, own_admission
 from hub.meeting.media.gates import LOBBY, Gate, Track, listening, lobby_gates
 from hub.meeting.media.reception import hears, sender, staged, voices

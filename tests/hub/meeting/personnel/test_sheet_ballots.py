@@ -5,7 +5,8 @@ from __future__ import annotations
 import pytest
 from msgspec.structs import replace
 
-from hub.meeting.base import HUB_ACTOR, CommandContext, UserError
+from hub.errors import UserError
+from hub.meeting.base import HUB_ACTOR, CommandContext
 from hub.meeting.kinds import Form, VoteStage
 from hub.meeting.personnel.sheet_ballots import DropSheet, RecordSheets, SheetsCounted, marks_on
 from hub.meeting.personnel.sheet_results import SheetDeclared

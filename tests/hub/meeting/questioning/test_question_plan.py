@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 import pytest
 from msgspec.structs import replace
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.meeting.questioning.question_groups import DropGroup, ProposeGroup
 from hub.meeting.questioning.questions import AskInWriting, SortQuestion
 from hub.meeting.sitting.session import PlanSession

@@ -7,9 +7,10 @@ from typing import TYPE_CHECKING
 
 import pytest
 
+from hub.errors import UserError
 from hub.meeting.agenda.agenda import StartItem
 from hub.meeting.agenda.next_items import left_open
-from hub.meeting.base import HALL, UserError
+from hub.meeting.base import HALL
 from hub.meeting.kinds import RequestKind
 from hub.meeting.questioning.oral_answers import GiveAnswer
 from hub.meeting.questioning.question_requests import AskAgain, RegisterQuestion

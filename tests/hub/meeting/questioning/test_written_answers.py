@@ -6,7 +6,8 @@ from datetime import date
 
 import pytest
 
-from hub.meeting.base import SECOND, UserError
+from hub.errors import UserError
+from hub.meeting.base import SECOND
 from hub.meeting.conditions import MAX_TITLE_LENGTH
 from hub.meeting.questioning.question_requests import RegisterQuestion
 from hub.meeting.questioning.written_answers import (

@@ -10,7 +10,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 from msgspec.structs import replace
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.meeting.kinds import Base
 from hub.meeting.personnel.consequences import (
     CONFIDENCE_VOTE,

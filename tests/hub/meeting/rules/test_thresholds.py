@@ -6,7 +6,7 @@ import msgspec
 import pytest
 from msgspec.structs import replace
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.meeting.rules.thresholds import (
     MAJORITY_OF_TOTAL,
     MORE_THAN_TWO_THIRDS_OF_REMAINING,

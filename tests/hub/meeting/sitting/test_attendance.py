@@ -3,7 +3,8 @@
 import pytest
 from msgspec.structs import replace
 
-from hub.meeting.base import CommandContext, UserError
+from hub.errors import UserError
+from hub.meeting.base import CommandContext
 from hub.meeting.kinds import AttendanceKind
 from hub.meeting.people import Role
 from hub.meeting.rules.settings import Settings

@@ -2,7 +2,7 @@
 
 import pytest
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.meeting.kinds import SceneKind
 from hub.meeting.sitting.closed import DecidePrivacy
 from hub.meeting.sitting.hall import ShowScene, scene_part

@@ -7,10 +7,11 @@ from typing import Any
 import pytest
 from msgspec.structs import replace
 
+from hub.errors import UserError
 from hub.meeting import views
 from hub.meeting.agenda.agenda import FinishItem, StartItem, agenda_part
 from hub.meeting.agenda.next_items import next_item
-from hub.meeting.base import HALL, UserError
+from hub.meeting.base import HALL
 from hub.meeting.kinds import AttendanceKind, ItemKind, ItemStage, SceneKind, StepKind
 from hub.meeting.people import Role
 from hub.meeting.rules.setting_table import ChangeSettings

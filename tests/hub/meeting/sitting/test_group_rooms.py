@@ -7,9 +7,10 @@ from typing import TYPE_CHECKING
 import pytest
 from msgspec.structs import replace
 
+from hub.errors import UserError
 from hub.meeting import views
 from hub.meeting.agenda.agenda import FinishItem, StartItem
-from hub.meeting.base import HALL, Command, UserError
+from hub.meeting.base import HALL, Command
 from hub.meeting.people import Role
 from hub.meeting.sitting.discussion import group_led_by, group_room_of, group_rooms
 from hub.meeting.sitting.group_rooms import (

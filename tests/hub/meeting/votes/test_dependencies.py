@@ -2,11 +2,11 @@
 
 import pytest
 
+from hub.errors import UserError
 from hub.meeting.agenda.agenda import StartItem
 from hub.meeting.agenda.agenda_versions import ProposeAgendaChange
 from hub.meeting.agenda.insertion import InsertItem
 from hub.meeting.agenda.progress import THE_BOARD, THE_PROGRAMME
-from hub.meeting.base import UserError
 from hub.meeting.kinds import SubjectKind
 from hub.meeting.personnel.election_ballots import PrepareElection
 from hub.meeting.personnel.elections import CloseCandidates, Nominate, PlanElection

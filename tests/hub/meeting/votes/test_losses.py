@@ -4,8 +4,9 @@ from copy import copy
 
 import pytest
 
+from hub.errors import UserError
 from hub.meeting import views
-from hub.meeting.base import HALL, HUB_ACTOR, CommandContext, UserError
+from hub.meeting.base import HALL, HUB_ACTOR, CommandContext
 from hub.meeting.kinds import AttendanceKind, Form, VoteStage
 from hub.meeting.sitting.attendance import RecordAttendance
 from hub.meeting.sitting.closed import DecidePrivacy

@@ -2,7 +2,8 @@
 
 import pytest
 
-from hub.meeting.base import HUB_ACTOR, CommandContext, SealedBallot, UserError
+from hub.errors import UserError
+from hub.meeting.base import HUB_ACTOR, CommandContext, SealedBallot
 from hub.meeting.kinds import Choice, Form, VoteStage
 from hub.meeting.registry import EVENTS, encode_event
 from hub.meeting.state.vote_state import Given, Tally

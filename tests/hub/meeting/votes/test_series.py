@@ -5,10 +5,11 @@ from __future__ import annotations
 import pytest
 from msgspec.structs import replace
 
+from hub.errors import UserError
 from hub.meeting import views
 from hub.meeting.agenda.agenda import StartItem
 from hub.meeting.agenda.programme import DropItem
-from hub.meeting.base import HALL, Command, UserError
+from hub.meeting.base import HALL, Command
 from hub.meeting.kinds import Outcome, SubjectKind
 from hub.meeting.sitting.closed import DecidePrivacy
 from hub.meeting.sitting.sittings import CloseSession, CloseSitting

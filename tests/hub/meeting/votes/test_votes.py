@@ -2,7 +2,7 @@
 
 import pytest
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.meeting.state.vote_state import Tally
 from hub.meeting.votes.votes import (
     count_presses,

@@ -8,7 +8,7 @@ from zlib import crc32
 
 import pytest
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.settings import Settings
 from office.documents.intake.archives import Piece, Unpacking
 from tests.office.documents.intake.files import zipped

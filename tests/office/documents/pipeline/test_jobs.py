@@ -13,7 +13,7 @@ import pytest
 from PIL import Image, ImageFilter
 
 from db.engine import LIVE_FILE, write
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.documents.pipeline import children, render_again
 from office.documents.pipeline import jobs as pipeline_jobs
 from office.documents.pipeline.parts import JAIL, OCR, WRITER, lacking

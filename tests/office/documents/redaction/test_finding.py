@@ -9,7 +9,7 @@ from pikepdf import Dictionary, Name
 from pyhanko.pdf_utils import generic
 from pyhanko.pdf_utils.incremental_writer import IncrementalPdfFileWriter
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.documents.content import Area, Word
 from office.documents.redaction.bars import find_phrase, parse_area
 from office.documents.rendering.cleaning.pdf import Cleaner

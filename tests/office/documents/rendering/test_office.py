@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.documents.rendering import packages
 from office.documents.rendering.tasks import Tasks
 from office.kit.files.file_types import detect_type, with_extension

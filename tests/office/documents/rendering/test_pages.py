@@ -7,7 +7,7 @@ import pytest
 from msgspec import msgpack
 from PIL import Image, ImageFilter
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.documents.content import GRID
 from office.documents.rendering import ocr, pdf, photos
 from office.documents.rendering.__main__ import answer

@@ -6,7 +6,7 @@ import pytest
 from msgspec.structs import replace
 
 from db.engine import write
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from nghitruong.demo.communes import add_commune_data
 from office.exchange.edxml.messages import Attachment, Organ
 from office.exchange.edxml.reader import read

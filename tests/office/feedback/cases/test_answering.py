@@ -6,7 +6,7 @@ import pytest
 
 from db.engine import write
 from hub.auth.service import Door
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from nghitruong.demo.office.feedback_pictures import picture
 from office.feedback import answers as feedback_answers
 from office.feedback import dispatch, store

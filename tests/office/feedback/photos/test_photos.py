@@ -5,7 +5,7 @@ import io
 import pytest
 from PIL import ExifTags, Image
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.feedback import dispatch, store
 from office.feedback.photos.metadata import as_it_is, clean_photo
 from office.feedback.photos.redaction import PAINT, boxes_in

@@ -3,7 +3,7 @@
 import pytest
 from sqlalchemy import select
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.feedback import answers, dispatch, store
 from office.feedback.identity import Contact
 from office.feedback.public_history import public_history

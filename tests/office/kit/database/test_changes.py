@@ -7,7 +7,7 @@ import pytest
 from sqlalchemy import select
 
 from hub.auth.audit import ActingUser
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.kit.changes import Stale, change, history, version
 
 HOA, NAM = ActingUser("hoa", "127.0.0.1"), ActingUser("nam", "127.0.0.1")

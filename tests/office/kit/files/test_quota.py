@@ -7,7 +7,7 @@ from msgspec.structs import force_setattr
 
 from hub import quota
 from hub.auth.service import Door
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.settings import Settings
 from office.admin.health.checks import check_disk
 from office.exchange.tables import inbox, link

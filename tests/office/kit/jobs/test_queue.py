@@ -12,7 +12,8 @@ from sqlalchemy import select
 
 from db.engine import write
 from hub.catalogue import catalogue
-from hub.meeting.base import SECOND, UserError
+from hub.errors import UserError
+from hub.meeting.base import SECOND
 from hub.settings import Settings
 from office.kit.council.workspace import (
     COUNCIL_WORK,

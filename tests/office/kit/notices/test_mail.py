@@ -18,7 +18,8 @@ from sqlalchemy.exc import SQLAlchemyError
 
 from db.engine import write
 from hub.auth import certificates
-from hub.meeting.base import SECOND, UserError
+from hub.errors import UserError
+from hub.meeting.base import SECOND
 from hub.settings import Settings
 from office.kit.council.workspace import (
     COUNCIL_WORK,

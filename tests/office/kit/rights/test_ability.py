@@ -11,7 +11,7 @@ from sqlalchemy import select
 
 from hub.auth import accounts
 from hub.auth.service import Door
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.meeting.people import Role
 from office.assignments.contacts import with_deputies
 from office.kit.changes import change

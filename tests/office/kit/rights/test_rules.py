@@ -8,7 +8,7 @@ from hypothesis import strategies as st
 from sqlalchemy import Column, Engine, Integer, MetaData, Table, Text, select
 
 from hub.auth.posts import Post
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.meeting.people import Role
 from office.kit.rights import HEADS, OUTSIDE, Actor, Policy, PostRole, may, permitted, require
 

@@ -4,7 +4,7 @@ from datetime import date
 
 import pytest
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.letters.reception.rules import recurring, require_move, require_ready
 
 

@@ -6,7 +6,7 @@ import pytest
 from docx import Document
 
 from hub import settings
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.documents.pipeline import parts
 from office.kit.files.file_types import detect_type
 from office.library.act_import.extraction import extract

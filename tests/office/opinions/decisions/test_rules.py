@@ -5,7 +5,8 @@ from contextlib import nullcontext
 import pytest
 from msgspec.structs import replace
 
-from hub.meeting.base import SECOND, UserError
+from hub.errors import UserError
+from hub.meeting.base import SECOND
 from hub.meeting.kinds import Choice
 from hub.meeting.state.host_state import Body, BodyKind, BodyRules, Threshold
 from office.members.rules import Delegate

@@ -3,7 +3,7 @@
 import pytest
 from sqlalchemy import select
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.kit.changes import change
 from office.petitions import store
 from office.petitions.likeness import lineage

@@ -6,7 +6,7 @@ from datetime import timedelta
 import docx
 import pytest
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from nghitruong.demo.office.petitions_transfers import add_demo_letters
 from office.deadlines.calculator import Deadlines
 from office.kit.jobs import JobKind, enqueue

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 
 import pytest
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.meeting.personnel.elections import Nominate, PlanElection
 from hub.meeting.sitting.closed import DecidePrivacy
 from hub.meeting.state.election_state import Post

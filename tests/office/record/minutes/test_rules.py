@@ -6,7 +6,7 @@ import pytest
 from msgspec.structs import replace
 
 from hub.catalogue import LANGUAGES
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.kit.changes import change
 from office.official.document import Paragraph, Picture, Style, Table
 from office.official.files import official_docx

@@ -11,7 +11,7 @@ from lxml import etree
 from msgspec.structs import replace
 from PIL import Image
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.kit.changes import change
 from office.kit.fingerprints import fingerprint_of
 from office.official.document import Paragraph, ReturnedBody

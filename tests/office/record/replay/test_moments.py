@@ -9,8 +9,9 @@ from typing import TYPE_CHECKING
 import pytest
 
 from hub.clock import localtime
+from hub.errors import UserError
 from hub.meeting.agenda.agenda import FinishItem, StartItem
-from hub.meeting.base import SECOND, UserError
+from hub.meeting.base import SECOND
 from hub.meeting.sitting.rooms import AddRoom
 from hub.meeting.sitting.sittings import CloseSitting
 from hub.meeting.speaking.floor import GiveFloorTo

@@ -13,8 +13,9 @@ import pytest
 from db.engine import write
 from hub.auth.service import Door
 from hub.catalogue import text
+from hub.errors import UserError
 from hub.meeting.agenda.agenda import FinishItem, StartItem
-from hub.meeting.base import HUB_ACTOR, SECOND, UserError
+from hub.meeting.base import HUB_ACTOR, SECOND
 from hub.meeting.kinds import AttendanceKind, Choice, Form, ItemKind
 from hub.meeting.media.clips import MADE, PLAN, Plan, Span, Subject, Wanted
 from hub.meeting.sitting.attendance import RecordAttendance

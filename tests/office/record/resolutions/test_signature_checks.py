@@ -5,7 +5,8 @@ import pytest
 from db.engine import write
 from hub.auth.audit import ActingUser
 from hub.auth.service import MINUTE
-from hub.meeting.base import HUB_ACTOR, UserError
+from hub.errors import UserError
+from hub.meeting.base import HUB_ACTOR
 from hub.meeting.state.vote_state import VoteText
 from hub.meeting.votes.texts import RecordVoteTexts
 from office.documents.pipeline.erasure import erase

@@ -3,7 +3,7 @@
 import pytest
 from sqlalchemy import create_engine
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.meeting.sitting.sittings import CloseSession, CloseSitting
 from hub.meeting.votes.vote_results import AnnulVote, DeclareResult
 from hub.meeting.votes.vote_start import OpenVote, PrepareVote, RepeatVote

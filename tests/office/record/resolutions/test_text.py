@@ -4,7 +4,7 @@ from datetime import date
 
 import pytest
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.official.document import Paragraph, Style, Table
 from office.record.resolutions.decided import seems_normative, title_in
 from office.record.resolutions.effect import name_in

@@ -5,7 +5,7 @@ import re
 import pytest
 from sqlalchemy import select
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.documents.dossiers.paths import item_path
 from office.exchange.operations import hindrance
 from office.official.document import Paragraph, Picture

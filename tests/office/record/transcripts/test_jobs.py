@@ -14,8 +14,8 @@ from sqlalchemy import select
 from bench.speech import write_wave
 from bench.speech_noises import noises
 from bench.speech_scoring import compare, normalise
+from hub.errors import UserError
 from hub.meeting.agenda.agenda import StartItem
-from hub.meeting.base import UserError
 from hub.meeting.sitting.closed import DecidePrivacy
 from hub.meeting.sitting.session import OpenSitting
 from hub.meeting.speaking.floor import GiveFloorTo

@@ -6,7 +6,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.record.transcripts.queries import Word
 from office.record.transcripts.rules import (
     apply_correction,

@@ -7,8 +7,8 @@ from collections import Counter
 import pytest
 from msgspec.structs import replace
 
+from hub.errors import UserError
 from hub.meeting.agenda.agenda import FinishItem
-from hub.meeting.base import UserError
 from hub.meeting.sitting.discussion import groups_places
 from hub.meeting.sitting.group_rooms import RenameGroupRoom, Share, ShareDelegatesOut, shares_of
 from hub.meeting.sitting.rooms import AddRoom, AppointPresiding

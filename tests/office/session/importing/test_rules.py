@@ -7,7 +7,8 @@ from typing import TYPE_CHECKING
 import pytest
 from msgspec.structs import replace
 
-from hub.meeting.base import Stamp, UserError
+from hub.errors import UserError
+from hub.meeting.base import Stamp
 from hub.meeting.kinds import ItemKind
 from hub.meeting.people import Person, Role
 from hub.meeting.rules.settings import Settings

@@ -5,7 +5,7 @@ import random
 import pytest
 from msgspec.structs import replace
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.meeting.people import Person
 from hub.meeting.sitting.plan_checks import refuse_wrong_plan
 from hub.meeting.state.meeting import Meeting, Session

@@ -15,7 +15,7 @@ from PIL import Image
 from hub.auth import cards, sign_in
 from hub.auth.audit import ActingUser, AuditAction
 from hub.auth.service import ClientInfo, Door
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.session.people.card_data import PrintedCard, Printing
 from office.session.people.cards import (
     BORDER,

@@ -10,7 +10,7 @@ import pytest
 
 from hub.auth import accounts
 from hub.auth.service import Door
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.meeting.people import Person, Role
 from hub.meeting.sitting.attendance import total_delegates
 from hub.meeting.sitting.membership import AddPerson, ChangePerson

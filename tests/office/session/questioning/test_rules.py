@@ -2,7 +2,8 @@
 
 import pytest
 
-from hub.meeting.base import Command, UserError
+from hub.errors import UserError
+from hub.meeting.base import Command
 from hub.meeting.questioning.office_holders import ListOfficeHolder, UnlistOfficeHolder
 from hub.meeting.questioning.promises import RewordPromise, WithdrawPromise
 from hub.meeting.questioning.question_groups import AdoptGroups, DropGroup, ProposeGroup

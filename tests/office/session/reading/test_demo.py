@@ -8,7 +8,8 @@ from importlib.resources import files
 import msgspec
 import pytest
 
-from hub.meeting.base import HALL, CommandContext, Stamp, UserError
+from hub.errors import UserError
+from hub.meeting.base import HALL, CommandContext, Stamp
 from hub.meeting.kinds import ItemKind, Mark
 from hub.meeting.people import Role
 from hub.meeting.sitting.session import PlanSession

@@ -2,7 +2,7 @@
 
 import pytest
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from hub.settings import Settings
 from nghitruong.demo import phone
 from office.signing.child_tasks import Occasion

@@ -7,7 +7,7 @@ import pytest
 from msgspec.structs import replace
 from sqlalchemy import select
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from nghitruong.demo.phone_service import SECRET
 from office.admin.connections import declared_connections
 from office.kit.connections.tables import connection_status

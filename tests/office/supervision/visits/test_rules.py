@@ -4,7 +4,7 @@ from datetime import date
 
 import pytest
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.supervision.visits.rules import (
     State,
     hold_of,

@@ -7,7 +7,7 @@ import pytest
 from msgspec.structs import replace
 
 from hub.auth.service import DAY
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.kit.hooks import Origin
 from office.kit.jobs import Job
 from office.kit.rights.bodies import Body

@@ -8,7 +8,7 @@ from zipfile import ZipFile
 import pytest
 from sqlalchemy import select
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from nghitruong.demo.office.tasks_escalation import add_demo_steps
 from office.deadlines.calculator import Deadlines
 from office.kit.fingerprints import fingerprint_of

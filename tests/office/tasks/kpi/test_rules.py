@@ -4,7 +4,7 @@ from datetime import date
 
 import pytest
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.tasks.kpi.rules import in_time, line_of, period_in, verdict
 
 TODAY = date(2028, 5, 6)

@@ -4,7 +4,7 @@ import pytest
 from sqlalchemy import Engine, select
 
 from hub.clock import localtime
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.documents.tables import paper_items
 from office.kit.changes import change
 from office.record.transcripts import storage

@@ -4,7 +4,7 @@ import unicodedata
 
 import pytest
 
-from hub.meeting.base import UserError
+from hub.errors import UserError
 from office.record.transcripts.replacing.rules import (
     SpeechWords,
     corrections_between,
