@@ -6,6 +6,7 @@ from db.tables import office
 from office.feedback.tables import cases
 from office.kit import citizen_words
 from office.kit.citizen_words import Part, Whose
+from office.kit.database.records import Record
 from office.letters.tables import letters, writers
 from office.petitions.tables import petitions
 from office.submissions.tables import submissions
@@ -28,6 +29,25 @@ items = Table(
     Column("reporter_key", LargeBinary),  # sealed; it opens that case as its reporter
     Column("reply", LargeBinary),  # sealed
 )
+
+
+class InboxItem(Record, frozen=True):
+    """Something that a citizen sent, and the register to which it went."""
+
+    stored_in = items
+
+    id: int
+    kind: str
+    state: str
+    writer: int | None
+    handled_by: str | None
+    handled_at: int | None
+    petition: int | None
+    letter: int | None
+    feedback: int | None
+    reporter_key: bytes | None
+    reply: bytes | None
+
 
 # It has one row, or none until the switch is first set.
 switches = Table(

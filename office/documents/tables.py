@@ -4,6 +4,9 @@ What people decide is logged. Content is not, so that a state secret is simply d
 A session is its number, an item and a person are their ids in the live record.
 """
 
+from datetime import date
+from typing import Any
+
 from sqlalchemy import (
     JSON,
     BigInteger,
@@ -19,6 +22,7 @@ from sqlalchemy import (
 
 from db.tables import office
 from office.kit import citizen_words
+from office.kit.database.records import Record
 from office.kit.files.tables import files
 
 renditions = Table(
@@ -34,6 +38,22 @@ renditions = Table(
     Column("remarks", JSON, nullable=False, default=[]),  # of `Remark`
     sqlite_autoincrement=True,
 )
+
+
+class Rendition(Record, frozen=True):
+    """The pages that were made of one uploaded file."""
+
+    stored_in = renditions
+
+    id: int
+    name: str
+    source: str | None
+    pdf: str | None
+    state: str
+    pages: int
+    outline: Any
+    remarks: Any
+
 
 pages = Table(
     "rendition_page",
@@ -79,6 +99,24 @@ documents = Table(
     sqlite_autoincrement=True,
 )
 
+
+class Document(Record, frozen=True):
+    """A document of a session, which has one or more versions."""
+
+    stored_in = documents
+
+    id: int
+    session: int
+    item: str
+    kind: str
+    number: str
+    day: date | None
+    title: str
+    body: str
+    to_all: bool
+    offline: str
+
+
 versions = Table(
     "document_version",
     office,
@@ -95,6 +133,24 @@ versions = Table(
     UniqueConstraint("document", "number"),
     sqlite_autoincrement=True,
 )
+
+
+class DocumentVersion(Record, frozen=True):
+    """One version of a document."""
+
+    stored_in = versions
+
+    id: int
+    document: int
+    number: int
+    rendition: int
+    state: str
+    author: str
+    added_at: int
+    reason: str
+    issued_at: int | None
+    withdrawn_because: str
+
 
 # A group is stored as its members: its id may mean other people in another session.
 recipients = Table(

@@ -13,7 +13,6 @@ from sqlalchemy import select
 from db.engine import write
 from hub.catalogue import text
 from hub.clock import localtime
-from hub.errors import UserError
 from hub.meeting.base import SECOND
 from office.documents.pipeline.erasure import HUB, discard
 from office.exchange import outbox
@@ -39,6 +38,7 @@ if TYPE_CHECKING:
 
     from sqlalchemy import Row
 
+    from hub.errors import UserError
     from office.exchange.ends.port import End
     from office.kit.jobs import Job
 

@@ -1,6 +1,8 @@
 """Inbox and outbox. None is logged, so that a state secret can be erased; the registers are."""
 
+from datetime import date
 from enum import StrEnum, auto
+from typing import Any
 
 from sqlalchemy import (
     JSON,
@@ -21,6 +23,7 @@ from sqlalchemy import (
 from db.tables import office
 from office.incoming.tables import incoming
 from office.kit import citizen_words
+from office.kit.database.records import Record
 from office.kit.files.tables import files
 from office.outgoing.tables import outgoing
 
@@ -77,6 +80,47 @@ inbox = Table(
     sqlite_autoincrement=True,
 )
 
+
+class InboxMessage(Record, frozen=True):
+    """A package that came in through the document exchange."""
+
+    stored_in = inbox
+
+    id: int
+    digest: str
+    raw: str | None
+    arrived_at: int
+    times: int
+    readings: int
+    state: str
+    fault: Any
+    sender: str
+    sender_name: str
+    document: str
+    code: str
+    kind: str
+    subject: str
+    content: str
+    own_id: str
+    addressee: str
+    fingerprint: str
+    posted: str
+    issued: date | None
+    due: date | None
+    priority: int
+    answers: int | None
+    replaces: Any
+    updates: str
+    told: str
+    reason: str
+    decided_by: str
+    recall: str
+    recall_reason: str
+    signature: Any
+    warnings: Any
+    incoming: int | None
+
+
 enclosures = Table(
     "exchange_enclosure",
     office,
@@ -112,6 +156,32 @@ outbox = Table(
     Column("unconfirmed", Boolean, nullable=False, server_default=false()),
     sqlite_autoincrement=True,
 )
+
+
+class OutboxMessage(Record, frozen=True):
+    """A package that goes out through the document exchange."""
+
+    stored_in = outbox
+
+    id: int
+    code: str
+    envelope: str
+    receipt: str
+    files: Any
+    paper: int | None
+    topic: str
+    about: int | None
+    owner: str
+    queued_at: int
+    tried: bool
+    ended_at: int | None
+    fault: Any
+    failures: int
+    last_failure: Any
+    first_refused_at: int | None
+    retry_at: int | None
+    unconfirmed: bool
+
 
 # What has become of a paper at one body.
 copies = Table(

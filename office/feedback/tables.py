@@ -4,6 +4,9 @@ The change log keeps everything for ever. So what a reporter typed is in `report
 not logged, and a case holds only the words that the centre has passed.
 """
 
+from datetime import date
+from typing import Any
+
 from sqlalchemy import (
     JSON,
     BigInteger,
@@ -21,6 +24,7 @@ from sqlalchemy import (
 from db.tables import office
 from office.kit import citizen_words
 from office.kit.citizen_words import Part, Whose
+from office.kit.database.records import Record
 from office.kit.derived_columns import text_column, text_columns, words_column
 from office.kit.files.tables import files
 from office.kit.link_keys import key_table
@@ -77,6 +81,51 @@ cases = Table(
     sqlite_autoincrement=True,
 )
 
+
+class FeedbackCase(Record, frozen=True):
+    """A citizen's on-site report, and where its handling stands."""
+
+    stored_in = cases
+
+    id: int
+    code: str
+    channel: str
+    kind: str
+    title: str
+    text: str
+    public: bool
+    commune: int | None
+    place: str
+    village: str
+    lat: float | None
+    lon: float | None
+    public_place: bool | None
+    people: int
+    received_at: int
+    received_on: date
+    state: str
+    reason: str
+    remark: str
+    same_as: int | None
+    urgent: bool
+    body: str
+    unit: int | None
+    person: str
+    first_due: date
+    due: date
+    asked_due: date | None
+    stopped_on: date | None
+    done_on: date | None
+    published_on: date | None
+    extended: bool
+    proven: bool
+    verdict: str
+    rating: int | None
+    reopened_on: date | None
+    last_step: str
+    moved_on: date
+
+
 steps = Table(
     "feedback_step",
     office,
@@ -87,6 +136,22 @@ steps = Table(
     Column("day", Date),  # the deadline that was set or asked for
     sqlite_autoincrement=True,
 )
+
+
+class CaseStep(Record, frozen=True):
+    """One step in the handling of a report."""
+
+    stored_in = steps
+
+    id: int
+    feedback: int
+    at: int
+    step: str
+    actor: str
+    body: str
+    text: str
+    day: date | None
+
 
 answers = Table(
     "feedback_answer",
@@ -99,6 +164,24 @@ answers = Table(
     Column("day", Date, nullable=False),
     sqlite_autoincrement=True,
 )
+
+
+class CaseAnswer(Record, frozen=True):
+    """A body's answer to a report."""
+
+    stored_in = answers
+
+    id: int
+    feedback: int
+    owner: str
+    body: str
+    team: str
+    text: str
+    state: str
+    unit: int | None
+    declines: bool
+    day: date
+
 
 # Not logged, so that a photo can be erased.
 photos = Table(
@@ -115,6 +198,22 @@ photos = Table(
     sqlite_autoincrement=True,
 )
 
+
+class CasePhoto(Record, frozen=True):
+    """A photo that belongs to a report."""
+
+    stored_in = photos
+
+    id: int
+    feedback: int
+    answer: int | None
+    at: int
+    file: str
+    boxes: Any
+    covered: str | None
+    metres: int | None
+
+
 reporters = Table(
     "feedback_reporter",
     office,
@@ -130,6 +229,27 @@ reporters = Table(
     Index("ix_feedback_reporter_key", "key", unique=True),
     sqlite_autoincrement=True,
 )
+
+
+class Reporter(Record, frozen=True):
+    """The citizen who sent a report."""
+
+    stored_in = reporters
+
+    id: int
+    feedback: int
+    decides: bool
+    key: str
+    at: int
+    said: str
+    landmark: str
+    reply: str
+    objection: str
+    language: str
+    consents: bool | None
+    contact: bytes | None
+    sender: int | None
+
 
 TYPED = ("said", "landmark", "reply", "objection")  # a reporter's own words
 

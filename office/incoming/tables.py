@@ -1,12 +1,14 @@
 """One row for each paper that has arrived. No row is deleted, so no số đến is given twice."""
 
 from collections.abc import Mapping
+from datetime import date
 from enum import StrEnum, auto
 from typing import Any
 
 from sqlalchemy import JSON, Boolean, Column, Date, Integer, Table, Text, UniqueConstraint
 
 from db.tables import office
+from office.kit.database.records import Record
 from office.kit.derived_columns import words_column
 from office.kit.imports.draft import identity_of
 from office.kit.rights import INSIDE, Policy
@@ -64,6 +66,36 @@ incoming = Table(
     UniqueConstraint("year", "serial"),
     sqlite_autoincrement=True,
 )
+
+
+class IncomingPaper(Record, frozen=True):
+    """A paper in the register of incoming documents."""
+
+    stored_in = incoming
+
+    id: int
+    owner: str
+    year: int
+    number: int
+    serial: str
+    imported: bool
+    arrived: date
+    sender: str
+    notation: str
+    dated: date | None
+    title: str
+    urgency: str
+    secrecy: str
+    note: str
+    state: str
+    handler: str
+    assignee: str
+    instruction: str
+    passed_on: date | None
+    due: date | None
+    receipt: str
+    outcome: str
+
 
 # Not logged: what a job has found of an attached PDF's signatures.
 checks = Table(

@@ -1,10 +1,10 @@
-"""The values that slices pass to each other through the hooks of `Slice`."""
+"""Hooks, by which a package calls those above it, and the values that the kit's hooks pass."""
 
 from __future__ import annotations
 
 from datetime import date
 from enum import Enum, IntEnum, StrEnum, auto
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import TYPE_CHECKING, Any, Generic, NamedTuple, TypeVar
 
 from msgspec import Struct
 
@@ -17,6 +17,24 @@ if TYPE_CHECKING:
     from hub.web.requests import PageRequest
     from office.kit.changes import Change
     from office.kit.register.history import HistoryEvent
+
+FunctionT = TypeVar("FunctionT")
+
+
+class Hook(Generic[FunctionT]):
+    """A call to packages above the one that declares it. The type argument is their function's.
+
+    The declaring package gets the functions from `office.kit.registry.implementations_of`.
+    """
+
+    def implement(self, function: FunctionT) -> HookImplementation:
+        """Return the entry for a slice's `hooks`."""
+        return HookImplementation(self, function)
+
+
+class HookImplementation(NamedTuple):
+    hook: Hook[Any]
+    function: Any
 
 
 class Slot(Enum):

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Any
 
 from office.kit.council.profile import current_profile
 from office.kit.demo_hooks import demo_hooks
-from office.kit.hooks import Choice
+from office.kit.hooks import Choice, FunctionT, Hook
 from office.slices import MODULES, SECRECY_SLICES, SHARED_SLICES, SLICES
 
 if TYPE_CHECKING:
@@ -66,6 +66,12 @@ def secrecy_slices() -> tuple[Slice, ...]:
 def _load(package: str) -> Slice:
     office_slice: Slice = import_module(f"{package}.slice").SLICE
     return office_slice
+
+
+def implementations_of(hook: Hook[FunctionT]) -> list[FunctionT]:
+    """Return the functions with which slices implement a hook, in the order of the slices."""
+    entries = (entry for office_slice in slices() for entry in office_slice.hooks)
+    return [entry.function for entry in entries if entry.hook is hook]
 
 
 def pages() -> list[Page]:

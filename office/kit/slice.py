@@ -29,13 +29,14 @@ from office.kit.hooks import (
     ChecklistItem,
     DeliveryChannel,
     Dependent,
+    HookImplementation,
     Passage,
     PromiseResults,
     Section,
     SupervisionWork,
     Tab,
 )
-from office.kit.jobs import Job, JobKind, Outcome
+from office.kit.jobs import JobKind
 from office.kit.rights.rules import Actor
 from office.kit.search.sources import Source
 from office.kit.today import Panel, Todo
@@ -132,6 +133,7 @@ class Slice(Struct, frozen=True, kw_only=True):
     jobs: Sequence[JobKind] = ()
     search: Sequence[Source] = ()
     connections: Sequence[ServiceConnection] = ()
+    hooks: Sequence[HookImplementation] = ()  # a new hook goes here, and gets no field below
     today: Callable[[PageRequest], Iterable[Todo | Panel]] | None = None
     assignment: object = None  # an `AssignmentKind` of `office.assignments`, which is above the kit
     submission_tracks: Sequence[object] = ()  # `Track`s of `office.submissions`, also above the kit
@@ -144,11 +146,6 @@ class Slice(Struct, frozen=True, kw_only=True):
     before_signing: Callable[[Engine, Settings, int], None] | None = None
     # Called with the same id by the pages on which it is signed.
     signing_notes: Callable[[PageRequest, int], Iterable[SigningNote]] | None = None
-    # Called with a waiting paper and a signed PDF that was uploaded to it; it may refuse. Returns
-    # the step that takes its signatures, or None for a file that is no paper of ours.
-    signed_upload: Callable[[Job, Row[Any], bytes], Callable[[Change], Outcome] | None] | None = (
-        None
-    )
     # Called with a paper on its way or issued. Returns the slice's page that shows it to this user.
     paper_page: Callable[[PageRequest, Row[Any]], str | None] | None = None
     # Called with the row of an outgoing paper, inside the change that issues it.

@@ -3,11 +3,14 @@
 A question or promise is named `session:id`. The copy is not logged, so that it can be erased.
 """
 
+from datetime import date
+
 from sqlalchemy import Boolean, Column, Date, Float, ForeignKey, Integer, Table, Text
 
 from db.tables import office
 from office.kit import citizen_words
 from office.kit.citizen_words import Whose
+from office.kit.database.records import Record
 from office.kit.derived_columns import text_columns
 from office.petitions.tables import petitions
 from office.tasks.tables import tasks
@@ -71,6 +74,21 @@ promises = Table(
     Column("day", Date, nullable=False),
     Column("due", Date),
 )
+
+
+class Promise(Record, frozen=True):
+    """A promise that was made in a questioning session."""
+
+    stored_in = promises
+
+    id: str
+    session: int
+    question: str | None
+    body: str
+    text: str
+    day: date
+    due: date | None
+
 
 watched = Table(
     "ledger_watched",

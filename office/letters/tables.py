@@ -1,5 +1,7 @@
 """Letters, what was done with them, and their writers, who stand apart and sealed."""
 
+from datetime import date
+
 from sqlalchemy import (
     BigInteger,
     Boolean,
@@ -19,6 +21,7 @@ from db.tables import office
 from office.kit import citizen_words
 from office.kit.citizen_words import Whose
 from office.kit.council.workspace_sql import workspace_column
+from office.kit.database.records import Record
 from office.kit.derived_columns import order_column, text_column, words_column
 from office.kit.files.tables import files
 from office.outgoing.tables import outgoing
@@ -41,6 +44,21 @@ writers = Table(
     Index("ix_letter_writer_masked", "protected", "texts_masked"),
     sqlite_autoincrement=True,
 )
+
+
+class LetterWriter(Record, frozen=True):
+    """The writer of a letter, whose details are sealed."""
+
+    stored_in = writers
+
+    id: int
+    sealed: bytes
+    protected: bool
+    marks: str
+    texts_masked: bool
+    doubts_listed: bool
+    originals: bytes | None
+
 
 letters = Table(
     "letter",
@@ -85,6 +103,43 @@ letters = Table(
     sqlite_autoincrement=True,
 )
 
+
+class Letter(Record, frozen=True):
+    """A citizen's complaint, denunciation or other letter."""
+
+    stored_in = letters
+
+    id: int
+    year: int
+    number: int
+    code: str
+    code_order: str
+    owner: str
+    received: date
+    source: str
+    writer: int
+    kind: str
+    summary: str
+    people: int
+    crowd: str
+    eligibility: str
+    earlier: int | None
+    relation: str
+    originals: str
+    state: str
+    outcome: str
+    body: str
+    due: date | None
+    due_from: date | None
+    due_days: int | None
+    due_working: bool | None
+    due_basis: str
+    reference: str
+    identity: str
+    backlog: bool
+    workspace: str
+
+
 steps = Table(
     "letter_step",
     office,
@@ -102,6 +157,26 @@ steps = Table(
     Column("paper", ForeignKey(outgoing.c.id), index=True),
     sqlite_autoincrement=True,
 )
+
+
+class LetterStep(Record, frozen=True):
+    """One step in the handling of a letter."""
+
+    stored_in = steps
+
+    id: int
+    letter: int
+    owner: str
+    act: str
+    day: date
+    body: str
+    notation: str
+    text: str
+    due: date | None
+    capacity: str
+    signer: str
+    paper: int | None
+
 
 # Name and content are sealed for every letter: any may turn out to be a denunciation.
 scans = Table(

@@ -1,13 +1,13 @@
 """Issues a paper that was signed in ink with its scan, and replaces a wrong scan.
 
-An upload that is the paper's own PDF with digital signatures goes to the hook `signed_upload`.
+An upload that is the paper's own PDF with digital signatures goes to the hook `SIGNED_UPLOAD`.
 """
 
 from __future__ import annotations
 
 from enum import StrEnum, auto
 from functools import lru_cache
-from typing import IO, TYPE_CHECKING
+from typing import IO, TYPE_CHECKING, Any
 
 from sqlalchemy import select
 
@@ -25,10 +25,11 @@ from office.kit.files.attachments import attach_upload
 from office.kit.files.content import read_stored_file
 from office.kit.files.tables import attachments, files
 from office.kit.files.upload_jobs import upload_job
+from office.kit.hooks import Hook
 from office.kit.jobs import Job, JobKind, Outcome, enqueue
 from office.kit.jobs.args import PaperArgs
 from office.kit.jobs.queue import queue_time
-from office.kit.registry import slices
+from office.kit.registry import implementations_of
 from office.official.files import is_own_pdf
 from office.outgoing.operations import State, issue_scan
 from office.outgoing.queries import ON_SECRET_ITEM, not_withheld
@@ -37,7 +38,9 @@ from office.outgoing.tables import outgoing
 from office.outgoing.wrong_scan import screen_scan
 
 if TYPE_CHECKING:
-    from sqlalchemy import ColumnElement
+    from collections.abc import Callable
+
+    from sqlalchemy import ColumnElement, Row
 
     from hub.settings import Settings
     from office.kit.changes import Change
@@ -47,6 +50,10 @@ if TYPE_CHECKING:
 UNSEALED = (State.SIGNING, State.SIGNED, State.NUMBERED)
 MOST_OWN_BYTES = 64 * 2**20  # a larger PDF is a scan, and is not read into memory
 ENCLOSURE = "outgoing.signed_other"  # another signed paper may go with this one
+
+# Called with a waiting paper and a signed PDF that was uploaded to it; it may refuse. Returns the
+# step that takes its signatures, or None for a file that is no paper of ours.
+SIGNED_UPLOAD: Hook[Callable[[Job, Row[Any], bytes], Callable[[Change], Outcome] | None]] = Hook()
 
 
 class Purpose(StrEnum):
@@ -83,7 +90,7 @@ def _screen(job: Job, upload: UploadRow, whole: IO[bytes], type: str) -> object:
     waiting = own.where(outgoing.c.state.in_(UNSEALED), outgoing.c.pdf.is_not(None))
     with job.office.connect() as connection:
         paper = connection.execute(waiting).first()
-    hook = next((entry.signed_upload for entry in slices() if entry.signed_upload), None)
+    hook = next(iter(implementations_of(SIGNED_UPLOAD)), None)
     if not (paper and hook and type == "pdf" and upload.size <= MOST_OWN_BYTES):
         return finding
     whole.seek(0)

@@ -1,5 +1,8 @@
 """A row is one locked edition of a paper. Whatever is returned comes again as a new row."""
 
+from datetime import date
+from typing import Any
+
 from sqlalchemy import (
     JSON,
     BigInteger,
@@ -16,6 +19,7 @@ from sqlalchemy import (
 from db.tables import office
 from office.kit import citizen_words
 from office.kit.citizen_words import Whose
+from office.kit.database.records import Record
 from office.kit.derived_columns import words_column
 from office.kit.doubles import listed_once
 from office.kit.files.tables import files
@@ -58,6 +62,40 @@ outgoing = Table(
         "title", same=("series", "kind", "state"), unless=lambda table: table.c.state != "entered"
     ),
 )
+
+
+class OutgoingPaper(Record, frozen=True):
+    """One locked edition of a paper that the council signs and issues."""
+
+    stored_in = outgoing
+
+    id: int
+    subject: str
+    session: int | None
+    series: str
+    title: str
+    place: str
+    link: str
+    head: str
+    recipients: Any
+    state: str
+    reason: str
+    pdf: str | None
+    docx: str | None
+    owner: str
+    submitted_at: int
+    year: int | None
+    number: int | None
+    notation: str
+    day: date | None
+    by_hand: bool
+    kind: str
+    signer: str
+    drafter: str
+    kept_by: str
+    copies: int | None
+    note: str
+
 
 signers = Table(
     "outgoing_signer",

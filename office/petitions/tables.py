@@ -4,12 +4,15 @@ A petition carries its place, never a voter's name. Place, body and committee st
 their time, which reports add up; the key beside each gives rights and is empty for a stranger.
 """
 
+from datetime import date
+
 from sqlalchemy import Boolean, Column, Date, ForeignKey, Index, Integer, Table, Text
 
 from db.tables import office
 from office.kit import citizen_words
 from office.kit.citizen_words import Whose
 from office.kit.council.workspace_sql import workspace_column
+from office.kit.database.records import Record
 from office.kit.derived_columns import identity_column, order_column, text_column, words_column
 from office.kit.rights.tables import unit
 from office.outgoing.tables import outgoing
@@ -38,6 +41,32 @@ meetings = Table(
     workspace_column(),
     sqlite_autoincrement=True,
 )
+
+
+class VoterMeeting(Record, frozen=True):
+    """A meeting of delegates with voters."""
+
+    stored_in = meetings
+
+    id: int
+    owner: str
+    unit: int | None
+    round: str
+    session: int | None
+    day: date
+    hour: str
+    ends: str
+    commune: int | None
+    place: str
+    venue: str
+    online: bool
+    link: str
+    delegates: str
+    voters: int | None
+    state: str
+    note: str
+    workspace: str
+
 
 petitions = Table(
     "petition",
@@ -94,6 +123,50 @@ petitions = Table(
     sqlite_autoincrement=True,
 )
 
+
+class Petition(Record, frozen=True):
+    """A voter's petition."""
+
+    stored_in = petitions
+
+    id: int
+    number: int
+    code: str
+    reference: str
+    identity: str
+    owner: str
+    source: str
+    meeting: int | None
+    round: str
+    session: int | None
+    received: date
+    commune: int | None
+    place: str
+    district: str
+    text: str
+    field: str
+    level: str
+    body: str
+    unit: int | None
+    helping: str
+    committee: str
+    committee_unit: int | None
+    state: str
+    transfer: int | None
+    sent_on: date | None
+    due: date | None
+    due_again: date | None
+    answered_on: date | None
+    result: str
+    result_due: date | None
+    confirmation: str
+    confirmed_on: date | None
+    parent: int | None
+    merged_into: int | None
+    repeat_of: int | None
+    workspace: str
+
+
 answers = Table(
     "petition_answer",
     office,
@@ -112,6 +185,27 @@ answers = Table(
     text_column("verdict"),  # the committee's remark, or why it was returned
     sqlite_autoincrement=True,
 )
+
+
+class PetitionAnswer(Record, frozen=True):
+    """A body's answer to a petition."""
+
+    stored_in = answers
+
+    id: int
+    petition: int
+    owner: str
+    unit: int | None
+    body: str
+    state: str
+    notation: str
+    day: date | None
+    text: str
+    claim: str
+    claim_due: date | None
+    claim_reason: str
+    verdict: str
+
 
 fields = Table(
     "petition_field",

@@ -1,8 +1,11 @@
 """One row for each commune under one name. Both ends of its days count."""
 
+from datetime import date
+
 from sqlalchemy import Column, Date, ForeignKey, Integer, Table, Text
 
 from db.tables import office
+from office.kit.database.records import Record
 from office.kit.derived_columns import identity_column, order_column, words_column
 
 KINDS = {"commune": "xã", "ward": "phường", "zone": "đặc khu", "town": "thị trấn"}
@@ -24,3 +27,19 @@ communes = Table(
     identity_column("kind", "name", "district", "first_day"),
     sqlite_autoincrement=True,
 )
+
+
+class Commune(Record, frozen=True):
+    """A commune, ward or special zone."""
+
+    stored_in = communes
+
+    id: int
+    kind: str
+    name: str
+    district: str
+    group_name: str
+    first_day: date | None
+    last_day: date | None
+    successor: int | None
+    successor_name: str

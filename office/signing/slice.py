@@ -7,6 +7,7 @@ from hub.web.requests import PageRequest
 from office.kit.roles import OFFICE_AND_DESK
 from office.kit.slice import Area, Entry, Page, Slice
 from office.outgoing.recipients import MOST_RECIPIENTS
+from office.outgoing.scans import SIGNED_UPLOAD
 from office.registers.books import OUT, WAITING
 from office.registers.permissions import KEEP, OVERSEE
 from office.signing import actions, certificate_views, outside, paper_views, pictures, views
@@ -95,5 +96,5 @@ SLICE = Slice(
     today=today,
     checklist=checklist,
     manual="signing",
-    signed_upload=outside.check_upload,
+    hooks=[SIGNED_UPLOAD.implement(outside.check_upload)],
 )

@@ -16,6 +16,7 @@ from sqlalchemy import (
 from db.tables import office
 from office.kit import citizen_words
 from office.kit.citizen_words import Part, Whose
+from office.kit.database.records import Record
 from office.kit.files.tables import files
 from office.kit.notices.outbox import mail_table
 from office.letters.tables import writers
@@ -35,6 +36,23 @@ submissions = Table(
     Column("erased_at", BigInteger),
     sqlite_autoincrement=True,
 )
+
+
+class Submission(Record, frozen=True):
+    """Something that a citizen sent through the portal."""
+
+    stored_in = submissions
+
+    id: int
+    track: str
+    key: str
+    content: bytes | None
+    sender: int | None
+    language: str
+    at: int
+    closed_at: int | None
+    erased_at: int | None
+
 
 submission_files = Table(
     "submission_file",

@@ -1,9 +1,12 @@
 """Supervisions, with their delegations, the supervised bodies and the numbers of their papers."""
 
+from datetime import date
+
 from sqlalchemy import Column, Date, ForeignKey, Integer, Table, Text, UniqueConstraint
 
 from db.tables import office
 from office.kit.council.workspace_sql import workspace_column
+from office.kit.database.records import Record
 from office.kit.derived_columns import text_columns
 from office.kit.doubles import listed_once
 from office.kit.rights.tables import unit
@@ -41,6 +44,31 @@ supervisions = Table(
         unless=lambda table: table.c.closed_on.is_not(None),
     ),
 )
+
+
+class Supervision(Record, frozen=True):
+    """A supervision of one topic by the council or one of its bodies."""
+
+    stored_in = supervisions
+
+    id: int
+    owner: str
+    title: str
+    scope: str
+    basis: str
+    kind: str
+    overseer: str
+    unit: int | None
+    formed_on: date | None
+    first_day: date
+    answers_due: date | None
+    report_due: date | None
+    last_day: date
+    closed_on: date | None
+    remark: str
+    resolution: str | None
+    workspace: str
+
 
 members = Table(
     "supervision_member",

@@ -3,12 +3,15 @@
 A body stands as the words of its time; the key beside it gives rights and is empty for a stranger.
 """
 
+from datetime import date
+
 from sqlalchemy import BigInteger, Boolean, Column, Date, ForeignKey, Index, Integer, Table, Text
 
 from db.tables import office
 from office.kit import citizen_words
 from office.kit.citizen_words import Whose
 from office.kit.council.workspace_sql import workspace_column
+from office.kit.database.records import Record
 from office.kit.derived_columns import order_column, text_column, words_column
 from office.kit.rights.tables import unit
 
@@ -57,6 +60,47 @@ tasks = Table(
     sqlite_autoincrement=True,
 )
 
+
+class Task(Record, frozen=True):
+    """A piece of work that a body owes by a date."""
+
+    stored_in = tasks
+
+    id: int
+    number: int
+    code: str
+    owner: str
+    owner_unit: int | None
+    source: str
+    subject: str
+    source_title: str
+    source_path: str
+    quote: str
+    session: int | None
+    paper: int | None
+    title: str
+    product: str
+    body: str
+    unit: int | None
+    person: str
+    given_on: date
+    imported_on: date | None
+    first_due: date
+    due: date
+    due_basis: str
+    status: str
+    remark: str
+    reported_on: date | None
+    done_on: date | None
+    amount: int | None
+    amount_done: int | None
+    amount_of: str
+    source_seen: str
+    source_kept: str
+    source_change: str
+    workspace: str
+
+
 helpers = Table(
     "task_helper",
     office,
@@ -66,6 +110,18 @@ helpers = Table(
     Column("unit", ForeignKey(unit.c.id), index=True),
     sqlite_autoincrement=True,
 )
+
+
+class TaskHelper(Record, frozen=True):
+    """A body that helps the lead of a task."""
+
+    stored_in = helpers
+
+    id: int
+    task: int
+    body: str
+    unit: int | None
+
 
 # Evidence is attached to these rows.
 reports = Table(
@@ -89,6 +145,29 @@ reports = Table(
     sqlite_autoincrement=True,
 )
 
+
+class TaskReport(Record, frozen=True):
+    """A body's report on a task."""
+
+    stored_in = reports
+
+    id: int
+    task: int
+    owner: str
+    body: str
+    unit: int | None
+    on_paper: bool
+    state: str
+    day: date
+    claim: str
+    notation: str
+    text: str
+    amount_done: int | None
+    verdict: str
+    judged_by: str
+    judged_on: date | None
+
+
 extensions = Table(
     "task_extension",
     office,
@@ -106,6 +185,26 @@ extensions = Table(
     Column("decided_on", Date),
     sqlite_autoincrement=True,
 )
+
+
+class TaskExtension(Record, frozen=True):
+    """A request for a later deadline, and the decision on it."""
+
+    stored_in = extensions
+
+    id: int
+    task: int
+    owner: str
+    body: str
+    state: str
+    day: date
+    asked_due: date
+    reason: str
+    granted_due: date | None
+    verdict: str
+    decided_by: str
+    decided_on: date | None
+
 
 citizen_words.masked(tasks.c.id, Whose.TASK, "title", "quote", "product", "remark", "source_title")
 citizen_words.masked(reports.c.task, Whose.TASK, "text", "verdict")

@@ -16,6 +16,7 @@ from scripts.conventions import (
     manual,
     nesting,
     patience,
+    raw_rows,
     words,
 )
 from scripts.conventions.sources import tracked
@@ -36,6 +37,7 @@ def main(arguments: list[str]) -> int:
             folders.problems(ROOT, sources),
             flags.problems(ROOT, sources),
             patience.problems(ROOT, sources),
+            raw_rows.problems(ROOT, sources),
             generated.problems(ROOT),
             links.problems(ROOT, sources),
             contents.problems(ROOT),

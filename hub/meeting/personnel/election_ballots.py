@@ -7,7 +7,6 @@ from typing import TYPE_CHECKING
 from msgspec.structs import replace
 
 from hub.errors import UserError
-from hub.meeting.base import CommandContext, Event
 from hub.meeting.personnel.election_results import (
     find_election,
     is_postponed,
@@ -28,6 +27,7 @@ from hub.meeting.personnel.sheets import (
 from hub.meeting.votes.votes import OVER, put_by
 
 if TYPE_CHECKING:
+    from hub.meeting.base import CommandContext, Event
     from hub.meeting.state.election_state import Candidate, Election
     from hub.meeting.state.meeting import Meeting
     from hub.meeting.state.vote_state import Vote

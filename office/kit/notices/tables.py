@@ -1,10 +1,14 @@
 """Notices, and where each person wants them mailed. Times are microseconds."""
 
+from datetime import date
+from typing import Any
+
 from sqlalchemy import JSON, BigInteger, Column, Date, Integer, Table, Text
 
 from db.tables import office
 from office.kit import citizen_words
 from office.kit.citizen_words import Whose
+from office.kit.database.records import Record
 
 notice = Table(
     "notice",
@@ -20,6 +24,23 @@ notice = Table(
     Column("mail_at", BigInteger),  # while it waits to be mailed
     sqlite_autoincrement=True,
 )
+
+
+class Notice(Record, frozen=True):
+    """A notice in one person's inbox."""
+
+    stored_in = notice
+
+    id: int
+    person: str
+    key: str
+    facts: Any
+    link: str
+    due: date | None
+    at: int
+    read_at: int | None
+    mail_at: int | None
+
 
 mailbox = Table(
     "mailbox",

@@ -4,9 +4,12 @@ Date ranges are inclusive and in Vietnam's time zone.
 `person` is an account id. Accounts are in the live database, so it has no foreign key.
 """
 
+from datetime import date
+
 from sqlalchemy import Column, Date, ForeignKey, Integer, Table, Text
 
 from db.tables import office
+from office.kit.database.records import Record
 from office.kit.derived_columns import identity_column, order_column, words_column
 
 INSIDE_KINDS = ("standing", "office", "committee", "group", "delegation")
@@ -31,6 +34,19 @@ unit = Table(
     sqlite_autoincrement=True,
 )
 
+
+class Unit(Record, frozen=True):
+    """A body: a committee, a department, a commune or an office."""
+
+    stored_in = unit
+
+    id: int
+    kind: str
+    name: str
+    first_day: date | None
+    last_day: date | None
+
+
 post = Table(
     "post",
     office,
@@ -43,6 +59,21 @@ post = Table(
     Column("last_day", Date),
     sqlite_autoincrement=True,
 )
+
+
+class HeldPost(Record, frozen=True):
+    """A post that a person holds in a unit."""
+
+    stored_in = post
+
+    id: int
+    unit: int
+    person: str
+    rank: str
+    title: str
+    first_day: date
+    last_day: date | None
+
 
 deputy = Table(
     "deputy",

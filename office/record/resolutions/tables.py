@@ -1,5 +1,8 @@
 """What the office decides about a resolution is logged. Its words are not, to be erasable."""
 
+from datetime import date
+from typing import Any
+
 from sqlalchemy import (
     JSON,
     BigInteger,
@@ -14,6 +17,7 @@ from sqlalchemy import (
 )
 
 from db.tables import office
+from office.kit.database.records import Record
 
 resolutions = Table(
     "resolution",
@@ -37,6 +41,29 @@ resolutions = Table(
     UniqueConstraint("session", "item"),
     sqlite_autoincrement=True,
 )
+
+
+class Resolution(Record, frozen=True):
+    """A resolution in the council's records."""
+
+    stored_in = resolutions
+
+    id: int
+    session: int
+    item: str
+    normative: bool | None
+    recipients: Any
+    effective: date | None
+    expires: date | None
+    paper: int | None
+    submitted_on: str
+    document: int | None
+    signer: str | None
+    capacity: str | None
+    closed: bool
+    withheld: bool
+    heading: bool | None
+
 
 texts = Table(
     "resolution_text",

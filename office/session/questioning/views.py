@@ -10,7 +10,6 @@ from sqlalchemy.exc import SQLAlchemyError
 from db.engine import write
 from hub.auth.audit import AuditAction, record_audit
 from hub.errors import NotFound, UserError
-from hub.meeting.base import Command
 from hub.meeting.kinds import ItemKind, ItemStage
 from hub.meeting.public_record import public_record
 from hub.meeting.questioning.office_holders import ListOfficeHolder
@@ -39,6 +38,7 @@ from office.session.questioning.rules import parse_command
 if TYPE_CHECKING:
     from starlette.responses import Response
 
+    from hub.meeting.base import Command
     from hub.meeting.state.meeting import Meeting
     from hub.web.requests import PageRequest
     from office.official.document import Printout

@@ -1,0 +1,78 @@
+"""Typed, frozen records for stored rows, and the functions that load them.
+
+A record only holds values. It loads no relation and saves nothing; write with `Change`.
+`tests/office/kit/database/test_records.py` compares every record with its table.
+"""
+
+from __future__ import annotations
+
+from functools import lru_cache
+from typing import TYPE_CHECKING, Any, ClassVar, Self, TypeVar
+
+from msgspec import Struct
+from msgspec.structs import asdict
+from sqlalchemy import Table, select
+
+from hub.errors import NotFound
+from office.kit.database.rows import primary_key_of
+
+if TYPE_CHECKING:
+    from sqlalchemy import Connection, Executable, Row
+
+    from office.kit.database.rows import Values
+
+
+class Record(Struct, frozen=True):
+    """A row whose fields are named after its columns.
+
+    A record of a whole row names its table in `stored_in`. One that holds the result of a join or
+    a few columns names none, or extends the record of its main table with further fields.
+    """
+
+    stored_in: ClassVar[Table]
+
+    @classmethod
+    def from_row(cls, row: Row[*tuple[Any, ...]]) -> Self:
+        """Build a record from a row that has a column for each field. Others are ignored."""
+        return cls(*[row[position] for position in _positions(cls, row._fields)])
+
+    def as_dict(self) -> Values:
+        """Return the fields by name, for example to fill a form."""
+        return asdict(self)
+
+
+RecordT = TypeVar("RecordT", bound=Record)
+
+
+def fetch_all(connection: Connection, kind: type[RecordT], query: Executable) -> list[RecordT]:
+    """Run a query and return its rows as records."""
+    result = connection.execute(query)
+    positions = _positions(kind, tuple(result.keys()))
+    return [kind(*[row[position] for position in positions]) for row in result]
+
+
+def fetch_first(connection: Connection, kind: type[RecordT], query: Executable) -> RecordT | None:
+    """Run a query and return its first row as a record, or None if it has no row."""
+    row = connection.execute(query).first()
+    return None if row is None else kind.from_row(row)
+
+
+def fetch_one(connection: Connection, kind: type[RecordT], query: Executable) -> RecordT:
+    """Run a query that must have exactly one row, and return that as a record."""
+    return kind.from_row(connection.execute(query).one())
+
+
+def get_or_404(connection: Connection, kind: type[RecordT], id: int | str) -> RecordT:
+    """Return the record with this id, or raise NotFound. The caller checks the user's rights."""
+    query = select(kind.stored_in).where(primary_key_of(kind.stored_in) == id)
+    if (record := fetch_first(connection, kind, query)) is None:
+        raise NotFound
+    return record
+
+
+@lru_cache(maxsize=1024)
+def _positions(kind: type[Record], columns: tuple[str, ...]) -> tuple[int, ...]:
+    """Return where each of a record's fields stands among a query's columns."""
+    if missing := [field for field in kind.__struct_fields__ if field not in columns]:
+        raise TypeError(f"The query has no column for {kind.__name__}'s fields {missing}")
+    return tuple(columns.index(field) for field in kind.__struct_fields__)
