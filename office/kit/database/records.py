@@ -17,6 +17,8 @@ from hub.errors import NotFound
 from office.kit.database.rows import primary_key_of
 
 if TYPE_CHECKING:
+    from collections.abc import Mapping
+
     from sqlalchemy import Connection, Executable, Row
 
     from office.kit.database.rows import Values
@@ -35,6 +37,11 @@ class Record(Struct, frozen=True):
     def from_row(cls, row: Row[*tuple[Any, ...]]) -> Self:
         """Build a record from a row that has a column for each field. Others are ignored."""
         return cls(*[row[position] for position in _positions(cls, row._fields)])
+
+    @classmethod
+    def from_mapping(cls, row: Mapping[Any, Any]) -> Self:
+        """Build a record from a mapping that has a key for each field. Others are ignored."""
+        return cls(*[row[field] for field in cls.__struct_fields__])
 
     def as_dict(self) -> Values:
         """Return the fields by name, for example to fill a form."""
