@@ -11,7 +11,7 @@ from sqlalchemy import select
 from db.engine import chunked, write
 from office.documents.access import select_versions
 from office.documents.compare.summary import compare_sources, load_source
-from office.documents.rules import MAIN_TEXTS, Kind
+from office.documents.rules import MAIN_TEXTS, Kind, State
 from office.documents.tables import documents, pages, renditions, versions
 from office.item_briefs.changes import select_changes
 from office.item_briefs.decisions import select_decisions
@@ -53,6 +53,7 @@ class Version(Struct, frozen=True):
     number: int
     rendition: int
     kind: Kind
+    state: State
     title: str
     body: str
     remarks: list[dict[str, Any]]

@@ -9,13 +9,14 @@ from msgspec.structs import replace
 from sqlalchemy import select
 
 from hub.catalogue import text
+from office.documents.access import reader_of, select_versions, withdrawn_from
 from office.documents.compare.rules import Fate
-from office.documents.rules import MAIN_TEXTS, Kind
-from office.documents.tables import openings
+from office.documents.rules import MAIN_TEXTS, Kind, State
+from office.documents.tables import openings, versions
 from office.draft_board.revisions import text_read_for
 from office.item_briefs.extracts import PARTS, load_extract
 from office.item_briefs.quotations import Extract
-from office.item_briefs.shapes import Line, Part, PartName
+from office.item_briefs.shapes import Line, Part, PartName, Piece
 from office.item_briefs.tables import answers
 from office.kit.fingerprints import fingerprint_of
 from office.library.draft_check.versions import warnings_on
@@ -66,7 +67,17 @@ class ItemPapers:
         name, extract = PARTS[version.kind], self._extract(version)
         lines = [self._line(quotation, version) for quotation in extract.quotations]
         notes = [self._t("item_briefs.unread_pages")] if version.has_unread_pages else []
+        notes += self._withdrawal_notes(version)
         return replace(self._part(name, version, lines), notes=notes, total=extract.total)
+
+    def _withdrawal_notes(self, version: Version) -> list[str]:
+        """Say which later versions were withdrawn, since the brief has gone back to this one."""
+        later = (versions.c.document == version.document) & (versions.c.number > version.number)
+        query = select_versions(later & withdrawn_from(reader_of(self._request)))
+        return [
+            self._t("item_briefs.withdrawn", number=row.number, reason=row.withdrawn_because)
+            for row in self._connection.execute(query.order_by(versions.c.number))
+        ]
 
     def _warnings(self, version: Version) -> Part:
         lines = [
@@ -153,7 +164,9 @@ class ItemPapers:
         source = self._t(f"documents.kind_{version.kind}")
         if version.kind is Kind.DRAFT_RESOLUTION:
             source = self._t("compare.draft", number=version.number)
-        if sum(it.kind is version.kind for it in self._newest) > 1:
+        if version.state is not State.ISSUED:  # only the committee that appraises it reads it
+            source = self._t("item_briefs.unissued", source=source, title=version.title)
+        elif sum(it.kind is version.kind for it in self._newest) > 1:
             source = f"{source}: {version.title}"
         title = self._t(f"item_briefs.part_{name}")
         return Part(
@@ -181,7 +194,7 @@ class ItemPapers:
         return Line(
             # By its words, so that a hidden clause stays hidden in the next version.
             key=fingerprint_of((version.document, quotation.lead, quotation.text, quotation.fate)),
-            pieces=quotation.pieces,
+            pieces=_unstressed(quotation.pieces) if quotation.scanned else quotation.pieces,
             label=" · ".join(filter(None, labels)),
             lead=quotation.lead,
             where=self._t(f"item_briefs.{where}", page=quotation.page, number=version.number),
@@ -191,3 +204,8 @@ class ItemPapers:
             y=quotation.y,
             is_point=quotation.is_point,
         )
+
+
+def _unstressed(pieces: list[Piece]) -> list[Piece]:
+    """Take the bold off a scan's figures, which OCR may have misread."""
+    return [(words, "" if mark == "strong" else mark) for words, mark in pieces]

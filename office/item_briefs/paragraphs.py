@@ -117,6 +117,7 @@ def _pieces(pages: Pages, scanned: Collection[int]) -> Iterator[Paragraph]:
                 in_table = bool(_UNIT.match(text)) or any(
                     _is_beside(words, other) for other in page
                 )
+                text = text.replace("\N{FRACTION SLASH}", "/")  # as OCR reads a date's slash
                 yield Paragraph(text, number, words[0].top, number in scanned, in_table)
 
 

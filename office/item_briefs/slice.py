@@ -12,7 +12,7 @@ from office.kit.slice import MY, SESSION, Page, Slice
 CHANGES = changes_page(
     f"{MY}/briefs/{{session}}/changes",
     MEMBERS | GUESTS,
-    ("document", "brief_"),
+    ("document", "brief_", "proceedings_target"),
     read_state=closed_items,
 )
 

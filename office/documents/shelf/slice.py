@@ -15,7 +15,7 @@ PAGE = VERSION + "/pages/{page}"
 CHANGES = changes_page(
     "/shelf/changes",
     READERS,
-    ("document_paper_item", "brief_"),
+    ("document_paper_item", "brief_", "proceedings_target"),
     read_state=count_published,
     scale=5,
 )

@@ -138,6 +138,11 @@ def test_a_clause_that_is_too_long_is_left_out_and_a_scan_is_marked():
     assert (quotation.article, quotation.page, quotation.scanned) == ("2", 2, True)
 
 
+def test_a_date_is_found_although_ocr_wrote_it_with_fraction_slashes():
+    text = "Điều 1. Có hiệu lực từ ngày 24/7/2017.".replace("/", "\N{FRACTION SLASH}")
+    assert quoted(select_decisions, text) == [("Có hiệu lực từ ngày 24/7/2017.",)]
+
+
 def test_an_appraisal_gives_its_closing_section_and_then_its_recommendations():
     extract = select_appraisal(
         read_paragraphs(

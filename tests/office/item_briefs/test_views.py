@@ -124,6 +124,14 @@ def test_it_follows_new_versions_withdrawals_and_what_was_read(papers, delegate)
     assert list(parts(delegate)) == ["appraisal"]
 
 
+def test_it_says_why_it_has_gone_back_to_an_earlier_version(papers, delegate):
+    first = add(papers, FIRST)
+    papers.withdraw(revise(papers, first, SECOND))
+    assert parts(delegate)["decisions"]["notes"][1:] == ["Version 2 was withdrawn: Trang 2 mờ"]
+    revise(papers, first, SECOND)
+    assert parts(delegate)["decisions"]["notes"][1:] == []
+
+
 def test_a_paper_for_others_is_quoted_only_to_them(office, papers, delegate):
     add(papers, FIRST, to=["A6"])
     assert parts(delegate) == {}
@@ -138,7 +146,9 @@ def test_older_papers_are_prepared_on_request_and_a_scan_is_marked(papers, deleg
         connection.execute(extracts.delete())
     assert delegate.browser.get("/shelf/brief?session=1&item=3").json()["preparing"]
     work_off(papers, PREPARE)
-    assert [line["scanned"] for line in parts(delegate)["decisions"]["lines"]] == [True, True]
+    lines = parts(delegate)["decisions"]["lines"]
+    assert [line["scanned"] for line in lines] == [True, True]
+    assert {mark for line in lines for _, mark in line["pieces"]} == {""}
 
 
 def test_the_librarys_warnings_stand_beside_the_clauses(papers, delegate):
