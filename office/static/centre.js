@@ -12,7 +12,8 @@ function numbersIn(text) {
 
 function compare() {
   const cells = document.querySelectorAll(".desk .figures td, .checks li");
-  const known = new Set([...cells].flatMap((cell) => numbersIn(cell.textContent)));
+  // The drafted comment holds the sums of the table's columns, which have no row of their own.
+  const known = new Set([comment.defaultValue, ...[...cells].map((cell) => cell.textContent)].flatMap(numbersIn));
   const typed = numbersIn(comment.value);
   const strays = typed.filter((one) => !known.has(one));
   const { allMatch, strays: notFound } = told.dataset;
