@@ -1,1 +1,1 @@
-"""Voters' petitions (kiến nghị cử tri), from the meeting in the commune to the voters' word."""
+"""Voters' petitions (kiến nghị cử tri), from the meeting to the confirmation of the result."""

@@ -1,4 +1,4 @@
-"""A petition's columns in words, for the list, the history and the exports."""
+"""The labels of a petition's columns and values, for the list, the history and the exports."""
 
 from office.kit.lists import ListColumn
 from office.petitions.rules import Confirmation, Level, Result, State

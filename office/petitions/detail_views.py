@@ -17,22 +17,22 @@ from office.kit.registry import load_sections
 from office.kit.rendering import render
 from office.kit.rights import actor_of, may
 from office.kit.tables.cells import format_value
-from office.outgoing.tables import outgoing
 from office.petitions import store
 from office.petitions.columns import COLUMNS
+from office.petitions.evaluation.operations import answers_to
 from office.petitions.evaluation.permissions import is_own
 from office.petitions.likeness.lineage import family, is_free
 from office.petitions.likeness.suggestions import suggest_for
 from office.petitions.lists import late_by
 from office.petitions.permissions import EVALUATE, KEEP, READ
-from office.petitions.progress import life_of, step_of
+from office.petitions.progress import next_step_of, stages_of
 from office.petitions.rules import UNCOUNTED, deadline_code
 from office.petitions.sending.tables import transfers
 from office.petitions.store import get_petition
-from office.petitions.tables import answers, petitions
+from office.petitions.tables import Petition, petitions
 
 if TYPE_CHECKING:
-    from sqlalchemy import Connection, RowMapping
+    from sqlalchemy import Connection
     from starlette.responses import Response
 
     from hub.web.requests import PageRequest
@@ -41,56 +41,62 @@ if TYPE_CHECKING:
 FILES = Attachments(petitions, store.PATH, READ, KEEP)
 
 
-def one(request: PageRequest) -> Response:
-    """A merged petition shows its own words, and the `fate` of the one it went into."""
+def petition_page(request: PageRequest) -> Response:
+    """Show a petition. A merged one has its own text, but the progress of the one it went into."""
+    actor = actor_of(request)
     with request.site.office.connect() as connection:
-        row = get_petition(connection, request, READ)
-        kin = family(connection, row["id"])
-        fate = kin.into or row
-        given = select(answers).filter_by(petition=fate["id"]).where(answers.c.state != "draft")
+        petition = get_petition(connection, request, READ)
+        relatives = family(connection, petition.id)
+        head = relatives.into or petition
         values: dict[str, object] = {
-            "answers": connection.execute(given.order_by(answers.c.id.desc())).all(),
-            "counted": _counted(connection, request.user.language, fate),
+            "answers": answers_to(connection, head.id),
+            "counted": _explain_deadline(connection, request.user.language, head),
             "dues": [],
-            "letter": connection.execute(select(outgoing).filter_by(id=fate["transfer"])).first(),
-            "story": format_history(connection, request, petitions, row["id"], COLUMNS.values()),
+            "letter": store.find_transfer_paper(connection, head),
+            "story": format_history(connection, request, petitions, petition.id, COLUMNS.values()),
             "done": get_action_summary(connection, request, petitions),
         }
-        if fate["due"]:
-            values["dues"] = [Deadlines(connection).due("petition_publication", fate["due"])]
-        decides = row["state"] not in UNCOUNTED and may(actor_of(request), KEEP, row)
-        values["similar"] = decides and suggest_for(connection, request.site.auth.settings, row)
-    values |= {"life": life_of(fate), "late": late_by(fate, localtime(request.now).date())}
+        if head.due:
+            values["dues"] = [Deadlines(connection).due("petition_publication", head.due)]
+        decides = petition.state not in UNCOUNTED and may(actor, KEEP, petition)
+        values["similar"] = decides and suggest_for(
+            connection, request.site.auth.settings, petition
+        )
+    values |= {"life": stages_of(head), "late": late_by(head, localtime(request.now).date())}
     values |= {
-        "step": step_of(row),
-        "own": _may_take(request, row, step_of(row)),
-        "free": is_free(row),
-        "may_correct": may(actor_of(request), EVALUATE, fate)
-        and not is_own(actor_of(request), fate),
+        "step": next_step_of(petition),
+        "own": _may_take(request, petition, next_step_of(petition)),
+        "free": is_free(petition),
+        "may_correct": may(actor, EVALUATE, head) and not is_own(actor, head),
     }
-    values |= {"files": FILES.panel(request, row), "columns": COLUMNS, "written": format_value}
-    values["sections"] = load_sections(request, Slot.PETITION, f"petition:{row['id']}")
-    return render(request, "petitions/one.html", 200, row=row, fate=fate, kin=kin, **values)
+    values |= {"files": FILES.panel(request, petition), "columns": COLUMNS, "written": format_value}
+    values["sections"] = load_sections(request, Slot.PETITION, f"petition:{petition.id}")
+    return render(
+        request, "petitions/one.html", 200, row=petition, fate=head, kin=relatives, **values
+    )
 
 
-def _may_take(request: PageRequest, row: RowMapping, step: Step | None) -> bool:
+def _may_take(request: PageRequest, petition: Petition, step: Step | None) -> bool:
+    """Return whether the user may take the petition's next step."""
     name = step.name if step else ""
     action = {"evaluate": EVALUATE, "disputed": EVALUATE, "follow": READ}.get(name, KEEP)
-    return may(actor_of(request), action, row)
+    return may(actor_of(request), action, petition)
 
 
-def _counted(connection: Connection, language: str, row: RowMapping) -> str:
-    """Say how the deadline came about, but name no rule that gives another day."""
-    if not row["due"]:
+def _explain_deadline(connection: Connection, language: str, petition: Petition) -> str:
+    """Explain how the deadline was counted. A rule that would give another day is not named."""
+    if not petition.due:
         return ""
-    received = connection.scalar(select(transfers.c.delivered_on).filter_by(id=row["transfer"]))
-    if start := received or row["sent_on"]:
-        due = Deadlines(connection).due(deadline_code(row["level"]), start)
-        if due.day == row["due"]:
-            said = {
+    received = connection.scalar(select(transfers.c.delivered_on).filter_by(id=petition.transfer))
+    if start := received or petition.sent_on:
+        due = Deadlines(connection).due(deadline_code(petition.level), start)
+        if due.day == petition.due:
+            facts = {
                 "start": format_value(start),
                 "count": describe_deadline(language, due),
             }
             key = "petitions.due_from_receipt" if received else "petitions.due_counted"
-            return text(language, key, **said, basis=due.rule.basis)
-    return text(language, "petitions.due_of_letter" if row["transfer"] else "petitions.due_of_file")
+            return text(language, key, **facts, basis=due.rule.basis)
+    return text(
+        language, "petitions.due_of_letter" if petition.transfer else "petitions.due_of_file"
+    )

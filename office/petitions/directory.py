@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from sqlalchemy import select
 
@@ -11,7 +11,8 @@ from office.kit.council.profile import current_profile
 from office.kit.council.workspace import (
     for_delegation,
 )
-from office.kit.rights.tables import unit
+from office.kit.database.records import fetch_all
+from office.kit.rights.tables import Unit, unit
 from office.kit.tables.words import normalize_text
 from office.petitions.usual_fields import subjects
 from office.places.queries import gazetteer
@@ -20,9 +21,10 @@ if TYPE_CHECKING:
     from collections.abc import Iterable, Sequence
     from datetime import date
 
-    from sqlalchemy import Connection, Row
+    from sqlalchemy import Connection
 
-Columns = dict[str, Any]
+    from office.kit.database.rows import Values
+
 _SHORT_KINDS = {"p": "phuong", "x": "xa"}  # UBND P. Phú Trầm
 _PROVINCE = re.compile(r"(?:ubnd|hdnd) (?:tinh|thanh pho) (.+)")
 _SHORT_NAMES = {
@@ -34,12 +36,15 @@ _SHORT_NAMES = {
 
 
 class Directory:
-    """Read once for many petitions. A name that nobody knows is kept as it was written."""
+    """Looks up places, bodies and fields by name. Build one and use it for many petitions.
+
+    An unknown name is kept as it was written.
+    """
 
     def __init__(self, connection: Connection) -> None:
         self.places = gazetteer(connection)
         # Of two units with one name, the one that still exists comes last and wins.
-        units = connection.execute(select(unit).order_by(unit.c.last_day.nulls_last())).all()
+        units = fetch_all(connection, Unit, select(unit).order_by(unit.c.last_day.nulls_last()))
         self.units = {row.id: row for row in units}
         self._bodies = {body_key(row.name): row for row in units}
         provinces = {match[1] for name in self._bodies if (match := _PROVINCE.fullmatch(name))}
@@ -50,13 +55,17 @@ class Directory:
         } | self._bodies
         self.fields = {normalize_text(subject.name): subject for subject in subjects(connection)}
 
-    def place(self, raw_value: str, day: date, district: str = "") -> Columns:
+    def place(self, raw_value: str, day: date, district: str = "") -> Values:
+        """Return the columns `commune`, `place` and `district` for a place's name on a day."""
         commune = self.places.find(raw_value, day, district)
         place = commune.title if commune else raw_value
         return {"commune": commune and commune.id, "place": place, "district": district}
 
-    def body(self, raw_value: str) -> Columns:
-        """A department is also known by initials that no other has: `Sở GD&ĐT`."""
+    def body(self, raw_value: str) -> Values:
+        """Return the columns `unit` and `body` for a body's name.
+
+        A department is also found by its initials, if no other has them: `Sở GD&ĐT`.
+        """
         name = body_key(raw_value)
         short = body_key(name.removesuffix(self._province))
         tried = (name, spelled_out(short, self._bodies), *_with_province(short, self._province))
@@ -64,18 +73,23 @@ class Directory:
         return {"unit": row and row.id, "body": row.name if row else raw_value}
 
     def whole_field(self, raw_value: str) -> str:
-        """Return the only field that has this as a part: `Giao thông` of `Giao thông, xây dựng`."""
+        """Complete a field's name from a part: `Giao thông` gives `Giao thông, xây dựng`.
+
+        The text is returned unchanged unless exactly one field has that part.
+        """
         names = (subject.name for subject in self.fields.values())
-        results = [
+        matches = [
             name for name in names if field_key(raw_value) in map(field_key, name.split(","))
         ]
-        return results[0] if raw_value and len(results) == 1 else raw_value
+        return matches[0] if raw_value and len(matches) == 1 else raw_value
 
-    def field(self, raw_value: str) -> Columns:
-        """A field brings the committee that supervises it."""
+    def field(self, raw_value: str) -> Values:
+        """Return the columns for a field's name and for the committee that supervises it."""
         subject = self.fields.get(normalize_text(raw_value))
-        row = self._bodies.get(body_key(subject.committee)) if subject else None
-        committee = self.units.get(subject.committee_unit, row) if subject else None
+        committee = None
+        if subject:
+            by_name = self._bodies.get(body_key(subject.committee))
+            committee = self.units.get(subject.committee_unit or 0, by_name)
         if for_delegation():  # it evaluates its answers itself
             committee = None
         return {
@@ -85,11 +99,11 @@ class Directory:
         }
 
 
-def _short_names(units: Sequence[Row[Any]]) -> dict[str, Row[Any]]:
+def _short_names(units: Sequence[Unit]) -> dict[str, Unit]:
     """Return the units that are the only one of their kind, by the names that people shorten to."""
     profile = current_profile()
     endings = ("", profile.level_word, profile.territory)
-    result: dict[str, Row[Any]] = {}
+    result: dict[str, Unit] = {}
     for kind, names in _SHORT_NAMES.items():
         rows = [row for row in units if row.kind == kind]
         rows = [row for row in rows if row.last_day is None] or rows
@@ -100,6 +114,7 @@ def _short_names(units: Sequence[Row[Any]]) -> dict[str, Row[Any]]:
 
 
 def body_key(name: str) -> str:
+    """Normalize a body's name so that its usual spellings compare equal."""
     name = re.sub(r"\buy ban nhan dan\b", "ubnd", normalize_text(name))
     name = re.sub(r"\btp\b(?<!^so tp)", "thanh pho", name)
     if name.startswith("so "):  # only a province has departments
@@ -108,6 +123,7 @@ def body_key(name: str) -> str:
 
 
 def field_key(name: str) -> str:
+    """Normalize a field's name, dropping "về", "lĩnh vực" and "và"."""
     return re.sub(r"^(?:ve )?(?:linh vuc )?| va\b", "", normalize_text(name))
 
 
@@ -117,15 +133,16 @@ def spelled_out(key: str, known: Iterable[str]) -> str:
         return key
     letters = "".join(key.split()[1:])
     departments = (value for value in known if value.startswith("so "))
-    results = [
+    matches = [
         department
         for department in departments
         if "".join(word[0] for word in department.split()[1:]) == letters
     ]
-    return results[0] if len(results) == 1 else key
+    return matches[0] if len(matches) == 1 else key
 
 
 def _with_province(key: str, province: str) -> list[str]:
+    """Return the keys that a body would have with the province's name added."""
     levels = (" tinh", " thanh pho")
     if key.startswith("so "):
         return [key + level + province for level in levels]

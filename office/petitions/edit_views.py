@@ -16,11 +16,11 @@ from office.petitions.rules import HAS_ANSWER, WITH_BODY, Source
 from office.petitions.store import get_petition
 
 if TYPE_CHECKING:
-    from sqlalchemy import RowMapping
     from starlette.responses import Response
 
     from hub.web.requests import PageRequest
     from office.kit.changes import Change
+    from office.petitions.tables import Petition
 
 
 class PetitionForm(Form):
@@ -32,7 +32,10 @@ class PetitionForm(Form):
 
 
 class SentElsewhereForm(PetitionForm):
-    """No letter of this office says to whom an imported petition went, or by when."""
+    """The form of an imported petition that was sent without a letter of this office.
+
+    It also lets the clerk correct the body, the level and the deadline.
+    """
 
     body = TextField("petitions.body", longest=300, width=6)
     level = ChoiceField("petitions.level", LEVELS)
@@ -40,23 +43,27 @@ class SentElsewhereForm(PetitionForm):
 
 
 def form_page(request: PageRequest) -> Response:
-    """Show the form; one that was sent comes back with its errors."""
+    """Show the form, with its errors if it was submitted."""
     with request.site.office.connect() as connection:
-        row = get_petition(connection, request, KEEP)
-    form = _form(request, row)
+        petition = get_petition(connection, request, KEEP)
+    form = _form(request, petition)
     if request.form:
         form.accepted()
-    return render(request, "petitions/form.html", form=form, row=row)
+    return render(request, "petitions/form.html", form=form, row=petition)
 
 
 def save(request: PageRequest) -> Response:
+    """Save a corrected petition, or show the form again."""
+
     def work(tx: Change) -> int | None:
-        row = get_petition(tx.connection, request, KEEP)
-        form = _form(request, row)
+        petition = get_petition(tx.connection, request, KEEP)
+        form = _form(request, petition)
         if not form.accepted():
             return None
-        store.amend(tx, row["id"], **_columns(Directory(tx.connection), row, form.data))
-        return int(row["id"])
+        store.amend(
+            tx, petition.id, **_changed_columns(Directory(tx.connection), petition, form.data)
+        )
+        return petition.id
 
     # Leaving a field should not wait for the write lock.
     saved = None if "check" in request.form else run_idempotent(request, work)
@@ -67,22 +74,28 @@ def save(request: PageRequest) -> Response:
     )
 
 
-def _form(request: PageRequest, row: RowMapping) -> Form:
-    elsewhere = row["state"] in (*WITH_BODY, *HAS_ANSWER) and not row["transfer"]
-    imported = elsewhere and row["source"] in (Source.FILE, Source.ARCHIVE)
+def _form(request: PageRequest, petition: Petition) -> Form:
+    """Build the form that suits this petition, filled with its values."""
+    sent_without_letter = petition.state in (*WITH_BODY, *HAS_ANSWER) and not petition.transfer
+    imported = sent_without_letter and petition.source in (Source.FILE, Source.ARCHIVE)
     return (SentElsewhereForm if imported else PetitionForm)(
-        request.user.language, request.form or None, row
+        request.user.language, request.form or None, petition.as_dict()
     )
 
 
-def _columns(directory: Directory, row: RowMapping, typed: dict[str, Any]) -> dict[str, Any]:
-    """Look up only the names that changed: the others may have been chosen by hand."""
-    changed = {name: value for name, value in typed.items() if value != row[name]}
+def _changed_columns(
+    directory: Directory, petition: Petition, typed: dict[str, Any]
+) -> dict[str, Any]:
+    """Return the columns that the form changes.
+
+    Only changed names are looked up again, since the others may have been chosen by hand.
+    """
+    changed = {name: value for name, value in typed.items() if value != getattr(petition, name)}
     if "place" in changed:
         changed |= directory.place(typed["place"], typed["received"])
     if "field" in changed:
         result = directory.field(typed["field"])
         changed |= result if result["committee"] else {"field": result["field"]}
-    if "body" in changed and row["source"] != Source.ARCHIVE:
+    if "body" in changed and petition.source != Source.ARCHIVE:
         changed |= directory.body(typed["body"])
     return changed

@@ -1,4 +1,4 @@
-"""The address of the list behind a figure, and what "on time" means for both."""
+"""Builds links from figures to the filtered list, and defines "on time" for both."""
 
 from __future__ import annotations
 
@@ -23,15 +23,19 @@ PARTS: dict[str, ColumnElement[bool]] = {
 
 
 def list_link(**filters: str | Sequence[str]) -> str:
-    """Return the list of the counted petitions that have these values, or one of several.
+    """Return the URL of the list of counted petitions that match these filters.
 
-    An empty value means "none". `timely` takes the keys of `timeliness`.
+    A filter takes one value or several. An empty value means "none". `timely` takes the keys of
+    `timeliness`.
     """
     return whole_link(**filters, counted="yes")
 
 
 def whole_link(**filters: str | Sequence[str]) -> str:
-    """Return the same with the merged, split and moved ones. `part` takes the keys of `PARTS`."""
+    """Return the URL of a filtered list that includes merged, split and moved petitions.
+
+    `part` takes the keys of `PARTS`.
+    """
     pairs = {
         f"{name}.{at}": value or NONE
         for name, values in filters.items()
@@ -42,7 +46,11 @@ def whole_link(**filters: str | Sequence[str]) -> str:
 
 @cached_sql
 def timeliness(today: date) -> dict[str, ColumnElement[bool]]:
-    """An answer is judged by the first deadline. Without both days it is neither yes nor no."""
+    """Return the SQL condition for each value of the filter `timely`.
+
+    An answer is judged by the first deadline. If either day is missing, it is neither "yes" nor
+    "no".
+    """
     answered, due = petitions.c.answered_on, petitions.c.due
     judged = {"yes": answered <= due, "no": answered > due, "overdue": overdue(today)}
     # Reminders follow a letter of transfer, and an imported petition has none.

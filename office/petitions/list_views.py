@@ -17,7 +17,7 @@ from office.petitions.lists import EXPORTER, LISTING, list_row, listing_on
 from office.petitions.permissions import KEEP, READ
 from office.petitions.rules import State
 from office.petitions.store import COUNTED, PATH
-from office.petitions.tables import answers, petitions
+from office.petitions.tables import Petition, answers, petitions
 from office.petitions.triage.queue import MOST_CHOSEN, PILE
 
 if TYPE_CHECKING:
@@ -30,10 +30,12 @@ if TYPE_CHECKING:
 
 
 def visible(request: PageRequest) -> ColumnElement[bool]:
+    """Match the petitions that the user may read."""
     return permitted(actor_of(request), READ, petitions)
 
 
-def every(request: PageRequest) -> Response:
+def list_page(request: PageRequest) -> Response:
+    """Show the list of petitions, with recent jobs and unfinished imports."""
     today = localtime(request.now).date()
     with request.site.office.connect() as connection:
         # Jobs first: one that ends meanwhile must not be called done above the old rows.
@@ -45,22 +47,24 @@ def every(request: PageRequest) -> Response:
             get_action_summary(connection, request, petitions),
             IMPORTER.waiting(connection, request),
         )
-    page.rows = [list_row(row, today) for row in page.rows]
+    page.rows = [list_row(Petition.from_mapping(row), today) for row in page.rows]
     values = {"jobs": jobs, "list": page, "done": done, "drafts": drafts, "importer": IMPORTER}
     return render(request, "petitions/list.html", 200, **values, unfit=request.query.get("unfit"))
 
 
 def save_view(request: PageRequest) -> Response:
+    """Save or delete one of the user's named filters."""
     return update_saved_views(request, LISTING)
 
 
 def export(request: PageRequest) -> Response:
+    """Start a job that exports the filtered list."""
     listing = replace(LISTING, today=localtime(request.now).date())
     return replace(EXPORTER, listing=listing).start(request)
 
 
 def act(request: PageRequest) -> Response:
-    """Take an import or a correction back, or lead the chosen rows to where they are decided."""
+    """Undo an import or a correction, or redirect to the merging or triage of the ticked rows."""
     selection = LISTING.selection(request.form.get("query", ""))
     back = f"{PATH}?{selection.query(page=selection.page)}"
     if "undo" in request.form:
@@ -69,15 +73,16 @@ def act(request: PageRequest) -> Response:
             UNDOING.start(tx, request, "undo", result, size=1)
         return request.redirect(f"{back}&done={submission_key(request)}")
     if request.form.get("act") == "merge":
-        ids = _chosen(request, COUNTED)
+        ids = _ticked_ids(request, COUNTED)
         pair = f"{PATH}/{max(ids)}/compare/{min(ids)}" if len(ids) == 2 else ""
         return request.redirect(pair or f"{back}&unfit=merge")
-    ids = _chosen(request, petitions.c.state == State.RECEIVED)
+    ids = _ticked_ids(request, petitions.c.state == State.RECEIVED)
     pile = ",".join(map(str, sorted(ids)[:MOST_CHOSEN]))
     return request.redirect(f"{PILE}?only={pile}" if ids else f"{back}&unfit=triage")
 
 
-def _chosen(request: PageRequest, fit: ColumnElement[bool]) -> list[int]:
+def _ticked_ids(request: PageRequest, fit: ColumnElement[bool]) -> list[int]:
+    """Return the ids of the ticked petitions that the user may edit and that meet `fit`."""
     listing = replace(LISTING, today=localtime(request.now).date())
     with request.site.office.connect() as connection:
         return chosen_ids(
@@ -86,7 +91,7 @@ def _chosen(request: PageRequest, fit: ColumnElement[bool]) -> list[int]:
 
 
 def _undo(tx: Change, actor: Actor, changes: list[int]) -> None:
-    """A refusal rolls back an act that reached further than petitions and their answers."""
+    """Undo changes, but refuse if they touched anything other than petitions and answers."""
     for done in tx.undo(*changes):
         ours = done.table in (petitions.name, answers.name)
         require(actor, KEEP, (done.after or done.before) if ours else None)

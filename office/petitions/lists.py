@@ -17,7 +17,7 @@ from office.petitions.links import NONE, PARTS, timeliness
 from office.petitions.permissions import READ
 from office.petitions.rules import Source, days_late
 from office.petitions.store import COUNTED, OWN, PATH
-from office.petitions.tables import petitions
+from office.petitions.tables import Petition, petitions
 from office.places.queries import gazetteer
 
 if TYPE_CHECKING:
@@ -39,7 +39,10 @@ _OF_FIGURES = ("commune", "part", "due")  # filters shown only where a figure's 
 
 @dataclass(frozen=True, kw_only=True)
 class PetitionListing(Listing):
-    """Some of its filters are no columns, and every filter can ask for an empty cell."""
+    """The list of petitions.
+
+    It adds filters that are not columns, and any filter can ask for an empty cell.
+    """
 
     today: date = date.min
 
@@ -61,7 +64,7 @@ class PetitionListing(Listing):
         return [*super().options(connection, name, visible), NONE]
 
     def _key(self, name: str) -> ColumnElement[Any]:
-        """The number has an index, so the usual order sorts nothing."""
+        """Return the column to sort by. Codes sort by their number, which has an index."""
         return petitions.c.number if name == "code" else super()._key(name)
 
 
@@ -94,7 +97,7 @@ EXPORTER = Exporter(
 
 
 def listing_on(connection: Connection, today: date, query: Mapping[str, str]) -> PetitionListing:
-    """Return the list of one day, with a view of the latest round."""
+    """Return the listing for a day and a query, with a named view of the latest round."""
     rounds = select(petitions.c.round).where(petitions.c.round != "", OWN)
     latest = connection.scalar(rounds.order_by(petitions.c.received.desc()).limit(1))
     views = {latest: urlencode({"round": latest, "counted": "yes"})} if latest else {}
@@ -113,14 +116,18 @@ def listing_on(connection: Connection, today: date, query: Mapping[str, str]) ->
     return replace(LISTING, today=today, named_views=views, filters=tuple(shown))
 
 
-def late_by(row: Mapping[Any, Any], today: date) -> int:
-    """Return the days by which `records.overdue` holds of a row."""
-    owed_by = None if row["source"] == Source.ARCHIVE else row["due_again"] or row["due"]
-    return days_late(row["state"], owed_by, today)
+def late_by(petition: Petition, today: date) -> int:
+    """Return by how many days the answer is overdue. It agrees with `store.overdue`."""
+    owed_by = None if petition.source == Source.ARCHIVE else petition.due_again or petition.due
+    return days_late(petition.state, owed_by, today)
 
 
-def list_row(row: Mapping[Any, Any], today: date) -> dict[str, Any]:
-    """Return a row's cells: the last says that it is late, or else how it has ended."""
-    judged = row["result"] if row["state"] == "evaluated" else ""
-    standing = LATE if late_by(row, today) else judged or row["state"]
-    return {**row, "code": f"{row['code']} · {row['text'][:400]}", "state": standing}
+def list_row(petition: Petition, today: date) -> dict[str, Any]:
+    """Return a petition's cells. The state's cell shows lateness or the result, if any."""
+    judged = petition.result if petition.state == "evaluated" else ""
+    standing = LATE if late_by(petition, today) else judged or petition.state
+    return {
+        **petition.as_dict(),
+        "code": f"{petition.code} · {petition.text[:400]}",
+        "state": standing,
+    }

@@ -21,7 +21,7 @@ if TYPE_CHECKING:
 
 
 class OnlinePetitionForm(Form):
-    """It starts with the citizen's words, which a clerk edits before they reach the change log."""
+    """The form in which a clerk edits a citizen's words before they reach the change log."""
 
     text = LongTextField("petitions.text", required=True, longest=6000)
     place = TextField("petitions.place", longest=300)
@@ -36,7 +36,7 @@ class OnlinePetitionForm(Form):
 
     @property
     def texts(self) -> list[str]:
-        """What is checked for personal data."""
+        """The texts that are checked for personal data."""
         return [self.text.data, self.place.data]
 
 

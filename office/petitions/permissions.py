@@ -10,5 +10,5 @@ READ_PAPERS = Policy(all=OFFICE | LEADERS, delegation=OFFICE | {PostRole.DELEGAT
 EVALUATE = Policy(
     all=OFFICE, unit=COMMITTEES, unit_column="committee_unit", delegation=DELEGATION_STAFF
 )
-# A body has its petitions only once they are sent: see `records.sent_to`.
+# A body has its petitions only once they are sent: see `store.sent_to`.
 ANSWER = Policy(unit=COMMITTEES | OUTSIDE)

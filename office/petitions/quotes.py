@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 from sqlalchemy import select
 
 from office.kit.changes import history
-from office.kit.formats import parse_id
+from office.kit.subjects import Subject
 from office.paperwork.drafts import say
 from office.paperwork.store import rewrite_lines
 from office.petitions.rules import LETTER_PAPER, REPORT_PAPER
@@ -26,7 +26,8 @@ LEAST_SHARED = 0.7  # of a petition's pairs of words, since a clerk may have cor
 
 
 def erase_quotes(tx: Change, subjects: Collection[str]) -> None:
-    ids = [parse_id(it.partition(":")[2]) for it in subjects if it.startswith("petition:")]
+    """Replace the lines that quote these subjects' petitions with a note of the erasure."""
+    ids = [Subject.parse(subject).id for subject in subjects if subject.startswith("petition:")]
     rewrite_quotes(tx.connection, ids, lambda _line: say("triage.erased"))
 
 
@@ -36,7 +37,11 @@ def rewrite_quotes(
     """Rewrite each line that quotes these petitions, in any wording that they have had."""
     wordings = set(connection.scalars(select(petitions.c.text).where(petitions.c.id.in_(ids))))
     for id in ids:
-        wordings |= {str(it.after["text"]) for it in history(connection, petitions, id) if it.after}
+        wordings |= {
+            str(revision.after["text"])
+            for revision in history(connection, petitions, id)
+            if revision.after
+        }
     quotes = [pairs for pairs in map(_word_pairs, wordings) if pairs]
 
     def rewrite_quote(line: str) -> str:
@@ -49,4 +54,5 @@ def rewrite_quotes(
 
 
 def _word_pairs(words: str) -> set[tuple[str, str]]:
+    """Return each pair of neighbouring words, in lower case."""
     return set(pairwise(re.findall(r"\w+", words.casefold())))

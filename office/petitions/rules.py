@@ -1,4 +1,4 @@
-"""Where a petition stands (state) and what came of it (result): two facts, never added up."""
+"""A petition's states and results. The state says where it is, the result what came of it."""
 
 import re
 from datetime import date
@@ -74,11 +74,13 @@ _NEXT = {
 
 
 def check_step(now: str, then: State) -> None:
+    """Raise UserError unless a petition may go from the state `now` to `then`."""
     if then not in _NEXT[State(now)]:
         raise UserError("petitions.moved_on")
 
 
 def code_of(number: int) -> str:
+    """Format a petition's number as its code: `KN-0012`."""
     return f"KN-{number:04}"
 
 
@@ -88,9 +90,10 @@ def days_late(state: str, due: date | None, today: date) -> int:
 
 
 def deadline_code(level: str) -> str:
+    """Return the code of the deadline rule for answers at this level."""
     return "petition_central" if level == Level.CENTRAL else "petition_local"
 
 
 def has_number(text: str) -> bool:
-    """Whether a text holds what looks like a telephone or identity card number."""
+    """Return whether a text holds what looks like a telephone or identity card number."""
     return bool(re.search(r"(?<![\d.,])(?:0|\+84 ?)\d(?:[ .]?\d){8,10}(?!\d)", text))

@@ -3,6 +3,7 @@
 from typing import Any
 
 from msgspec.structs import replace
+from sqlalchemy import Row
 
 from office.kit.lists.page import MAX_FORM_FIELDS
 from office.kit.search.sources import Hit, TableSearch, joined
@@ -13,22 +14,26 @@ from office.petitions.lists import EXPORTER
 from office.petitions.permissions import KEEP, READ
 from office.petitions.quotes import erase_quotes
 from office.petitions.store import PATH
-from office.petitions.tables import petitions
+from office.petitions.tables import Petition, petitions
 from office.petitions.today import today
 
 
-def _hit(row: Any) -> Hit:
-    text = joined(row.text, row.reference, row.body, row.field, row.round)
-    return Hit(joined(row.code, row.place), f"{PATH}/{row.id}", text, day=row.received)
+def _hit(row: Row[Any]) -> Hit:
+    """Describe a petition as a search result."""
+    petition = Petition.from_row(row)
+    text = joined(petition.text, petition.reference, petition.body, petition.field, petition.round)
+    return Hit(
+        joined(petition.code, petition.place), f"{PATH}/{petition.id}", text, day=petition.received
+    )
 
 
 SLICE = Slice(
     pages=[
-        Page(PATH, READ.allowed, list_views.every, list_views.save_view),
+        Page(PATH, READ.allowed, list_views.list_page, list_views.save_view),
         Page(f"{PATH}/acts", KEEP.allowed, post=list_views.act, fields=MAX_FORM_FIELDS),
         replace(EXPORTER.page, post=list_views.export),
         *IMPORTER.pages,
-        Page(f"{PATH}/{{id}}", READ.allowed, detail_views.one),
+        Page(f"{PATH}/{{id}}", READ.allowed, detail_views.petition_page),
         Page(f"{PATH}/{{id}}/edit", KEEP.allowed, edit_views.form_page, edit_views.save, 30),
         *detail_views.FILES.pages(),
     ],

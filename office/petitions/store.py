@@ -8,10 +8,11 @@ from sqlalchemy import func, select
 
 from office.kit.council.cached_sql import cached_sql
 from office.kit.council.workspace_sql import in_workspace
+from office.kit.database.records import fetch_all, fetch_first, get_or_404
 from office.kit.derived_columns import derived_values, empty_text_values
 from office.kit.formats import parse_id
 from office.kit.rights import actor_of, permitted, require
-from office.kit.shortcuts import get_row_or_404
+from office.outgoing.tables import OutgoingPaper, outgoing
 from office.petitions.permissions import ANSWER
 from office.petitions.rules import (
     HAS_ANSWER,
@@ -22,12 +23,12 @@ from office.petitions.rules import (
     check_step,
     code_of,
 )
-from office.petitions.tables import petitions
+from office.petitions.tables import Petition, petitions
 
 if TYPE_CHECKING:
     from datetime import date
 
-    from sqlalchemy import ColumnElement, Connection, RowMapping
+    from sqlalchemy import ColumnElement, Connection
 
     from hub.web.requests import PageRequest
     from office.kit.changes import Change
@@ -41,49 +42,72 @@ OWED_BY = func.coalesce(petitions.c.due_again, petitions.c.due)
 
 
 def add(tx: Change, *, text: str, received: date, source: str, **more: Any) -> int:
-    """Give a petition the next number; `more` are further columns."""
+    """Insert a petition under the next number and return its id. `more` are further columns."""
     number = (tx.connection.scalar(select(func.max(petitions.c.number))) or 0) + 1
-    said = {"text": text, "received": received, "source": source}
+    required = {"text": text, "received": received, "source": source}
     row = empty_text_values(petitions) | {
         "owner": tx.by.actor,
         "state": State.RECEIVED,
-        **said,
+        **required,
         **more,
     }
     row |= {"number": number, "code": code_of(number)}
     return int(tx.insert(petitions, **row | derived_values(petitions, row)))
 
 
-def read(connection: Connection, petition: int) -> RowMapping:
-    return get_row_or_404(connection, petitions, petition)
+def read(connection: Connection, petition: int) -> Petition:
+    """Return a petition, or raise NotFound. The caller checks the user's rights."""
+    return get_or_404(connection, Petition, petition)
 
 
 def amend(tx: Change, petition: int, /, **values: Any) -> None:
-    """Set columns, and those that follow from them."""
+    """Update a petition's columns, and the columns derived from them."""
     row = read(tx.connection, petition)
-    tx.update(petitions, petition, **values, **derived_values(petitions, {**row, **values}))
+    tx.update(petitions, petition, **values, **derived_values(petitions, row.as_dict() | values))
 
 
 def move(tx: Change, petition: int, state: State, /, **values: Any) -> None:
-    """Take a step, unless a colleague has taken another meanwhile. It wakes an archived one."""
+    """Move a petition to another state, or raise UserError if that step is not allowed now.
+
+    An archived petition becomes an ordinary imported one.
+    """
     row = read(tx.connection, petition)
-    check_step(row["state"], state)
-    if row["source"] == Source.ARCHIVE:
+    check_step(row.state, state)
+    if row.source == Source.ARCHIVE:
         values["source"] = Source.FILE
     amend(tx, petition, state=state, **values)
 
 
 def sent_to(actor: Actor) -> ColumnElement[bool]:
-    """What a body may see: its own, and nothing that the office has yet to send."""
+    """Match the petitions that the actor's body has been sent."""
     return permitted(actor, ANSWER, petitions) & petitions.c.state.in_((*WITH_BODY, *HAS_ANSWER))
 
 
 @cached_sql
 def overdue(today: date) -> ColumnElement[bool]:
+    """Match the petitions whose answer is overdue. Archived ones never are."""
     return petitions.c.state.in_(WITH_BODY) & (today > OWED_BY) & LIVE
 
 
-def get_petition(connection: Connection, request: PageRequest, action: Policy) -> RowMapping:
+def get_petition(connection: Connection, request: PageRequest, action: Policy) -> Petition:
+    """Return the petition that the URL names, or raise NotFound if the user lacks the right."""
     row = read(connection, parse_id(request.path["id"]))
     require(actor_of(request), action, row)
     return row
+
+
+def read_head(connection: Connection, petition: int) -> Petition:
+    """Return the petition that this one was merged into, or else the petition itself."""
+    row = read(connection, petition)
+    return read(connection, row.merged_into) if row.merged_into else row
+
+
+def list_petitions(connection: Connection, *conditions: ColumnElement[bool]) -> list[Petition]:
+    """Return the petitions of any workspace that meet the conditions, in the order of entry."""
+    query = select(petitions).where(*conditions).order_by(petitions.c.id)
+    return fetch_all(connection, Petition, query)
+
+
+def find_transfer_paper(connection: Connection, petition: Petition) -> OutgoingPaper | None:
+    """Return the letter with which a petition was sent to its body, if there is one."""
+    return fetch_first(connection, OutgoingPaper, select(outgoing).filter_by(id=petition.transfer))

@@ -1,7 +1,8 @@
 """Petitions, the meetings they come from, and the council's list of fields.
 
-A petition carries its place, never a voter's name. Place, body and committee stand as the words of
-their time, which reports add up; the key beside each gives rights and is empty for a stranger.
+A petition carries its place, never a voter's name. Place, body and committee are stored under the
+names they had at the time, and reports group by those names. The key beside each name gives rights.
+It is empty if the name is not a known commune or unit.
 """
 
 from datetime import date

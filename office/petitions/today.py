@@ -16,6 +16,7 @@ from office.petitions.store import COUNTED, OWED_BY
 
 
 def today(request: PageRequest) -> Iterator[Todo]:
+    """Yield the to-dos for unfinished imports and for overdue petitions without reminders."""
     yield from IMPORTER.today(request)
     if not may(actor_of(request), KEEP, None):
         return

@@ -22,8 +22,11 @@ if TYPE_CHECKING:
     from office.kit.changes import Change
 
 
-class Subject(Struct, frozen=True):
-    """A field. Without `committee_unit` its committee is the unit that bears that name."""
+class PolicyField(Struct, frozen=True):
+    """A field of work, such as transport.
+
+    Without `committee_unit`, its committee is the unit with that name.
+    """
 
     name: str
     keywords: str
@@ -44,22 +47,25 @@ def _read_fields() -> tuple[dict[str, str], ...]:
 
 
 def is_untouched(connection: Connection) -> bool:
-    """A list that the council has emptied stays empty."""
+    """Return whether the council has never changed its list of fields.
+
+    A list that the council has emptied counts as changed, and so stays empty.
+    """
     logged = select(changed_rows.c.change).filter_by(table_name=fields.name)
     return connection.scalar(logged.limit(1)) is None
 
 
-def subjects(connection: Connection) -> list[Subject]:
-    """Return the fields in force."""
-    columns = select(*fields.c[Subject.__struct_fields__]).order_by(fields.c.id)
-    own = [Subject(*row) for row in connection.execute(columns)]
-    if own or not is_untouched(connection):
-        return own
-    return [Subject(**line, committee_unit=None) for line in usual_fields()]
+def subjects(connection: Connection) -> list[PolicyField]:
+    """Return the council's own fields, or the built-in ones if it has never stored any."""
+    columns = select(*fields.c[PolicyField.__struct_fields__]).order_by(fields.c.id)
+    stored = [PolicyField(*row) for row in connection.execute(columns)]
+    if stored or not is_untouched(connection):
+        return stored
+    return [PolicyField(**line, committee_unit=None) for line in usual_fields()]
 
 
 def store_usual_fields(tx: Change) -> None:
-    """Make them rows, which the council can change."""
+    """Insert the built-in fields for the council to edit, unless it has its own list."""
     if is_untouched(tx.connection):
         units = committees(tx.connection)
         for line in usual_fields():

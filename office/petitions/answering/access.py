@@ -1,8 +1,8 @@
-"""Who answers: a body's official, the holder of a link, or the office that has a paper in hand."""
+"""Identifies who answers: a body's official, a link's holder, or a clerk with a written answer."""
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from msgspec import Struct
 from sqlalchemy import ColumnElement, select
@@ -11,49 +11,58 @@ from hub.auth.audit import ActingUser
 from hub.errors import NotFound, UserError
 from hub.web.requests import PageRequest
 from office.assignments.links import link_holder
+from office.kit.database.records import fetch_first
 from office.kit.formats import parse_id
 from office.kit.rendering import render
 from office.kit.rights import actor_of, permitted
 from office.petitions import store
 from office.petitions.answering.links import LINKS
 from office.petitions.answering.notifications import PATH
+from office.petitions.answering.tables import PetitionLink
 from office.petitions.permissions import KEEP
 from office.petitions.rules import HAS_ANSWER, WITH_BODY
-from office.petitions.tables import petitions
+from office.petitions.tables import Petition, petitions
 
 if TYPE_CHECKING:
-    from sqlalchemy import Connection, RowMapping
+    from sqlalchemy import Connection
     from starlette.responses import Response
 
 SENT = petitions.c.state.in_((*WITH_BODY, *HAS_ANSWER))
 
 
 class Answerer(Struct, frozen=True, kw_only=True):
-    """One visitor's way in: which petitions are `theirs`, and where their pages are."""
+    """A visitor who may answer petitions.
+
+    `theirs` matches the petitions they may answer, and `home` is the URL of their list. `link` is
+    set if they came by a link, and `on_paper` if a clerk copies a body's written answer.
+    """
 
     ask: PageRequest
     by: ActingUser
     theirs: ColumnElement[bool]
     home: str
-    link: Any = None
+    link: PetitionLink | None = None
     on_paper: bool = False
 
     def path(self, petition: int) -> str:
+        """Return the URL at which this visitor answers a petition."""
         return f"{self.home}/{petition}/answer" if self.on_paper else f"{self.home}/{petition}"
 
-    def petition(self, connection: Connection) -> RowMapping:
-        """Return the one in the address; somebody else's looks like none."""
+    def petition(self, connection: Connection) -> Petition:
+        """Return the petition that the URL names. Another body's is reported as not found."""
         query = select(petitions).filter_by(id=parse_id(self.ask.path["id"])).where(self.theirs)
-        if row := connection.execute(query).mappings().first():
-            return row
+        if petition := fetch_first(connection, Petition, query):
+            return petition
         raise UserError("answering.not_here") if self.link else NotFound()
 
     def show(self, template: str, **values: object) -> Response:
+        """Render a template in the layout that suits the visitor."""
         layout = "assignments/outside.html" if self.link else "office/base.html"
         return render(self.ask, f"answering/{template}", who=self, layout=layout, **values)
 
 
 def answerer(request: PageRequest) -> Answerer:
+    """Identify the visitor from the URL: a link's holder, a body's official or a clerk."""
     if "key" in request.path:
         return _by_link(request)
     if request.user.path.startswith(PATH):
@@ -67,8 +76,9 @@ def answerer(request: PageRequest) -> Answerer:
 
 
 def _by_link(request: PageRequest) -> Answerer:
+    """Authenticate a link. It opens one body's petitions of one letter."""
     with request.site.office.connect() as connection:
-        link = LINKS.authenticate(request, connection)
+        link = PetitionLink.from_row(LINKS.authenticate(request, connection))
     return Answerer(
         ask=request,
         by=link_holder(request, link),

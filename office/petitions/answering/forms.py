@@ -1,8 +1,8 @@
-"""An answer as it is typed. A draft may lack anything; what is sent must bear out its claim."""
+"""The forms of an answer. A draft may be incomplete; a sent answer must support its claim."""
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from hub.catalogue import text
 from office.kit.forms import ChoiceField, DateField, Form, LongTextField, TextField
@@ -12,12 +12,13 @@ from office.petitions.answering.rules import NEEDS, end_of_period
 from office.petitions.rules import Result
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping
     from datetime import date
+
+    from office.petitions.tables import Petition
 
 
 class PromisedDay(DateField):
-    """Bodies promise by the month or the quarter, which stands for its last day."""
+    """A date that may also be typed as a month or a quarter, meaning its last day."""
 
     def parse(self, raw_value: str) -> date:
         return end_of_period(normalize_text(raw_value)) or super().parse(raw_value)
@@ -32,14 +33,15 @@ class AnswerForm(Form):
     claim_reason = LongTextField("answering.claim_reason", longest=2000)
     notation = TextField("answering.notation", longest=60)
 
-    def complete(self, petition: Mapping[Any, Any], evidence: int, today: date) -> bool:
-        """Say that an accepted form may be sent, or put what it lacks beside its fields."""
+    def complete(self, petition: Petition, evidence: int, today: date) -> bool:
+        """Return whether an accepted form may be sent. If not, put errors beside its fields."""
         lacking = self._lacking(petition, evidence, today)
         for name, content in lacking.items():
             self[name].errors = [content]
         return not lacking
 
-    def _lacking(self, petition: Mapping[Any, Any], evidence: int, today: date) -> dict[str, str]:
+    def _lacking(self, petition: Petition, evidence: int, today: date) -> dict[str, str]:
+        """Return an error for each missing field. `evidence` is the number of files."""
         given, needed = self.data, NEEDS.get(self.data["claim"], "text")
         lacking = {
             name: text(self.language, f"answering.needs_{name}")
@@ -55,13 +57,13 @@ class AnswerForm(Form):
 
 
 class PaperForm(AnswerForm):
-    """The office copies an answer. Its own day counts, not the day of typing."""
+    """The form into which a clerk copies a written answer, with the day on that paper."""
 
     day = DateField("answering.day")
 
-    def _lacking(self, petition: Mapping[Any, Any], evidence: int, today: date) -> dict[str, str]:
+    def _lacking(self, petition: Petition, evidence: int, today: date) -> dict[str, str]:
         lacking, day = super()._lacking(petition, evidence, today), self.data["day"]
-        first = petition["sent_on"] or petition["received"]
+        first = petition.sent_on or petition.received
         if not (day and first <= day <= today):
             lacking["day"] = text(self.language, "answering.needs_day", first=format_value(first))
         return lacking

@@ -1,12 +1,12 @@
 """A link opens one body's petitions of one letter, as long as that letter is not annulled."""
 
-from sqlalchemy import Connection, exists, select
+from sqlalchemy import ColumnElement, Connection, exists, select
 
 from office.assignments.links import Links
 from office.kit.link_keys import LinkKeys
 from office.outgoing.operations import State
 from office.outgoing.tables import outgoing
-from office.petitions.answering.tables import keys, links
+from office.petitions.answering.tables import PetitionLink, keys, links
 
 LINKS = Links(
     kind="petition",
@@ -18,4 +18,10 @@ LINKS = Links(
 
 
 def letter_number(connection: Connection, paper: int) -> str:
+    """Return a letter's number and notation, or "" if it has none."""
     return connection.scalar(select(outgoing.c.notation).filter_by(id=paper)) or ""
+
+
+def active_links(connection: Connection, *conditions: ColumnElement[bool]) -> list[PetitionLink]:
+    """Return the links that are valid and not revoked, the oldest first."""
+    return [PetitionLink.from_row(row) for row in LINKS.active(connection, *conditions)]

@@ -12,6 +12,7 @@ from hub.catalogue import text
 from hub.clock import localtime
 from office.assignments.kinds import Worklist
 from office.assignments.lists import list_context
+from office.kit.database.records import fetch_all
 from office.kit.download import download, make_file
 from office.kit.rights import actor_of, may
 from office.kit.search.sources import Hit, joined
@@ -24,12 +25,13 @@ from office.petitions.answering.rules import DATED, UNFINISHED
 from office.petitions.permissions import ANSWER, READ
 from office.petitions.rules import WITH_BODY, State, days_late
 from office.petitions.store import LIVE, OWED_BY, sent_to
-from office.petitions.tables import answers, petitions
+from office.petitions.tables import Petition, PetitionAnswer, answers, petitions
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Sequence
+    from datetime import date
 
-    from sqlalchemy import Connection, Row
+    from sqlalchemy import Connection
     from starlette.responses import Response
 
     from hub.web.requests import PageRequest
@@ -51,18 +53,26 @@ DUE = case((JUDGED & P.result.in_(DATED), P.result_due), else_=OWED_BY)
 COLUMNS = ("code", "said", "place", "due", "state", "result", "text", "notation", "day")
 
 
+class DuePetition(Petition, frozen=True):
+    """A petition with the day by which its answer or its promised work is due."""
+
+    next_day: date | None
+
+
 def _load(request: PageRequest, connection: Connection, ids: Sequence[int]) -> list[dict[str, Any]]:
-    rows = connection.execute(select(petitions, DUE.label("next_day")).where(P.id.in_(ids))).all()
+    """Return the list's rows, each with its last answer, its merged count and days late."""
+    query = select(petitions, DUE.label("next_day")).where(P.id.in_(ids))
+    rows = fetch_all(connection, DuePetition, query)
     merged = Counter(connection.scalars(select(P.merged_into).where(P.merged_into.in_(ids))))
-    latest = _latest(connection, rows)
+    latest = _latest_answers(connection, rows)
     return [
         {
-            **row._asdict(),
-            "last": latest.get(row.id),
-            "merged": merged[row.id],
-            "late": days_late(row.state, row.next_day, request.today),
+            **petition.as_dict(),
+            "last": latest.get(petition.id),
+            "merged": merged[petition.id],
+            "late": days_late(petition.state, petition.next_day, request.today),
         }
-        for row in rows
+        for petition in rows
     ]
 
 
@@ -81,40 +91,53 @@ WORKLIST = Worklist(
 )
 
 
-def every(request: PageRequest) -> Response:
-    who = answerer(request)
-    context = list_context(request, WORKLIST, who.theirs, VIEWS)
-    if who.link:
+def list_page(request: PageRequest) -> Response:
+    """Show the list of a body's petitions."""
+    visitor = answerer(request)
+    context = list_context(request, WORKLIST, visitor.theirs, VIEWS)
+    if visitor.link:
         with request.site.office.connect() as connection:
-            context["number"] = letter_number(connection, who.link.paper)
-    return who.show("list.html", home=who.home, **context)
+            context["number"] = letter_number(connection, visitor.link.paper)
+    return visitor.show("list.html", home=visitor.home, **context)
 
 
-def _latest(connection: Connection, rows: Sequence[Row[Any]], skip: str = "") -> dict[int, Any]:
-    """Return the last answer of each petition's present body."""
-    query = select(answers).join(petitions).where(P.id.in_([row.id for row in rows]))
+def _latest_answers(
+    connection: Connection, rows: Sequence[Petition], skip: str = ""
+) -> dict[int, PetitionAnswer]:
+    """Return by petition the last answer of its present body, ignoring the state `skip`."""
+    query = select(answers).join(petitions).where(P.id.in_([petition.id for petition in rows]))
     query = query.where(answers.c.body == P.body, answers.c.state != skip).order_by(answers.c.id)
-    return {row.petition: row for row in connection.execute(query)}
+    return {answer.petition: answer for answer in fetch_all(connection, PetitionAnswer, query)}
 
 
-def workbook(request: PageRequest) -> Response:
-    who, t = answerer(request), partial(text, request.user.language)
+def download_workbook(request: PageRequest) -> Response:
+    """Send a body's petitions and its answers as an Excel file."""
+    visitor, t = answerer(request), partial(text, request.user.language)
     with request.site.office.connect() as connection:
-        query = select(petitions).where(who.theirs).order_by(P.number).limit(MOST_EXPORTED)
-        rows = connection.execute(query).all()
-        latest = _latest(connection, rows, DRAFT)
-    cells = [_cells(request.user.language, row, latest.get(row.id)) for row in rows]
+        query = select(petitions).where(visitor.theirs).order_by(P.number).limit(MOST_EXPORTED)
+        rows = fetch_all(connection, Petition, query)
+        latest = _latest_answers(connection, rows, DRAFT)
+    cells = [_cells(request.user.language, petition, latest.get(petition.id)) for petition in rows]
     headings = [t(f"answering.column_{name}") for name in COLUMNS]
     note = t("parts.as_of", time=f"{localtime(request.now):%H:%M %d/%m/%Y}")
     result = make_file(_as_xlsx, t("petitions.title"), note, headings, cells)
     return download(request, result, f"{t('answering.title')}.xlsx")
 
 
-def _cells(language: str, row: Row[Any], answer: Any) -> list[Any]:
-    state = text(language, f"petitions.state_{row.state}")
-    result = row.result and text(language, f"petitions.result_{row.result}")
-    said = (answer.text, answer.notation, answer.day) if answer else ("", "", None)
-    return [row.code, row.text, row.place, row.due_again or row.due, state, result, *said]
+def _cells(language: str, petition: Petition, answer: PetitionAnswer | None) -> list[Any]:
+    """Return a petition's row of the workbook, in the order of `COLUMNS`."""
+    state = text(language, f"petitions.state_{petition.state}")
+    result = petition.result and text(language, f"petitions.result_{petition.result}")
+    answer_cells = (answer.text, answer.notation, answer.day) if answer else ("", "", None)
+    return [
+        petition.code,
+        petition.text,
+        petition.place,
+        petition.due_again or petition.due,
+        state,
+        result,
+        *answer_cells,
+    ]
 
 
 def _as_xlsx(title: str, note: str, headings: list[str], rows: list[list[Any]]) -> bytes:
@@ -124,11 +147,18 @@ def _as_xlsx(title: str, note: str, headings: list[str], rows: list[list[Any]]) 
 
 
 def hits(request: PageRequest) -> Iterator[Hit]:
-    """Yield a body's latest petitions; who reads them all finds them in the office's list."""
+    """Yield a body's latest petitions for search.
+
+    A user who may read all petitions gets none here, and finds them through the office's list.
+    """
     if not request.user.posts() or may(actor_of(request), READ, None):
         return
     theirs = select(petitions).where(sent_to(actor_of(request))).order_by(P.id.desc())
     with request.site.office.connect() as connection:
-        rows = connection.execute(theirs.limit(MOST_FOUND)).all()
-    for row in rows:
-        yield Hit(row.text, f"{PATH}/{row.id}", joined(row.code, row.place, format_value(row.due)))
+        rows = fetch_all(connection, Petition, theirs.limit(MOST_FOUND))
+    for petition in rows:
+        yield Hit(
+            petition.text,
+            f"{PATH}/{petition.id}",
+            joined(petition.code, petition.place, format_value(petition.due)),
+        )

@@ -8,18 +8,19 @@ from sqlalchemy import select
 
 from hub.catalogue import text
 from hub.errors import UserError
-from office.assignments.mail import send_to_link
+from office.assignments.mail import QueuedMail, send_to_link
 from office.kit.council.workspace import (
     call_in_workspace,
 )
+from office.kit.database.records import fetch_one
 from office.kit.notices.formatting import format_notice
 from office.kit.notices.outbox import LANGUAGE, Outbox, fresh_key
 from office.outgoing.reached import note_mailed
 from office.outgoing.series import workspace_of
 from office.outgoing.tables import outgoing
-from office.petitions.answering.links import LINKS, letter_number
+from office.petitions.answering.links import LINKS, active_links, letter_number
 from office.petitions.answering.rules import takes_answer
-from office.petitions.answering.tables import links, mails
+from office.petitions.answering.tables import PetitionLink, links, mails
 from office.petitions.rules import WITH_BODY
 from office.petitions.sending.tables import transfers
 from office.petitions.tables import petitions
@@ -54,7 +55,9 @@ def post_annulment(connection: Connection, paper: int, facts: Mapping[str, Any],
         OUTBOX.post(connection, link, ANNULLED, facts, now)
 
 
-def _send(job: Job, mail: Row[Any]) -> None:
+def _send(job: Job, row: Row[Any]) -> None:
+    """Send a queued mail, in the workspace of the letter that its link belongs to."""
+    mail = QueuedMail.from_row(row)
     query = select(outgoing.c.series).join(links, links.c.paper == outgoing.c.id)
     with job.office.connect() as connection:
         series = connection.scalar(query.where(links.c.id == mail.link)) or ""
@@ -62,20 +65,25 @@ def _send(job: Job, mail: Row[Any]) -> None:
     call_in_workspace(workspace_of(series), send, job, mail)
 
 
-def _send_annulment(job: Job, mail: Row[Any]) -> None:
+def _send_annulment(job: Job, mail: QueuedMail) -> None:
+    """Tell a link's address that its letter is annulled."""
     with job.office.connect() as connection:
-        link = connection.execute(select(links).filter_by(id=mail.link)).one()
+        link = fetch_one(connection, PetitionLink, select(links).filter_by(id=mail.link))
     news = format_notice(mail, LANGUAGE)[0]
     content = text(LANGUAGE, "answering.mail_annulled", body=link.body, news=news)
     send_to_link(job, link, news, content)
 
 
-def _send_link(job: Job, mail: Row[Any]) -> None:
+def _send_link(job: Job, mail: QueuedMail) -> None:
+    """Mail news with a fresh key to a link.
+
+    Raise UserError if the link is closed or the news stale.
+    """
     with job.office.connect() as connection:
-        if not (active := LINKS.active(connection, links.c.id == mail.link)):
+        if not (active := active_links(connection, links.c.id == mail.link)):
             raise UserError("assignments.link_closed")
         link = active[0]
-        if _is_done(connection, link, mail):
+        if _is_needless(connection, link, mail):
             raise UserError("assignments.mail_outdated")
         number = letter_number(connection, link.paper)
         addressee = connection.scalar(select(transfers.c.addressee).filter_by(id=link.paper))
@@ -86,8 +94,13 @@ def _send_link(job: Job, mail: Row[Any]) -> None:
     note_mailed(job, link.paper, [link.body, addressee or ""])
 
 
-def _is_done(connection: Connection, link: Row[Any], mail: Row[Any]) -> bool:
-    """Other news, such as a link to read the answers, is dropped only if it was held up."""
+def _is_needless(connection: Connection, link: PetitionLink, mail: QueuedMail) -> bool:
+    """Return whether a mail is no longer needed.
+
+    A request is not once its petitions are answered, nor is the withdrawal of a return if no mail
+    ever reached the link. Other news is dropped only if it was held up and nothing takes an answer
+    any more.
+    """
     query = select(*petitions.c["state", "result"]).filter_by(transfer=link.paper, body=link.body)
     if mail.facts.get("count") == 1 and "code" in mail.facts:
         query = query.filter_by(code=mail.facts["code"])

@@ -1,4 +1,4 @@
-"""Reaches a body: its people get a notice, and the addresses of its letters a mail."""
+"""Notifies a body: its accounts get a notice, and the addresses of its links get a mail."""
 
 from __future__ import annotations
 
@@ -17,15 +17,16 @@ from office.kit.rights.tables import OUTSIDE_KINDS, post, unit
 from office.kit.tables.cells import format_value
 from office.kit.text import gist
 from office.petitions.answering import mail
-from office.petitions.answering.links import LINKS
-from office.petitions.answering.tables import links
+from office.petitions.answering.links import active_links
+from office.petitions.answering.tables import PetitionLink, links
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping, Sequence
+    from collections.abc import Sequence
 
-    from sqlalchemy import ColumnElement, Connection, Row
+    from sqlalchemy import ColumnElement, Connection
 
     from hub.auth.service import AuthService
+    from office.petitions.tables import Petition
 
 PATH = "/office/answers"
 ANSWERING_KINDS = ("standing", "committee", *OUTSIDE_KINDS)
@@ -37,7 +38,7 @@ def people_of(connection: Connection, body: int | None, now: int) -> list[str]:
 
 
 def locked_out(auth: AuthService, people: Sequence[str]) -> bool:
-    """Say that a body has accounts, of which none has a password yet."""
+    """Return whether a body has accounts but none of them has a password yet."""
     able = (account.person for account in accounts.list_accounts(auth) if account.has_password)
     return bool(people) and set(people).isdisjoint(able)
 
@@ -48,37 +49,38 @@ def with_accounts(connection: Connection, now: int) -> set[int]:
 
 
 def _answering(now: int) -> ColumnElement[bool]:
+    """Match the staffed posts in the kinds of unit that answer petitions."""
     return actors.post_is_staffed(localtime(now).date()) & unit.c.kind.in_(ANSWERING_KINDS)
 
 
-def facts_of(rows: Sequence[Mapping[Any, Any]]) -> dict[str, Any]:
+def facts_of(rows: Sequence[Petition]) -> dict[str, Any]:
     """Return what a notice may quote of some petitions of one body."""
     first = rows[0]
-    due = min(filter(None, (row["due_again"] or row["due"] for row in rows)), default=None)
-    quoted = {name: first[name] for name in ("code", "place", "body")}
-    if first.get("workspace") == DELEGATION_WORK:
+    due = min(filter(None, (row.due_again or row.due for row in rows)), default=None)
+    quoted = {"code": first.code, "place": first.place, "body": first.body}
+    if first.workspace == DELEGATION_WORK:
         quoted["workspace"] = DELEGATION_WORK
-    return quoted | {"text": gist(first["text"]), "count": len(rows), "day": format_value(due)}
+    return quoted | {"text": gist(first.text), "count": len(rows), "day": format_value(due)}
 
 
-def mailed_links(connection: Connection, rows: Sequence[Mapping[Any, Any]]) -> Sequence[Row[Any]]:
+def mailed_links(connection: Connection, rows: Sequence[Petition]) -> list[PetitionLink]:
     """Return the open links with an address that lead to some petitions of one body."""
-    papers = links.c.paper.in_({row["transfer"] for row in rows} - {None})
-    return LINKS.active(connection, papers, links.c.address != "", links.c.body == rows[0]["body"])
+    papers = links.c.paper.in_({row.transfer for row in rows} - {None})
+    return active_links(connection, papers, links.c.address != "", links.c.body == rows[0].body)
 
 
 def notify_about_petitions(
-    connection: Connection, rows: Sequence[Mapping[Any, Any]], key: str, now: int, **more: Any
+    connection: Connection, rows: Sequence[Petition], key: str, now: int, **more: Any
 ) -> bool:
-    """Tell one body about some of its petitions; say whether anybody could be reached."""
+    """Notify one body about some of its petitions. Return whether anybody was reached."""
     first, facts = rows[0], facts_of(rows) | more
     has_page = not rows[1:] and key != mail.ANNULLED  # the body can no longer open that one
-    path = f"{PATH}/{first['id']}" if has_page else PATH
-    people, today = people_of(connection, first["unit"], now), localtime(now).date()
+    path = f"{PATH}/{first.id}" if has_page else PATH
+    people, today = people_of(connection, first.unit, now), localtime(now).date()
     for person in people:
         notify(connection, person, key, now, link=path, due=today, **facts)
     mailed = mailed_links(connection, rows)
     for link in mailed:
-        own = [row for row in rows if row["transfer"] == link.paper]
-        mail.OUTBOX.post(connection, link.id, key, facts_of(own) | more, now)
+        in_letter = [row for row in rows if row.transfer == link.paper]
+        mail.OUTBOX.post(connection, link.id, key, facts_of(in_letter) | more, now)
     return bool(people or mailed)

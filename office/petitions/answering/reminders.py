@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
+from datetime import date
 from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import select
 
 from office.assignments.kinds import Reminders
 from office.deadlines.reminder_days import steps_of
+from office.kit.database.records import Record
 from office.kit.tables.cells import format_value
 from office.outgoing.tables import outgoing
 from office.petitions import store
@@ -20,7 +22,6 @@ from office.petitions.tables import petitions
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
-    from datetime import date
 
     from sqlalchemy import Connection, RowMapping
 
@@ -30,22 +31,34 @@ USUAL = {"before": "5, 1", "after": "1, 7"}
 
 
 def chosen_days(connection: Connection) -> dict[str, str]:
+    """Return on which days before and after a deadline bodies are reminded."""
     row = connection.execute(select(*schedule.c[*USUAL])).mappings().first()
     return dict(row or USUAL)
 
 
 def choose_days(tx: Change, before: str, after: str) -> None:
+    """Save on which days before and after a deadline bodies are reminded."""
     tx.update_or_insert(schedule, {}, before=before, after=after)
 
 
-def _notice(petition: RowMapping, today: date) -> str:
-    if petition["state"] == State.EVALUATED:
+class _OwedPetition(Record, frozen=True):
+    """What a reminder's wording depends on."""
+
+    state: str
+    due: date
+
+
+def _notice(row: RowMapping, today: date) -> str:
+    """Return the catalogue key of the reminder that a petition gets today."""
+    petition = _OwedPetition.from_mapping(row)
+    if petition.state == State.EVALUATED:
         return "answering.remind_promise"
-    return "answering.remind_late" if today > petition["due"] else "answering.remind_soon"
+    return "answering.remind_late" if today > petition.due else "answering.remind_soon"
 
 
 def _facts(rows: Sequence[RowMapping]) -> dict[str, Any]:
-    return {"count": len(rows), "day": format_value(rows[0]["due"])}
+    """Return what a reminder quotes about petitions that share a deadline."""
+    return {"count": len(rows), "day": format_value(_OwedPetition.from_mapping(rows[0]).due)}
 
 
 REMINDERS = Reminders(

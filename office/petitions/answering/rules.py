@@ -8,7 +8,7 @@ from office.petitions.rules import WITH_BODY, Result, State
 
 DATED = (Result.IN_PROGRESS, Result.PLANNED)
 UNFINISHED = (*DATED, Result.NOT_RESOLVED)
-NEEDS = {
+NEEDS: dict[str, str] = {
     Result.RESOLVED: "evidence",
     Result.IN_PROGRESS: "claim_due",
     Result.PLANNED: "claim_due",
@@ -22,7 +22,7 @@ _PERIOD = re.compile(
 
 
 def takes_answer(state: str, result: str) -> bool:
-    """Say that a body owes an answer, or may report on what it had not finished."""
+    """Return whether a body owes an answer, or may report on unfinished work."""
     return state in WITH_BODY or (state == State.EVALUATED and result in UNFINISHED)
 
 

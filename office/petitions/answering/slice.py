@@ -20,30 +20,32 @@ from office.petitions.permissions import ANSWER, KEEP
 PAPER = f"{store.PATH}/{{id}}/answer"
 
 
-def _of_one(path: str, allowed: Allowed, doors: tuple[Door, ...]) -> list[Page]:
+def _petition_pages(path: str, allowed: Allowed, doors: tuple[Door, ...]) -> list[Page]:
+    """Return the pages on which one petition is answered."""
     return [
         Page(path, allowed, views.page, views.save, file=True, doors=doors),
         Page(f"{path}/decline", allowed, views.decline, views.decline, doors=doors),
-        Page(f"{path}/files/{{file}}", allowed, views.file, doors=doors),
-        Page(f"{path}/letter", allowed, views.letter, doors=doors),
+        Page(f"{path}/files/{{file}}", allowed, views.download_file, doors=doors),
+        Page(f"{path}/letter", allowed, views.download_letter, doors=doors),
     ]
 
 
-def _of_body(path: str, allowed: Allowed, doors: tuple[Door, ...]) -> list[Page]:
+def _body_pages(path: str, allowed: Allowed, doors: tuple[Door, ...]) -> list[Page]:
+    """Return a body's list, its workbook and the pages of its petitions."""
     return [
-        Page(path, allowed, lists.every, views.undo, doors=doors),
-        Page(f"{path}/xlsx", allowed, lists.workbook, doors=doors),
-        *_of_one(f"{path}/{{id}}", allowed, doors),
+        Page(path, allowed, lists.list_page, views.undo, doors=doors),
+        Page(f"{path}/xlsx", allowed, lists.download_workbook, doors=doors),
+        *_petition_pages(f"{path}/{{id}}", allowed, doors),
     ]
 
 
 SLICE = Slice(
     pages=keeping_text(
         [
-            *_of_body(PATH, ANSWER.allowed, STAFF_DOOR),
+            *_body_pages(PATH, ANSWER.allowed, STAFF_DOOR),
             LINKS.zalo_page(),
-            *LINKS.logged(_of_body(f"{LINKS.keys.path}/{{key}}", ANYBODY, ())),
-            *_of_one(PAPER, KEEP.allowed, STAFF_DOOR),
+            *LINKS.logged(_body_pages(f"{LINKS.keys.path}/{{key}}", ANYBODY, ())),
+            *_petition_pages(PAPER, KEEP.allowed, STAFF_DOOR),
             Page(f"{PAPER}/undo", KEEP.allowed, post=views.undo),
         ]
     ),

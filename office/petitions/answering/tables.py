@@ -1,16 +1,19 @@
 """How bodies are reached, and what they hand back. The answers are in `office.petitions.tables`."""
 
+from datetime import date
+
 from sqlalchemy import BigInteger, Boolean, Column, Date, ForeignKey, Integer, Table, Text
 
 from db.tables import office
 from office.kit import citizen_words
 from office.kit.citizen_words import Whose
+from office.kit.database.records import Record
 from office.kit.link_keys import key_table
 from office.kit.notices.outbox import mail_table
 from office.outgoing.tables import outgoing
 from office.petitions.tables import petitions
 
-# Leave to answer the petitions of one letter without an account.
+# Permission to answer the petitions of one letter without an account.
 links = Table(
     "petition_link",
     office,
@@ -21,6 +24,19 @@ links = Table(
     Column("revoked_at", BigInteger),
     sqlite_autoincrement=True,
 )
+
+
+class PetitionLink(Record, frozen=True):
+    """A link with which a body answers the petitions of one letter."""
+
+    stored_in = links
+
+    id: int
+    paper: int
+    body: str
+    address: str
+    revoked_at: int | None
+
 
 keys = key_table("petition_link_key", links)
 mails = mail_table("petition_mail", links)
@@ -61,5 +77,18 @@ declined = Table(
     Column("reason", Text, nullable=False),
     sqlite_autoincrement=True,
 )
+
+
+class DeclinedPetition(Record, frozen=True):
+    """A body's reason for handing a petition back to the office."""
+
+    stored_in = declined
+
+    id: int
+    petition: int
+    body: str
+    day: date
+    reason: str
+
 
 citizen_words.masked(declined.c.petition, Whose.PETITION, "reason")

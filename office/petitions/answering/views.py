@@ -17,17 +17,17 @@ from office.kit.files.content import send_file
 from office.kit.files.evidence import IMAGE_TYPES
 from office.kit.formats import parse_id
 from office.kit.text import gist
-from office.outgoing.tables import outgoing
+from office.petitions import store
 from office.petitions.answering import operations
 from office.petitions.answering.access import Answerer, answerer
 from office.petitions.answering.evidence import EVIDENCE
 from office.petitions.answering.forms import AnswerForm, PaperForm
 from office.petitions.answering.rules import NEEDS, takes_answer
 from office.petitions.rules import State
-from office.petitions.tables import answers, petitions
+from office.petitions.tables import Petition, PetitionAnswer, answers, petitions
 
 if TYPE_CHECKING:
-    from sqlalchemy import Connection, RowMapping
+    from sqlalchemy import Connection
     from starlette.responses import Response
 
     from hub.web.requests import PageRequest
@@ -37,164 +37,177 @@ GONE = (NOT_FOUND, "answering.not_here")
 
 
 def page(request: PageRequest) -> Response:
-    return _shown(answerer(request))
+    """Show a petition with its answers and the form for the next one."""
+    return _render_page(answerer(request))
 
 
-def _form(who: Answerer, stored: RowMapping | None) -> AnswerForm:
-    kind = PaperForm if who.on_paper else AnswerForm
-    undated = (
-        {"day": None} if stored and stored["state"] != operations.DRAFT else {}
-    )  # it was returned
-    return kind(who.ask.user.language, who.ask.form or None, stored and {**stored, **undated})
+def _form(visitor: Answerer, stored: PetitionAnswer | None) -> AnswerForm:
+    """Build the answer's form, filled from a draft or a returned answer."""
+    kind = PaperForm if visitor.on_paper else AnswerForm
+    initial = stored.as_dict() if stored else None
+    if initial and initial["state"] != operations.DRAFT:  # a returned answer needs a new day
+        initial["day"] = None
+    return kind(visitor.ask.user.language, visitor.ask.form or None, initial)
 
 
-def _shown(
-    who: Answerer, form: AnswerForm | None = None, refusal: UserError | None = None
+def _render_page(
+    visitor: Answerer, form: AnswerForm | None = None, refusal: UserError | None = None
 ) -> Response:
-    today = localtime(who.ask.now).date()
-    with who.ask.site.office.connect() as connection:
-        row = who.petition(connection)
-        given = operations.answers_to(connection, row)
-        files = EVIDENCE.of(connection, (entry["id"] for entry in given))
-        values = _about(connection, row)
+    """Render the petition's page, with a rejected form or a refusal if there is one."""
+    today = localtime(visitor.ask.now).date()
+    with visitor.ask.site.office.connect() as connection:
+        petition = visitor.petition(connection)
+        given = operations.list_body_answers(connection, petition)
+        files = EVIDENCE.of(connection, (entry.id for entry in given))
+        values = _petition_context(connection, petition)
         values["judged"] = rule_on(Deadlines(connection).rules, "petition_evaluation", today)
-    start = operations.at_hand(given, row)
-    form = form or _form(who, start)
+    start = operations.answer_to_edit(given, petition)
+    form = form or _form(visitor, start)
     values |= {
-        "open": takes_answer(row["state"], row["result"]),
-        "given": [entry for entry in given if entry["state"] != operations.DRAFT],
+        "open": takes_answer(petition.state, petition.result),
+        "given": [entry for entry in given if entry.state != operations.DRAFT],
         "files": files,
-        "attached": [entry for entry in files if start and entry.row_id == str(start["id"])],
+        "attached": [entry for entry in files if start and entry.row_id == str(start.id)],
     }
     for name, field in form.fields.items():  # a draft needs none, yet none is "optional"
         field.required = name != "notation"
     fixed = {"needs": NEEDS, "pictures": IMAGE_TYPES, "today": today}
-    return who.show("answer.html", row=row, form=form, refusal=refusal, **values, **fixed)
+    return visitor.show("answer.html", row=petition, form=form, refusal=refusal, **values, **fixed)
 
 
-def _about(connection: Connection, row: RowMapping) -> dict[str, Any]:
-    others = select(petitions.c.place).filter_by(merged_into=row["id"]).order_by(petitions.c.id)
-    places = filter(None, (row["place"], *connection.scalars(others)))
-    letter = connection.execute(select(outgoing).filter_by(id=row["transfer"])).first()
-    return {"places": list(dict.fromkeys(places)), "letter": letter, "gist": gist(row["text"])}
+def _petition_context(connection: Connection, petition: Petition) -> dict[str, Any]:
+    """Return the petition's places, letter and summary for the template."""
+    others = select(petitions.c.place).filter_by(merged_into=petition.id).order_by(petitions.c.id)
+    places = filter(None, (petition.place, *connection.scalars(others)))
+    letter = store.find_transfer_paper(connection, petition)
+    return {"places": list(dict.fromkeys(places)), "letter": letter, "gist": gist(petition.text)}
 
 
 def save(request: PageRequest) -> Response:
-    """Keep the files and the draft, and send it if that was asked."""
-    who = answerer(request)
+    """Save the files and the draft, and send the answer if the visitor asked for that."""
+    visitor = answerer(request)
     with request.site.office.connect() as connection:
-        row = who.petition(connection)
-        given = operations.answers_to(connection, row)
-    if _repeats(who, row, given):
-        return request.redirect(_after(who, row))
+        petition = visitor.petition(connection)
+        given = operations.list_body_answers(connection, petition)
+    if _is_resubmitted(visitor, petition, given):
+        return request.redirect(_path_after_sending(visitor, petition))
     try:
-        start = operations.at_hand(given, row)
-        uploads, unfit = EVIDENCE.keep_uploads(request, start["id"] if start else 0)
-        with change(request.site.office, who.by, request.now) as tx:
-            form, draft = _draft(tx, who, uploads)
+        start = operations.answer_to_edit(given, petition)
+        uploads, unfit = EVIDENCE.keep_uploads(request, start.id if start else 0)
+        with change(request.site.office, visitor.by, request.now) as tx:
+            form, draft = _save_draft(tx, visitor, uploads)
         if form is not None or unfit:
-            return _shown(who, form, refusal=unfit)
+            return _render_page(visitor, form, refusal=unfit)
         if request.form.get("act") != "send":
-            return request.redirect(f"{who.path(row['id'])}?saved=1")
-        with change(request.site.office, who.by, request.now) as tx:
-            operations.send(tx, _answerable(tx, who), draft)
+            return request.redirect(f"{visitor.path(petition.id)}?saved=1")
+        with change(request.site.office, visitor.by, request.now) as tx:
+            operations.send(tx, _get_answerable(tx, visitor), draft)
     except UserError as error:
-        return _shown(who, refusal=error)
-    return request.redirect(f"{_after(who, row)}?done={tx.id}")
+        return _render_page(visitor, refusal=error)
+    return request.redirect(f"{_path_after_sending(visitor, petition)}?done={tx.id}")
 
 
-def _after(who: Answerer, row: RowMapping) -> str:
-    return who.path(row["id"]) if who.on_paper else who.home
+def _path_after_sending(visitor: Answerer, petition: Petition) -> str:
+    """Return the URL to go to once an answer is sent."""
+    return visitor.path(petition.id) if visitor.on_paper else visitor.home
 
 
-def _repeats(who: Answerer, row: RowMapping, given: list[RowMapping]) -> bool:
-    """Say that this form was sent before: its words are the answer that waits."""
-    waiting = given[0]["text"] if given and row["state"] == State.ANSWERED else None
-    return bool(_form(who, None).data["text"] == waiting)
+def _is_resubmitted(visitor: Answerer, petition: Petition, given: list[PetitionAnswer]) -> bool:
+    """Return whether the form was submitted twice: its text is the answer already sent."""
+    waiting = given[0].text if given and petition.state == State.ANSWERED else None
+    return bool(_form(visitor, None).data["text"] == waiting)
 
 
-def _answerable(tx: Change, who: Answerer) -> RowMapping:
-    row = who.petition(tx.connection)
-    if not takes_answer(row["state"], row["result"]):
+def _get_answerable(tx: Change, visitor: Answerer) -> Petition:
+    """Return the petition that the URL names, or raise UserError if it takes no answer."""
+    petition = visitor.petition(tx.connection)
+    if not takes_answer(petition.state, petition.result):
         raise UserError("petitions.moved_on")
-    return row
+    return petition
 
 
-def _draft(
-    tx: Change, who: Answerer, uploads: list[tuple[str, str]]
+def _save_draft(
+    tx: Change, visitor: Answerer, uploads: list[tuple[str, str]]
 ) -> tuple[AnswerForm | None, int]:
-    """Return the form if it must be shown again. Its files are kept in any case."""
-    row, typed = _answerable(tx, who), who.ask.form
-    draft = operations.open_draft(tx, row)
+    """Save the draft. Return the form if it has errors, and the draft's id.
+
+    Uploaded files are kept in any case.
+    """
+    petition, typed = _get_answerable(tx, visitor), visitor.ask.form
+    draft = operations.open_draft(tx, petition)
     EVIDENCE.amend(tx, draft, uploads, typed.get("remove", ""))
-    form = _form(who, operations.at_hand(operations.answers_to(tx.connection, row), row))
+    given = operations.list_body_answers(tx.connection, petition)
+    form = _form(visitor, operations.answer_to_edit(given, petition))
     proofs, today = len(EVIDENCE.of(tx.connection, [draft])), localtime(tx.now).date()
-    if not form.accepted() or (
-        typed.get("act") == "send" and not form.complete(row, proofs, today)
-    ):
+    is_sending = typed.get("act") == "send"
+    if not form.accepted() or (is_sending and not form.complete(petition, proofs, today)):
         return form, draft
-    if typed.get("act") == "send" and not who.on_paper and _unmended(tx, row, draft, form):
+    if is_sending and not visitor.on_paper and _is_unchanged(tx, petition, draft, form):
         form["text"].errors = [text(form.language, "answering.unmended")]
         return form, draft
     tx.update(answers, draft, **({"day": None} | form.data))
     return None, draft
 
 
-def _unmended(tx: Change, row: RowMapping, draft: int, form: AnswerForm) -> bool:
-    """Say that these are the words and files of the answer that was returned."""
-    last = next(
-        (entry for entry in operations.answers_to(tx.connection, row) if entry["id"] != draft), None
-    )
-    if last is None or row["state"] != State.RETURNED:
+def _is_unchanged(tx: Change, petition: Petition, draft: int, form: AnswerForm) -> bool:
+    """Return whether the draft only repeats the words and files of the returned answer."""
+    given = operations.list_body_answers(tx.connection, petition)
+    last = next((answer for answer in given if answer.id != draft), None)
+    if last is None or petition.state != State.RETURNED:
         return False
-    now, then = (
-        {entry.file for entry in EVIDENCE.of(tx.connection, [value])}
-        for value in (draft, last["id"])
+    new_files, old_files = (
+        {entry.file for entry in EVIDENCE.of(tx.connection, [answer])}
+        for answer in (draft, last.id)
     )
-    said = ("text", "claim", NEEDS.get(last["claim"], "text"))
-    return now <= then and all(form.data[name] == last[name] for name in said if name in last)
+    returned, names = last.as_dict(), ("text", "claim", NEEDS.get(last.claim, "text"))
+    return new_files <= old_files and all(
+        form.data[name] == returned[name] for name in names if name in returned
+    )
 
 
-def file(request: PageRequest) -> Response:
-    who = answerer(request)
+def download_file(request: PageRequest) -> Response:
+    """Send a file that is attached to one of the body's answers."""
+    visitor = answerer(request)
     with request.site.office.connect() as connection:
-        given = operations.answers_to(connection, who.petition(connection))
-    return EVIDENCE.send(request, (row["id"] for row in given))
+        given = operations.list_body_answers(connection, visitor.petition(connection))
+    return EVIDENCE.send(request, (answer.id for answer in given))
 
 
-def letter(request: PageRequest) -> Response:
+def download_letter(request: PageRequest) -> Response:
     """Hand out the issued letter that brought the petition."""
     with request.site.office.connect() as connection:
-        paper = _about(connection, answerer(request).petition(connection))["letter"]
+        paper = store.find_transfer_paper(connection, answerer(request).petition(connection))
     if not (paper and paper.pdf):
         raise NotFound
     return send_file(request, paper.pdf, f"{paper.notation}.pdf")
 
 
 def decline(request: PageRequest) -> Response:
-    who, error = answerer(request), None
+    """Show or process the form with which a body hands a petition back."""
+    visitor, error = answerer(request), None
     try:
         if request.form:
-            with change(request.site.office, who.by, request.now) as tx:
-                operations.decline(tx, row := who.petition(tx.connection), read_reason(request))
-            return request.redirect(
-                f"{who.home}/{row['id']}" if who.on_paper else f"{who.home}?done={tx.id}"
-            )
+            with change(request.site.office, visitor.by, request.now) as tx:
+                petition = visitor.petition(tx.connection)
+                operations.decline(tx, petition, read_reason(request))
+            after = f"/{petition.id}" if visitor.on_paper else f"?done={tx.id}"
+            return request.redirect(visitor.home + after)
     except UserError as refused:
         if refused.reason in GONE:  # as when the form came twice
-            return request.redirect(who.home)
+            return request.redirect(visitor.home)
         error = refused
     with request.site.office.connect() as connection:
-        row = who.petition(connection)
-    return who.show("decline.html", row=row, refusal=error)
+        petition = visitor.petition(connection)
+    return visitor.show("decline.html", row=petition, refusal=error)
 
 
 def undo(request: PageRequest) -> Response:
-    who = answerer(request)
-    with change(request.site.office, who.by, request.now) as tx:
+    """Undo the visitor's last answer or handing back."""
+    visitor = answerer(request)
+    with change(request.site.office, visitor.by, request.now) as tx:
         petition = operations.take_back(tx, parse_id(request.form.get("undo", "")))
         if not tx.connection.scalar(
-            select(petitions.c.id).filter_by(id=petition).where(who.theirs)
+            select(petitions.c.id).filter_by(id=petition).where(visitor.theirs)
         ):
             raise UserError("data.not_yours")
-    return request.redirect(who.path(petition))
+    return request.redirect(visitor.path(petition))

@@ -1,4 +1,4 @@
-"""The question to the voters' place. A commune sees its own petition and the answer, no more."""
+"""Asks places whether a petition is done. A commune sees only its own petition and the answer."""
 
 from __future__ import annotations
 
@@ -16,17 +16,17 @@ from office.kit.rendering import render
 from office.kit.rights import actor_of, may
 from office.petitions import store
 from office.petitions.evaluation import operations, voters
-from office.petitions.evaluation.forms import Word
+from office.petitions.evaluation.forms import ConfirmationForm
 from office.petitions.evaluation.permissions import SPEAK, is_own, represented_by
 from office.petitions.evaluation.places import STILL_MERGED, places_of
 from office.petitions.evaluation.tables import voices
 from office.petitions.evaluation.undo import undo
 from office.petitions.permissions import EVALUATE, KEEP, READ
 from office.petitions.rules import Confirmation, State
-from office.petitions.tables import petitions
+from office.petitions.tables import Petition, petitions
 
 if TYPE_CHECKING:
-    from sqlalchemy import Connection, RowMapping
+    from sqlalchemy import Connection
     from starlette.responses import Response
 
     from hub.web.requests import PageRequest
@@ -36,58 +36,65 @@ if TYPE_CHECKING:
 
 PATH = f"{store.PATH}/confirmations"
 ON_THE_PAGE = "page"
-TOLD = voices.join(petitions, petitions.c.id == voices.c.petition)
-STANDS = (petitions.c.state == State.EVALUATED) & STILL_MERGED
+VOICES_WITH_PETITION = voices.join(petitions, petitions.c.id == voices.c.petition)
+STILL_EVALUATED = (petitions.c.state == State.EVALUATED) & STILL_MERGED
 OPEN = voices.c.word == Confirmation.ASKED
 
 
-def every(request: PageRequest) -> Response:
-    """List what a place is asked, then what it was told. The office sees all places."""
+def list_page(request: PageRequest) -> Response:
+    """List the petitions that a place is asked about, then those it was only told about.
+
+    The office sees all places.
+    """
     actor = actor_of(request)
-    said = voices.c["petition", "place", "word"]
-    first = select(
-        *said, func.min(voices.c.origin).label("origin"), func.max(voices.c.day).label("day")
+    columns = voices.c["petition", "place", "word"]
+    per_place = select(
+        *columns, func.min(voices.c.origin).label("origin"), func.max(voices.c.day).label("day")
     )
-    first = first.select_from(TOLD).where(STANDS).group_by(*said)
-    mine = (
-        first.where(in_workspace(petitions))
-        if _keeps(actor)
-        else first.where(represented_by(actor))
+    per_place = (
+        per_place.select_from(VOICES_WITH_PETITION).where(STILL_EVALUATED).group_by(*columns)
+    )
+    visible = (
+        per_place.where(in_workspace(petitions))
+        if _is_office(actor)
+        else per_place.where(represented_by(actor))
     ).subquery()
-    query = select(mine, *petitions.c["code", "text"]).join(
-        petitions, petitions.c.id == mine.c.origin
+    query = select(visible, *petitions.c["code", "text"]).join(
+        petitions, petitions.c.id == visible.c.origin
     )
-    query = query.order_by(mine.c.word != Confirmation.ASKED, mine.c.origin.desc())
+    query = query.order_by(visible.c.word != Confirmation.ASKED, visible.c.origin.desc())
     with request.site.office.connect() as connection:
         rows, paginator = paginate(connection, request, query)
     return render(request, "evaluation/asked.html", rows=rows, paginator=paginator)
 
 
 def page(
-    request: PageRequest, form: Word | None = None, refusal: UserError | None = None
+    request: PageRequest, form: ConfirmationForm | None = None, refusal: UserError | None = None
 ) -> Response:
+    """Show a petition's answer and what each place has said about it."""
     actor, action = actor_of(request), request.query.get("done", "")
     with request.site.office.connect() as connection:
-        row, places = _get_petition(connection, request)
-        accepted = operations.answers_to(connection, row["id"])[:1] if row["result"] else ()
+        petition, places = _get_petition(connection, request)
+        accepted = operations.answers_to(connection, petition.id)[:1] if petition.result else ()
         done = undoable_changes(connection, action, actor.person)
     values = {
-        "petition": row,
+        "petition": petition,
         "places": places,
         "answer": accepted[0] if accepted else None,
-        "mine": [place for place in places if _may_say(actor, row, place)],
-        "form": form or Word(request.user.language),
+        "mine": [place for place in places if _may_reply(actor, petition, place)],
+        "form": form or ConfirmationForm(request.user.language),
         "chosen": parse_id(request.form.get("place", "")),
-        "reads": may(actor, READ, row),
-        "keeps": _keeps(actor),
-        "judges": _judges(actor, row),
+        "reads": may(actor, READ, petition),
+        "keeps": _is_office(actor),
+        "judges": _may_evaluate(actor, petition),
         "act": done and action,
     }
     return render(request, "evaluation/confirm.html", refusal=refusal, **values)
 
 
-def answer(request: PageRequest) -> Response:
-    form = Word(request.user.language, request.form)
+def save_reply(request: PageRequest) -> Response:
+    """Record a place's reply, ask the places again, or undo either."""
+    form = ConfirmationForm(request.user.language, request.form)
     try:
         if "undo" in request.form:
             undo(request)
@@ -108,53 +115,64 @@ def answer(request: PageRequest) -> Response:
 
 
 def _ask(tx: Change, request: PageRequest) -> bool:
-    row, _ = _get_petition(tx.connection, request)
-    if not _judges(actor_of(request), row):
+    """Ask the places to confirm the result. Only an evaluator may."""
+    petition, _ = _get_petition(tx.connection, request)
+    if not _may_evaluate(actor_of(request), petition):
         raise UserError("evaluation.not_asked")
-    voters.notify_places(tx, row["id"], localtime(tx.now).date(), asking=True)
+    voters.notify_places(tx, petition.id, localtime(tx.now).date(), asking=True)
     return True
 
 
-def _record_response(tx: Change, request: PageRequest, form: Word) -> bool | None:
-    (row, places), actor = _get_petition(tx.connection, request), actor_of(request)
+def _record_response(tx: Change, request: PageRequest, form: ConfirmationForm) -> bool | None:
+    """Save a place's reply. Return None if the form has errors."""
+    (petition, places), actor = _get_petition(tx.connection, request), actor_of(request)
     place = next(
         (entry for entry in places if entry.id == parse_id(request.form.get("place", ""))), None
     )
-    if place is None or not _may_say(actor, row, place):
+    if place is None or not _may_reply(actor, petition, place):
         raise UserError("evaluation.not_asked")
     if not form.accepted():
         return None
-    said = form.data if _keeps(actor) else form.data | {"way": ON_THE_PAGE}
-    voters.record(tx, row, place, localtime(tx.now).date(), **said)
+    reply = form.data if _is_office(actor) else form.data | {"way": ON_THE_PAGE}
+    voters.record(tx, petition, place, localtime(tx.now).date(), **reply)
     return True
 
 
-def _get_petition(connection: Connection, request: PageRequest) -> tuple[RowMapping, list[Place]]:
-    """Return the petition that bears the answer, and those of its places that the visitor sees."""
-    actor, row = actor_of(request), store.read(connection, parse_id(request.path["id"]))
-    row = store.read(connection, row["merged_into"]) if row["merged_into"] else row
-    places = places_of(connection, row, localtime(request.now).date())
-    if not may(actor, READ, row):
-        places = [place for place in places if place.kept and _speaks(actor, row, place)]
+def _get_petition(connection: Connection, request: PageRequest) -> tuple[Petition, list[Place]]:
+    """Return the answered petition, and those of its places that the visitor may see."""
+    actor, petition = actor_of(request), store.read_head(connection, parse_id(request.path["id"]))
+    places = places_of(connection, petition, localtime(request.now).date())
+    if not may(actor, READ, petition):
+        places = [place for place in places if place.kept and _represents(actor, petition, place)]
     if not places:
         raise NotFound
-    return row, places
+    return petition, places
 
 
-def _keeps(actor: Actor) -> bool:
+def _is_office(actor: Actor) -> bool:
+    """Return whether the actor belongs to the office that keeps petitions."""
     return may(actor, KEEP, {})
 
 
-def _judges(actor: Actor, row: RowMapping) -> bool:
-    return row["state"] == State.EVALUATED and may(actor, EVALUATE, row) and not is_own(actor, row)
+def _may_evaluate(actor: Actor, petition: Petition) -> bool:
+    """Return whether the petition is evaluated and the actor may evaluate it again."""
+    return (
+        petition.state == State.EVALUATED
+        and may(actor, EVALUATE, petition)
+        and not is_own(actor, petition)
+    )
 
 
-def _speaks(actor: Actor, row: RowMapping, place: Place) -> bool:
-    return any(may(actor, policy, place) for policy in SPEAK) and not is_own(actor, row)
+def _represents(actor: Actor, petition: Petition, place: Place) -> bool:
+    """Return whether the actor represents the place, and is not of the body that answered."""
+    return any(may(actor, policy, place) for policy in SPEAK) and not is_own(actor, petition)
 
 
-def _may_say(actor: Actor, row: RowMapping, place: Place) -> bool:
-    """The office writes down what voters say unasked, too."""
-    heard = _keeps(actor) and not is_own(actor, row)
-    asked = bool(place.word) and _speaks(actor, row, place)
-    return row["state"] == State.EVALUATED and (heard or asked)
+def _may_reply(actor: Actor, petition: Petition, place: Place) -> bool:
+    """Return whether the actor may record a place's reply.
+
+    A representative must have been asked. The office may also write down what voters say unasked.
+    """
+    may_write_down = _is_office(actor) and not is_own(actor, petition)
+    asked = bool(place.word) and _represents(actor, petition, place)
+    return petition.state == State.EVALUATED and (may_write_down or asked)

@@ -15,18 +15,18 @@ from office.kit.rendering import render
 from office.kit.rights import actor_of
 from office.kit.shortcuts import or_404
 from office.petitions import store
-from office.petitions.evaluation.forms import Correction
+from office.petitions.evaluation.forms import CorrectionForm
 from office.petitions.evaluation.operations import answers_to
 from office.petitions.evaluation.permissions import is_own
 from office.petitions.permissions import EVALUATE
 from office.petitions.store import get_petition
-from office.petitions.tables import answers
+from office.petitions.tables import Petition, PetitionAnswer, answers
 from office.privacy.detection import mask_flagged
 from office.privacy.forms import may_send
 from office.record.transcripts.erasure import OVERWRITE
 
 if TYPE_CHECKING:
-    from sqlalchemy import Connection, RowMapping
+    from sqlalchemy import Connection
     from starlette.responses import Response
 
     from hub.web.requests import PageRequest
@@ -43,10 +43,10 @@ NAMES = [column.name for column in COLUMNS]
 
 
 def page(request: PageRequest) -> Response:
-    """Show the form with the answer's history; one that was sent comes back with its errors."""
+    """Show the form with the answer's history, and with its errors if it was submitted."""
     with request.site.office.connect() as connection:
-        petition, answer = _get(connection, request)
-        story = format_history(connection, request, answers, answer["id"], COLUMNS)
+        petition, answer = _get_answer(connection, request)
+        story = format_history(connection, request, answers, answer.id, COLUMNS)
     form = _form(request, answer)
     if request.form:
         _is_accepted(request, form)
@@ -57,36 +57,39 @@ def page(request: PageRequest) -> Response:
 
 
 def save(request: PageRequest) -> Response:
+    """Save the correction. With `forget`, also mask personal data in the earlier wordings."""
+
     def work(tx: Change) -> int | None:
-        _, answer = _get(tx.connection, request)
+        _, answer = _get_answer(tx.connection, request)
         form = _form(request, answer)
         if not _is_accepted(request, form):
             return None
         if request.form.get("forget"):
-            redact_texts(tx, answers, answer["id"], NAMES, mask_flagged)
+            redact_texts(tx, answers, answer.id, NAMES, mask_flagged)
             enqueue(tx.connection, OVERWRITE)
-        tx.update(answers, answer["id"], **form.data)
-        return int(answer["id"])
+        tx.update(answers, answer.id, **form.data)
+        return answer.id
 
     # Leaving a field should not wait for the write lock.
     saved = None if "check" in request.form else run_idempotent(request, work)
     return request.redirect(f"{request.user.path}?saved") if saved else page(request)
 
 
-def _is_accepted(request: PageRequest, form: Correction) -> bool:
+def _is_accepted(request: PageRequest, form: CorrectionForm) -> bool:
     """Check the form. The body reads a correction unmasked, so personal data needs a tick."""
     return form.accepted() and ("check" in request.form or may_send(form, "text", request.form))
 
 
-def _form(request: PageRequest, answer: RowMapping) -> Correction:
-    form = Correction(request.user.language, request.form or None, answer)
-    form.text.required = bool(answer["text"])  # an imported result has only a remark
+def _form(request: PageRequest, answer: PetitionAnswer) -> CorrectionForm:
+    form = CorrectionForm(request.user.language, request.form or None, answer.as_dict())
+    form.text.required = bool(answer.text)  # an imported result has only a remark
     return form
 
 
-def _get(connection: Connection, request: PageRequest) -> tuple[RowMapping, RowMapping]:
+def _get_answer(connection: Connection, request: PageRequest) -> tuple[Petition, PetitionAnswer]:
+    """Return the petition and answer that the URL names. A body may not correct its own."""
     petition = get_petition(connection, request, EVALUATE)
     if is_own(actor_of(request), petition):
         raise UserError("evaluation.own_answer")
-    given = {row["id"]: row for row in answers_to(connection, petition["id"])}
+    given = {row.id: row for row in answers_to(connection, petition.id)}
     return petition, or_404(given.get(parse_id(request.path["answer"])))

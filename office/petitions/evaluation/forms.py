@@ -21,7 +21,7 @@ WAYS = {value: f"evaluation.way_{value}" for value in ("phone", "meeting", "writ
 
 
 class Verdict(Form):
-    """A result with its day, or a return with its reason."""
+    """The evaluator's form: a result with its due day, or a return with its reason."""
 
     result = ChoiceField(
         "evaluation.result", {result: f"petitions.result_{result}" for result in Result}
@@ -40,7 +40,10 @@ class Verdict(Form):
             self.result_due.raw_data = None
 
     def holds(self, *, denied: bool) -> bool:
-        """Say whether to save. Who calls resolved what the voters deny must say why."""
+        """Validate, and return whether to save.
+
+        If the voters have `denied` that the matter is resolved, calling it resolved needs a remark.
+        """
         self.result_due.required = self.dated
         taken = self.accepted()
         self.result_due.required = True
@@ -57,15 +60,15 @@ class Verdict(Form):
             raise Invalid(field, "evaluation.day_passed")
 
 
-class Correction(Form):
+class CorrectionForm(Form):
     text = LongTextField("answering.text", longest=20_000)  # as an imported answer
     claim_reason = LongTextField("answering.claim_reason", longest=20_000)
     notation = TextField("answering.notation", longest=300)
     verdict = LongTextField("evaluation.remark", longest=2000)
 
 
-class Word(Form):
-    """Only the office says by which `way` it heard."""
+class ConfirmationForm(Form):
+    """The form for a place's reply. Only the office fills in the `way` by which it heard."""
 
     word = ChoiceField("evaluation.question", WORDS, required=True)
     way = ChoiceField("evaluation.way", WAYS, default="phone")

@@ -8,6 +8,7 @@ from sqlalchemy import select
 
 from hub.errors import UserError
 from office.deadlines.calculator import Deadlines
+from office.kit.database.records import fetch_all
 from office.kit.rights import actor
 from office.kit.text import gist
 from office.petitions import store
@@ -15,39 +16,38 @@ from office.petitions.answering.operations import notify_body
 from office.petitions.evaluation import voters
 from office.petitions.evaluation.permissions import is_own
 from office.petitions.rules import Result, State
-from office.petitions.tables import answers
+from office.petitions.tables import Petition, PetitionAnswer, answers
 
 if TYPE_CHECKING:
-    from collections.abc import Sequence
     from datetime import date
 
-    from sqlalchemy import Connection, RowMapping
+    from sqlalchemy import Connection
 
     from office.kit.changes import Change
 
 RETURNING = "evaluation.notice_returned"
 
 
-def answers_to(connection: Connection, petition: int) -> Sequence[RowMapping]:
-    """Return the answers that were sent, the latest first. A draft is its body's own."""
+def answers_to(connection: Connection, petition: int) -> list[PetitionAnswer]:
+    """Return the answers that were sent, the latest first. Drafts are left out."""
     given = select(answers).filter_by(petition=petition).where(answers.c.state != "draft")
-    return connection.execute(given.order_by(answers.c.id.desc())).mappings().all()
+    return fetch_all(connection, PetitionAnswer, given.order_by(answers.c.id.desc()))
 
 
 def judge(
     tx: Change, petition: int, today: date, *, result: str, result_due: date | None, remark: str
 ) -> None:
-    """Give a petition its result and pass the answer on; "resolved" is put to the voters."""
+    """Give a petition its result and tell its places. If it is resolved, ask them to confirm."""
     _refuse_own(tx, petition)
     store.move(tx, petition, State.EVALUATED, result=result, result_due=result_due)
     _mark_answer(tx, petition, "accepted", remark)
     voters.notify_places(tx, petition, today, asking=result == Result.RESOLVED)
 
 
-def due_again(deadlines: Deadlines, petition: RowMapping, today: date) -> date:
-    """A body that answered early keeps the time it had."""
+def due_again(deadlines: Deadlines, petition: Petition, today: date) -> date:
+    """Return the deadline after an answer is returned. It is never before the first one."""
     counted = deadlines.due("petition_again", today).day
-    return max(counted, petition["due"] or counted)
+    return max(counted, petition.due or counted)
 
 
 def give_back(tx: Change, petition: int, reason: str, today: date) -> None:
@@ -57,21 +57,23 @@ def give_back(tx: Change, petition: int, reason: str, today: date) -> None:
     store.move(tx, petition, State.RETURNED, due_again=again, result="", result_due=None)
     _mark_answer(tx, petition, "returned", reason)
     voters.stop_asking(tx, petition, today)
-    notify_body(tx, store.read(tx.connection, petition), RETURNING, reason=gist(reason))
+    notify_body(tx, petition, RETURNING, reason=gist(reason))
 
 
 def _refuse_own(tx: Change, petition: int) -> None:
+    """Raise UserError if the acting user belongs to the body that answered."""
     if is_own(actor(tx.connection, tx.by.actor, tx.now), store.read(tx.connection, petition)):
         raise UserError("evaluation.own_answer")
 
 
 def _mark_answer(tx: Change, petition: int, state: str, verdict: str) -> None:
+    """Set the state and the evaluator's remark of a petition's latest answer."""
     if given := answers_to(tx.connection, petition):
-        tx.update(answers, given[0]["id"], state=state, verdict=verdict or given[0]["verdict"])
+        tx.update(answers, given[0].id, state=state, verdict=verdict or given[0].verdict)
     elif verdict:
         # An imported petition has a result but no answer, and the body must still learn why.
         row = store.read(tx.connection, petition)
         blank = dict.fromkeys(("notation", "text", "claim", "claim_reason"), "")
-        whose = {"owner": tx.by.actor, "unit": row["unit"], "body": row["body"]}
-        said = {"day": row["answered_on"], "state": state, "verdict": verdict}
-        tx.insert(answers, petition=petition, **blank, **whose, **said)
+        author = {"owner": tx.by.actor, "unit": row.unit, "body": row.body}
+        evaluation = {"day": row.answered_on, "state": state, "verdict": verdict}
+        tx.insert(answers, petition=petition, **blank, **author, **evaluation)

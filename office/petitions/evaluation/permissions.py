@@ -8,10 +8,10 @@ from office.kit.rights import Policy, PostRole, permitted
 from office.kit.rights.groups import GROUPS, OFFICE
 from office.petitions.evaluation.tables import voices
 from office.petitions.permissions import EVALUATE, READ
-from office.petitions.tables import petitions
+from office.petitions.tables import Petition, petitions
 
 if TYPE_CHECKING:
-    from sqlalchemy import ColumnElement, RowMapping
+    from sqlalchemy import ColumnElement
 
     from office.kit.rights import Actor
     from office.kit.rights.rules import Roles
@@ -25,19 +25,22 @@ ASKED = OFFICE | COMMUNES | GROUPS
 LISTEN = READ.allowed | COMMUNES
 
 
-def is_own(actor: Actor, petition: RowMapping) -> bool:
-    return any(post.unit == petition["unit"] for post in actor.posts)
+def is_own(actor: Actor, petition: Petition) -> bool:
+    """Return whether the actor holds a post in the body that answers the petition."""
+    return any(post.unit == petition.unit for post in actor.posts)
 
 
 def of_others(actor: Actor) -> ColumnElement[bool]:
+    """Match the petitions that a body other than the actor's answers."""
     return petitions.c.unit.is_(None) | petitions.c.unit.not_in([post.unit for post in actor.posts])
 
 
 def judged_by(actor: Actor) -> ColumnElement[bool]:
+    """Match the petitions whose answers the actor may evaluate."""
     return permitted(actor, EVALUATE, petitions) & of_others(actor)
 
 
 def represented_by(actor: Actor) -> ColumnElement[bool]:
-    """Say of `voices` joined with their petition that the actor speaks for the place."""
+    """Match the places for which the actor speaks, in `voices` joined with `petitions`."""
     commune, group = (permitted(actor, policy, voices) for policy in SPEAK)
     return (commune | group) & of_others(actor)

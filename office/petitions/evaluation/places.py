@@ -7,23 +7,24 @@ from datetime import date
 from typing import TYPE_CHECKING, Any
 
 from msgspec import Struct
-from sqlalchemy import RowMapping, exists, func, select
+from sqlalchemy import exists, func, select
 
 from office.kit.council.workspace import (
     DELEGATION_WORK,
 )
+from office.kit.database.records import fetch_all
 from office.kit.tables.words import normalize_text
 from office.petitions.directory import Directory
-from office.petitions.evaluation.tables import voices
+from office.petitions.evaluation.tables import Voice, voices
 from office.petitions.likeness.lineage import family
-from office.petitions.tables import meetings, petitions
+from office.petitions.tables import Petition, meetings, petitions
 
 if TYPE_CHECKING:
     from sqlalchemy import Connection
 
     from office.places.rules import Commune
 
-SAID = ("word", "day", "way", "remark")
+REPLY_COLUMNS = ("word", "day", "way", "remark")
 _ORIGIN = petitions.alias()
 # A petition that was taken out of its family leaves its row in `voices` behind.
 STILL_MERGED = exists().where(
@@ -33,10 +34,14 @@ STILL_MERGED = exists().where(
 
 
 class Place(Struct, frozen=True, kw_only=True):
-    """`raised` are its petitions of the family, `kept` the ids of their rows in `voices`."""
+    """A place that raised a petition, with its representatives and its reply.
+
+    `raised` holds its petitions among those merged. `kept` maps their ids to their rows in
+    `voices`.
+    """
 
     title: str
-    raised: list[RowMapping]
+    raised: list[Petition]
     kept: dict[int, int]
     commune_unit: int | None
     group_unit: int | None
@@ -48,52 +53,60 @@ class Place(Struct, frozen=True, kw_only=True):
 
     @property
     def id(self) -> int:
-        return int(self.raised[0]["id"])
+        return self.raised[0].id
 
 
-def places_of(connection: Connection, petition: RowMapping, today: date) -> list[Place]:
+def places_of(connection: Connection, petition: Petition, today: date) -> list[Place]:
+    """Return the places that raised a petition or one of those merged into it."""
     directory, gathered = Directory(connection), defaultdict(list)
-    stored = connection.execute(select(voices).filter_by(petition=petition["id"])).mappings()
-    rows = {row["origin"]: row for row in stored}
-    for row in (petition, *family(connection, petition["id"]).merged):
-        then = directory.places.by_id.get(row["commune"])
-        gathered[directory.places.on(then, today) if then else normalize_text(row["place"])].append(
-            row
+    stored = fetch_all(connection, Voice, select(voices).filter_by(petition=petition.id))
+    rows = {row.origin: row for row in stored}
+    for row in (petition, *family(connection, petition.id).merged):
+        commune_then = directory.places.by_id.get(row.commune or 0)
+        place = (
+            directory.places.on(commune_then, today) if commune_then else normalize_text(row.place)
         )
+        gathered[place].append(row)
     places = []
     for key, raised in gathered.items():
-        own = [rows[entry["id"]] for entry in raised if entry["id"] in rows]
+        place_voices = [rows[entry.id] for entry in raised if entry.id in rows]
         commune = None if isinstance(key, str) else key
-        who = _speakers(directory, petition, commune, raised[0], today)
-        met = select(meetings.c.unit).filter_by(id=raised[0]["meeting"])
-        who["group_unit"] = who["group_unit"] or connection.scalar(met)
-        if petition["workspace"] == DELEGATION_WORK:  # the council's groups have no part in it
-            who["group_unit"] = None
-        said = {name: own[0][name] for name in SAID} if own else {}
-        kept = {row["origin"]: row["id"] for row in own}
-        places.append(Place(raised=raised, kept=kept, **who, **said))
+        speakers = _speakers(directory, petition, commune, raised[0], today)
+        meeting_group = select(meetings.c.unit).filter_by(id=raised[0].meeting)
+        speakers["group_unit"] = speakers["group_unit"] or connection.scalar(meeting_group)
+        if petition.workspace == DELEGATION_WORK:  # the council's groups have no part in it
+            speakers["group_unit"] = None
+        reply = (
+            {name: getattr(place_voices[0], name) for name in REPLY_COLUMNS} if place_voices else {}
+        )
+        kept = {row.origin: row.id for row in place_voices}
+        places.append(Place(raised=raised, kept=kept, **speakers, **reply))
     return places
 
 
 def _speakers(
     directory: Directory,
-    petition: RowMapping,
+    petition: Petition,
     commune: Commune | None,
-    first: RowMapping,
+    first: Petition,
     today: date,
 ) -> dict[str, Any]:
-    title = commune.title if commune else first["place"]
+    """Return a place's title and the units that speak for it.
+
+    A commune does not confirm its own answer.
+    """
+    title = commune.title if commune else first.place
     unit = directory.body(f"UBND {title}")["unit"]
     # The answer may be that of a commune which has since become part of this one.
-    author = directory.places.find(petition["body"], petition["received"])
-    own = bool(author and directory.places.on(author, today) == commune)
-    own = own or (
-        unit is not None and unit in (petition["unit"], directory.body(petition["body"])["unit"])
+    author = directory.places.find(petition.body, petition.received)
+    is_authors_heir = bool(author and directory.places.on(author, today) == commune)
+    answers_itself = is_authors_heir or (
+        unit is not None and unit in (petition.unit, directory.body(petition.body)["unit"])
     )
     group = directory.body(commune.group_name)["unit"] if commune else None
     return {
         "title": title,
-        "commune_unit": None if own else unit,
+        "commune_unit": None if answers_itself else unit,
         "group_unit": group,
-        "answers_itself": own,
+        "answers_itself": answers_itself,
     }

@@ -28,12 +28,17 @@ DENIED = _EVALUATED & (
 
 
 def reasons(today: date) -> dict[str, ColumnElement[bool]]:
+    """Return the condition for each reason to evaluate.
+
+    These are a new answer, a promised day that has come, and a result that voters deny.
+    """
     come = petitions.c.result.in_(DATED) & (petitions.c.result_due <= today)
     return {"new": petitions.c.state == State.ANSWERED, "come": _EVALUATED & come, "denied": DENIED}
 
 
 @cached_sql
 def waiting(actor: Actor, today: date) -> ColumnElement[bool]:
+    """Match the petitions that wait for the actor's evaluation."""
     new, come, denied = reasons(today).values()
     return LIVE & judged_by(actor) & (new | come | denied)
 
@@ -45,11 +50,13 @@ def _counts(actor: Actor, today: date) -> Select[*tuple[Any, ...]]:
 
 
 def counts(connection: Connection, actor: Actor, today: date) -> dict[str, int]:
+    """Return how many petitions wait for the actor, by reason."""
     return connection.execute(_counts(actor, today)).one()._asdict()
 
 
 @cached_sql
 def _earliest(actor: Actor, today: date) -> Select[Any, Any]:
+    """Select the earliest day of a new answer, and the earliest promised day that has come."""
     new, come, _ = reasons(today).values()
     query = select(
         func.min(petitions.c.answered_on).filter(new), func.min(petitions.c.result_due).filter(come)
@@ -64,13 +71,13 @@ def deadlines(connection: Connection, actor: Actor, today: date) -> dict[str, da
     return {"new": due, "come": promised}
 
 
-def following(connection: Connection, pile: ColumnElement[bool], after: int) -> int | None:
-    """Return the next petition; after the last come those that were left for later."""
-    query = select(petitions.c.id).where(pile).order_by(petitions.c.id <= after, petitions.c.id)
+def following(connection: Connection, queued: ColumnElement[bool], after: int) -> int | None:
+    """Return the id of the next petition in the queue, wrapping around after the last."""
+    query = select(petitions.c.id).where(queued).order_by(petitions.c.id <= after, petitions.c.id)
     return connection.scalar(query.limit(1))
 
 
-def position(connection: Connection, pile: ColumnElement[bool], petition: int) -> tuple[int, int]:
-    """Return its place in the pile, 0 if it is not in it, and the size of the pile."""
-    ids = connection.scalars(select(petitions.c.id).where(pile).order_by(petitions.c.id)).all()
+def position(connection: Connection, queued: ColumnElement[bool], petition: int) -> tuple[int, int]:
+    """Return a petition's position in the queue, 0 if it is not in it, and the queue's size."""
+    ids = connection.scalars(select(petitions.c.id).where(queued).order_by(petitions.c.id)).all()
     return ids.index(petition) + 1 if petition in ids else 0, len(ids)

@@ -1,4 +1,4 @@
-"""Which words of an answer bind its author, and what the places of a petition say together."""
+"""Highlights the concrete and vague parts of an answer, and sums up the places' replies."""
 
 import re
 import unicodedata
@@ -40,18 +40,21 @@ def highlight_answer(answer: str) -> list[list[Piece]]:
 
 
 def _pieces(sentence: str) -> Iterator[Piece]:
-    """A sentence with an evasion in it is not concrete, whichever day it names."""
+    """Split a sentence into marked pieces. One with an evasive phrase is never concrete."""
     at = 0
     for match in _VAGUE.finditer(sentence):
         yield from ((sentence[at : match.start()], ""), (match[0], VAGUE))
         at = match.end()
-    own = _CITED.sub("", sentence)
-    binds = not at and (_TIME.search(own) or _DEED.search(own))
+    uncited = _CITED.sub("", sentence)
+    binds = not at and (_TIME.search(uncited) or _DEED.search(uncited))
     yield sentence[at:], CONCRETE if binds else ""
 
 
-def common_word(words: Collection[str]) -> str:
-    """One "not done" outweighs all else, and it is done only when every place says so."""
+def overall_confirmation(words: Collection[str]) -> str:
+    """Sum up the places' replies.
+
+    One "not done" outweighs all else, and a petition is done only when every place says so.
+    """
     for word in (Confirmation.NOT_DONE, Confirmation.ASKED):
         if word in words:
             return word

@@ -3,7 +3,7 @@
 from office.kit.slice import Area, Entry, Page, Slice
 from office.petitions.evaluation import confirmation_views, correction_views, views
 from office.petitions.evaluation.permissions import ASKED, LISTEN
-from office.petitions.evaluation.today import to_confirm, to_judge, today
+from office.petitions.evaluation.today import count_to_confirm, count_to_evaluate, today
 from office.petitions.permissions import EVALUATE
 from office.petitions.store import PATH
 
@@ -11,19 +11,21 @@ JUDGE, CONFIRM = f"{PATH}/{{id}}/evaluate", f"{PATH}/{{id}}/confirm"
 
 SLICE = Slice(
     pages=[
-        Page(views.PATH, EVALUATE.allowed, get=views.following, post=views.take_back),
+        Page(views.PATH, EVALUATE.allowed, get=views.next_page, post=views.take_back),
         Page(JUDGE, EVALUATE.allowed, get=views.page, post=views.decide),
-        Page(f"{PATH}/{{id}}/evaluate/files/{{file}}", EVALUATE.allowed, get=views.evidence),
+        Page(
+            f"{PATH}/{{id}}/evaluate/files/{{file}}", EVALUATE.allowed, get=views.download_evidence
+        ),
         Page(correction_views.PATH, EVALUATE.allowed, correction_views.page, correction_views.save),
-        Page(confirmation_views.PATH, ASKED, get=confirmation_views.every),
-        Page(CONFIRM, LISTEN, get=confirmation_views.page, post=confirmation_views.answer),
+        Page(confirmation_views.PATH, ASKED, get=confirmation_views.list_page),
+        Page(CONFIRM, LISTEN, get=confirmation_views.page, post=confirmation_views.save_reply),
     ],
     entries=[
         Entry(
             Area.VOTERS,
             "evaluation.title",
             views.PATH,
-            count=to_judge,
+            count=count_to_evaluate,
             pages=[JUDGE, correction_views.PATH],
             parent="/office/petitions",
         ),
@@ -31,7 +33,7 @@ SLICE = Slice(
             Area.VOTERS,
             "evaluation.asking",
             confirmation_views.PATH,
-            count=to_confirm,
+            count=count_to_confirm,
             pages=[CONFIRM],
             parent="/office/petitions",
         ),

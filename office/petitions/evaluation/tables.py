@@ -1,10 +1,13 @@
 """What each place was told of a petition, and what it said. It holds no voter's name."""
 
+from datetime import date
+
 from sqlalchemy import Column, Date, ForeignKey, Integer, Table, Text, UniqueConstraint
 
 from db.tables import office
 from office.kit import citizen_words
 from office.kit.citizen_words import Whose
+from office.kit.database.records import Record
 from office.kit.rights.tables import unit
 from office.petitions.tables import petitions
 
@@ -25,5 +28,23 @@ voices = Table(
     UniqueConstraint("petition", "origin"),
     sqlite_autoincrement=True,
 )
+
+
+class Voice(Record, frozen=True):
+    """What one place was told about a petition, and what it replied."""
+
+    stored_in = voices
+
+    id: int
+    petition: int
+    origin: int
+    place: str
+    commune_unit: int | None
+    group_unit: int | None
+    word: str
+    day: date | None
+    way: str
+    remark: str
+
 
 citizen_words.masked(voices.c.petition, Whose.PETITION, "remark", places=("place",))

@@ -17,39 +17,48 @@ from office.petitions.evaluation.tables import voices
 from office.petitions.permissions import EVALUATE
 
 
-def to_judge(request: PageRequest) -> int:
+def count_to_evaluate(request: PageRequest) -> int:
     """Count the answers to evaluate, as the list does. Today lists second looks separately."""
-    return _piles(request).get("new", 0)
+    return _count_waiting(request).get("new", 0)
 
 
-def to_confirm(request: PageRequest) -> int:
+def count_to_confirm(request: PageRequest) -> int:
+    """Count the petitions that the user's places are asked to confirm."""
     actor = actor_of(request)
     if not any(post.role in COMMUNES | GROUPS for post in actor.posts):
         return 0
-    query = select(func.count(voices.c.petition.distinct())).select_from(confirmation_views.TOLD)
+    query = select(func.count(voices.c.petition.distinct())).select_from(
+        confirmation_views.VOICES_WITH_PETITION
+    )
     with request.site.office.connect() as connection:
-        own = confirmation_views.OPEN, confirmation_views.STANDS, represented_by(actor)
-        return connection.scalar(query.where(*own)) or 0
+        conditions = (
+            confirmation_views.OPEN,
+            confirmation_views.STILL_EVALUATED,
+            represented_by(actor),
+        )
+        return connection.scalar(query.where(*conditions)) or 0
 
 
 def today(request: PageRequest) -> Iterator[Todo]:
+    """Yield the to-dos for answers to evaluate and for results to confirm."""
     t = partial(text, request.user.language)
-    if piles := {reason: count for reason, count in _piles(request).items() if count}:
+    if counts := {reason: count for reason, count in _count_waiting(request).items() if count}:
         with request.site.office.connect() as connection:
             deadlines = queue.deadlines(connection, actor_of(request), request.today)
-        for reason, count in piles.items():
+        for reason, count in counts.items():
             yield Todo(
                 title=t(f"evaluation.todo_{reason}", count=count),
                 path=f"{views.PATH}?only={reason}",
                 act=t("evaluation.todo_act"),
                 due=deadlines.get(reason),
             )
-    if count := to_confirm(request):
+    if count := count_to_confirm(request):
         title = t("evaluation.todo_asked", count=count)
         yield Todo(title=title, path=confirmation_views.PATH, act=t("evaluation.todo_say"))
 
 
-def _piles(request: PageRequest) -> dict[str, int]:
+def _count_waiting(request: PageRequest) -> dict[str, int]:
+    """Return how many petitions wait for the user's evaluation, by reason."""
     actor = actor_of(request)
     if not EVALUATE.allowed & {*actor.roles, *(post.role for post in actor.posts)}:
         return {}

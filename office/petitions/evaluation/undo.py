@@ -1,4 +1,4 @@
-"""Takes back an evaluation or a place's word, with the notices that nobody has read yet."""
+"""Undoes an evaluation or a place's reply, and deletes its notices that are still unread."""
 
 from __future__ import annotations
 
@@ -24,13 +24,13 @@ if TYPE_CHECKING:
 
 
 def just_done(connection: Connection, request: PageRequest) -> Values | None:
-    """Return the petition as the act named by `?done=` left it, while that act stands."""
-    for result in undoable_changes(
+    """Return the petition's values after the action in `?done=`, if that can be undone."""
+    for change_id in undoable_changes(
         connection, request.query.get("done", ""), request.session.person
     ):
         steps = [
             revision.after
-            for revision in revisions(connection, result)
+            for revision in revisions(connection, change_id)
             if revision.table == petitions.name
         ]
         return steps[-1] if steps else None
@@ -38,18 +38,20 @@ def just_done(connection: Connection, request: PageRequest) -> Values | None:
 
 
 def undo(request: PageRequest) -> None:
+    """Undo the user's action that the form names."""
     with change(request.site.office, request.acting_user, request.now) as tx:
-        for result in undoable_changes(
+        for change_id in undoable_changes(
             tx.connection, request.form.get("undo", ""), request.session.person
         ):
-            undo_verdict(tx, result)
+            undo_verdict(tx, change_id)
 
 
-def undo_verdict(tx: Change, result: int) -> None:
-    steps = revisions(tx.connection, result)
+def undo_verdict(tx: Change, change_id: int) -> None:
+    """Undo one evaluation or reply, and tell the body if a return is withdrawn."""
+    steps = revisions(tx.connection, change_id)
     if not any(step.table == voices.name or _is_verdict(step) for step in steps):
         raise UserError("data.not_yours")  # other acts have their own conditions for it
-    tx.undo(result)
+    tx.undo(change_id)
     sent = (
         notice.c.at == steps[0].at,
         notice.c.key.in_((ASKING, TELLING, DENYING, RETURNING)),
@@ -57,16 +59,19 @@ def undo_verdict(tx: Change, result: int) -> None:
     tx.connection.execute(notice.delete().where(*sent, notice.c.read_at.is_(None)))
     for revision in filter(_is_return, steps):
         # The mail about the return has gone out already.
-        notify_body(tx, revision.before, "evaluation.notice_not_returned")
+        notify_body(tx, int(revision.id), "evaluation.notice_not_returned")
 
 
 def _is_verdict(step: Revision) -> bool:
+    """Return whether a revision evaluates a petition or returns its answer."""
     return _is_return(step) or _state(step, step.after) == State.EVALUATED
 
 
 def _is_return(step: Revision) -> bool:
+    """Return whether a revision returns an answer to its body."""
     return _state(step, step.before) in HAS_ANSWER and _state(step, step.after) == State.RETURNED
 
 
 def _state(step: Revision, row: Values | None) -> object:
+    """Return the state in a revision's `before` or `after`, or "" unless it updates a petition."""
     return row["state"] if row and step.before and step.table == petitions.name else ""

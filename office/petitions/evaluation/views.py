@@ -1,4 +1,4 @@
-"""One answer at a time: is it on time, and what has come of the petition?"""
+"""The pages on which an evaluator goes through the answers, one at a time."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from office.kit.changes import version
 from office.kit.files.content import send_file
 from office.kit.formats import parse_id
 from office.kit.rendering import render
-from office.kit.rights import actor_of, require
+from office.kit.rights import actor_of
 from office.kit.tables.cells import format_value
 from office.petitions import store
 from office.petitions.answering.evidence import evidence_of
@@ -26,12 +26,12 @@ from office.petitions.evaluation.rules import DATED, highlight_answer
 from office.petitions.evaluation.undo import just_done, undo
 from office.petitions.permissions import EVALUATE
 from office.petitions.rules import HAS_ANSWER, Confirmation, State
-from office.petitions.tables import petitions
+from office.petitions.tables import Petition, petitions
 
 if TYPE_CHECKING:
     from datetime import date
 
-    from sqlalchemy import Connection, RowMapping
+    from sqlalchemy import Connection
     from starlette.responses import Response
 
     from hub.web.requests import PageRequest
@@ -40,8 +40,8 @@ if TYPE_CHECKING:
 PATH = f"{store.PATH}/evaluation"
 
 
-def following(request: PageRequest, error: UserError | None = None) -> Response:
-    """Lead to the next answer, or say that none waits."""
+def next_page(request: PageRequest, error: UserError | None = None) -> Response:
+    """Redirect to the next answer, or show that none waits."""
     today = localtime(request.now).date()
     waiting = queue.waiting(actor_of(request), today)
     waiting &= queue.reasons(today).get(request.query.get("only", ""), waiting)
@@ -56,68 +56,79 @@ def following(request: PageRequest, error: UserError | None = None) -> Response:
 
 
 def take_back(request: PageRequest) -> Response:
+    """Undo an evaluation and go back to its petition."""
     try:
         undo(request)
     except UserError as error:
-        return following(request, error)
+        return next_page(request, error)
     return request.redirect(f"{store.PATH}/{parse_id(request.form.get('petition', ''))}/evaluate")
 
 
 def page(
     request: PageRequest, form: Verdict | None = None, refusal: UserError | None = None
 ) -> Response:
+    """Show a petition's answer with the evaluator's form."""
     today, actor = localtime(request.now).date(), actor_of(request)
     with request.site.office.connect() as connection:
-        row = _get_petition(connection, request)
-        given = operations.answers_to(connection, row["id"])
+        petition = _get_petition(connection, request)
+        given = operations.answers_to(connection, petition.id)
         values: dict[str, object] = {
-            "places": places_of(connection, row, today),
-            "evidence": evidence_of(connection, (entry["id"] for entry in given[:1])),
-            "position": queue.position(connection, queue.waiting(actor, today), row["id"]),
+            "places": places_of(connection, petition, today),
+            "evidence": evidence_of(connection, (entry.id for entry in given[:1])),
+            "position": queue.position(connection, queue.waiting(actor, today), petition.id),
             "pile": queue.counts(connection, actor, today),
-            "version": version(connection, petitions, row["id"]),
+            "version": version(connection, petitions, petition.id),
             "done": just_done(connection, request),
-            **_limits(Deadlines(connection), row, today, request.user.language),
+            **_describe_deadlines(Deadlines(connection), petition, today, request.user.language),
         }
-    form = form or Verdict(
-        request.user.language, {}, today, given[0]["claim_due"] if given else None
-    )
-    values |= {"petition": row, "answers": given, "today": today, "refusal": refusal, "form": form}
-    values |= {"own": is_own(actor, row), "open": row["state"] in HAS_ANSWER, "dated": DATED}
+    form = form or Verdict(request.user.language, {}, today, given[0].claim_due if given else None)
+    values |= {
+        "petition": petition,
+        "answers": given,
+        "today": today,
+        "refusal": refusal,
+        "form": form,
+    }
+    values |= {"own": is_own(actor, petition), "open": petition.state in HAS_ANSWER, "dated": DATED}
     values |= {"act": request.query.get("done")}
     return render(request, "evaluation/answer.html", underlined=highlight_answer, **values)
 
 
-def evidence(request: PageRequest) -> Response:
+def download_evidence(request: PageRequest) -> Response:
+    """Send a file that is attached to one of the petition's answers."""
     with request.site.office.connect() as connection:
-        given = operations.answers_to(connection, _get_petition(connection, request)["id"])
-        files = evidence_of(connection, (entry["id"] for entry in given))
-    if row := next((file for file in files if file.id == parse_id(request.path["file"])), None):
+        given = operations.answers_to(connection, _get_petition(connection, request).id)
+        files = evidence_of(connection, (entry.id for entry in given))
+    if attachment := next(
+        (file for file in files if file.id == parse_id(request.path["file"])), None
+    ):
         return send_file(
-            request, row.file, row.name, inline=MEDIA_TYPES.get(row.type, "").startswith("image/")
+            request,
+            attachment.file,
+            attachment.name,
+            inline=MEDIA_TYPES.get(attachment.type, "").startswith("image/"),
         )
     raise NotFound
 
 
 def decide(request: PageRequest) -> Response:
+    """Save an evaluation or return the answer, then go on to the next petition."""
     today = localtime(request.now).date()
     form = Verdict(request.user.language, request.form, today, None)
 
     def work(tx: Change) -> int | None:
         row = _get_petition(tx.connection, request)
-        if version(tx.connection, petitions, row["id"]) != parse_id(
-            request.form.get("version", "")
-        ):
+        seen = parse_id(request.form.get("version", ""))
+        if version(tx.connection, petitions, row.id) != seen:
             raise UserError("evaluation.changed_meanwhile")
-        if not form.holds(
-            denied=row["confirmation"] == Confirmation.NOT_DONE and row["state"] == State.EVALUATED
-        ):
+        denied = row.confirmation == Confirmation.NOT_DONE and row.state == State.EVALUATED
+        if not form.holds(denied=denied):
             return None
         if form.returns:
-            operations.give_back(tx, row["id"], form.remark.data, today)
+            operations.give_back(tx, row.id, form.remark.data, today)
         else:
-            operations.judge(tx, row["id"], today, **form.data)
-        return int(row["id"])
+            operations.judge(tx, row.id, today, **form.data)
+        return row.id
 
     try:
         petition = run_idempotent(request, work)
@@ -130,19 +141,25 @@ def decide(request: PageRequest) -> Response:
     )
 
 
-def _get_petition(connection: Connection, request: PageRequest) -> RowMapping:
-    return require(
-        actor_of(request), EVALUATE, store.read(connection, parse_id(request.path["id"]))
-    )
+def _get_petition(connection: Connection, request: PageRequest) -> Petition:
+    return store.get_petition(connection, request, EVALUATE)
 
 
-def _limits(deadlines: Deadlines, row: RowMapping, today: date, language: str) -> dict[str, str]:
-    new = row["state"] == State.ANSWERED and row["answered_on"] and not row["due_again"]
-    own = (
-        describe_deadline(language, deadlines.due("petition_evaluation", row["answered_on"]))
-        if new
-        else ""
+def _describe_deadlines(
+    deadlines: Deadlines, petition: Petition, today: date, language: str
+) -> dict[str, str]:
+    """Describe the deadline for evaluating, and the one that a returned answer would get."""
+    limit = ""
+    if petition.state == State.ANSWERED and petition.answered_on and not petition.due_again:
+        limit = describe_deadline(
+            language, deadlines.due("petition_evaluation", petition.answered_on)
+        )
+    usual, day = (
+        deadlines.due("petition_again", today),
+        operations.due_again(deadlines, petition, today),
     )
-    usual, day = deadlines.due("petition_again", today), operations.due_again(deadlines, row, today)
     kept = text(language, "evaluation.due_kept", day=format_value(day))
-    return {"limit": own, "again": describe_deadline(language, usual) if day == usual.day else kept}
+    return {
+        "limit": limit,
+        "again": describe_deadline(language, usual) if day == usual.day else kept,
+    }

@@ -1,4 +1,4 @@
-"""Tells the places of a petition its answer, asks whether it is done, and keeps their word."""
+"""Tells a petition's places its answer, asks whether it is done, and stores their replies."""
 
 from __future__ import annotations
 
@@ -10,8 +10,8 @@ from office.kit.notices import notify
 from office.kit.rights.actors import people_in_units
 from office.kit.rights.tables import unit
 from office.petitions import store
-from office.petitions.evaluation.places import SAID, STILL_MERGED, places_of
-from office.petitions.evaluation.rules import common_word
+from office.petitions.evaluation.places import REPLY_COLUMNS, STILL_MERGED, places_of
+from office.petitions.evaluation.rules import overall_confirmation
 from office.petitions.evaluation.tables import voices
 from office.petitions.rules import Confirmation
 
@@ -19,10 +19,9 @@ if TYPE_CHECKING:
     from collections.abc import Iterable
     from datetime import date
 
-    from sqlalchemy import RowMapping
-
     from office.kit.changes import Change
     from office.petitions.evaluation.places import Place
+    from office.petitions.tables import Petition
 
 ASKING, TELLING = "evaluation.notice_asked", "evaluation.notice_told"
 DENYING = "evaluation.notice_denied"
@@ -41,50 +40,54 @@ def notify_places(tx: Change, petition: int, today: date, *, asking: bool) -> No
 
 
 def stop_asking(tx: Change, petition: int, today: date) -> None:
+    """Withdraw the question from the places that have not replied yet."""
     query = select(voices.c.id).filter_by(petition=petition, word=Confirmation.ASKED)
     for voice in tx.connection.scalars(query).all():
         tx.update(voices, voice, word="")
     sum_up(tx, petition, today)
 
 
-def record(tx: Change, petition: RowMapping, place: Place, today: date, **said: str) -> None:
-    """Keep the `word` of a place, with its `way` and `remark`."""
-    keep(tx, petition["id"], place, **said, day=today)
-    sum_up(tx, petition["id"], today)
-    if said["word"] == Confirmation.NOT_DONE != place.word:
-        link, facts = confirm_path(petition["id"]), {"code": petition["code"], "place": place.title}
-        _notify(tx, [petition["committee_unit"]], DENYING, link, facts)
+def record(tx: Change, petition: Petition, place: Place, today: date, **reply: str) -> None:
+    """Store a place's `word`, `way` and `remark`. Notify the committee of a new "not done"."""
+    keep(tx, petition.id, place, **reply, day=today)
+    sum_up(tx, petition.id, today)
+    if reply["word"] == Confirmation.NOT_DONE != place.word:
+        link, facts = confirm_path(petition.id), {"code": petition.code, "place": place.title}
+        _notify(tx, [petition.committee_unit], DENYING, link, facts)
 
 
-def keep(tx: Change, petition: int, place: Place, **said: Any) -> None:
-    values = {name: getattr(place, name) for name in (*SAID, "commune_unit", "group_unit")}
-    values |= {"place": place.title, **said}
+def keep(tx: Change, petition: int, place: Place, **reply: Any) -> None:
+    """Write values to a place's rows in `voices`, inserting those that are missing."""
+    values = {name: getattr(place, name) for name in (*REPLY_COLUMNS, "commune_unit", "group_unit")}
+    values |= {"place": place.title, **reply}
     for row in place.raised:
-        if voice := place.kept.get(row["id"]):
+        if voice := place.kept.get(row.id):
             tx.update(voices, voice, **values)
         else:
-            tx.insert(voices, petition=petition, origin=row["id"], **values)
+            tx.insert(voices, petition=petition, origin=row.id, **values)
 
 
 def _notify_place(
-    tx: Change, petition: RowMapping, place: Place, today: date, *, asking: bool
+    tx: Change, petition: Petition, place: Place, today: date, *, asking: bool
 ) -> None:
+    """Tell a place the answer. If `asking`, also ask it, unless it has said "done"."""
     asks = asking and place.word != Confirmation.DONE
     if asks:
-        keep(tx, petition["id"], place, word=Confirmation.ASKED, day=today)
+        keep(tx, petition.id, place, word=Confirmation.ASKED, day=today)
     else:
-        keep(tx, petition["id"], place, word="" if place.word == Confirmation.ASKED else place.word)
-    facts = {"code": place.raised[0]["code"], "place": place.title}
-    key, link = ASKING if asks else TELLING, confirm_path(petition["id"])
+        keep(tx, petition.id, place, word="" if place.word == Confirmation.ASKED else place.word)
+    facts = {"code": place.raised[0].code, "place": place.title}
+    key, link = ASKING if asks else TELLING, confirm_path(petition.id)
     _notify(tx, [place.commune_unit, place.group_unit], key, link, facts)
 
 
 def sum_up(tx: Change, petition: int, today: date) -> None:
+    """Set a petition's confirmation from the replies of all its places."""
     query = select(*voices.c["word", "day"]).where(voices.c.petition == petition, STILL_MERGED)
     rows = tx.connection.execute(query).all()
     if not rows:
         return
-    word = common_word([row.word for row in rows])
+    word = overall_confirmation([row.word for row in rows])
     day = max((row.day or today for row in rows if row.word == word), default=today)
     spoken = word in (Confirmation.DONE, Confirmation.NOT_DONE)
     store.amend(tx, petition, confirmation=word, confirmed_on=day if spoken else None)
@@ -93,6 +96,7 @@ def sum_up(tx: Change, petition: int, today: date) -> None:
 def _notify(
     tx: Change, units: Iterable[int | None], key: str, link: str, facts: dict[str, Any]
 ) -> None:
+    """Send a notice to everybody who holds a post in these units."""
     theirs = unit.c.id.in_([value for value in units if value])
     for person in people_in_units(tx.connection, theirs, tx.now):
         notify(tx.connection, person, key, tx.now, link=link, **facts)

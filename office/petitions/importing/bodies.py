@@ -42,6 +42,7 @@ def split_bodies(row: Row) -> None:
 
 
 def _names(text: str) -> list[str]:
+    """Split a text into the names of bodies."""
     return list(filter(None, map(_trim, _NEXT_BODY.split(text))))
 
 
@@ -55,10 +56,12 @@ def _trim(name: str) -> str:
 
 
 def _is_lead(role: str) -> bool:
+    """Return whether a role is "chủ trì" (leads) and not "phối hợp" (helps)."""
     return role.lower().startswith("ch")
 
 
 def _stated_lead(parts: list[str], groups: list[list[str]]) -> str:
+    """Return the body that the cell names as the lead, or "" if that is unclear."""
     roles = parts[1::2]
     leads = [index for index, role in enumerate(roles) if _is_lead(role)]
     if not roles:
@@ -75,6 +78,7 @@ def _stated_lead(parts: list[str], groups: list[list[str]]) -> str:
 
 
 def _ask(row: Row, names: list[str]) -> str:
+    """Ask the clerk which of the bodies leads. Return the choice, or "" if there is none."""
     offered = {fingerprint_of(name): name for name in names}
     choices = (
         *(literal_choice(*entry) for entry in offered.items()),

@@ -1,6 +1,6 @@
-"""Knows a petition again, also from a file that has other columns.
+"""Recognizes a petition that was imported before, even from a file with other columns.
 
-Equal words are one petition, unless place, district, code, day or session tell them apart.
+Equal texts are one petition, unless place, district, code, day or session tell them apart.
 """
 
 from __future__ import annotations
@@ -32,17 +32,29 @@ class Traits(NamedTuple):
 
     @property
     def identity(self) -> str:
+        """The text under which an imported petition is stored and recognized."""
         return "|".join((FROM_FILE, *self))
 
     def fits(self, other: Traits) -> bool:
-        """Of code, day and round the first that both have decides."""
-        both = [(value, its) for value, its in zip(self, other, strict=True)]
+        """Return whether both may describe one petition.
+
+        Words, place and district must agree where both have them. Of code, day and round, only the
+        first that both have must agree.
+        """
+        both = [(value, other_value) for value, other_value in zip(self, other, strict=True)]
         deciding = [pair for pair in both[3:] if all(pair)][:1]
-        return all(value == its for value, its in (*both[:3], *deciding) if value and its)
+        return all(
+            value == other_value
+            for value, other_value in (*both[:3], *deciding)
+            if value and other_value
+        )
 
 
 class ExistingPetition(NamedTuple):
-    """`handle` is the code of a stored petition, or the identity of one that is about to be."""
+    """A petition that is stored or about to be.
+
+    `handle` is the code of a stored one, or else its identity.
+    """
 
     traits: Traits
     handle: str
@@ -50,6 +62,7 @@ class ExistingPetition(NamedTuple):
 
 
 def traits_of(values: Mapping[str, Any]) -> Traits:
+    """Return the normalized traits of a row's values."""
     words = identity_of(("text",), {"text": split_marker(values["text"])[1]})
     district = normalize_text(values["district"]).removeprefix("huyen ")
     batch = str(session_in(values["round"]) or normalize_text(values["round"]))
@@ -59,14 +72,14 @@ def traits_of(values: Mapping[str, Any]) -> Traits:
     )
 
 
-class Doubles:
-    """The stored petitions, and the rows of a file as they are read."""
+class DuplicateIndex:
+    """An index of the stored petitions and of the rows read so far, for finding duplicates."""
 
     def __init__(self, stored: Iterable[Mapping[str, Any]]) -> None:
         self._by_words: dict[str, list[ExistingPetition]] = defaultdict(list)
         self._by_code: dict[str, list[ExistingPetition]] = defaultdict(list)
         for row in stored:
-            for traits in _guises(row):
+            for traits in _known_traits(row):
                 self.add(ExistingPetition(traits, row["code"], row))
                 self._by_code[traits.code].append(ExistingPetition(traits, row["code"], row))
 
@@ -74,7 +87,10 @@ class Doubles:
         self._by_words[existing_petition.traits.words].append(existing_petition)
 
     def claim(self, traits: Traits) -> ExistingPetition | None:
-        """Return the petition that a row repeats. One without a code stands for one code only."""
+        """Return the petition that a row repeats, and fill in the traits that it lacked.
+
+        So a petition without a code matches only the first code that claims it.
+        """
         alike = self._by_words[traits.words]
         fitting = (petition for petition in alike if petition.traits.fits(traits))
         existing_petition = max(
@@ -82,7 +98,10 @@ class Doubles:
         )
         if existing_petition:
             fuller = Traits(
-                *(value or its for value, its in zip(existing_petition.traits, traits, strict=True))
+                *(
+                    value or other_value
+                    for value, other_value in zip(existing_petition.traits, traits, strict=True)
+                )
             )
             alike[:] = [
                 petition for petition in alike if petition.handle != existing_petition.handle
@@ -91,6 +110,7 @@ class Doubles:
         return existing_petition
 
     def is_stored(self, traits: Traits) -> bool:
+        """Return whether a stored petition, not just an earlier row, fits these traits."""
         return any(
             "code" in existing_petition.values and existing_petition.traits.fits(traits)
             for existing_petition in self._by_words[traits.words]
@@ -112,8 +132,8 @@ class Doubles:
         return next(reversed(self._by_code[code]), None) if code else None
 
 
-def _guises(row: Mapping[str, Any]) -> set[Traits]:
-    """A petition is known as its file had it, and as an export of the list has it now."""
+def _known_traits(row: Mapping[str, Any]) -> set[Traits]:
+    """Return a petition's traits as its file had them, and as an export has them now."""
     now = traits_of({**row, "reference": row["code"]})
     source, *then = row["identity"].split("|")
     if source == FROM_FILE:

@@ -45,7 +45,7 @@ class LevelField(ChoiceField):
 
 
 class StatusField(ChoiceField):
-    """Offices write a state and a result into one column, under either heading."""
+    """A state or a result. Offices write both into one column, under either heading."""
 
     longest, nothing = 2 * LONGEST, EMPTY_INPUTS
 

@@ -28,6 +28,7 @@ if TYPE_CHECKING:
 
 
 def reader_of(office: Engine, language: str, now: int) -> PetitionReader:
+    """Build a reader that knows the stored petitions and the office's spellings."""
     query = select(*petitions.c[(*STORED, "result")]).where(OWN).order_by(petitions.c.id)
     with office.connect() as connection:
         stored = [dict(row) for row in connection.execute(query).mappings()]

@@ -1,4 +1,4 @@
-"""Writes the rows that were read as petitions. It tells and mails nobody."""
+"""Stores the rows that were read as petitions. It sends no notices or mail."""
 
 from __future__ import annotations
 
@@ -22,21 +22,26 @@ if TYPE_CHECKING:
 
     from office.kit.changes import Change
 
-Values = dict[str, Any]
+Fields = dict[str, Any]  # of an imported row or of a petition, by name
 DAYS = ("received", "sent_on", "due", "answered_on")
 AS_WRITTEN = (*DAYS, "identity", "reference", "text", "round", "level", "helping")
 ANSWER_STATES = {State.ANSWERED: "sent", State.RETURNED: "returned", State.EVALUATED: "accepted"}
 
 
 def store(tx: Change, lines: Sequence[str]) -> int:
-    """Add the reader's records, but for those that a colleague has brought since; count them."""
+    """Store the reader's records and return how many were new.
+
+    A record that a colleague has imported meanwhile is skipped.
+    """
     rows = [_decoded(line) for line in lines]
     same = petitions.c.identity.in_([row["identity"] for row in rows])
-    there = set(tx.connection.scalars(select(petitions.c.identity).where(same, OWN)))
-    new = [row for row in rows if row["forced"] or row["identity"] not in there]
+    stored = set(tx.connection.scalars(select(petitions.c.identity).where(same, OWN)))
+    new = [row for row in rows if row["forced"] or row["identity"] not in stored]
     directory, deadlines = Directory(tx.connection), Deadlines(tx.connection)
     for values in new:
-        columns = _names(values, directory) | _fate(values, deadlines, localtime(tx.now).date())
+        columns = _named_columns(values, directory) | _status_columns(
+            values, deadlines, localtime(tx.now).date()
+        )
         result = petition_store.add(tx, **{value: values[value] for value in AS_WRITTEN} | columns)
         if values["answer"] or (values["notation"] and columns["state"] in HAS_ANSWER):
             _add_answer(tx, result, values)
@@ -45,12 +50,13 @@ def store(tx: Change, lines: Sequence[str]) -> int:
     return len(new)
 
 
-def _decoded(line: str) -> Values:
-    values = msgspec.json.decode(line, type=Values)
+def _decoded(line: str) -> Fields:
+    values = msgspec.json.decode(line, type=Fields)
     return values | {day: date.fromisoformat(values[day]) for day in DAYS if values[day]}
 
 
-def _names(values: Values, directory: Directory) -> Values:
+def _named_columns(values: Fields, directory: Directory) -> Fields:
+    """Return the columns for a row's place, body, field and committee."""
     columns = directory.place(values["place"], values["received"], values["district"])
     columns |= directory.body(values["body"]) | directory.field(
         directory.whole_field(values["field"])
@@ -61,9 +67,10 @@ def _names(values: Values, directory: Directory) -> Values:
     return columns
 
 
-def _fate(values: Values, deadlines: Deadlines, today: date) -> Values:
+def _status_columns(values: Fields, deadlines: Deadlines, today: date) -> Fields:
+    """Return a row's state, result, source and deadline. An old petition is archived."""
     state, result = infer_status(values)
-    fate: Values = {"state": state, "result": result, "source": Source.FILE}
+    fate: Fields = {"state": state, "result": result, "source": Source.FILE}
     if is_old(state, values, today):
         # Today's rule may not be that of its time, and a body of today was never given it.
         return fate | {"source": Source.ARCHIVE, "unit": None}
@@ -72,29 +79,32 @@ def _fate(values: Values, deadlines: Deadlines, today: date) -> Values:
     return fate
 
 
-def _add_answer(tx: Change, petition: int, values: Values) -> None:
+def _add_answer(tx: Change, petition: int, values: Fields) -> None:
     row = petition_store.read(tx.connection, petition)
     tx.insert(
         answers,
-        **{name: row[name] for name in ("owner", "unit", "body")},
+        owner=row.owner,
+        unit=row.unit,
+        body=row.body,
         petition=petition,
-        state=ANSWER_STATES[row["state"]],
+        state=ANSWER_STATES[State(row.state)],
         notation=values["notation"],
         day=values["answered_on"],
         text=values["answer"],
-        claim=row["result"],
+        claim=row.result,
         claim_reason="",
         verdict="",
     )
 
 
 def _link(tx: Change, repeat: str, first: str) -> None:
-    """Of two rows that name each other, the first link stands."""
+    """Mark one petition as a repeat of another. If two name each other, the first link stands."""
     later, earlier = _find_petition_id(tx, repeat), _find_petition_id(tx, first)
-    if later and earlier and petition_store.read(tx.connection, earlier)["repeat_of"] != later:
+    if later and earlier and petition_store.read(tx.connection, earlier).repeat_of != later:
         petition_store.amend(tx, later, repeat_of=earlier)
 
 
 def _find_petition_id(tx: Change, handle: str) -> int | None:
+    """Find a petition by its identity or its code."""
     column = petitions.c.identity if "|" in handle else petitions.c.code
     return tx.connection.scalar(select(petitions.c.id).where(column == handle, OWN).limit(1))

@@ -18,7 +18,7 @@ from office.kit.tables.words import is_dateline, normalize_text, search_words, s
 from office.petitions.columns import RESULTS
 from office.petitions.importing import rules
 from office.petitions.importing.bodies import split_bodies
-from office.petitions.importing.duplicates import Doubles, ExistingPetition, traits_of
+from office.petitions.importing.duplicates import DuplicateIndex, ExistingPetition, traits_of
 from office.petitions.importing.forms import STATUSES
 from office.petitions.importing.sections import Sections, is_heading
 from office.petitions.importing.spellings import Spellings
@@ -33,44 +33,56 @@ if TYPE_CHECKING:
     from office.kit.tables.rows import Row
     from office.places.rules import Commune, Gazetteer
 
-Values = dict[str, Any]
+Cells = dict[str, Any]  # a row's parsed values, by field
 MOST_OFFERED = 12
 
 
 class PetitionReader(FormReader, frozen=True, dict=True):
-    """A record holds the form's values, its `identity`, and `links` from a repeat to its first."""
+    """Reads a file's rows as petitions.
 
-    stored: list[Values]
+    A record holds the form's values, its `identity`, and `links` from a repeat to the earlier
+    petition.
+    """
+
+    stored: list[Cells]
     places: Gazetteer
     today: date
     spellings: Spellings = Spellings()
     letterheads: dict[str, tuple[str, date | None]] = msgspec.field(default_factory=dict)  # by row
 
     def arrange(self, blocks: list[Block]) -> None:
+        """Fill each row in from its sheet's letterhead and headings, and read its status."""
         sheets = {block.sheet.id: block.sheet for block in blocks}
         for sheet in sheets.values():
-            own, sections = [block for block in blocks if block.sheet.id == sheet.id], Sections()
-            head = sheet.lines([value for value in sheet.rows if value < own[0].top])
+            sheet_blocks, sections = (
+                [block for block in blocks if block.sheet.id == sheet.id],
+                Sections(),
+            )
+            head = sheet.lines([value for value in sheet.rows if value < sheet_blocks[0].top])
             if len(sheets) > 1:
                 sections.begin(sheet.name, sure=False)
             for line in head[-3:]:
                 if split_marker(line)[0]:
                     sections.begin(line)
-            rows, letterhead = [row for block in own for row in block.rows], _from_letterhead(head)
+            rows, letterhead = (
+                [row for block in sheet_blocks for row in block.rows],
+                _from_letterhead(head),
+            )
             _follow(rows, sections)
-            for block in own:
+            for block in sheet_blocks:
                 exclude_state_headings(block)
-            follow_headings(own)
+            follow_headings(sheet_blocks)
             settle_statuses([row for row in rows if not row.why], self.today)
             self.letterheads.update({row.id: letterhead for row in rows})
 
     def records(self, rows: list[Row]) -> dict[str, Record]:
+        """Return a record for each new and valid row, by the row's id."""
         directory = self.spellings.directory
         for row in rows:
             if not (directory and directory.body(row.written("body"))["unit"]):
                 split_bodies(row)
         self.spellings.unify(rows)
-        doubles = Doubles(self.stored)
+        doubles = DuplicateIndex(self.stored)
         read = [
             (row, existing_petition)
             for row in rows
@@ -87,8 +99,8 @@ class PetitionReader(FormReader, frozen=True, dict=True):
             for id, known in new.items()
         }
 
-    def _read(self, row: Row, doubles: Doubles) -> ExistingPetition | None:
-        """Return the petition that a good row is, whether that is new or not."""
+    def _read(self, row: Row, doubles: DuplicateIndex) -> ExistingPetition | None:
+        """Return the petition that a valid row stands for, whether it is new or a duplicate."""
         mended = partial(self._was_mended, row, doubles)
         if (values := self.values(row, mended)) is None or self._is_ahead(row, values, mended):
             return None
@@ -118,8 +130,8 @@ class PetitionReader(FormReader, frozen=True, dict=True):
         doubles.add(existing_petition := ExistingPetition(traits, traits.identity, values))
         return existing_petition
 
-    def _confirm_result(self, row: Row, values: Values) -> bool:
-        """Return False while the row waits for an answer about its remark."""
+    def _confirm_result(self, row: Row, values: Cells) -> bool:
+        """Check a "resolved" against the row's remark. Return False until the clerk decides."""
         fields = [value for value in ("state", "result") if values[value] == Result.RESOLVED]
         if not fields:
             return True
@@ -129,16 +141,16 @@ class PetitionReader(FormReader, frozen=True, dict=True):
             row.put(field, text(self.language, STATUSES.labels[result]))
         return result != UNDECIDED
 
-    def _was_mended(self, row: Row, doubles: Doubles, good: Values) -> bool:
-        """Leave out a faulty row that an earlier import has corrected and stored."""
+    def _was_mended(self, row: Row, doubles: DuplicateIndex, good: Cells) -> bool:
+        """Return whether a faulty row was imported before, corrected. If so, leave it out."""
         batch = rules.round_of(good["round"], good["batch"]) or self.letterheads[row.id][0]
         there = not row.wanted and doubles.is_stored(traits_of(good | {"round": batch}))
         if there:
             row.leave_out(DUPLICATE)
         return there
 
-    def _is_ahead(self, row: Row, values: Values, mended: Callable[[Values], bool]) -> bool:
-        """Report each day of something done that lies after today."""
+    def _is_ahead(self, row: Row, values: Cells, mended: Callable[[Cells], bool]) -> bool:
+        """Return whether a row dates a past event after today, and report each such day."""
         days = ("received", "sent_on", "answered_on")
         ahead = [day for day in days if values[day] and values[day] > self.today]
         if ahead and mended(values | dict.fromkeys(ahead)):
@@ -147,21 +159,21 @@ class PetitionReader(FormReader, frozen=True, dict=True):
             reject(row, name, self.language, "petitions.day_to_come")
         return bool(ahead)
 
-    def _likely_day(self, values: Values, signed: date | None) -> date:
-        """Without a day of its own, a petition came no later than all else that is dated."""
+    def _likely_day(self, values: Cells, signed: date | None) -> date:
+        """Guess the day of receipt: the earliest of the row's days, the letterhead's and today."""
         days: list[date | None] = [values[value] for value in ("sent_on", "answered_on", "due")]
         return min(filter(None, (signed, *days, self.today)))
 
-    def _report_news(self, row: Row, values: Values, double: ExistingPetition) -> None:
-        """An import changes no petition, so say which result it leaves in the file."""
+    def _report_news(self, row: Row, values: Cells, double: ExistingPetition) -> None:
+        """Warn if a duplicate has another result than the stored petition, which stays as it is."""
         new, old = rules.infer_status(values)[1], double.values.get("result")
         if new and new != old and "code" in double.values:
             other = text(self.language, RESULTS[old]) if old else "–"
-            said = {"value": text(self.language, RESULTS[new]), "other": other}
-            row.report("office.import.cell_differs", "state", **said)
+            facts = {"value": text(self.language, RESULTS[new]), "other": other}
+            row.report("office.import.cell_differs", "state", **facts)
 
-    def _place(self, row: Row, values: Values) -> str:
-        """Return the words for the place. A doubt is asked, but holds no row back."""
+    def _place(self, row: Row, values: Cells) -> str:
+        """Return whether a faulty row was imported before in corrected form, and leave it out."""
         raw_value: str = values["place"]
         day, district = values["received"], values["district"]
         parts = (raw_value, *raw_value.split(","))
@@ -204,7 +216,8 @@ class PetitionReader(FormReader, frozen=True, dict=True):
         ]
 
 
-def _commune_title(commune: Commune, values: Values) -> str:
+def _commune_title(commune: Commune, values: Cells) -> str:
+    """Return a commune's title, and put its district into the values."""
     values["district"] = commune.district or values["district"]
     return commune.title
 
@@ -230,14 +243,18 @@ def _follow(rows: list[Row], sections: Sections) -> None:
 
 
 def _ask_about_paragraph(row: Row) -> None:
-    """A numbered paragraph is most likely a petition, any other a remark."""
+    """Ask whether a paragraph is a petition. Propose yes only if it is numbered."""
     marker, content = split_marker(" ".join(row.texts))
     row.fill("text", content)
     row.doubt("paragraph", *((KEEP, SKIP) if marker or row.numbered else (SKIP, KEEP)))
 
 
 def _continue(row: Row, above: Row) -> None:
-    """One text beside two places is two petitions; beside two bodies, the second helps."""
+    """Handle a row that shares a merged text with the one above.
+
+    With another place or code it is a second petition. Otherwise it is joined to the row above, and
+    its body becomes a helper.
+    """
     if any(
         row.written(value) not in ("", above.written(value)) for value in ("place", "reference")
     ):
@@ -250,14 +267,18 @@ def _continue(row: Row, above: Row) -> None:
 
 
 def _from_letterhead(lines: list[str]) -> tuple[str, date | None]:
+    """Return the round and the day that the lines above a table name."""
     signed = next((as_date(line)[0] for line in lines if is_dateline(line)), None)
     return rules.round_in(" ".join(line for line in lines if search_words("kỳ họp", line))), signed
 
 
 def _links(
-    read: list[tuple[Row, ExistingPetition]], doubles: Doubles
+    read: list[tuple[Row, ExistingPetition]], doubles: DuplicateIndex
 ) -> dict[str, list[tuple[str, str]]]:
-    """Give each link to the later of its rows, since a large file is stored in portions."""
+    """Return the links from repeats to earlier petitions, by the id of the row that stores each.
+
+    That is the later of the two rows, since a large file is stored in portions.
+    """
     coded = {
         normalize_text(row.written("reference")): (at, petition)
         for at, (row, petition) in enumerate(read)

@@ -37,21 +37,21 @@ def level_of(written: str) -> str:
 
 def infer_status(values: Mapping[str, Any]) -> tuple[State, str]:
     """Return a row's state and result. Its days and its answer count where no word says more."""
-    said = [values["result"], values["state"]]
-    if result := next((entry for entry in said if entry in tuple(Result)), ""):
+    statuses = [values["result"], values["state"]]
+    if result := next((entry for entry in statuses if entry in tuple(Result)), ""):
         return State.EVALUATED, result
-    if State.RETURNED in said:
+    if State.RETURNED in statuses:
         return State.RETURNED, ""
-    if State.ANSWERED in said or values["answer"] or values["answered_on"]:
+    if State.ANSWERED in statuses or values["answer"] or values["answered_on"]:
         return State.ANSWERED, ""
-    if State.SENT in said or values["sent_on"]:
+    if State.SENT in statuses or values["sent_on"]:
         return State.SENT, ""
-    classified = State.RECEIVED not in said and values["level"] and values["body"]
+    classified = State.RECEIVED not in statuses and values["level"] and values["body"]
     return State.CLASSIFIED if classified else State.RECEIVED, ""
 
 
 def is_old(state: State, values: Mapping[str, Any], today: date) -> bool:
-    """Whether a row left the office, and nothing has been due or done for half a year."""
+    """Return whether a petition was sent, and nothing has been due or done for half a year."""
     days = filter(None, (values[value] for value in ("received", "sent_on", "due", "answered_on")))
     return state not in (State.RECEIVED, State.CLASSIFIED) and max(days) < today - LONG_AGO
 

@@ -49,7 +49,10 @@ class Sections:
         self._open: list[Heading] = []
 
     def begin(self, line: str, *, sure: bool = True) -> None:
-        """Take a heading in. One that is not `sure` to be one counts only if it names its kind."""
+        """Open a section, and close those that it ends.
+
+        A line that is not `sure` to be a heading counts only if it names its kind.
+        """
         heading = heading_of(line)
         if len(line) > LONGEST or not (sure or (heading.field and _kind(line))):
             return
@@ -60,13 +63,17 @@ class Sections:
         self._open.append(heading)
 
     def fill(self, row: Row) -> None:
+        """Fill a row's fields from the open headings."""
         for heading in self._open:
             if heading.field:
                 row.fill(heading.field, heading.value)
 
 
 def is_heading(row: Row) -> bool:
-    """A petition may fill a row alone, too; it asks for something, or is long."""
+    """Return whether a row is a heading.
+
+    A petition may also fill a row alone, but it asks for something or is long.
+    """
     texts = [text for text in row.texts if not text.isdecimal()]  # a heading may count its rows
     if len(texts) != 1 or row.corrected or row.wanted:
         return False
@@ -80,6 +87,7 @@ def is_heading(row: Row) -> bool:
 
 
 def heading_of(line: str) -> Heading:
+    """Read a heading: its rank, the field that it sets, and the value."""
     text, kind = _heading_text(line), _kind(line)
     named = text.title() if text.isupper() else text
     values = {
@@ -95,6 +103,7 @@ def heading_of(line: str) -> Heading:
 
 
 def _heading_text(line: str) -> str:
+    """Strip a heading of its marker, its count and its stock opening words."""
     bare = re.sub(
         r"[:–-]\s*\d+\s*(ý kiến|kiến nghị)[\w ,]*$", "", split_marker(line)[1], flags=re.I
     )
@@ -102,11 +111,12 @@ def _heading_text(line: str) -> str:
 
 
 def _kind(line: str) -> str | None:
+    """Return the field that a heading sets, "" if it sets none, or None if that is unknown."""
     return first_matching_key(_KINDS, text) if (text := _heading_text(line)) else ""
 
 
 def _is_name(line: str) -> bool:
-    """Tell "Xã Ưu Lộc" from "Xã Ưu Lộc thiếu nước sạch"."""
+    """Return whether a line is only a name: "Xã Ưu Lộc", not "Xã Ưu Lộc thiếu nước sạch"."""
     words = _heading_text(line).split()
     capitals = all(word[0].isupper() for word in words[2:])
     return _kind(line) in ("place", "district", "body") and capitals

@@ -26,38 +26,41 @@ _LOCAL = "xã(?! hội)|phường|huyện|quận|thị trấn|đặc khu|\\d+|[i
 
 
 class Spellings(Struct, frozen=True):
-    """`fields` and `bodies` are the names that stored petitions have."""
+    """Unifies spellings. `fields` and `bodies` are the names that stored petitions have."""
 
     directory: Directory | None = None
     fields: tuple[str, ...] = ()
     bodies: tuple[str, ...] = ()
 
     def unify(self, rows: list[Row]) -> None:
+        """Rewrite the rows so that each field and each body has one spelling."""
         fields, bodies = [*self.fields], [*self.bodies]
         if directory := self.directory:
             fields += [subject.name for subject in directory.fields.values()]
             bodies += [unit.name for unit in directory.units.values()]
-            for raw_value, own in _by_name(rows, "field").items():
-                _rename(own, "field", directory.whole_field(raw_value))
-            for raw_value, own in _by_name(rows, "body").items():
-                _rename(own, "body", directory.body(raw_value)["body"])
+            for raw_value, named_rows in _by_name(rows, "field").items():
+                _rename(named_rows, "field", directory.whole_field(raw_value))
+            for raw_value, named_rows in _by_name(rows, "body").items():
+                _rename(named_rows, "body", directory.body(raw_value)["body"])
         _unify(rows, "field", fields, field_key)
         _unify(rows, "body", bodies, _body_key)
 
     def report_unlisted(self, rows: list[Row]) -> None:
         """Warn once of each body that is not in the office's list."""
-        for name, own in _by_name(rows, "body").items():
+        for name, named_rows in _by_name(rows, "body").items():
             if self.directory and self.directory.body(name)["unit"] is None:
-                own[0].report("parts.body_unlisted", "body", value=name)
+                named_rows[0].report("parts.body_unlisted", "body", value=name)
 
 
 def _body_key(name: str) -> str:
+    """Normalize a body's name. Local bodies keep their tone marks, which tell them apart."""
     if search_words(_LOCAL, name):
         return re.sub("^ủy ban nhân dân", "ubnd", canonical_words(name))
     return body_key(name)
 
 
 def _by_name(rows: list[Row], field: str) -> dict[str, list[Row]]:
+    """Group rows by what they have in a field, leaving out the empty ones."""
     result = defaultdict(list)
     for row in rows:
         if canonical_words(row.written(field)):
@@ -72,6 +75,7 @@ def _rename(rows: list[Row], field: str, name: str) -> None:
 
 
 def _unify(rows: list[Row], field: str, known: list[str], key_of: Callable[[str], str]) -> None:
+    """Give the names that share a key one spelling: a known one, or else the file's best."""
     names, written = {key_of(value): value for value in known if value}, _by_name(rows, field)
 
     def rank(name: str) -> tuple[bool, bool, int]:
@@ -87,6 +91,7 @@ def _unify(rows: list[Row], field: str, known: list[str], key_of: Callable[[str]
 
 
 def _ask_if_alike(row: Row, field: str, key: str, names: dict[str, str]) -> str:
+    """Ask whether a name is a misspelling of a similar one, and return the one to use."""
     raw_value = row.written(field)
     alike = get_close_matches(key, names, 2, 0.92)
     if field == "body":  # the same name with a province's

@@ -19,7 +19,10 @@ LONGEST_STATUS = 60
 
 
 def settle_statuses(rows: list[Row], today: date) -> None:
-    """Many offices write the answer's text under "Kết quả giải quyết"."""
+    """Replace each row's state and result with a known status, and report conflicts.
+
+    Many offices write the answer's text under "Kết quả giải quyết". That is copied to the answer.
+    """
     results = [row for row in rows if _is_given(row, "result")]
     prose = 2 * sum(_is_sentence(entry.written("result")) for entry in results) >= len(results)
     for row in results:
@@ -41,11 +44,13 @@ def settle_statuses(rows: list[Row], today: date) -> None:
 
 
 def _is_given(row: Row, field: str) -> bool:
+    """Return whether a cell holds a readable value that is not a placeholder."""
     is_filled = row.has(field) and row.written(field).lower() not in EMPTY_INPUTS
     return is_filled and not row.is_unclear(field)
 
 
 def _is_sentence(raw_value: str) -> bool:
+    """Return whether a cell reads like prose and not like a status."""
     words = len(raw_value.split())
     if len(raw_value) > LONGEST_STATUS or STATUSES.read(raw_value).status:
         return len(raw_value) > LONGEST_STATUS
@@ -60,6 +65,7 @@ def _copy_to_answer(row: Row) -> None:
 
 
 def _status(row: Row, field: str, today: date) -> str:
+    """Read a cell's status, asking if it is unknown. Write it to the row and return it."""
     is_understood = STATUSES.read(row.written(field), today).status
     status = STATUSES.settle(row, field, today)
     if status and status != UNDECIDED:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import TYPE_CHECKING, NamedTuple
 
 from office.petitions import store
 from office.petitions.likeness import lineage
@@ -18,12 +18,16 @@ from office.similarity.topics import shared_topic
 if TYPE_CHECKING:
     from collections.abc import Iterator
 
-    from sqlalchemy import Connection, Row, RowMapping
+    from sqlalchemy import Connection
+
+    from office.petitions.tables import Petition, PetitionAnswer
 
 OWN_PHRASES = 4
 
 
 class Fact(NamedTuple):
+    """One point in which two petitions agree or differ, with what each side says."""
+
     key: str
     left: str
     right: str
@@ -31,53 +35,61 @@ class Fact(NamedTuple):
 
 
 class Comparison(NamedTuple):
-    """`one` is merged into `other`, or repeats it."""
+    """Two petitions side by side. `one` would be merged into `other`, or repeat it."""
 
-    other: RowMapping
-    one: RowMapping
+    other: Petition
+    one: Petition
     texts: list[list[tuple[str, bool]]]
     facts: list[Fact]
     said: str  # the verdict so far
     acts: list[str]  # the advised one last
-    answers: list[Row[Any] | None]
+    answers: list[PetitionAnswer | None]
 
 
-def comparison(connection: Connection, first: int, second: int) -> Comparison:
+def compare_petitions(connection: Connection, first: int, second: int) -> Comparison:
+    """Load two petitions and compare their places, words and columns."""
     other, row = _ordered(*(store.read(connection, value) for value in (first, second)))
     places = Places(gazetteer(connection))
-    there, here = (places.of(row["commune"], row["place"]) for row in (other, row))
-    left, right = analyze_text(other["text"], there.names), analyze_text(row["text"], here.names)
+    there, here = (places.of(row.commune, row.place) for row in (other, row))
+    left, right = analyze_text(other.text, there.names), analyze_text(row.text, here.names)
     both, verdict = common_terms(left, right), lineage.verdict_on(connection, first, second)
     facts = [
-        *_place_facts(other["place"], row["place"], same=here.key == there.key),
-        *_said_facts(left, right),
+        *_place_facts(other.place, row.place, same=here.key == there.key),
+        *_text_facts(left, right),
         *_column_facts(other, row),
     ]
-    text = verdict["verdict"] if verdict and verdict["verdict"] != Verdict.MERGED else ""
-    if row["merged_into"] == other["id"]:
-        text = Verdict.MERGED
+    decided = verdict.verdict if verdict and verdict.verdict != Verdict.MERGED else ""
+    if row.merged_into == other.id:
+        decided = Verdict.MERGED
     texts = [left.marked(both), right.marked(both)]
     answered = earlier_answers(connection, (other, row))
-    earlier, later = answered[other["id"]], answered[row["id"]]
+    earlier, later = answered[other.id], answered[row.id]
     answers = [earlier, None if later == earlier else later]
-    return Comparison(other, row, texts, facts, text, _acts(row, other, text), answers)
+    return Comparison(
+        other, row, texts, facts, decided, _possible_verdicts(row, other, decided), answers
+    )
 
 
-def _ordered(*rows: RowMapping) -> tuple[RowMapping, RowMapping]:
-    """The earlier one leads, unless only the later one is on its way to a body."""
-    earlier, later = sorted(rows, key=lambda row: (row["received"], row["id"]))
-    stuck = not lineage.is_free(later) and not lineage.is_again(earlier, later)
-    turned = stuck or later["id"] in (earlier["merged_into"], earlier["repeat_of"])
-    return (later, earlier) if turned else (earlier, later)
+def _ordered(*rows: Petition) -> tuple[Petition, Petition]:
+    """Return the petition to keep, then the one to merge or link to it.
+
+    The earlier one is kept, unless only the later one is on its way to a body or is already linked
+    to.
+    """
+    earlier, later = sorted(rows, key=lambda row: (row.received, row.id))
+    cannot_follow = not lineage.is_free(later) and not lineage.is_again(earlier, later)
+    keeps_later = cannot_follow or later.id in (earlier.merged_into, earlier.repeat_of)
+    return (later, earlier) if keeps_later else (earlier, later)
 
 
-def _acts(first: RowMapping, other: RowMapping, text: str) -> list[str]:
-    if text == Verdict.MERGED:
-        return [] if other["state"] == State.MOVED else ["unmerged"]
-    if first["state"] in UNCOUNTED or other["state"] in UNCOUNTED:
+def _possible_verdicts(first: Petition, other: Petition, decided: str) -> list[str]:
+    """Return the decisions that a person may take on a pair, the advised one last."""
+    if decided == Verdict.MERGED:
+        return [] if other.state == State.MOVED else ["unmerged"]
+    if first.state in UNCOUNTED or other.state in UNCOUNTED:
         return []
     same = Verdict.REPEAT if lineage.is_again(first, other) else Verdict.MERGED
-    return [action for action in (Verdict.APART, Verdict.RELATED, same) if action != text]
+    return [action for action in (Verdict.APART, Verdict.RELATED, same) if action != decided]
 
 
 def _place_facts(left: str, right: str, *, same: bool) -> Iterator[Fact]:
@@ -89,7 +101,8 @@ def _place_facts(left: str, right: str, *, same: bool) -> Iterator[Fact]:
         yield Fact("place_other", left, right, differs=True)
 
 
-def _said_facts(left: Wording, right: Wording) -> Iterator[Fact]:
+def _text_facts(left: Wording, right: Wording) -> Iterator[Fact]:
+    """Compare the hamlets, the topic and the words of two texts."""
     both, sides = common_terms(left, right), (left, right)
     if left.hamlets or right.hamlets:
         same = not left.hamlets.keys().isdisjoint(right.hamlets)
@@ -100,20 +113,22 @@ def _said_facts(left: Wording, right: Wording) -> Iterator[Fact]:
         yield Fact("topic_same", topic, topic)
     if both:
         yield Fact("words_same", ", ".join(left.said(both)), ", ".join(right.said(both)))
-    own = [_own_words(side, both) for side in sides]
-    if any(own):
-        yield Fact("words_own", own[0], own[1])
+    distinct = [_distinct_words(side, both) for side in sides]
+    if any(distinct):
+        yield Fact("words_own", distinct[0], distinct[1])
 
 
-def _own_words(side: Wording, both: set[str]) -> str:
-    telling = {key for key, weight in side.weights.items() if weight >= USUAL}
-    phrases = side.said(telling - both - side.hamlets.keys())
+def _distinct_words(side: Wording, both: set[str]) -> str:
+    """Return the longest weighty phrases that only this text has."""
+    weighty = {key for key, weight in side.weights.items() if weight >= USUAL}
+    phrases = side.said(weighty - both - side.hamlets.keys())
     return ", ".join(sorted(phrases, key=len, reverse=True)[:OWN_PHRASES])
 
 
-def _column_facts(other: RowMapping, first: RowMapping) -> Iterator[Fact]:
-    if other["body"] and first["body"]:
-        differs = other["body"] != first["body"]
-        yield Fact("body_other" if differs else "body_same", other["body"], first["body"], differs)
-    if other["round"] != first["round"]:
-        yield Fact("round_other", other["round"], first["round"], differs=True)
+def _column_facts(other: Petition, first: Petition) -> Iterator[Fact]:
+    """Compare the bodies and rounds of two petitions."""
+    if other.body and first.body:
+        differs = other.body != first.body
+        yield Fact("body_other" if differs else "body_same", other.body, first.body, differs)
+    if other.round != first.round:
+        yield Fact("round_other", other.round, first.round, differs=True)

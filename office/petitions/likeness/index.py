@@ -4,19 +4,20 @@ from __future__ import annotations
 
 from contextlib import contextmanager
 from functools import lru_cache
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 import numpy as np
 from msgspec.structs import replace
 from sqlalchemy import func, or_, select
 
 from db.engine import office_engine
+from office.kit.database.records import fetch_all
 from office.petitions.likeness.places import RegisterPlaces
 from office.petitions.likeness.rules import names_in, other_sites, spans_communes
 from office.petitions.likeness.scoring import Reader, Reading, best_matches
 from office.petitions.likeness.search import similar_at
 from office.petitions.likeness.tables import vectors
-from office.petitions.likeness.vector_store import IS_CURRENT, model_key
+from office.petitions.likeness.vector_store import IS_CURRENT, PetitionExcerpt, model_key
 from office.petitions.store import COUNTED
 from office.petitions.tables import petitions
 from office.similarity.vectors import Whitening, load_vectorizer, pack
@@ -25,7 +26,7 @@ if TYPE_CHECKING:
     from collections.abc import Iterator, Sequence
     from pathlib import Path
 
-    from sqlalchemy import ColumnElement, Connection, Row
+    from sqlalchemy import ColumnElement, Connection
 
     from office.petitions.likeness.places import Place
     from office.petitions.likeness.rules import Match
@@ -37,8 +38,17 @@ NEAR, NAMED, FAR, LATEST = 80, 30, 20, 15
 EXAMPLES = 3000  # petitions from which diacritics are learnt
 
 
+class Candidate(PetitionExcerpt, frozen=True):
+    """A petition to score, with its stored vector if that is up to date."""
+
+    vector: bytes | None
+
+
 class Index:
-    """The stored vectors only choose candidates. Whatever is scored is read from the register."""
+    """The petitions' vectors in memory.
+
+    They only choose the candidates. Whatever is scored is read again from the database.
+    """
 
     def __init__(self, model: Path, data_dir: Path, database_url: str) -> None:
         self._office = office_engine(data_dir, database_url)
@@ -56,14 +66,15 @@ class Index:
         return [pack(vector) for vector in self._vectorizer.encode(matters)]
 
     def search(self, text: str, here: Place, without: Sequence[int]) -> list[Match]:
+        """Return the best matches of a text from the place `here`, except the ids in `without`."""
         with self._connect() as connection:
             self._refresh(connection)
             places = RegisterPlaces(connection)
             query = _without_false_hamlets(connection, self._reader.read(text, here.names))
-            own = self._vectorizer.encode([query.matter])[0]
-            ids = self._candidates(connection, query, own, here, places.condition(here))
+            query_vector = self._vectorizer.encode([query.matter])[0]
+            ids = self._candidates(connection, query, query_vector, here, places.condition(here))
             rows = self._rows(connection, ids - set(without))
-        others, found, elsewhere = {}, [own], set()
+        others, found, elsewhere = {}, [query_vector], set()
         for row in rows:
             there = places.of_text(row.text, row.commune, row.place)
             other = self._reader.read(row.text, there.names)
@@ -105,29 +116,37 @@ class Index:
         self,
         connection: Connection,
         query: Reading,
-        own: Vectors,
+        query_vector: Vectors,
         here: Place,
         near: ColumnElement[bool],
     ) -> set[int]:
-        ranked = np.array(self._ids, int)[np.argsort(-(self._matrix @ own), kind="stable")]
+        """Choose the petitions to score: the closest vectors nearby, anywhere and with a shared
+        name.
+
+        Petitions that have no vector yet are chosen by their age and their words.
+        """
+        ranked = np.array(self._ids, int)[np.argsort(-(self._matrix @ query_vector), kind="stable")]
         counted = select(petitions.c.id).where(COUNTED, near)
         ids = connection.scalars(counted).all()
         pending = np.setdiff1d(ids, ranked)
         chosen = [*ranked[np.isin(ranked, ids)][:NEAR], *ranked[:FAR], *pending[-LATEST:]]
         if len(pending) > LATEST:
-            chosen += [it.row["id"] for it in similar_at(connection, query.wording.text, here, ())]
+            chosen += [
+                found.row.id for found in similar_at(connection, query.wording.text, here, ())
+            ]
         if names := names_in(query.wording):
             named = or_(*(petitions.c.words.like(f"% {name} %") for name in names))
             ids = connection.scalars(counted.where(named)).all()
             chosen += [*ranked[np.isin(ranked, ids)][:NAMED]]
         return set(map(int, chosen))
 
-    def _rows(self, connection: Connection, ids: set[int]) -> Sequence[Any]:
+    def _rows(self, connection: Connection, ids: set[int]) -> list[Candidate]:
         query = select(*petitions.c["id", "text", "commune", "place"], vectors.c.vector)
         query = query.outerjoin_from(petitions, vectors, IS_CURRENT & self._stored)
-        return connection.execute(query.where(COUNTED, petitions.c.id.in_(ids))).all()
+        return fetch_all(connection, Candidate, query.where(COUNTED, petitions.c.id.in_(ids)))
 
-    def _vector(self, row: Row[Any], reading: Reading) -> Vectors:
+    def _vector(self, row: Candidate, reading: Reading) -> Vectors:
+        """Return a candidate's stored vector, or compute one."""
         if row.vector:
             return self._vectorizer.unpack([row.vector]).ravel()
         return self._vectorizer.encode([reading.matter]).ravel()
@@ -139,15 +158,19 @@ def load_index(model: Path, data_dir: Path, database_url: str) -> Index:
 
 
 def _reader(connection: Connection) -> Reader:
+    """Build a reader that learns diacritics from the latest petitions."""
     latest = select(petitions.c.text).order_by(petitions.c.id.desc()).limit(EXAMPLES)
     return Reader(connection.scalars(latest).all())
 
 
 def _without_false_hamlets(connection: Connection, reading: Reading) -> Reading:
-    """Without capitals, `xóm chúng tôi` looks like a name. Keep those that the register knows."""
+    """Drop the lower-case hamlet names that no petition mentions.
+
+    Without capitals, `xóm chúng tôi` looks like a name.
+    """
     hamlets = dict(reading.wording.hamlets)
-    for key, said in reading.wording.hamlets.items():
+    for key, written in reading.wording.hamlets.items():
         known = select(petitions.c.id).where(petitions.c.words.like(f"% {key[1:]}%")).limit(1)
-        if said[1:].islower() and not key[1].isdigit() and not connection.scalar(known):
+        if written[1:].islower() and not key[1].isdigit() and not connection.scalar(known):
             del hamlets[key]
     return reading._replace(wording=replace(reading.wording, hamlets=hamlets))

@@ -28,14 +28,14 @@ from office.petitions.likeness.terms import USUAL, Wording, analyze_text
 from office.petitions.likeness.vector_store import IS_CURRENT, delete_outdated
 from office.petitions.rules import UNCOUNTED
 from office.petitions.store import COUNTED
-from office.petitions.tables import petitions
+from office.petitions.tables import Petition, petitions
 from office.places.queries import gazetteer
 from office.similarity.process import ModelUnavailable
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterator
 
-    from sqlalchemy import Connection, Engine, RowMapping, Select
+    from sqlalchemy import Connection, Engine, Select
 
     from hub.settings import Settings
 
@@ -57,6 +57,7 @@ class PetitionText(NamedTuple):
 
 
 def sweep(office: Engine) -> None:
+    """Compare the new and changed petitions with the others by words, and store the best pairs."""
     with office.connect() as connection:
         if not (new := set(connection.scalars(select(petitions.c.id).where(_NEW)))):
             return
@@ -89,16 +90,19 @@ def sweep(office: Engine) -> None:
 
 
 def _pairs(petition_texts: list[PetitionText], new: Collection[int]) -> Iterator[dict[str, Any]]:
-    """Go through all in order of arrival: an import may bring what is older than the rest."""
+    """Yield the similar pairs that include a new petition.
+
+    All petitions are read in order of arrival, since an import may bring older ones.
+    """
     index: dict[tuple[str, str], deque[int]] = defaultdict(lambda: deque(maxlen=RECALLED))
     for at, petition_text in enumerate(petition_texts):
         terms = [key for key, weight in petition_text.wording.weights.items() if weight >= USUAL]
         wide = [] if petition_text.wording.local else ["wide"]
         sought = [petition_text.place.key, "", *wide] if petition_text.place.key else ["any"]
-        met: Counter[int] = Counter()
+        shared_terms: Counter[int] = Counter()
         for key in ((shelf, term) for shelf in sought for term in terms):
-            met.update(index.get(key, ()))
-        earlier = [petition_texts[number] for number, _ in met.most_common(READ)]
+            shared_terms.update(index.get(key, ()))
+        earlier = [petition_texts[number] for number, _ in shared_terms.most_common(READ)]
         yield from _best(
             petition_text, [text for text in earlier if petition_text.id in new or text.id in new]
         )
@@ -109,6 +113,7 @@ def _pairs(petition_texts: list[PetitionText], new: Collection[int]) -> Iterator
 
 
 def _best(petition_text: PetitionText, earlier: list[PetitionText]) -> list[dict[str, Any]]:
+    """Return the rows of `pairs` for the earlier petitions that are most like this one."""
     scores = {
         text.id: likeness(
             petition_text.wording,
@@ -122,6 +127,7 @@ def _best(petition_text: PetitionText, earlier: list[PetitionText]) -> list[dict
 
 
 def _open_pairs() -> Select[Any]:
+    """Select the similar pairs on which nobody has decided yet."""
     later, earlier = petitions.alias("later"), petitions.alias("earlier")
     judged = (
         exists().where(verdicts.c.petition == column, verdicts.c.other == other)
@@ -144,6 +150,7 @@ OPEN_PAIRS = _open_pairs()
 
 
 def count_open(connection: Connection, most: int | None = None) -> int:
+    """Count the undecided pairs, stopping at `most`."""
     return connection.scalar(_count_pairs(most)) or 0
 
 
@@ -152,24 +159,29 @@ def _count_pairs(most: int | None) -> Select[int]:
     return select(func.count()).select_from(OPEN_PAIRS.limit(most).subquery())
 
 
-def undecided_twin(
-    connection: Connection, settings: Settings, row: RowMapping
-) -> Suggestion | None:
+def undecided_twin(connection: Connection, settings: Settings, row: Petition) -> Suggestion | None:
     """Return the most similar petition that nobody has compared with this one."""
-    petition = row["id"]
+    petition = row.id
     query = OPEN_PAIRS.where((pairs.c.petition == petition) | (pairs.c.other == petition))
     query = query.add_columns(pairs.c.score).order_by(pairs.c.score.desc()).limit(1)
     if not (pair := connection.execute(query).first()):
         if _is_swept(connection, settings, petition):
             return None
-        return next((it for it in suggest_for(connection, settings, row) if it.likely), None)
-    here = Places(gazetteer(connection)).of(row["commune"], row["place"])
+        return next(
+            (
+                suggestion
+                for suggestion in suggest_for(connection, settings, row)
+                if suggestion.likely
+            ),
+            None,
+        )
+    here = Places(gazetteer(connection)).of(row.commune, row.place)
     match = Match(pair.petition + pair.other - petition, pair.score, likely=True)
-    return next(iter(describe(connection, row["text"], here, [match])), None)
+    return next(iter(describe(connection, row.text, here, [match])), None)
 
 
 def _is_swept(connection: Connection, settings: Settings, petition: int) -> bool:
-    """A clerk may classify a petition before the job has compared it."""
+    """Return whether the job has compared a petition. A clerk may classify it before that."""
     query = select(petitions.c.id).where(petitions.c.id == petition, ~_NEW)
     if meaning.has_model(settings):
         query = query.join(vectors, IS_CURRENT).where(vectors.c.paired)
@@ -177,6 +189,7 @@ def _is_swept(connection: Connection, settings: Settings, petition: int) -> bool
 
 
 def count_new(connection: Connection) -> int:
+    """Count the petitions that the job has yet to compare."""
     return connection.scalar(select(func.count()).select_from(petitions).where(_NEW)) or 0
 
 
@@ -200,6 +213,7 @@ def sweep_by_meaning(office: Engine, settings: Settings) -> None:
 
 
 def _add_pairs(connection: Connection, petition: int, matches: list[Match]) -> None:
+    """Store a pair for each match, unless it is known or a petition has gone."""
     for match in matches:
         both = select(petitions.c.id).where(petitions.c.id.in_((petition, match.id)))
         ids = connection.scalars(both.order_by(petitions.c.received, petitions.c.id)).all()
@@ -210,6 +224,7 @@ def _add_pairs(connection: Connection, petition: int, matches: list[Match]) -> N
 
 
 def _sweep(job: Job) -> None:
+    """Compare the petitions of both workspaces, by words and then by meaning."""
     delete_outdated(job.office)
     for workspace in (COUNCIL_WORK, DELEGATION_WORK):
         call_in_workspace(workspace, sweep, job.office)
@@ -218,6 +233,7 @@ def _sweep(job: Job) -> None:
 
 
 def _sweep_by_meaning(job: Job) -> None:
+    """Compare by meaning. On a province's server, encoding first needs a job slot."""
     if job.settings.on_province_server and meaning.lacks_vectors(job.office, job.settings):
         job.require_slot()
     sweep_by_meaning(job.office, job.settings)

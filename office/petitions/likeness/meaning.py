@@ -44,7 +44,9 @@ def index_missing(office: Engine, settings: Settings, limit: int | None = None) 
     with progress.step("progress.petition_vectors", len(rows)) as step:
         for start in range(0, len(rows), BATCH_SIZE):
             batch = rows[start : start + BATCH_SIZE]
-            texts = [(it.text, places.of_text(it.text, it.commune, it.place).names) for it in batch]
+            texts = [
+                (row.text, places.of_text(row.text, row.commune, row.place).names) for row in batch
+            ]
             packed = MODEL_PROCESS.call(
                 list[bytes], _encode, model, _database(settings), texts, patient=True
             )
@@ -63,12 +65,18 @@ def search(
     )
 
 
-def compare(settings: Settings, text: str, others: dict[int, str], own: Names) -> list[Match]:
-    """Rank a few texts of the commune with the names `own`. Nothing is stored."""
-    return MODEL_PROCESS.call(list[Match], _compare, _model(settings), text, others, own)
+def compare(
+    settings: Settings, text: str, others: dict[int, str], commune_names: Names
+) -> list[Match]:
+    """Rank a few texts by their likeness to `text`. Nothing is stored.
+
+    All come from the commune that has these names.
+    """
+    return MODEL_PROCESS.call(list[Match], _compare, _model(settings), text, others, commune_names)
 
 
 def _model(settings: Settings) -> Path:
+    """Return the model's folder, or raise ModelUnavailable."""
     if folder := model_folder(settings, "similarity"):
         return folder
     raise ModelUnavailable
@@ -95,14 +103,20 @@ def _search(
     return load_index(model, *database).search(text, here, without)
 
 
-def _compare(model: Path, text: str, texts: dict[int, str], own: Names) -> list[Match]:
+def _compare(model: Path, text: str, texts: dict[int, str], commune_names: Names) -> list[Match]:
     from office.petitions.likeness.scoring import Reader, best_matches, shortlist
     from office.similarity.vectors import Whitening, load_vectorizer
 
     reader = Reader(texts.values())
-    query = reader.read(text, own)
-    others = {id: reader.read(other, own) for id, other in texts.items()}
-    others = {id: it for id, it in others.items() if not other_sites(query.wording, it.wording)}
+    query = reader.read(text, commune_names)
+    others = {id: reader.read(other, commune_names) for id, other in texts.items()}
+    others = {
+        id: reading
+        for id, reading in others.items()
+        if not other_sites(query.wording, reading.wording)
+    }
     others = shortlist(query, others)
-    vectors = load_vectorizer(model).encode([it.matter for it in (query, *others.values())])
+    vectors = load_vectorizer(model).encode(
+        [reading.matter for reading in (query, *others.values())]
+    )
     return best_matches(query, others, vectors, Whitening(vectors))

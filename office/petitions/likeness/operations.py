@@ -27,18 +27,19 @@ if TYPE_CHECKING:
 _ON_A_PAIR: dict[str, Callable[[Change, int, int], None]] = {
     Verdict.MERGED: lineage.merge,
     Verdict.REPEAT: lineage.repeat,
-    Verdict.RELATED: partial(lineage.remember, verdict=Verdict.RELATED),
-    Verdict.APART: partial(lineage.remember, verdict=Verdict.APART),
+    Verdict.RELATED: partial(lineage.save_verdict, verdict=Verdict.RELATED),
+    Verdict.APART: partial(lineage.save_verdict, verdict=Verdict.APART),
 }
 DONE = (*_ON_A_PAIR, "unmerged", "split", "rejoined", "undone")
 
 
 def judge(tx: Change, petition: int, other: int, action: str) -> str:
+    """Apply a person's decision on a pair, and return its name."""
     rows = [store.read(tx.connection, value) for value in (petition, other)]
-    if action == "unmerged" and rows[0]["merged_into"] == other:
+    if action == "unmerged" and rows[0].merged_into == other:
         lineage.unmerge(tx, petition)
         sum_up(tx, other, localtime(tx.now).date())
-    elif action in _ON_A_PAIR and not any(row["state"] in UNCOUNTED for row in rows):
+    elif action in _ON_A_PAIR and not any(row.state in UNCOUNTED for row in rows):
         _ON_A_PAIR[action](tx, petition, other)
     else:
         raise UserError("petitions.moved_on")
@@ -46,6 +47,7 @@ def judge(tx: Change, petition: int, other: int, action: str) -> str:
 
 
 def rejoin(tx: Change, petition: int) -> str:
+    """Undo a split, unless another record refers to one of its parts."""
     try:
         lineage.rejoin(tx, petition)
     except IntegrityError as named_elsewhere:
@@ -54,6 +56,8 @@ def rejoin(tx: Change, petition: int) -> str:
 
 
 def undo(request: PageRequest) -> None:
+    """Undo the user's merge, split or decision that the form names."""
+
     def work(tx: Change) -> str:
         result = undoable_changes(tx.connection, request.form["undo"], request.session.person)
         if not result:
@@ -66,6 +70,7 @@ def undo(request: PageRequest) -> None:
 
 
 def _is_lineage(done: Revision) -> bool:
+    """Return whether a revision belongs to a merge, a split or a decision on a pair."""
     states = {(values or {}).get("state") for values in (done.before, done.after)}
     kin = done.table == petitions.name and bool(states & {State.SPLIT, State.MERGED})
     return kin or done.table == verdicts.name

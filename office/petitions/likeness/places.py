@@ -24,16 +24,20 @@ _NOT_A_COMMUNE = r" (?:thon|xom|ap|buon|(?<!dia )ban|pho|duong|huyen|tinh|song|t
 
 
 class Place(Struct, frozen=True):
+    """A commune of today, with the names and ids of all that were merged into it."""
+
     key: str  # empty where nobody said
     names: tuple[str, ...]  # plain, the longest first
     communes: tuple[int, ...] = ()
 
     def may_be(self, other: "Place") -> bool:
-        """A petition without a place may be from anywhere."""
+        """Return whether two places may be the same. An unknown place may be any."""
         return self.key == other.key or not (self.key and other.key)
 
 
 class Places:
+    """Resolves petitions' places to the communes of today, and caches the results."""
+
     def __init__(self, gazetteer: Gazetteer) -> None:
         self._gazetteer = gazetteer
         self._known: dict[tuple[int | None, str], Place] = {}
@@ -48,6 +52,7 @@ class Places:
         return self._known[commune, raw_value]
 
     def _find(self, commune: int | None, raw_value: str) -> Place:
+        """Resolve a place through the gazetteer. An unlisted one is keyed by its plain name."""
         result = self._gazetteer.by_id.get(commune or 0) or self._gazetteer.find(
             raw_value, date.max
         )
@@ -111,7 +116,7 @@ def place_named_in(connection: Connection, text: str) -> Place:
         return here
     plain = f" {normalize_text(text[:READ])} "
     # `Bình An` is a name, but `bình an` may be a wish.
-    capitalized = normalize_text(" ".join(it if it.istitle() else "0" for it in text.split()))
+    capitalized = normalize_text(" ".join(word if word.istitle() else "0" for word in text.split()))
     names = [
         name
         for name in places.names

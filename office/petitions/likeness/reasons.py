@@ -24,10 +24,13 @@ class Reason(NamedTuple):
         return " · ".join(parts) or text(language, "likeness.why_meaning")
 
 
-def reason_for(first: str, second: str, own: tuple[str, ...] = ()) -> Reason:
-    """The words are quoted from the second text. A stray syllable is no reason."""
-    one, other = analyze_text(first, own), analyze_text(second, own)
-    shared = common_terms(one, other)
+def reason_for(first: str, second: str, commune_names: tuple[str, ...] = ()) -> Reason:
+    """Return the topic and the phrases that two texts share.
+
+    The phrases are quoted from the second text. A single syllable counts only if it names a thing.
+    """
+    wording, other = analyze_text(first, commune_names), analyze_text(second, commune_names)
+    shared = common_terms(wording, other)
     things = other.said(key for key in shared if other.weights[key] == THING)
     phrases = [phrase for phrase in other.said(shared) if " " in phrase or phrase in things]
-    return Reason(shared_topic(matter_of(one), matter_of(other)), phrases[:MOST_PHRASES])
+    return Reason(shared_topic(matter_of(wording), matter_of(other)), phrases[:MOST_PHRASES])

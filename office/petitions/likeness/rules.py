@@ -49,13 +49,13 @@ class Evidence(NamedTuple):
 
     @property
     def score(self) -> float:
-        """Orders the matches, from 0 to 1."""
+        """A number from 0 to 1 that orders the matches."""
         score = 0.85 * self._mix(max(0, self.distinct_meaning)) + 0.15 * self.same_name
         return score / 2 if self.elsewhere else score
 
     @property
     def strength(self) -> float:
-        """Decides what is shown. It is the same in an empty register and in a full one."""
+        """The number that decides what is shown. It does not depend on the other petitions."""
         return self._mix(self.meaning) + 0.05 * self.same_name
 
     @property
@@ -75,49 +75,58 @@ def common_terms(first: Wording, other: Wording) -> set[str]:
 
 
 def other_hamlets(first: Wording, other: Wording) -> bool:
+    """Return whether both texts name hamlets, but none in common."""
     return bool(first.hamlets and other.hamlets) and first.hamlets.keys().isdisjoint(other.hamlets)
 
 
 def other_sites(first: Wording, other: Wording) -> bool:
-    """Whether they name different hamlets, or different roads, dams or schools."""
+    """Return whether two texts name different hamlets, roads, dams or schools."""
     return _other_names(first, other) or (
         other_hamlets(first, other) and not _names_hamlet(first, other)
     )
 
 
 def _other_names(first: Wording, other: Wording) -> bool:
+    """Return whether both name a thing of one kind, such as a road, but not the same one."""
     namesakes = first.named.keys() & other.named.keys()
     return any(first.named[noun].isdisjoint(other.named[noun]) for noun in namesakes)
 
 
 def _names_hamlet(first: Wording, other: Wording) -> bool:
-    """Whether one has the name of the other's hamlet, as in `cánh đồng Nà Lừa`."""
+    """Return whether one text mentions the other's hamlet, as in `cánh đồng Nà Lừa`."""
     return any(
-        key in two.hamlets or (" " in key and f" {key[1:]} " in two.plain)
-        for one, two in ((first, other), (other, first))
-        for key in one.hamlets
+        key in right.hamlets or (" " in key and f" {key[1:]} " in right.plain)
+        for left, right in ((first, other), (other, first))
+        for key in left.hamlets
     )
 
 
 def names_in(wording: Wording) -> list[str]:
-    """Return its hamlets and other proper names, without marks."""
+    """Return a text's hamlets and other proper names, without diacritics."""
     hamlets = [
-        normalize_text(said) if " " not in key else key[1:] for key, said in wording.hamlets.items()
+        normalize_text(written) if " " not in key else key[1:]
+        for key, written in wording.hamlets.items()
     ]
     others = [
-        f"{one.key} {two.key}"
-        for one, two in pairwise(wording.terms)
-        if one.weight == two.weight == NAME and f" {one.key} {two.key} " in wording.plain
+        f"{left.key} {right.key}"
+        for left, right in pairwise(wording.terms)
+        if left.weight == right.weight == NAME and f" {left.key} {right.key} " in wording.plain
     ]
     return [*hamlets, *others][:MOST_NAMES]
 
 
 def shares_name(first: Wording, other: Wording) -> bool:
-    return _names_hamlet(first, other) or any(f" {it} " in other.plain for it in names_in(first))
+    """Return whether two texts share a hamlet or another proper name."""
+    return _names_hamlet(first, other) or any(
+        f" {name} " in other.plain for name in names_in(first)
+    )
 
 
 def spans_communes(first: Wording, other: Wording) -> bool:
-    """Whether two communes may mean one matter: a policy, or a road or river that both name."""
+    """Return whether texts from two communes may be about one matter.
+
+    That is so for a policy, and for a road or river that both name.
+    """
     if first.local or other.local:
         return False
     policy = all(_POLICY.search(wording.plain) for wording in (first, other))
@@ -125,12 +134,16 @@ def spans_communes(first: Wording, other: Wording) -> bool:
 
 
 def word_cosine(first: Wording, other: Wording) -> float:
+    """Return the weight of the shared terms relative to both texts, from 0 to 1."""
     both = sum(min(first.weights[key], other.weights[key]) for key in common_terms(first, other))
     return both and both / sqrt(first.total * other.total)
 
 
 def overlap(first: Wording, other: Wording) -> float:
-    """Return 0 to 1. The shorter text counts more: a line that is half typed is short."""
+    """Return the share of common terms, from 0 to 1.
+
+    The shorter text counts more, because a half-typed line is short.
+    """
     both = sum(min(first.weights[key], other.weights[key]) for key in common_terms(first, other))
     if not both or (both < ENOUGH and both < max(first.total, other.total)):
         return 0

@@ -23,6 +23,8 @@ REPETITION = 0.6
 
 
 class Reading(NamedTuple):
+    """A text's terms, and the part of it that the model encodes."""
+
     wording: Wording
     matter: str
 
@@ -33,11 +35,12 @@ class Reader:
     def __init__(self, examples: Iterable[str]) -> None:
         self._examples = examples
 
-    def read(self, text: str, own: tuple[str, ...]) -> Reading:
+    def read(self, text: str, commune_names: tuple[str, ...]) -> Reading:
+        """Restore a text's diacritics if it has none, and analyze it."""
         text = text[:READ].lower() if text.isupper() else text[:READ]
         if lacks_diacritics(text):
             text = self._diacritics.restore(text)
-        wording = analyze_text(text, own)
+        wording = analyze_text(text, commune_names)
         return Reading(wording, matter_of(wording))
 
     @cached_property
@@ -46,7 +49,7 @@ class Reader:
 
 
 def shortlist(query: Reading, others: dict[int, Reading]) -> dict[int, Reading]:
-    """Return as many as can be encoded while a page waits, chosen by topic and words."""
+    """Return the best texts by topic and words, few enough to encode while a page waits."""
     topics = topic_vector(query.matter)
 
     def promise(id: int) -> float:
@@ -63,13 +66,16 @@ def best_matches(
     whitening: Whitening,
     elsewhere: Container[int] = (),
 ) -> list[Match]:
-    """`vectors` has a row for the query and then one for each of the others."""
-    words, own = analyze_text(query.matter), vectors[0]
+    """Score the other texts against the query, and return the best.
+
+    `vectors` has a row for the query and then one for each of the others.
+    """
+    words, query_vector = analyze_text(query.matter), vectors[0]
     distinct, topics = whitening.cosines(vectors), vectors[:, TOPIC] @ vectors[:, TOPIC].T
     matches = {}
     for row, (id, other) in enumerate(others.items(), 1):
         evidence = Evidence(
-            meaning=float(own[MEANING] @ vectors[row, MEANING]),
+            meaning=float(query_vector[MEANING] @ vectors[row, MEANING]),
             distinct_meaning=float(distinct[0, row]),
             topics=float(topics[0, row]),
             words=word_cosine(words, analyze_text(other.matter)),
@@ -82,7 +88,7 @@ def best_matches(
 
 
 def _varied(matches: dict[int, Match], alike: Vectors) -> list[Match]:
-    """Return the best. An unsure one loses score for resembling a better one.
+    """Return the best matches, lowering the score of an unsure one that resembles a better one.
 
     Otherwise one wrong guess that the register holds many times would fill the whole list.
     """

@@ -10,14 +10,14 @@ from office.kit.tables.words import normalize_text
 from office.petitions.likeness.places import Place, Places
 from office.petitions.likeness.rules import common_terms, likeness
 from office.petitions.likeness.terms import Wording, analyze_text
-from office.petitions.store import COUNTED
-from office.petitions.tables import petitions
+from office.petitions.store import COUNTED, list_petitions
+from office.petitions.tables import Petition, petitions
 from office.places.queries import gazetteer
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
 
-    from sqlalchemy import ColumnElement, Connection, RowMapping
+    from sqlalchemy import ColumnElement, Connection
 
 SHOWN = 5
 NEAR, FAR = 60, 15  # how many the interpreter reads; the database chooses them
@@ -26,7 +26,7 @@ LATEST = 1500  # about a term: so far back are other places searched; its own pl
 
 
 class Likeness(NamedTuple):
-    row: RowMapping
+    row: Petition
     score: float
     shared_words: list[str]
 
@@ -41,29 +41,31 @@ def similar(
 def similar_at(
     connection: Connection, text: str, here: Place, without: Sequence[int]
 ) -> list[Likeness]:
+    """Return the petitions whose words are most like a text from `here`, the best first."""
     places = Places(gazetteer(connection))
     typed, results = analyze_text(text, here.names), []
     for row in _candidates(connection, typed, here, without):
-        there = places.of(row["commune"], row["place"])
-        other = analyze_text(row["text"], there.names)
+        there = places.of(row.commune, row.place)
+        other = analyze_text(row.text, there.names)
         if score := likeness(typed, other, same_place=here.may_be(there)):
             results.append(Likeness(row, score, other.said(common_terms(typed, other))))
-    return sorted(results, key=lambda entry: (-entry.score, entry.row["id"]))[:SHOWN]
+    return sorted(results, key=lambda entry: (-entry.score, entry.row.id))[:SHOWN]
 
 
-def clues(said: Wording) -> ColumnElement[int]:
+def clues(wording: Wording) -> ColumnElement[int]:
     """Count in SQL how many of a text's weightiest terms a petition has."""
-    heavy = sorted(said.terms, key=lambda term: -term.weight)
-    words = list(dict.fromkeys(normalize_text(said.text[term.start : term.end]) for term in heavy))[
-        :CLUES
-    ]
+    heavy = sorted(wording.terms, key=lambda term: -term.weight)
+    words = list(
+        dict.fromkeys(normalize_text(wording.text[term.start : term.end]) for term in heavy)
+    )[:CLUES]
     hits = (case((petitions.c.words.like(f"% {word}%"), 1), else_=0) for word in words)
     return sum(hits, literal(0))
 
 
 def _candidates(
     connection: Connection, typed: Wording, here: Place, without: Sequence[int]
-) -> list[RowMapping]:
+) -> list[Petition]:
+    """Load the petitions that share most terms with a text, from its place and elsewhere."""
     if not typed.terms:
         return []
     best = select(petitions.c.id).where(COUNTED, petitions.c.id.not_in(without))
@@ -72,10 +74,11 @@ def _candidates(
     if here.key and not typed.local:
         newest = select(func.max(petitions.c.id)).correlate(None).scalar_subquery()
         ids |= set(connection.scalars(best.where(petitions.c.id > newest - LATEST).limit(FAR)))
-    return list(connection.execute(select(petitions).where(petitions.c.id.in_(ids))).mappings())
+    return list_petitions(connection, petitions.c.id.in_(ids))
 
 
 def _from(here: Place) -> ColumnElement[bool]:
+    """Match the petitions that may come from a place."""
     named = (petitions.c.words.like(f"% {name}%") for name in here.names)
     unlisted = petitions.c.commune.is_(None) & or_(petitions.c.place == "", *named)
     return petitions.c.commune.in_(here.communes) | unlisted

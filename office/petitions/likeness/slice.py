@@ -7,9 +7,9 @@ from office.petitions.permissions import KEEP, READ
 
 SLICE = Slice(
     pages=[
-        Page(views.PILE, KEEP.allowed, views.pile, views.judge_in_pile),
+        Page(views.PILE, KEEP.allowed, views.queue_page, views.judge_in_queue),
         Page(views.PAIR, READ.allowed, views.compare, views.judge_pair),
-        Page(views.SPLIT, KEEP.allowed, views.splitting, views.split),
+        Page(views.SPLIT, KEEP.allowed, views.split_page, views.split),
     ],
     entries=[
         Entry(

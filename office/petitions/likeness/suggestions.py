@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import TYPE_CHECKING, NamedTuple
 
 from sqlalchemy import select
 
+from office.kit.database.records import fetch_all
 from office.petitions import store
 from office.petitions.likeness import lineage, meaning
 from office.petitions.likeness.places import Places, place_named_in
@@ -13,25 +14,25 @@ from office.petitions.likeness.reasons import Reason, reason_for
 from office.petitions.likeness.rules import Match
 from office.petitions.likeness.search import similar_at
 from office.petitions.likeness.tables import verdicts
-from office.petitions.tables import answers, petitions
+from office.petitions.tables import Petition, PetitionAnswer, answers, petitions
 from office.places.queries import gazetteer
 from office.similarity.process import ModelUnavailable
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Sequence
 
-    from sqlalchemy import Connection, Row, RowMapping
+    from sqlalchemy import Connection
 
     from hub.settings import Settings
     from office.petitions.likeness.places import Place
 
 
 class Suggestion(NamedTuple):
-    row: RowMapping
+    row: Petition
     score: float
     likely: bool  # sure enough to interrupt somebody
     reason: Reason
-    answer: Row[Any] | None
+    answer: PetitionAnswer | None
 
     @property
     def is_vague(self) -> bool:
@@ -61,32 +62,33 @@ def suggest(
         matches = meaning.search(settings, text, here, without, patient=patient)
     except ModelUnavailable:
         by_words = similar_at(connection, text, here, without)
-        matches = [Match(it.row["id"], it.score, likely=True) for it in by_words]
+        matches = [Match(found.row.id, found.score, likely=True) for found in by_words]
     return describe(connection, text, here, matches)
 
 
-def suggest_for(connection: Connection, settings: Settings, row: RowMapping) -> list[Suggestion]:
+def suggest_for(connection: Connection, settings: Settings, row: Petition) -> list[Suggestion]:
     """Return the matches of a petition that nobody has compared with it yet."""
-    id = row["id"]
+    id = row.id
     judged = select(verdicts.c.petition + verdicts.c.other - id).where(
         (verdicts.c.petition == id) | (verdicts.c.other == id)
     )
-    without = [id, row["repeat_of"] or id, *connection.scalars(judged)]
-    return suggest(connection, settings, row["text"], row["commune"], row["place"], without=without)
+    without = [id, row.repeat_of or id, *connection.scalars(judged)]
+    return suggest(connection, settings, row.text, row.commune, row.place, without=without)
 
 
 def describe(
     connection: Connection, text: str, here: Place, matches: Sequence[Match]
 ) -> list[Suggestion]:
-    query = select(petitions).where(store.COUNTED, petitions.c.id.in_([it.id for it in matches]))
-    rows = {row["id"]: row for row in connection.execute(query).mappings()}
+    """Load the matched petitions, and add to each its reason and its earlier answer."""
+    matched = petitions.c.id.in_([match.id for match in matches])
+    rows = {row.id: row for row in store.list_petitions(connection, store.COUNTED, matched)}
     answered = earlier_answers(connection, rows.values())
     return [
         Suggestion(
             row,
             match.score,
             match.likely,
-            reason_for(text, row["text"], here.names),
+            reason_for(text, row.text, here.names),
             answered[match.id],
         )
         for match in matches
@@ -95,12 +97,15 @@ def describe(
 
 
 def earlier_answers(
-    connection: Connection, rows: Iterable[RowMapping]
-) -> dict[int, Row[Any] | None]:
-    """Return the last answer to each petition or those it repeats, but no draft or returned one."""
+    connection: Connection, rows: Iterable[Petition]
+) -> dict[int, PetitionAnswer | None]:
+    """Return by id the last answer to each petition, or else to one that it repeats.
+
+    Drafts and returned answers are left out.
+    """
     chains = {
-        row["id"]: [
-            petition["merged_into"] or petition["id"]
+        row.id: [
+            petition.merged_into or petition.id
             for petition in (row, *reversed(lineage.earlier_ones(connection, row)))
         ]
         for row in rows
@@ -109,5 +114,6 @@ def earlier_answers(
         answers.c.state.in_(("sent", "accepted")),
         answers.c.petition.in_({id for chain in chains.values() for id in chain}),
     )
-    last = {answer.petition: answer for answer in connection.execute(given.order_by(answers.c.id))}
+    ordered = fetch_all(connection, PetitionAnswer, given.order_by(answers.c.id))
+    last = {answer.petition: answer for answer in ordered}
     return {id: next(filter(None, map(last.get, chain)), None) for id, chain in chains.items()}

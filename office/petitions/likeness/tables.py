@@ -1,4 +1,4 @@
-"""What people have said of two petitions, and what the machine has yet to ask them."""
+"""People's decisions on pairs of petitions, and the computed data from which pairs are proposed."""
 
 from sqlalchemy import (
     Boolean,
@@ -15,6 +15,7 @@ from sqlalchemy import (
 from db.tables import office
 from office.kit import citizen_words
 from office.kit.citizen_words import Whose
+from office.kit.database.records import Record
 from office.petitions.tables import petitions
 
 verdicts = Table(
@@ -28,6 +29,19 @@ verdicts = Table(
     UniqueConstraint("petition", "other"),
     sqlite_autoincrement=True,
 )
+
+
+class PairVerdict(Record, frozen=True):
+    """What a person has decided about two petitions."""
+
+    stored_in = verdicts
+
+    id: int
+    petition: int
+    other: int
+    verdict: str
+    state: str
+
 
 # The next three are worked out and not logged. They have no foreign keys, which would keep a clerk
 # from undoing the line that added a petition.

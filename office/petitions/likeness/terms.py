@@ -1,4 +1,4 @@
-"""Reads what a petition is about, whatever its marks and its manner of speaking."""
+"""Extracts a petition's weighted terms, with or without diacritics and in any of their synonyms."""
 
 import re
 import unicodedata
@@ -23,7 +23,7 @@ _OWN_COMMUNE = "@own"
 
 
 class _Lexicon(msgspec.Struct):
-    """Each text lists, between commas, ways to say one thing."""
+    """The contents of `lexicon.json`. Each text lists synonyms between commas."""
 
     empty: str
     light: list[str]
@@ -47,6 +47,8 @@ class Term(msgspec.Struct, frozen=True):
 
 
 class Wording(msgspec.Struct, frozen=True):
+    """A text with its weighted terms and the places that it names."""
+
     text: str
     terms: tuple[Term, ...]
     weights: dict[str, float]
@@ -82,6 +84,7 @@ class Wording(msgspec.Struct, frozen=True):
 
 
 def _meanings(lexicon: _Lexicon) -> dict[str, tuple[str, float]]:
+    """Map each synonym, with and without diacritics, to its term's key and weight."""
     result: dict[str, tuple[str, float]] = {}
     # Where two words are one without their marks, the later list wins.
     lists = (
@@ -108,14 +111,18 @@ _bare = lru_cache(maxsize=8192)(normalize_text)
 
 
 @lru_cache(maxsize=2048)
-def analyze_text(text: str, own: tuple[str, ...] = ()) -> Wording:
-    """Read a text. `own` are the plain names of its commune, which all its neighbours share."""
+def analyze_text(text: str, commune_names: tuple[str, ...] = ()) -> Wording:
+    """Extract a text's terms, hamlets and names.
+
+    `commune_names` are its commune's names without diacritics. They get no weight, since all
+    petitions from there share them.
+    """
     text = unicodedata.normalize("NFC", text)
     words = [
         Word(match[0], _bare(match[0]), *match.span()) for match in _TOKEN.finditer(text[:READ])
     ]
     terms, hamlets, places, local = [], {}, [], False
-    for term in _terms(words, own, marks=not text.isascii()):
+    for term in _terms(words, commune_names, marks=not text.isascii()):
         local = local or term.key[0] in "@#" or (term.weight == THING and term.key in _SITED)
         if term.key[0] == "#":
             hamlets[term.key] = text[term.start : term.end]
@@ -131,6 +138,7 @@ def analyze_text(text: str, own: tuple[str, ...] = ()) -> Wording:
 
 
 def _extract_names(text: str, terms: list[Term], words: list[Word]) -> dict[str, set[str]]:
+    """Return the proper names by the noun before them. Road numbers are under "#"."""
     result: dict[str, set[str]] = {}
     for number in _ROAD.findall(" ".join(word.bare for word in words)):
         result.setdefault("#", set()).add(number)
@@ -146,13 +154,14 @@ def _extract_names(text: str, terms: list[Term], words: list[Word]) -> dict[str,
     return result
 
 
-def _terms(words: list[Word], own: tuple[str, ...], *, marks: bool) -> Iterator[Term]:
+def _terms(words: list[Word], commune_names: tuple[str, ...], *, marks: bool) -> Iterator[Term]:
+    """Yield a text's terms from left to right: its commune, hamlets, phrases and single words."""
     at, capitals = 0, any(word.said.istitle() for word in words[1:])
     while at < len(words):
         ahead = words[at : at + _LONGEST]
         opens = at == 0 or words[at - 1].said in ".:"
         key, weight, length = (
-            _commune(ahead, own)
+            _commune(ahead, commune_names)
             or _hamlet(ahead, capitals=capitals)
             or _phrase(ahead)
             or _single(ahead[0], marks=marks, opens=opens)
@@ -161,11 +170,12 @@ def _terms(words: list[Word], own: tuple[str, ...], *, marks: bool) -> Iterator[
         at += length
 
 
-Found = tuple[str, float, int]
+Found = tuple[str, float, int]  # a term's key, its weight and its number of words
 
 
-def _commune(ahead: list[Word], own: tuple[str, ...]) -> Found | None:
-    for name in own:
+def _commune(ahead: list[Word], commune_names: tuple[str, ...]) -> Found | None:
+    """Match a name of the text's own commune at the start of these words."""
+    for name in commune_names:
         if name.startswith(ahead[0].bare or "?"):
             length = name.count(" ") + 1
             if " ".join(word.bare for word in ahead[:length]) == name:
@@ -174,7 +184,10 @@ def _commune(ahead: list[Word], own: tuple[str, ...]) -> Found | None:
 
 
 def _hamlet(ahead: list[Word], *, capitals: bool) -> Found | None:
-    """`thôn 3`, `tổ số 7`, `bản Nà Cà`; in a text without capitals, the two words after `thôn`."""
+    """Match a hamlet at the start of these words: `thôn 3`, `tổ số 7`, `bản Nà Cà`.
+
+    In a text without capitals, the name is the two words after `thôn`.
+    """
     first, sure = ahead[0], ahead[0].bare in _SURE_HAMLETS
     if not sure and first.said.lower() not in _HAMLETS and first.bare not in {"to", "pho", "ban"}:
         return None
@@ -192,6 +205,7 @@ def _hamlet(ahead: list[Word], *, capitals: bool) -> Found | None:
 
 
 def _name(words: list[Word], *, capitals: bool) -> list[str]:
+    """Return the leading words that form a hamlet's name, without diacritics."""
     name: list[str] = []
     for word in words if capitals else words[:2]:
         key, weight = _MEANINGS.get(word.said.lower(), ("", USUAL))
@@ -203,6 +217,7 @@ def _name(words: list[Word], *, capitals: bool) -> list[str]:
 
 
 def _phrase(ahead: list[Word]) -> Found | None:
+    """Match the longest phrase of the lexicon at the start of these words."""
     if ahead[0].bare in _OPENERS:
         for length in range(len(ahead), 1, -1):
             if result := _MEANINGS.get(" ".join(word.bare for word in ahead[:length])):
@@ -211,6 +226,7 @@ def _phrase(ahead: list[Word]) -> Found | None:
 
 
 def _single(word: Word, *, marks: bool, opens: bool) -> Found:
+    """Weigh one word. A capital marks a name, unless the word `opens` a sentence."""
     if word.bare in _COMMUNES and (not marks or word.said.lower() in {"xã", "phường"}):
         return "@", 0, 1
     if not word.bare:

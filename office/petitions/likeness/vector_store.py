@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from sqlalchemy import exists, select
 
 from db.engine import write
+from office.kit.database.records import Record, fetch_all
 from office.petitions.likeness.tables import vectors
 from office.petitions.store import COUNTED
 from office.petitions.tables import petitions
@@ -16,7 +17,7 @@ if TYPE_CHECKING:
     from collections.abc import Sequence
     from pathlib import Path
 
-    from sqlalchemy import Connection, Engine, Row
+    from sqlalchemy import Connection, Engine
 
 VERSION = 1  # raise it when texts are prepared differently, and all are encoded again
 IS_CURRENT = (
@@ -26,19 +27,38 @@ IS_CURRENT = (
 )
 
 
+class PetitionExcerpt(Record, frozen=True):
+    """The columns of a petition from which its vector is made."""
+
+    id: int
+    text: str
+    commune: int | None
+    place: str
+
+
 def model_key(model: Path) -> str:
+    """Return a key that changes with the model, the text preparation and the topics."""
     return f"{model.name}/{VERSION}/{TOPICS_DIGEST}"
 
 
-def missing(connection: Connection, model: Path, limit: int | None = None) -> Sequence[Row[Any]]:
+def missing(
+    connection: Connection, model: Path, limit: int | None = None
+) -> Sequence[PetitionExcerpt]:
     """Return the petitions that lack a vector of this model, the latest first."""
     encoded = exists().where(IS_CURRENT, vectors.c.model == model_key(model))
     query = select(*petitions.c["id", "text", "commune", "place"]).where(COUNTED, ~encoded)
-    return connection.execute(query.order_by(petitions.c.id.desc()).limit(limit)).all()
+    return fetch_all(
+        connection, PetitionExcerpt, query.order_by(petitions.c.id.desc()).limit(limit)
+    )
 
 
-def save(office: Engine, model: Path, rows: Sequence[Row[Any]], packed: Sequence[bytes]) -> None:
-    """Skip what was changed meanwhile, or an erased text would come back."""
+def save(
+    office: Engine, model: Path, rows: Sequence[PetitionExcerpt], packed: Sequence[bytes]
+) -> None:
+    """Store the vectors of these petitions.
+
+    A petition whose text changed meanwhile is skipped, or an erased text would come back.
+    """
     ids = [row.id for row in rows]
     with write(office) as connection:
         present = select(*petitions.c["id", "text"]).where(petitions.c.id.in_(ids))

@@ -1,4 +1,4 @@
-"""The pile of like petitions, one pair, and the split of one petition."""
+"""The pages for the queue of similar petitions, for one pair, and for splitting a petition."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from office.kit.rights import actor_of, may, require
 from office.kit.today import Todo
 from office.petitions import store
 from office.petitions.likeness import lineage, operations
-from office.petitions.likeness.comparison import comparison
+from office.petitions.likeness.comparison import compare_petitions
 from office.petitions.likeness.jobs import OPEN_PAIRS, count_new, count_open
 from office.petitions.likeness.rules import MOST_PARTS, proposed_parts
 from office.petitions.likeness.tables import pairs
@@ -33,44 +33,48 @@ SPLIT = store.PATH + "/{id}/split"
 MANY = 100  # where today's page stops counting
 
 
-def pile(request: PageRequest, error: UserError | None = None) -> Response:
+def queue_page(request: PageRequest, error: UserError | None = None) -> Response:
+    """Show the most similar undecided pair, after those that the user has skipped."""
     with request.site.office.connect() as connection:
         total, new = count_open(connection), count_new(connection)
         at = parse_id(request.query.get("skip", "")) % (total or 1)
         ordered = OPEN_PAIRS.order_by(pairs.c.score.desc(), pairs.c.id)
         first = connection.execute(ordered.offset(at).limit(1)).first()
-        pair = first and comparison(connection, *first)
+        pair = first and compare_petitions(connection, *first)
     place = {"at": at, "total": total, "new": new, "action": f"{PILE}?skip={at}"}
     return _render_page(request, "likeness/pair.html", error, pair=pair, keeps=True, **place)
 
 
-def judge_in_pile(request: PageRequest) -> Response:
+def judge_in_queue(request: PageRequest) -> Response:
+    """Save the decision on a pair, and show the next one."""
     try:
         done = _judge(request)
     except UserError as error:
-        return pile(request, error)
+        return queue_page(request, error)
     return request.redirect(f"{PILE}?skip={parse_id(request.query.get('skip', ''))}&{done}")
 
 
 def compare(request: PageRequest, error: UserError | None = None) -> Response:
-    one, other = parse_id(request.path["id"]), parse_id(request.path["other"])
-    if one == other:
+    """Show the two petitions that the URL names side by side."""
+    first, other = parse_id(request.path["id"]), parse_id(request.path["other"])
+    if first == other:
         raise UserError("likeness.itself")
     with request.site.office.connect() as connection:
-        pair = comparison(connection, one, other)
+        pair = compare_petitions(connection, first, other)
     for row in (pair.one, pair.other):
         require(actor_of(request), READ, row)
-    own = {
+    context = {
         "keeps": may(actor_of(request), KEEP, pair.one),
         "action": request.user.path,
-        "start": one,
+        "start": first,
     }
-    return _render_page(request, "likeness/pair.html", error, pair=pair, total=0, new=0, **own)
+    return _render_page(request, "likeness/pair.html", error, pair=pair, total=0, new=0, **context)
 
 
 def judge_pair(request: PageRequest) -> Response:
+    """Save the decision on the pair that the URL names."""
     with request.site.office.connect() as connection:
-        require(actor_of(request), KEEP, store.read(connection, parse_id(request.path["id"])))
+        store.get_petition(connection, request, KEEP)
     try:
         return request.redirect(f"{request.user.path}?{_judge(request)}")
     except UserError as error:
@@ -78,29 +82,34 @@ def judge_pair(request: PageRequest) -> Response:
 
 
 def _judge(request: PageRequest) -> str:
+    """Apply or undo the form's decision. Return the query string that reports it."""
     if "undo" in request.form:
         operations.undo(request)
         return "did=undone"
-    one, other = (parse_id(request.form.get(name, "")) for name in ("one", "other"))
+    first, other = (parse_id(request.form.get(name, "")) for name in ("one", "other"))
     did = run_idempotent(
-        request, lambda tx: operations.judge(tx, one, other, request.form.get("act", ""))
+        request, lambda tx: operations.judge(tx, first, other, request.form.get("act", ""))
     )
     return f"did={did}&done={submission_key(request)}"
 
 
-def splitting(request: PageRequest, error: UserError | None = None) -> Response:
+def split_page(request: PageRequest, error: UserError | None = None) -> Response:
+    """Show the form for splitting a petition, with its sentences as the proposed parts."""
     with request.site.office.connect() as connection:
-        row = require(actor_of(request), KEEP, store.read(connection, parse_id(request.path["id"])))
-        family = lineage.family(connection, row["id"])
+        row = store.get_petition(connection, request, KEEP)
+        family = lineage.family(connection, row.id)
         rejoins = lineage.may_rejoin(connection, family.parts)
-    texts = request.form_lists.get("part") or proposed_parts(row["text"])
+    texts = request.form_lists.get("part") or proposed_parts(row.text)
     more = "more" in request.form or not request.form
     texts = [*texts, *[""] * (more or len(texts) < 2)][:MOST_PARTS]
-    own = {"row": row, "family": family, "rejoins": rejoins, "free": lineage.is_free(row)}
-    return _render_page(request, "likeness/split.html", error, texts=texts, most=MOST_PARTS, **own)
+    context = {"row": row, "family": family, "rejoins": rejoins, "free": lineage.is_free(row)}
+    return _render_page(
+        request, "likeness/split.html", error, texts=texts, most=MOST_PARTS, **context
+    )
 
 
 def split(request: PageRequest) -> Response:
+    """Split a petition, rejoin it, undo either, or add a field to the form."""
     petition = parse_id(request.path["id"])
 
     def work(tx: Change) -> str:
@@ -114,7 +123,7 @@ def split(request: PageRequest) -> Response:
         return "split"
 
     if "more" in request.form:
-        return splitting(request)
+        return split_page(request)
     try:
         if "undo" in request.form:
             operations.undo(request)
@@ -122,23 +131,25 @@ def split(request: PageRequest) -> Response:
         outcome = run_idempotent(request, work)
         return request.redirect(f"{request.user.path}?did={outcome}&done={submission_key(request)}")
     except UserError as error:
-        return splitting(request, error)
+        return split_page(request, error)
 
 
 def _render_page(
     request: PageRequest, template: str, refusal: UserError | None, **values: object
 ) -> Response:
+    """Render a template with the refusal, and with the action that the URL reports."""
     did = request.query.get("did", "")
     done = {"did": did if did in operations.DONE else "", "done": request.query.get("done", "")}
     return render(request, template, refusal=refusal, **done, **values)
 
 
 def today(request: PageRequest) -> Iterator[Todo]:
+    """Yield a to-do if similar pairs wait for a decision."""
     if not request.user.may(KEEP.allowed):
         return
     with request.site.office.connect() as connection:
         count = count_open(connection, MANY)
     if count:
-        language, said = request.user.language, f"{MANY - 1}+" if count == MANY else count
-        title = text(language, "likeness.todo", count=said)
+        language, shown = request.user.language, f"{MANY - 1}+" if count == MANY else count
+        title = text(language, "likeness.todo", count=shown)
         yield Todo(title=title, path=PILE, act=text(language, "likeness.todo_act"))

@@ -3,15 +3,16 @@
 from __future__ import annotations
 
 from datetime import date
-from types import SimpleNamespace
-from typing import TYPE_CHECKING, Any, cast
+from typing import TYPE_CHECKING, Any
 
 from msgspec.structs import replace
 
 from hub.errors import UserError
 from hub.web.typed_text import within
 from office.kit.formats import parse_id
+from office.kit.subjects import Subject
 from office.kit.tables.cells import format_value
+from office.outgoing.tables import OutgoingPaper
 from office.paperwork.answers import take_requests
 from office.paperwork.corrections import first_subject
 from office.paperwork.drafts import RecordField
@@ -26,6 +27,7 @@ if TYPE_CHECKING:
     from hub.web.requests import PageRequest
     from office.kit.changes import Change
     from office.paperwork.drafts import Draft
+    from office.petitions.tables import VoterMeeting
 
 LONGEST_VENUE = 200
 
@@ -35,43 +37,55 @@ def load_invitation(request: PageRequest, key: str) -> Draft | None:
     if (draft := papers.load_invitation(request, key)) is None:
         return None
     with request.site.office.connect() as connection:
-        row = store.read(connection, parse_id(key))
+        meeting = store.read(connection, parse_id(key))
 
     def reword(values: Mapping[str, str]) -> Draft:
-        moved = cast("Row[Any]", SimpleNamespace(**{**row._mapping, **_columns(row, values)}))
+        moved = replace(meeting, **_columns(meeting, values))
         return replace(papers.invitation_draft(moved), fields=_fields_of(moved))
 
-    return replace(draft, fields=_fields_of(row), reword=reword)
+    return replace(draft, fields=_fields_of(meeting), reword=reword)
 
 
-def _fields_of(row: Row[Any]) -> tuple[RecordField, ...]:
+def _fields_of(meeting: VoterMeeting) -> tuple[RecordField, ...]:
+    """Return the day, hour and venue as fields, which can be changed while the meeting is open."""
     fields = (
-        RecordField("day", "meetings.day", "date", row.day.isoformat(), format_value(row.day)),
-        RecordField("hour", "meetings.hour", "time", row.hour, row.hour),
-        RecordField("venue", "meetings.venue", "place", row.venue, row.venue or row.place),
+        RecordField(
+            "day", "meetings.day", "date", meeting.day.isoformat(), format_value(meeting.day)
+        ),
+        RecordField("hour", "meetings.hour", "time", meeting.hour, meeting.hour),
+        RecordField(
+            "venue", "meetings.venue", "place", meeting.venue, meeting.venue or meeting.place
+        ),
     )
-    return tuple(replace(field, allowed=row.state in OPEN) for field in fields)
+    return tuple(replace(field, allowed=meeting.state in OPEN) for field in fields)
 
 
-def _columns(row: Row[Any], values: Mapping[str, str]) -> dict[str, Any]:
-    hour = values.get("hour", row.hour)
-    if row.ends and row.ends <= hour:
+def _columns(meeting: VoterMeeting, values: Mapping[str, str]) -> dict[str, Any]:
+    """Return the meeting's columns with the requested day, hour and venue."""
+    hour = values.get("hour", meeting.hour)
+    if meeting.ends and meeting.ends <= hour:
         raise UserError("meetings.ends_early")
     return {
-        "day": date.fromisoformat(values["day"]) if "day" in values else row.day,
+        "day": date.fromisoformat(values["day"]) if "day" in values else meeting.day,
         "hour": hour,
-        "place": row.place,
-        "venue": within(values.get("venue", row.venue), LONGEST_VENUE),
+        "place": meeting.place,
+        "venue": within(values.get("venue", meeting.venue), LONGEST_VENUE),
     }
 
 
-def issued(tx: Change, paper: Row[Any]) -> None:
-    kind, _, key = first_subject(tx.connection, paper.subject).partition(":")
-    if kind != papers.SUBJECT or not (requests := take_requests(tx.connection, paper.subject)):
+def issued(tx: Change, row: Row[Any]) -> None:
+    """Apply the changes that an issued invitation asks for, and tell the commune of a new time."""
+    paper = OutgoingPaper.from_row(row)
+    subject = Subject.parse(first_subject(tx.connection, paper.subject))
+    if subject.kind != papers.SUBJECT:
         return
-    row = store.read(tx.connection, parse_id(key))
+    if not (requests := take_requests(tx.connection, paper.subject)):
+        return
+    meeting = store.read(tx.connection, subject.id)
     for name, request in requests.items():
-        request.require_unchanged(str(getattr(row, name)))
-    store.amend(tx, row, _columns(row, {name: asked.value for name, asked in requests.items()}))
+        request.require_unchanged(str(getattr(meeting, name)))
+    store.amend(
+        tx, meeting, _columns(meeting, {name: asked.value for name, asked in requests.items()})
+    )
     if requests.keys() & {"day", "hour"}:
-        host_views.ask_commune(tx, store.read(tx.connection, row.id))
+        host_views.ask_commune(tx, store.read(tx.connection, meeting.id))

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING, Any
 from sqlalchemy import select
 
 from office.kit.acts import get_action_summary, run_idempotent, submission_key
+from office.kit.database.records import fetch_first
 from office.kit.formats import parse_id
 from office.kit.rendering import render
 from office.petitions import store as petition_records
@@ -14,7 +15,7 @@ from office.petitions.likeness.suggestions import suggest_for
 from office.petitions.meetings import store
 from office.petitions.meetings.forms import CounterForm
 from office.petitions.rules import Source
-from office.petitions.tables import petitions
+from office.petitions.tables import Petition, petitions
 
 if TYPE_CHECKING:
     from starlette.responses import Response
@@ -30,23 +31,24 @@ def index(request: PageRequest) -> Response:
     with request.site.office.connect() as connection:
         done = get_action_summary(connection, request, petitions)
         taken = select(petitions).filter_by(id=parse_id(request.query.get("made", "")))
-        row = connection.execute(taken).first() if done else None
-        similar = suggest_for(connection, request.site.auth.settings, row._mapping) if row else []
-        round = row.round if row else store.usual_round(connection, request)
-        begun = None if request.form else {"day": request.today, "round": round}
-        form = CounterForm(connection, request, begun)
+        petition = fetch_first(connection, Petition, taken) if done else None
+        similar = suggest_for(connection, request.site.auth.settings, petition) if petition else []
+        round = petition.round if petition else store.usual_round(connection, request)
+        initial = None if request.form else {"day": request.today, "round": round}
+        form = CounterForm(connection, request, initial)
     if request.form:
         form.accepted()  # collects the errors
     values: dict[str, Any] = {
         "form": form,
         "done": done,
-        "made": row,
-        "similar": [it for it in similar if not it.is_vague],
+        "made": petition,
+        "similar": [suggestion for suggestion in similar if not suggestion.is_vague],
     }
     return render(request, "meetings/counter.html", **values)
 
 
 def take(request: PageRequest) -> Response:
+    """Enter the petition of the form, or undo the last entry."""
     if "undo" in request.form:
         store.undo(request)
         return request.redirect(f"{PATH}?done={submission_key(request)}")
@@ -56,6 +58,7 @@ def take(request: PageRequest) -> Response:
 
 
 def _add(tx: Change, request: PageRequest) -> int | None:
+    """Insert the form's petition and return its id, or None if the form has errors."""
     form = CounterForm(tx.connection, request)
     if not form.accepted():
         return None

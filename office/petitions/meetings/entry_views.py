@@ -20,17 +20,18 @@ from office.kit.rendering import render
 from office.kit.responses import json_errors, json_response
 from office.kit.rights.tables import unit
 from office.kit.tables.cells import tidy
-from office.petitions.likeness.lineage import is_free, same_matter
+from office.petitions.likeness.lineage import is_free, merge_or_repeat
 from office.petitions.meetings import lines, store
 from office.petitions.meetings.hints import Hints, caution_of, twin_of
-from office.petitions.meetings.week import helpers
+from office.petitions.meetings.week import template_helpers
 from office.petitions.usual_fields import subjects
 
 if TYPE_CHECKING:
-    from sqlalchemy import Connection, Row
+    from sqlalchemy import Connection
     from starlette.responses import Response
 
     from hub.web.requests import PageRequest
+    from office.petitions.tables import Petition, VoterMeeting
 
 GUESSED = 5  # lines, when a page opens: each guess searches the earlier petitions
 _KEY = re.compile(r"[0-9a-f]{1,40}")
@@ -38,50 +39,63 @@ _REVISION = re.compile(r"[0-9]{1,15}")
 
 
 def page(request: PageRequest, refusal: UserError | None = None) -> Response:
-    """With `?kept`, the copy that a laptop keeps: it holds no petition."""
+    """Show the typing page. With `?kept`, show the copy that a laptop stores, without petitions."""
     with request.site.office.connect() as connection:
-        row, kept = store.get_meeting(connection, request), "kept" in request.query
-        said = [] if kept else _shown(connection, request, row, lines.spoken_at(connection, row.id))
-        choices = _choices(connection, row)
-    editing = next((entry for entry in said if entry["key"] == request.query.get("edit")), None)
+        meeting, kept = store.get_meeting(connection, request), "kept" in request.query
+        typed_lines = (
+            []
+            if kept
+            else _describe_lines(
+                connection, request, meeting, lines.list_raised_at(connection, meeting.id)
+            )
+        )
+        choices = _choices(connection, meeting)
+    editing = next(
+        (entry for entry in typed_lines if entry["key"] == request.query.get("edit")), None
+    )
     values: dict[str, Any] = {
-        "row": row,
-        "said": said,
+        "row": meeting,
+        "said": typed_lines,
         "kept": kept,
         "editing": editing,
         "refusal": refusal,
     }
     values |= {"typed": request.form or editing or {}, **choices}
-    return render(request, "meetings/typing.html", **values, **helpers(request))
+    return render(request, "meetings/typing.html", **values, **template_helpers(request))
 
 
 def save_without_script(request: PageRequest) -> Response:
     """Take a line from a browser without scripts."""
     try:
-        meeting = _save(request, _sending(request))[0]
+        meeting = _save(request, _parse_line(request))[0]
     except UserError as error:
         return page(request, error)
     return request.redirect(f"{store.TYPING}/{meeting.id}")
 
 
 @json_errors
-def every(request: PageRequest) -> Response:
+def list_lines(request: PageRequest) -> Response:
     """Return the lines, and the token of this sign-in: the page may be older than it."""
     with request.site.office.connect() as connection:
-        row = store.get_meeting(connection, request)
-        said = _shown(connection, request, row, lines.spoken_at(connection, row.id))
-    return json_response({"lines": said, "token": csrf_token(request.site, request.user)})
+        meeting = store.get_meeting(connection, request)
+        typed_lines = _describe_lines(
+            connection, request, meeting, lines.list_raised_at(connection, meeting.id)
+        )
+    return json_response({"lines": typed_lines, "token": csrf_token(request.site, request.user)})
 
 
 @json_errors
 def save(request: PageRequest) -> Response:
-    line = _sending(request)
+    """Save a line, and return it as JSON with a likely duplicate if there is one."""
+    line = _parse_line(request)
     meeting, trouble = _save(request, line)
     with request.site.office.connect() as connection:
         rows = [
-            row for row in lines.spoken_at(connection, meeting.id) if lines.key_of(row) == line.key
+            petition
+            for petition in lines.list_raised_at(connection, meeting.id)
+            if lines.key_of(petition) == line.key
         ]
-        shown = next(iter(_shown(connection, request, meeting, rows)), None)
+        shown = next(iter(_describe_lines(connection, request, meeting, rows)), None)
         if shown and not shown["joined"]:
             shown["twin"] = twin_of(connection, request, line.text, meeting, shown["id"])
     return json_response(
@@ -91,26 +105,30 @@ def save(request: PageRequest) -> Response:
 
 @json_errors
 def hint(request: PageRequest) -> Response:
-    """The text comes by POST, so that it stands in no log of addresses."""
+    """Return the guessed body and field and a likely duplicate for a half-typed text.
+
+    The text comes by POST, so that it appears in no log of URLs.
+    """
     raw_value, without = (
         request.form.get("text", "")[: lines.LONGEST],
         parse_id(request.form.get("without", "")),
     )
     with request.site.office.connect() as connection:
-        row = store.get_meeting(connection, request)
-        guess = Hints(connection, row).guess(raw_value, without)
-        twin = twin_of(connection, request, raw_value, row, without)
+        meeting = store.get_meeting(connection, request)
+        guess = Hints(connection, meeting).guess(raw_value, without)
+        twin = twin_of(connection, request, raw_value, meeting, without)
     return json_response({"guess": guess, "twin": twin})
 
 
-def _sending(request: PageRequest) -> lines.Sending:
+def _parse_line(request: PageRequest) -> lines.TypedLine:
+    """Parse the line that the request carries."""
     key, revision = (
         request.form.get("key") or submission_key(request),
         request.form.get("revision") or "1",
     )
     if not (_KEY.fullmatch(key) and _REVISION.fullmatch(revision)):
         raise UserError("doors.form_expired")
-    return lines.Sending(
+    return lines.TypedLine(
         key=key,
         revision=int(revision),
         text="\n".join(filter(None, map(tidy, request.form.get("text", "").splitlines()))),
@@ -121,8 +139,8 @@ def _sending(request: PageRequest) -> lines.Sending:
     )
 
 
-def _save(request: PageRequest, line: lines.Sending) -> tuple[Row[Any], UserError | None]:
-    """Return the meeting, and why a line that is saved was not also merged."""
+def _save(request: PageRequest, line: lines.TypedLine) -> tuple[VoterMeeting, UserError | None]:
+    """Save a line and merge it if asked. Return the meeting, and the error if merging failed."""
     try:
         with change(request.site.office, request.acting_user, request.now) as tx:
             meeting = store.get_meeting(tx.connection, request)
@@ -137,30 +155,38 @@ def _save(request: PageRequest, line: lines.Sending) -> tuple[Row[Any], UserErro
     return meeting, None
 
 
-def _merge(request: PageRequest, meeting: Row[Any], line: lines.Sending) -> None:
+def _merge(request: PageRequest, meeting: VoterMeeting, line: lines.TypedLine) -> None:
+    """Merge a line's petition into the one that the typist chose, or mark it as a repeat."""
     with change(request.site.office, request.acting_user, request.now) as tx:
-        for row in lines.spoken_at(tx.connection, meeting.id):
-            if lines.key_of(row) == line.key and not (row.merged_into or row.repeat_of):
-                same_matter(tx, row.id, line.same)
+        for petition in lines.list_raised_at(tx.connection, meeting.id):
+            if lines.key_of(petition) == line.key and not (
+                petition.merged_into or petition.repeat_of
+            ):
+                merge_or_repeat(tx, petition.id, line.same)
 
 
-def _shown(
-    connection: Connection, request: PageRequest, meeting: Row[Any], rows: list[Row[Any]]
+def _describe_lines(
+    connection: Connection, request: PageRequest, meeting: VoterMeeting, rows: list[Petition]
 ) -> list[dict[str, Any]]:
-    hints, keys = Hints(connection, meeting), [lines.key_of(row) for row in rows]
+    """Describe petitions as lines for the page's script. The last few get a guess."""
+    hints, keys = Hints(connection, meeting), [lines.key_of(petition) for petition in rows]
     revisions = lines.revisions(connection, meeting.id, keys)
-    guesses = {row.id: hints.guess(row.text, row.id) for row in rows[-GUESSED:]}
+    guesses = {petition.id: hints.guess(petition.text, petition.id) for petition in rows[-GUESSED:]}
     return [
-        {name: row._mapping[name] for name in ("id", "code", "text", "body", "field")}
-        | {"key": key, "revision": revisions.get(key, 0), "locked": not is_free(row._mapping)}
-        | {"joined": bool(row.merged_into or row.repeat_of)}
-        | {"caution": (caution := caution_of(row.text)) and text(request.user.language, caution)}
-        | ({"guess": guesses[row.id]} if row.id in guesses else {})
-        for key, row in zip(keys, rows, strict=True)
+        {name: getattr(petition, name) for name in ("id", "code", "text", "body", "field")}
+        | {"key": key, "revision": revisions.get(key, 0), "locked": not is_free(petition)}
+        | {"joined": bool(petition.merged_into or petition.repeat_of)}
+        | {
+            "caution": (caution := caution_of(petition.text))
+            and text(request.user.language, caution)
+        }
+        | ({"guess": guesses[petition.id]} if petition.id in guesses else {})
+        for key, petition in zip(keys, rows, strict=True)
     ]
 
 
-def _choices(connection: Connection, meeting: Row[Any]) -> dict[str, list[str]]:
+def _choices(connection: Connection, meeting: VoterMeeting) -> dict[str, list[str]]:
+    """Return the bodies and fields that the typist can choose from."""
     alive = unit.c.last_day.is_(None) | (unit.c.last_day >= meeting.day)
     query = select(unit.c.name).where(
         unit.c.kind.in_(("peoples_committee", "department", "standing", "committee")), alive

@@ -65,7 +65,7 @@ class MeetingForm(PlaceForm):
         super().__init__(connection, request, stored)
 
     def validate_hour(self, field: Field) -> None:
-        """One commune may have two meetings at once, but not in one venue."""
+        """Refuse a second meeting at the same time and venue. Another venue is allowed."""
         day, place = self.fields["day"].data, wording(self.place_columns()["place"])
         same = meetings.c.day == day, meetings.c.hour == field.data
         others = store.where(self._connection, *same) if day and place else []
@@ -108,8 +108,11 @@ class MeetingForm(PlaceForm):
         return self.fields["group"].data or next(named, "")
 
     def columns(self) -> dict[str, Any]:
-        own = {name: value for name, value in self.data.items() if name not in ("group", "manner")}
-        return own | self.place_columns() | {"online": self.data["manner"] == "online"}
+        """Return the form's data as a meeting's columns, without the group."""
+        typed = {
+            name: value for name, value in self.data.items() if name not in ("group", "manner")
+        }
+        return typed | self.place_columns() | {"online": self.data["manner"] == "online"}
 
 
 class CounterForm(PlaceForm):

@@ -1,4 +1,4 @@
-"""What the machine says beside a text: who probably answers, and what was asked before."""
+"""Hints for a typed line: who probably answers it, and whether it was raised before."""
 
 from __future__ import annotations
 
@@ -19,9 +19,10 @@ from office.petitions.triage.phrases import TokenizedText
 from office.petitions.triage.suggestions import Guesser
 
 if TYPE_CHECKING:
-    from sqlalchemy import Connection, Row
+    from sqlalchemy import Connection
 
     from hub.web.requests import PageRequest
+    from office.petitions.tables import VoterMeeting
 
 QUOTED = 110
 _SPEAKER = re.compile(
@@ -39,33 +40,36 @@ class Twin(Struct, frozen=True):
 
 
 class Hints:
-    """For the texts of one meeting. A guess is only shown: triage decides."""
+    """Guesses the body and field for the texts of one meeting. Only triage decides them."""
 
-    def __init__(self, connection: Connection, meeting: Row[Any]) -> None:
+    def __init__(self, connection: Connection, meeting: VoterMeeting) -> None:
         self._guesser = Guesser(connection)
         self._place = {"commune": meeting.commune, "place": meeting.place, "district": ""}
 
     def guess(self, text: str, without: int) -> dict[str, Any]:
+        """Return the likely body and field of a text, ignoring the petition `without`."""
         guess = self._guesser.guess(text, self._place, without=without)
         return {"body": guess.body, "field": guess.field}
 
 
 def twin_of(
-    connection: Connection, request: PageRequest, text: str, at: Any, without: int = 0
+    connection: Connection, request: PageRequest, text: str, meeting: VoterMeeting, without: int = 0
 ) -> Twin | None:
-    """Return the petition most like a text; `at` has the `commune` and `place` it comes from."""
+    """Return the petition that a text from this meeting likely duplicates, if there is one."""
     settings, language = request.site.auth.settings, request.user.language
-    suggestions = suggest(connection, settings, text, at.commune, at.place, without=[without])
-    if not (found := next((it for it in suggestions if it.likely), None)):
+    suggestions = suggest(
+        connection, settings, text, meeting.commune, meeting.place, without=[without]
+    )
+    if not (found := next((suggestion for suggestion in suggestions if suggestion.likely), None)):
         return None
-    row, answer = found.row, found.answer and gist(found.answer.text or found.answer.notation)
+    petition, answer = found.row, found.answer and gist(found.answer.text or found.answer.notation)
     about = joined(
-        row["place"],
-        f"{row['received']:%d/%m/%Y}",
+        petition.place,
+        f"{petition.received:%d/%m/%Y}",
         found.reason.format(language),
         f"{catalogue.text(language, 'likeness.earlier_answer')}: “{answer}”" if answer else "",
     )
-    return Twin(row["id"], row["code"], shorten(row["text"], QUOTED, placeholder="…"), about)
+    return Twin(petition.id, petition.code, shorten(petition.text, QUOTED, placeholder="…"), about)
 
 
 def caution_of(text: str) -> str:

@@ -22,12 +22,12 @@ from office.kit.tables.cells import tidy
 from office.petitions.directory import Directory
 from office.petitions.meetings import store
 from office.petitions.meetings.rules import Stage
-from office.petitions.meetings.store import HOSTING, PATH
-from office.petitions.meetings.week import helpers
-from office.petitions.tables import meetings
+from office.petitions.meetings.store import HOSTING, PATH, MeetingWithGroup
+from office.petitions.meetings.week import template_helpers
+from office.petitions.tables import VoterMeeting, meetings
 
 if TYPE_CHECKING:
-    from sqlalchemy import Connection, Row
+    from sqlalchemy import Connection
     from starlette.responses import Response
 
     from hub.web.requests import PageRequest
@@ -36,41 +36,55 @@ if TYPE_CHECKING:
 HOSTS = frozenset({PostRole.COMMUNE_HEAD, PostRole.COMMUNE_MEMBER})
 
 
-def ask_commune(tx: Change, row: Row[Any]) -> None:
+def ask_commune(tx: Change, meeting: VoterMeeting) -> None:
     """Tell the commune's officials of a meeting to come that is new, moved or called off."""
     today = localtime(tx.now).date()
-    if row.day < today or row.state == Stage.HELD:
+    if meeting.day < today or meeting.state == Stage.HELD:
         return
-    key = "meetings.notice_off" if row.state == Stage.CANCELLED else "meetings.notice_host"
-    host = _host(Directory(tx.connection), row)
-    own = post.c.unit == host, unit.c.kind == "commune", post_is_staffed(today)
-    for person in set(tx.connection.scalars(select(post.c.person).join(unit).where(*own))):
+    key = "meetings.notice_off" if meeting.state == Stage.CANCELLED else "meetings.notice_host"
+    host = _host(Directory(tx.connection), meeting)
+    officials = post.c.unit == host, unit.c.kind == "commune", post_is_staffed(today)
+    for person in set(tx.connection.scalars(select(post.c.person).join(unit).where(*officials))):
         notify(
-            tx.connection, person, key, tx.now, link=HOSTING, due=row.day, when=store.when_of(row)
+            tx.connection,
+            person,
+            key,
+            tx.now,
+            link=HOSTING,
+            due=meeting.day,
+            when=store.when_of(meeting),
         )
 
 
-def hosted(connection: Connection, request: PageRequest) -> list[Row[Any]]:
+def hosted(connection: Connection, request: PageRequest) -> list[MeetingWithGroup]:
     """Return the meetings to come in the communes where the visitor holds a post."""
-    own = {entry.unit for entry in request.user.posts() if entry.role in HOSTS}
-    coming = store.of_both_bodies(connection, meetings.c.day >= request.today) if own else []
+    units = {entry.unit for entry in request.user.posts() if entry.role in HOSTS}
+    coming = (
+        store.list_in_any_workspace(connection, meetings.c.day >= request.today) if units else []
+    )
     if not coming:
         return []
     directory = Directory(connection)
-    return [row for row in coming if _host(directory, row) in own]
+    return [meeting for meeting in coming if _host(directory, meeting) in units]
 
 
-def _host(directory: Directory, row: Row[Any]) -> Any:
-    return directory.body(f"UBND {row.place}")["unit"]
+def _host(directory: Directory, meeting: VoterMeeting) -> int | None:
+    """Return the unit of the People's Committee of the meeting's commune, if there is one."""
+    host: int | None = directory.body(f"UBND {meeting.place}")["unit"]
+    return host
 
 
 def index(request: PageRequest) -> Response:
+    """Show a commune's officials the meetings that they are to host."""
     with request.site.office.connect() as connection:
         rows, done = hosted(connection, request), get_action_summary(connection, request, meetings)
-    return render(request, "meetings/hosting.html", found=rows, done=done, **helpers(request))
+    return render(
+        request, "meetings/hosting.html", found=rows, done=done, **template_helpers(request)
+    )
 
 
 def confirm(request: PageRequest) -> Response:
+    """Confirm or decline a meeting, or undo that."""
     if "undo" in request.form:
         store.undo(request)
     else:
@@ -79,18 +93,25 @@ def confirm(request: PageRequest) -> Response:
 
 
 def _confirm(tx: Change, request: PageRequest) -> bool:
+    """Save the commune's reply and notify the office. Refuse if the meeting has moved."""
     wanted = parse_id(request.form.get("meeting", ""))
-    row = or_404(
+    meeting = or_404(
         next((entry for entry in hosted(tx.connection, request) if entry.id == wanted), None)
     )
-    if request.form.get("seen") != f"{row.day} {row.hour}":  # the commune agreed to another time
+    if (
+        request.form.get("seen") != f"{meeting.day} {meeting.hour}"
+    ):  # the commune agreed to another time
         raise UserError("meetings.moved_on")
     declines = "decline" in request.form
-    store.move(tx, row, Stage.DECLINED if declines else Stage.CONFIRMED)
-    facts = {"place": row.place, "when": store.when_of(row), "link": f"{PATH}/{row.id}"}
+    store.move(tx, meeting, Stage.DECLINED if declines else Stage.CONFIRMED)
+    facts: dict[str, Any] = {
+        "place": meeting.place,
+        "when": store.when_of(meeting),
+        "link": f"{PATH}/{meeting.id}",
+    }
     key = "meetings.notice_declined" if declines else "meetings.notice_confirmed"
     if declines and (reason := within(tidy(request.form.get("why", "")), 200)):
         key, facts["why"] = "meetings.notice_declined_why", reason
-    for person in owner_or_clerks(tx, row.owner):
+    for person in owner_or_clerks(tx, meeting.owner):
         notify(tx.connection, person, key, tx.now, **facts)
     return True

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from functools import partial
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 from urllib.parse import urlsplit
 
 from msgspec import Struct
@@ -29,25 +29,26 @@ from office.paperwork.store import last_signer
 from office.petitions.meetings import lines, store
 from office.petitions.meetings.rules import Stage
 from office.petitions.permissions import KEEP, READ
-from office.petitions.tables import meetings
+from office.petitions.tables import Petition, VoterMeeting, meetings
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
 
-    from sqlalchemy import Connection, Row
+    from sqlalchemy import Connection
     from starlette.responses import Response
 
     from hub.settings import Settings
     from hub.web.requests import PageRequest
     from hub.web.users import Site
     from office.kit.changes import Change
+    from office.petitions.meetings.store import MeetingWithGroup
 
 INVITATION, MINUTES, CALENDAR = "giay-moi", "bien-ban", "lich.ics"
 SUBJECT = "voter-meeting"
 
 
 class Sender(Struct, frozen=True):
-    """The council, and what its papers say if they are no real ones."""
+    """The council's name, and the mark that its papers carry in a rehearsal or demonstration."""
 
     council: str
     mark: str
@@ -58,9 +59,9 @@ def sender_of(site: Site) -> Sender:
 
 
 def as_download(
-    request: PageRequest, row: Row[Any], kinds: tuple[str, ...] = (INVITATION, MINUTES)
+    request: PageRequest, meeting: MeetingWithGroup, kinds: tuple[str, ...] = (INVITATION, MINUTES)
 ) -> Response:
-    """Answer with the file that the address names."""
+    """Send the invitation, the minutes or the calendar file that the URL names."""
     settings, sender, name = (
         request.site.auth.settings,
         sender_of(request.site),
@@ -69,15 +70,17 @@ def as_download(
     kind, _, ending = name.partition(".")
     with request.site.office.connect() as connection:
         if name == CALENDAR:
-            return download(request, calendar(connection, settings, sender, row, request.now), name)
+            return download(
+                request, calendar(connection, settings, sender, meeting, request.now), name
+            )
         if kind not in kinds or ending not in MAKERS:
             raise NotFound
         if kind == INVITATION:
-            paper = invitation(connection, sender, row, request.now)
+            paper = invitation(connection, sender, meeting, request.now)
         else:
-            paper = minutes(connection, settings.language, sender, row, request.now)
+            paper = minutes(connection, settings.language, sender, meeting, request.now)
     return download(
-        request, make_file(MAKERS[ending], paper), f"{kind}-{row.day:%d-%m-%Y}.{ending}"
+        request, make_file(MAKERS[ending], paper), f"{kind}-{meeting.day:%d-%m-%Y}.{ending}"
     )
 
 
@@ -85,39 +88,44 @@ def calendar(
     connection: Connection,
     settings: Settings,
     sender: Sender,
-    row: Row[Any],
+    meeting: VoterMeeting,
     now: int,
     *,
     dropped: bool = False,
     attendee: str = "",
 ) -> bytes:
+    """Return the meeting as an iCalendar file. For a `dropped` delegate it is cancelled."""
     origin, language = settings.public_origins[0], settings.language
     event = Appointment(
-        uid=f"voter-meeting-{row.id}@{urlsplit(origin).hostname}",
-        sequence=version(connection, meetings, row.id),
+        uid=f"voter-meeting-{meeting.id}@{urlsplit(origin).hostname}",
+        sequence=version(connection, meetings, meeting.id),
         changed_at=now,
-        summary=joined(sender.mark, store.title_of(language, row)),
-        starts=f"{row.day}T{row.hour}",
-        ends=store.ends_of(row),
-        place=store.venue_of(language, row),
+        summary=joined(sender.mark, store.title_of(language, meeting)),
+        starts=f"{meeting.day}T{meeting.hour}",
+        ends=store.ends_of(meeting),
+        place=store.venue_of(language, meeting),
         link=origin + store.OWN,  # the way into an online meeting stays behind the sign-in
-        cancelled=dropped or row.state == Stage.CANCELLED,
-        tentative=bool(row.commune) and row.state in (Stage.PLANNED, Stage.DECLINED),
+        cancelled=dropped or meeting.state == Stage.CANCELLED,
+        tentative=bool(meeting.commune) and meeting.state in (Stage.PLANNED, Stage.DECLINED),
     )
     return build_calendar("Voter meetings", [event], settings.smtp_from, attendee=attendee)
 
 
-def register(tx: Change, row: Row[Any]) -> None:
-    """Enter the invitation only for its number, as the meeting's page once offered."""
-    draft = invitation_draft(row)
-    paper = build_paper(tx.connection, subject_of(row.id), draft, "")
+def register(tx: Change, meeting: MeetingWithGroup) -> None:
+    """Enter the invitation in the outgoing register, only to give it a number.
+
+    This serves a button that the meeting's page once had.
+    """
+    draft = invitation_draft(meeting)
+    paper = build_paper(tx.connection, subject_of(meeting.id), draft, "")
     if not paper.locked:
-        own = {"subject": paper.subject, "series": paper.series, "link": draft.parent[1]}
+        columns = {"subject": paper.subject, "series": paper.series, "link": draft.parent[1]}
         words = {"title": paper.title, "recipients": list(paper.recipients)}
-        operations.enter(tx, own | words, tx.by.actor)
+        operations.enter(tx, columns | words, tx.by.actor)
 
 
 def load_invitation(request: PageRequest, key: str) -> Draft | None:
+    """Return the draft of a meeting's invitation, or None if the user may not read it."""
     with request.site.office.connect() as connection:
         rows = store.where(connection, meetings.c.id == parse_id(key))
     actor = actor_of(request)
@@ -126,31 +134,37 @@ def load_invitation(request: PageRequest, key: str) -> Draft | None:
     return invitation_draft(rows[0], may_edit=may(actor, KEEP, rows[0]))
 
 
-def invitation_draft(row: Row[Any], *, may_edit: bool = False) -> Draft:
-    title = store.title_of(LANGUAGES[0], row)
-    hosts = [say("meetings.paper_hosts", place=row.place)] if row.commune else []
-    to = (row.group or say("convening.addressees"), *hosts)
+def invitation_draft(meeting: MeetingWithGroup, *, may_edit: bool = False) -> Draft:
+    """Word a meeting's invitation."""
+    title = store.title_of(LANGUAGES[0], meeting)
+    hosts = [say("meetings.paper_hosts", place=meeting.place)] if meeting.commune else []
+    to = (meeting.group or say("convening.addressees"), *hosts)
     opening = say("meetings.paper_invites", to="; ".join(to))
-    cancelled = "meetings.look_cancelled" if row.state == Stage.CANCELLED else ""
+    cancelled = "meetings.look_cancelled" if meeting.state == Stage.CANCELLED else ""
     return Draft(
         type="invitation",
-        title=f"{title}, {row.day:%d/%m/%Y}",
+        title=f"{title}, {meeting.day:%d/%m/%Y}",
         issuer=own_issuer(),
         signed_for=(own_leaders(),),
-        facts="\n".join((*facts(LANGUAGES[0], row), *row.note.splitlines())),
+        facts="\n".join((*facts(LANGUAGES[0], meeting), *meeting.note.splitlines())),
         text="\n".join((opening, FACTS_HERE, say("meetings.paper_closing"))),
         recipients=to,
-        parent=(title, f"{store.PATH}/{row.id}"),
+        parent=(title, f"{store.PATH}/{meeting.id}"),
         may_edit=may_edit,
         lacks=cancelled,
         obsolete=cancelled,
     )
 
 
-def invitation(connection: Connection, sender: Sender, row: Row[Any], now: int) -> Official:
-    """Return the delegates' copy. It loses its number when the meeting outdates the signed one."""
-    draft = invitation_draft(row)
-    paper = paper_in_force(connection, subject_of(row.id), draft, sender.council).up_to_date()
+def invitation(
+    connection: Connection, sender: Sender, meeting: MeetingWithGroup, now: int
+) -> Official:
+    """Return the delegates' copy of the invitation.
+
+    It has no number if the meeting has changed since the invitation was signed.
+    """
+    draft = invitation_draft(meeting)
+    paper = paper_in_force(connection, subject_of(meeting.id), draft, sender.council).up_to_date()
     edition = paper.edition if paper.locked else None
     unsigned = Signer("signer", say("meetings.paper_signer"), edition.signer if edition else "")
     return replace(
@@ -164,52 +178,61 @@ def invitation(connection: Connection, sender: Sender, row: Row[Any], now: int) 
 
 
 def minutes(
-    connection: Connection, language: str, sender: Sender, row: Row[Any], now: int
+    connection: Connection, language: str, sender: Sender, meeting: MeetingWithGroup, now: int
 ) -> Official:
+    """Return a meeting's minutes. They are marked as a draft until it is held."""
     t = partial(text, language)
-    draft = "" if row.state == Stage.HELD else t("paperwork.draft")
+    draft = "" if meeting.state == Stage.HELD else t("paperwork.draft")
     return Official(
         kind=t("meetings.minutes").upper(),
-        title=store.title_of(language, row),
+        title=store.title_of(language, meeting),
         council=sender.council,
-        blocks=tuple(_minuted(language, row, lines.spoken_at(connection, row.id))),
+        blocks=tuple(
+            _minutes_paragraphs(language, meeting, lines.list_raised_at(connection, meeting.id))
+        ),
         signers=(
             Signer("secretary", t("meetings.paper_secretary"), ""),
             Signer("chair", t("meetings.paper_chair"), ""),
         ),
-        day=row.day.isoformat(),
+        day=meeting.day.isoformat(),
         mark=joined(sender.mark, draft),
         made_at=now,
         language=language,
     )
 
 
-def _minuted(language: str, row: Row[Any], rows: list[Row[Any]]) -> Iterator[Paragraph]:
+def _minutes_paragraphs(
+    language: str, meeting: MeetingWithGroup, raised: list[Petition]
+) -> Iterator[Paragraph]:
+    """Yield the paragraphs of the minutes: when, who, and the petitions raised."""
     t, blank = partial(text, language), "……"
     yield Paragraph(t("meetings.paper_part_when"), Style.PART)
-    yield from map(Paragraph, facts(language, row, link=False))
+    yield from map(Paragraph, facts(language, meeting, link=False))
     yield Paragraph(t("meetings.paper_part_who"), Style.PART)
-    yield Paragraph(f"{t('meetings.delegates')}: {row.delegates or row.group or blank}.")
-    yield Paragraph(f"{t('meetings.voters')}: {blank if row.voters is None else row.voters}.")
+    yield Paragraph(f"{t('meetings.delegates')}: {meeting.delegates or meeting.group or blank}.")
+    yield Paragraph(
+        f"{t('meetings.voters')}: {blank if meeting.voters is None else meeting.voters}."
+    )
     yield Paragraph(t("meetings.paper_part_said"), Style.PART)
-    for number, entry in enumerate(rows, 1):
+    for number, entry in enumerate(raised, 1):
         yield from map(Paragraph, f"{number}. {entry.text} ({entry.code})".splitlines())
-    yield Paragraph(t("meetings.paper_sum", count=len(rows)))
+    yield Paragraph(t("meetings.paper_sum", count=len(raised)))
     yield Paragraph(t("meetings.paper_end"))
 
 
-def facts(language: str, row: Row[Any], *, link: bool = True) -> list[str]:
+def facts(language: str, meeting: VoterMeeting, *, link: bool = True) -> list[str]:
     """Return when, where and in which round, a line each."""
     t = partial(text, language)
-    when = t("meetings.paper_when", hour=store.hours_of(row), day=dated(row.day, language))
+    when = t("meetings.paper_when", hour=store.hours_of(meeting), day=dated(meeting.day, language))
     pairs = (
         ("meetings.time", when),
-        ("meetings.venue", store.venue_of(language, row)),
-        ("meetings.round", row.round),
-        ("meetings.link", row.link if link else ""),
+        ("meetings.venue", store.venue_of(language, meeting)),
+        ("meetings.round", meeting.round),
+        ("meetings.link", meeting.link if link else ""),
     )
     return [f"{t(label)}: {value}" for label, value in pairs if value]
 
 
 def subject_of(meeting: int) -> str:
+    """Return the subject under which a meeting's invitation is stored."""
     return f"{SUBJECT}:{meeting}"

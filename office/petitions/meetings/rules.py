@@ -1,4 +1,4 @@
-"""Where a meeting stands, and whether a line that arrives is news."""
+"""A meeting's stages, its short labels, and whether a typed line needs saving."""
 
 import re
 from datetime import date, timedelta
@@ -26,16 +26,18 @@ _COMES_FROM = {
 
 
 def check_step(now: str, then: Stage) -> None:
+    """Raise UserError unless a meeting may go from the stage `now` to `then`."""
     if now != then and now not in _COMES_FROM[then]:
         raise UserError("meetings.moved_on")
 
 
 def look_of(stage: str, day: date, today: date) -> str:
-    """Return the stage as it is shown: once the day is over, only the typing can be missing."""
+    """Return the stage to show. An open meeting whose day has passed is "untyped"."""
     return "untyped" if stage in OPEN and day < today else stage
 
 
 def week_of(day: date) -> list[date]:
+    """Return the days from Monday to Sunday around a day."""
     return [day + timedelta(days=at - day.weekday()) for at in range(7)]
 
 
@@ -49,13 +51,16 @@ def short_group(name: str) -> str:
     return re.sub(r"(?i)^(tổ) (?:đại biểu )?(?:hđnd )?(?:số )?", r"\1 ", name.split(" - ")[0])
 
 
-def natural(name: str) -> list[str]:
-    """Order `Tổ 2` before `Tổ 10`."""
+def natural_key(name: str) -> list[str]:
+    """Return a sort key that orders `Tổ 2` before `Tổ 10`."""
     return [part.zfill(9) if part.isdecimal() else part for part in re.split(r"(\d+)", name)]
 
 
-def is_news(revision: int, mark: str, last: tuple[int, str] | None) -> bool:
-    """Say whether to save a sending of a line; refuse one that a later one has overtaken."""
+def is_newer(revision: int, mark: str, last: tuple[int, str] | None) -> bool:
+    """Return whether a line's revision is newer than the `last` saved revision and fingerprint.
+
+    Raise UserError if it is not newer and yet differs.
+    """
     if last is None or revision > last[0]:
         return True
     if mark != last[1]:

@@ -27,7 +27,7 @@ from office.petitions.meetings.store import HOSTING, OWN, PATH, TYPING
 from office.petitions.meetings.today import today
 from office.petitions.meetings.views import my_invitation
 from office.petitions.permissions import KEEP, READ
-from office.petitions.tables import meetings
+from office.petitions.tables import VoterMeeting, meetings
 
 ONE, TYPED = f"{PATH}/{{id}}", f"{TYPING}/{{id}}"
 # Both policies grant all rows of a workspace or none.
@@ -36,20 +36,24 @@ INVITED = WithPin(DELEGATES | DEPUTIES)
 
 
 def _hit(row: Row[Any]) -> Hit:
-    about = joined(store.when_of(row), row.venue, row.round, row.delegates)
-    return Hit(store.title_of(LANGUAGES[0], row), f"{PATH}/{row.id}", about, day=row.day)
+    """Describe a meeting as a search result."""
+    meeting = VoterMeeting.from_row(row)
+    about = joined(store.when_of(meeting), meeting.venue, meeting.round, meeting.delegates)
+    return Hit(
+        store.title_of(LANGUAGES[0], meeting), f"{PATH}/{meeting.id}", about, day=meeting.day
+    )
 
 
 SLICE = Slice(
     pages=[
         Page(PATH, READERS, week.index),
         Page(f"{PATH}/new", KEEPERS, views.form, views.form),
-        Page(ONE, READERS, views.one),
+        Page(ONE, READERS, views.meeting_page),
         Page(f"{ONE}/edit", KEEPERS, views.form, views.form),
         Page(f"{ONE}/act", KEEPERS, post=views.act),
         Page(f"{ONE}/files/{{file}}", READERS, views.as_file),
         Page(TYPED, KEEPERS, entry_views.page, entry_views.save_without_script),
-        Page(f"{TYPED}/lines", KEEPERS, entry_views.every, entry_views.save),
+        Page(f"{TYPED}/lines", KEEPERS, entry_views.list_lines, entry_views.save),
         Page(f"{TYPED}/hint", KEEPERS, post=entry_views.hint),
         Page(f"{TYPING}/worker.js", KEEPERS, typing_worker),
         Page(HOSTING, host_views.HOSTS, host_views.index, host_views.confirm),

@@ -17,6 +17,7 @@ from office.kit.council.workspace import (
     for_delegation,
 )
 from office.kit.council.workspace_sql import in_workspace
+from office.kit.database.records import fetch_all
 from office.kit.derived_columns import derived_values
 from office.kit.formats import parse_id
 from office.kit.rights.tables import unit
@@ -26,13 +27,13 @@ from office.kit.workspaces import (
 )
 from office.petitions import store as petition_records
 from office.petitions.likeness.lineage import UNSENT
-from office.petitions.meetings.rules import OPEN, Stage, check_step, natural
-from office.petitions.tables import meetings, petitions
+from office.petitions.meetings.rules import OPEN, Stage, check_step, natural_key
+from office.petitions.tables import VoterMeeting, meetings, petitions
 
 if TYPE_CHECKING:
     from datetime import date
 
-    from sqlalchemy import ColumnElement, Connection, Row
+    from sqlalchemy import ColumnElement, Connection
 
     from hub.web.requests import PageRequest
     from office.kit.changes import Change
@@ -45,82 +46,108 @@ MOST = 500  # meetings on one page; a province has about 130 a round
 ROUND_LASTS = timedelta(days=60)
 
 
-def where(connection: Connection, *which: ColumnElement[bool]) -> list[Row[Any]]:
-    """Return the current workspace's meetings."""
-    return of_both_bodies(connection, in_workspace(meetings), *which)
+class MeetingWithGroup(VoterMeeting, frozen=True):
+    """A meeting with the name of its group of delegates."""
+
+    group: str | None
 
 
-def of_both_bodies(connection: Connection, *which: ColumnElement[bool]) -> list[Row[Any]]:
-    """Return meetings in the order of time, each with its `group`'s name."""
+def where(connection: Connection, *which: ColumnElement[bool]) -> list[MeetingWithGroup]:
+    """Return the current workspace's meetings that meet the conditions, in the order of time."""
+    return list_in_any_workspace(connection, in_workspace(meetings), *which)
+
+
+def list_in_any_workspace(
+    connection: Connection, *which: ColumnElement[bool]
+) -> list[MeetingWithGroup]:
+    """Return the council's and the delegation's meetings that meet the conditions, by time."""
     query = select(meetings, unit.c.name.label("group")).outerjoin(unit).where(*which)
     ordered = query.order_by(meetings.c.day, meetings.c.hour, meetings.c.id)
-    return list(connection.execute(ordered.limit(MOST)))
+    return fetch_all(connection, MeetingWithGroup, ordered.limit(MOST))
 
 
-def read(connection: Connection, meeting: int) -> Row[Any]:
-    if rows := of_both_bodies(connection, meetings.c.id == meeting):
+def read(connection: Connection, meeting: int) -> MeetingWithGroup:
+    """Return a meeting, or raise NotFound. The caller checks the user's rights."""
+    if rows := list_in_any_workspace(connection, meetings.c.id == meeting):
         return rows[0]
     raise NotFound
 
 
-def get_meeting(connection: Connection, request: PageRequest) -> Row[Any]:
+def get_meeting(connection: Connection, request: PageRequest) -> MeetingWithGroup:
+    """Return the meeting that the URL names, or raise NotFound."""
     return read(connection, parse_id(request.path["id"]))
 
 
-def title_of(language: str, row: Row[Any]) -> str:
-    if row.place:
-        return text(language, "meetings.at", place=row.place)
+def title_of(language: str, meeting: VoterMeeting) -> str:
+    if meeting.place:
+        return text(language, "meetings.at", place=meeting.place)
     return text(language, "meetings.at_distance")
 
 
-def when_of(row: Row[Any]) -> str:
-    return f"{row.hour} {row.day:%d/%m/%Y}"
+def when_of(meeting: VoterMeeting) -> str:
+    """Format a meeting's hour and day."""
+    return f"{meeting.hour} {meeting.day:%d/%m/%Y}"
 
 
-def hours_of(row: Row[Any]) -> str:
-    return f"{row.hour}–{row.ends}" if row.ends else str(row.hour)
+def hours_of(meeting: VoterMeeting) -> str:
+    """Format a meeting's start, and its end if it has one."""
+    return f"{meeting.hour}–{meeting.ends}" if meeting.ends else meeting.hour
 
 
-def ends_of(row: Row[Any]) -> str:
+def ends_of(meeting: VoterMeeting) -> str:
     """Return the end as an ISO time, or "" if the clerk gave none."""
-    return f"{row.day}T{row.ends}" if row.ends else ""
+    return f"{meeting.day}T{meeting.ends}" if meeting.ends else ""
 
 
-def venue_of(language: str, row: Row[Any]) -> str:
-    return joined(text(language, "meetings.online") if row.online else "", row.venue) or row.place
+def venue_of(language: str, meeting: VoterMeeting) -> str:
+    """Return the venue, marked if the meeting is online, or else the commune."""
+    return (
+        joined(text(language, "meetings.online") if meeting.online else "", meeting.venue)
+        or meeting.place
+    )
 
 
 def add(tx: Change, **values: Any) -> int:
+    """Insert a planned meeting and return its id."""
     blank = dict.fromkeys(("place", "venue", "link", "delegates", "note"), "")
     usual = {"owner": tx.by.actor, "state": Stage.PLANNED, "online": False}
     return int(tx.insert(meetings, **blank | usual | values))
 
 
-def amend(tx: Change, row: Row[Any], values: dict[str, Any]) -> None:
-    """Save a meeting. Its petitions follow, unless they are sent or were corrected by hand."""
-    moved = any(values[name] != row._mapping[name] for name in ("day", "hour", "place"))
-    again = {"state": Stage.PLANNED} if moved and row.state in OPEN else {}
-    tx.update(meetings, row.id, **values, **again)
+def amend(tx: Change, meeting: VoterMeeting, values: dict[str, Any]) -> None:
+    """Update a meeting. If its time or place changes, the commune must confirm it again.
+
+    Its petitions follow, unless they are sent or were corrected by hand.
+    """
+    moved = any(values[name] != getattr(meeting, name) for name in ("day", "hour", "place"))
+    again = {"state": Stage.PLANNED} if moved and meeting.state in OPEN else {}
+    tx.update(meetings, meeting.id, **values, **again)
     today = localtime(tx.now).date()
-    before, after = filled_in(row, today), filled_in(read(tx.connection, row.id), today)
-    query = select(petitions).filter_by(meeting=row.id).where(petitions.c.state.in_(UNSENT))
-    for entry in tx.connection.execute(query).mappings().all() if before != after else ():
-        follows = {name: after[name] for name in after if entry[name] == before[name]}
-        petition_records.amend(tx, entry["id"], **follows)
+    before, after = (
+        inherited_columns(meeting, today),
+        inherited_columns(read(tx.connection, meeting.id), today),
+    )
+    if before == after:
+        return
+    unsent = petitions.c.meeting == meeting.id, petitions.c.state.in_(UNSENT)
+    for petition in petition_records.list_petitions(tx.connection, *unsent):
+        follows = {name: after[name] for name in after if getattr(petition, name) == before[name]}
+        petition_records.amend(tx, petition.id, **follows)
 
 
-def filled_in(row: Row[Any], today: date) -> dict[str, Any]:
+def inherited_columns(meeting: VoterMeeting, today: date) -> dict[str, Any]:
     """Return the columns that a petition takes from its meeting."""
-    same = {name: row._mapping[name] for name in ("round", "session", "commune", "place")}
-    return same | {"meeting": row.id, "received": min(row.day, today)}
+    same = {name: getattr(meeting, name) for name in ("round", "session", "commune", "place")}
+    return same | {"meeting": meeting.id, "received": min(meeting.day, today)}
 
 
-def move(tx: Change, row: Row[Any], stage: Stage) -> None:
-    check_step(row.state, stage)
-    spoken = select(petitions.c.id).filter_by(meeting=row.id).limit(1)
+def move(tx: Change, meeting: VoterMeeting, stage: Stage) -> None:
+    """Move a meeting to another stage. One that has petitions cannot be cancelled."""
+    check_step(meeting.state, stage)
+    spoken = select(petitions.c.id).filter_by(meeting=meeting.id).limit(1)
     if stage is Stage.CANCELLED and tx.connection.scalar(spoken):
         raise UserError("meetings.has_petitions")
-    tx.update(meetings, row.id, state=stage)
+    tx.update(meetings, meeting.id, state=stage)
 
 
 def undo(request: PageRequest) -> None:
@@ -144,7 +171,7 @@ def groups(connection: Connection, request: PageRequest) -> list[str]:
     units = connection.scalars(select(unit.c.name).filter_by(kind="group").where(alive))
     return sorted(
         {*units, *(group.name for group in request.site.council_session().groups.values())},
-        key=natural,
+        key=natural_key,
     )
 
 
@@ -160,6 +187,7 @@ def group_unit(tx: Change, name: str) -> int | None:
 
 
 def round_under_way(connection: Connection, today: date) -> str:
+    """Return the round of the latest recent meeting or petition, or "" if there is none."""
     since = today - ROUND_LASTS
     for table, day in ((meetings, meetings.c.day), (petitions, petitions.c.received)):
         recent = select(table.c.round).where(day >= since, table.c.round != "", in_workspace(table))

@@ -1,4 +1,4 @@
-"""Who was invited to a meeting, and which sending of a typed line was the last."""
+"""Who was invited to a meeting, and the last saved revision of each typed line."""
 
 from sqlalchemy import JSON, BigInteger, Column, ForeignKey, Integer, Table, Text
 

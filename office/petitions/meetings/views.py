@@ -14,13 +14,13 @@ from office.paperwork.paper import paper_in_force
 from office.petitions.meetings import host_views, inviting, lines, papers, store
 from office.petitions.meetings.forms import MeetingForm
 from office.petitions.meetings.rules import Stage
-from office.petitions.meetings.store import PATH
-from office.petitions.meetings.week import helpers
+from office.petitions.meetings.store import PATH, MeetingWithGroup
+from office.petitions.meetings.week import template_helpers
 from office.petitions.permissions import KEEP
 from office.petitions.tables import meetings
 
 if TYPE_CHECKING:
-    from sqlalchemy import Connection, Row
+    from sqlalchemy import Connection
     from starlette.responses import Response
 
     from hub.web.requests import PageRequest
@@ -32,54 +32,73 @@ def form(request: PageRequest) -> Response:
     if request.form and (saved := run_idempotent(request, lambda tx: _save(tx, request))):
         return request.redirect(f"{PATH}/{saved}?done={submission_key(request)}")
     with request.site.office.connect() as connection:
-        row, filling = _filling(connection, request)
+        meeting, meeting_form = _build_form(connection, request)
         if request.form:
-            filling.accepted()  # collects the errors
-    return render(request, "meetings/form.html", form=filling, row=row)
+            meeting_form.accepted()  # collects the errors
+    return render(request, "meetings/form.html", form=meeting_form, row=meeting)
 
 
-def _filling(connection: Connection, request: PageRequest) -> tuple[Row[Any] | None, MeetingForm]:
+def _build_form(
+    connection: Connection, request: PageRequest
+) -> tuple[MeetingWithGroup | None, MeetingForm]:
+    """Return the meeting that the URL names, if any, and the form to edit or plan one."""
     if "id" in request.path:
-        row = store.get_meeting(connection, request)
-        stored = {**row._mapping, "manner": "online" if row.online else "present"}
-        return row, MeetingForm(connection, request, stored)
+        meeting = store.get_meeting(connection, request)
+        stored = {**meeting.as_dict(), "manner": "online" if meeting.online else "present"}
+        return meeting, MeetingForm(connection, request, stored)
     round = request.query.get("round") or store.usual_round(connection, request)
-    begun = None if request.form else {"place": request.query.get("place"), "round": round}
-    return None, MeetingForm(connection, request, begun)
+    initial = None if request.form else {"place": request.query.get("place"), "round": round}
+    return None, MeetingForm(connection, request, initial)
 
 
 def _save(tx: Change, request: PageRequest) -> int | None:
-    row, filling = _filling(tx.connection, request)
-    if not filling.accepted():
+    """Save the form and return the meeting's id, or None if the form has errors."""
+    meeting, meeting_form = _build_form(tx.connection, request)
+    if not meeting_form.accepted():
         return None
-    values = filling.columns() | {"unit": store.group_unit(tx, filling.group_name())}
+    values = meeting_form.columns() | {"unit": store.group_unit(tx, meeting_form.group_name())}
     values["session"] = store.session_of(tx.connection, request, values["round"])
-    if row:
-        store.amend(tx, row, values)
-    saved = store.read(tx.connection, row.id if row else store.add(tx, **values))
-    if row is None or (row.day, row.hour, row.place) != (saved.day, saved.hour, saved.place):
+    if meeting:
+        store.amend(tx, meeting, values)
+    saved = store.read(tx.connection, meeting.id if meeting else store.add(tx, **values))
+    if meeting is None or (meeting.day, meeting.hour, meeting.place) != (
+        saved.day,
+        saved.hour,
+        saved.place,
+    ):
         host_views.ask_commune(tx, saved)
-    return int(saved.id)
+    return saved.id
 
 
-def one(request: PageRequest) -> Response:
+def meeting_page(request: PageRequest) -> Response:
+    """Show a meeting with its petitions, its invitation and its deadline."""
     with request.site.office.connect() as connection:
-        row = store.get_meeting(connection, request)
-        draft, council = papers.invitation_draft(row), request.site.council()
+        meeting = store.get_meeting(connection, request)
+        draft, council = papers.invitation_draft(meeting), request.site.council()
         values: dict[str, Any] = {
-            "said": lines.spoken_at(connection, row.id),
+            "said": lines.list_raised_at(connection, meeting.id),
             "done": get_action_summary(connection, request, meetings),
-            "invited": inviting.status(connection, request, row),
-            "paper": paper_in_force(connection, papers.subject_of(row.id), draft, council),
-            "keeps": may(actor_of(request), KEEP, row),
+            "invited": inviting.status(connection, request, meeting),
+            "paper": paper_in_force(connection, papers.subject_of(meeting.id), draft, council),
+            "keeps": may(actor_of(request), KEEP, meeting),
         }
-        owed = row.state not in (Stage.CANCELLED, Stage.DECLINED) and not for_delegation()
-        values["dues"] = [Deadlines(connection).due("petition_summary", row.day)] if owed else []
+        owed = meeting.state not in (Stage.CANCELLED, Stage.DECLINED) and not for_delegation()
+        values["dues"] = (
+            [Deadlines(connection).due("petition_summary", meeting.day)] if owed else []
+        )
     today = request.today
-    return render(request, "meetings/one.html", row=row, today=today, **values, **helpers(request))
+    return render(
+        request,
+        "meetings/one.html",
+        row=meeting,
+        today=today,
+        **values,
+        **template_helpers(request),
+    )
 
 
 def act(request: PageRequest) -> Response:
+    """Take the step that the form names, or undo the last one."""
     if "undo" in request.form:
         return _undo(request)
     meeting = run_idempotent(request, lambda tx: _act(tx, request, request.form.get("act", "")))
@@ -87,37 +106,41 @@ def act(request: PageRequest) -> Response:
 
 
 def _act(tx: Change, request: PageRequest, name: str) -> int:
-    row = store.get_meeting(tx.connection, request)
+    """Invite the delegates, register the invitation or change the stage of a meeting."""
+    meeting = store.get_meeting(tx.connection, request)
     if name == "invite":
-        inviting.invite(tx, request, row)
+        inviting.invite(tx, request, meeting)
     elif name == "register":
-        papers.register(tx, row)
+        papers.register(tx, meeting)
     elif name in tuple(Stage):
-        store.move(tx, row, Stage(name))
-        if name != row.state and name in (Stage.PLANNED, Stage.CANCELLED):
-            host_views.ask_commune(tx, store.read(tx.connection, row.id))
+        store.move(tx, meeting, Stage(name))
+        if name != meeting.state and name in (Stage.PLANNED, Stage.CANCELLED):
+            host_views.ask_commune(tx, store.read(tx.connection, meeting.id))
     else:
         raise NotFound
-    return int(row.id)
+    return meeting.id
 
 
 def _undo(request: PageRequest) -> Response:
+    """Undo an action and go back to the meeting, or to the calendar if it no longer exists."""
     store.undo(request)
     try:
         with request.site.office.connect() as connection:
-            row = store.get_meeting(connection, request)
+            meeting = store.get_meeting(connection, request)
     except UserError:  # it was its planning that was taken back
         return request.redirect(PATH)
-    return request.redirect(f"{PATH}/{row.id}?done={submission_key(request)}")
+    return request.redirect(f"{PATH}/{meeting.id}?done={submission_key(request)}")
 
 
 def as_file(request: PageRequest) -> Response:
+    """Send a meeting's invitation, minutes or calendar file."""
     with request.site.office.connect() as connection:
-        row = store.get_meeting(connection, request)
-    return papers.as_download(request, row)
+        meeting = store.get_meeting(connection, request)
+    return papers.as_download(request, meeting)
 
 
 def my_invitation(request: PageRequest) -> Response:
+    """Send an invited delegate the invitation or the calendar file."""
     with request.site.office.connect() as connection:
-        row = inviting.get_own_meeting(connection, request)
-    return papers.as_download(request, row, (papers.INVITATION,))
+        meeting = inviting.get_own_meeting(connection, request)
+    return papers.as_download(request, meeting, (papers.INVITATION,))

@@ -20,7 +20,7 @@ from office.petitions.meetings.rules import (
     OPEN,
     Stage,
     look_of,
-    natural,
+    natural_key,
     short_group,
     short_hour,
     week_of,
@@ -30,10 +30,11 @@ from office.petitions.tables import meetings
 from office.places.queries import gazetteer
 
 if TYPE_CHECKING:
-    from sqlalchemy import Connection, Row
+    from sqlalchemy import Connection
     from starlette.responses import Response
 
     from hub.web.requests import PageRequest
+    from office.petitions.meetings.store import MeetingWithGroup
     from office.places.rules import Commune, Gazetteer
 
 VIEWS = ("group", "commune", "missing", "untyped", "round")
@@ -41,6 +42,7 @@ WEEK = timedelta(days=7)
 
 
 def index(request: PageRequest) -> Response:
+    """Show the calendar of a week, or one of the lists of its round."""
     today = request.today
     days, view = week_of(_asked_day(request, today)), request.query.get("view", "")
     with request.site.office.connect() as connection:
@@ -59,14 +61,14 @@ def index(request: PageRequest) -> Response:
         standing=len(standing),
         unsure=looks.count(Stage.PLANNED) + looks.count(Stage.DECLINED),
         coming=next((entry for entry in week if entry.state in OPEN and entry.day >= today), None),
-        by_commune=_rows(week, "place", []),
-        by_group=_rows(week, "group", result["groups"]),
+        by_commune=_group_by(week, "place", []),
+        by_group=_group_by(week, "group", result["groups"]),
         keeps=may(actor_of(request), KEEP, {}),
-        **helpers(request),
+        **template_helpers(request),
     )
 
 
-def helpers(request: PageRequest) -> dict[str, Any]:
+def template_helpers(request: PageRequest) -> dict[str, Any]:
     """Return what `meetings/parts.html` calls."""
     language, today = request.user.language, request.today
     return {
@@ -80,6 +82,7 @@ def helpers(request: PageRequest) -> dict[str, Any]:
 
 
 def _asked_day(request: PageRequest, today: date) -> date:
+    """Return the day in `?week=`, or today if that is missing or invalid."""
     with suppress(ValueError):
         if (day := date.fromisoformat(request.query.get("week", ""))).year in YEARS:
             return day
@@ -87,38 +90,44 @@ def _asked_day(request: PageRequest, today: date) -> date:
 
 
 def _read(connection: Connection, request: PageRequest, days: list[date]) -> dict[str, Any]:
+    """Load the meetings of the week and of its round, and what is still missing."""
     today, places = request.today, gazetteer(connection)
     week = store.where(connection, meetings.c.day.between(days[0], days[-1]))
     latest = select(meetings.c.round).where(meetings.c.day <= days[-1], in_workspace(meetings))
     round = connection.scalar(latest.order_by(meetings.c.day.desc()).limit(1))
     round = round or store.usual_round(connection, request)
-    whole = store.where(connection, meetings.c.round == round)
+    of_round = store.where(connection, meetings.c.round == round)
     return {
         "week": week,
         "round": round,
-        "whole": whole,
-        "missing": _without_meeting(places, whole, days[-1]),
+        "whole": of_round,
+        "missing": _without_meeting(places, of_round, days[-1]),
         "untyped": store.where(connection, meetings.c.state.in_(OPEN), meetings.c.day < today),
         "groups": store.groups(connection, request),
         "communes": places.by_id,
     }
 
 
-def _without_meeting(places: Gazetteer, whole: list[Row[Any]], day: date) -> list[Commune]:
-    rows = (row for row in whole if row.commune and row.state != Stage.CANCELLED)
-    met = {places.on(places.by_id[row.commune], day) for row in rows}
+def _without_meeting(
+    places: Gazetteer, of_round: list[MeetingWithGroup], day: date
+) -> list[Commune]:
+    """Return the communes that have no meeting in a round, ordered by group."""
+    communes = (row.commune for row in of_round if row.commune and row.state != Stage.CANCELLED)
+    met = {places.on(places.by_id[commune], day) for commune in communes}
     left = (
         commune for commune in places.by_id.values() if commune.exists(day) and commune not in met
     )
     return sorted(
-        left, key=lambda commune: (natural(commune.group_name), normalize_text(commune.name))
+        left, key=lambda commune: (natural_key(commune.group_name), normalize_text(commune.name))
     )
 
 
-def _rows(week: list[Row[Any]], column: str, always: list[str]) -> dict[str, list[Row[Any]]]:
+def _group_by(
+    week: list[MeetingWithGroup], column: str, always: list[str]
+) -> dict[str, list[MeetingWithGroup]]:
     """Return the meetings by the value of a column; those without one come last."""
-    names = {*always, *(row._mapping[column] or "" for row in week)}
-    ordered = sorted(names, key=lambda name: (not name, natural(normalize_text(name))))
+    names = {*always, *(getattr(row, column) or "" for row in week)}
+    ordered = sorted(names, key=lambda name: (not name, natural_key(normalize_text(name))))
     return {
-        value: [row for row in week if (row._mapping[column] or "") == value] for value in ordered
+        value: [row for row in week if (getattr(row, column) or "") == value] for value in ordered
     }

@@ -26,10 +26,12 @@ EVERY_ROUND = "*"
 
 
 def name_of(round: str | None) -> str:
+    """Return a round's name, or "*" for None, which stands for all rounds."""
     return EVERY_ROUND if round is None else round
 
 
 def query_of(round: str | None) -> str:
+    """Return the query string that selects a round."""
     return urlencode({"round": name_of(round) or NONE})
 
 
@@ -43,10 +45,12 @@ def fingerprint_of_round(round: str | None) -> str:
 
 
 def rounds_by_fingerprint(connection: Connection) -> dict[str, str | None]:
+    """Map the fingerprint of each round, and of all rounds together, to the round."""
     return {fingerprint_of_round(round): round for round in (None, *rounds(connection))}
 
 
 def serial_of(subject: str) -> int:
+    """Return the serial number at the end of a report's subject."""
     return parse_id(subject.rpartition(":")[2])
 
 
@@ -55,8 +59,8 @@ class Reports:
 
     def __init__(self, connection: Connection, fingerprint: str) -> None:
         self._prefix = f"{REPORT_PAPER}:{fingerprint}:"
-        own = outgoing.c.subject.startswith(self._prefix, autoescape=True)
-        self.editions = load_editions(connection, own)
+        of_round = outgoing.c.subject.startswith(self._prefix, autoescape=True)
+        self.editions = load_editions(connection, of_round)
 
     @property
     def last(self) -> Edition | None:
@@ -64,10 +68,12 @@ class Reports:
 
     @property
     def under_way(self) -> Edition | None:
+        """The edition that was submitted and is not issued yet, if any."""
         return next((edition for edition in self.editions if edition.state in UNISSUED), None)
 
     @property
     def next_subject(self) -> str:
+        """The subject that a new report would get."""
         serial = max((serial_of(edition.subject) for edition in self.editions), default=0)
         return f"{self._prefix}{serial + 1}"
 
@@ -78,9 +84,14 @@ class Reports:
 
     @property
     def current_subject(self) -> str:
+        """The subject of the report under way, or else of the one that can be edited."""
         return self.under_way.subject if self.under_way else self.open_subject
 
     def before(self, subject: str) -> Edition | None:
         """Return the last edition of the reports that precede this one."""
-        earlier = (it for it in self.editions[::-1] if serial_of(it.subject) < serial_of(subject))
+        earlier = (
+            edition
+            for edition in self.editions[::-1]
+            if serial_of(edition.subject) < serial_of(subject)
+        )
         return next(earlier, None)

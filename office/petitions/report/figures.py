@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 from msgspec import Struct, field
 from sqlalchemy import func, select
@@ -21,7 +21,7 @@ if TYPE_CHECKING:
     from collections.abc import Callable, Sequence
     from datetime import date
 
-    from sqlalchemy import Connection, RowMapping
+    from sqlalchemy import Connection
 
 Filters = dict[str, tuple[str, ...]]
 
@@ -66,7 +66,7 @@ class ReportRow(Struct):
 
 
 class Figures:
-    """The figures of one round, or with None of all."""
+    """The figures of one round, or of all rounds if `round` is None."""
 
     def __init__(
         self, connection: Connection, round: str | None, today: date, language: str
@@ -75,7 +75,10 @@ class Figures:
         self.scope = OWN if round is None else OWN & (petitions.c.round == round)
 
     def summary(self) -> dict[str, int]:
-        """Count like petitions together first: testing each of them for each figure is slow."""
+        """Return each figure of `STANDING` and `INTAKE`.
+
+        The database first groups like petitions, since testing each one for each figure is slow.
+        """
         timely = timeliness(self.today)
         marks = {f"timely_{value}": which for value, which in timely.items()}
         marks |= {f"part_{value}": which for value, which in PARTS.items()} | {"counted": COUNTED}
@@ -83,13 +86,25 @@ class Figures:
         each = select(*petitions.c["state", "result", "confirmation"], *flags)
         kinds = each.where(self.scope).subquery()
         rows = self.connection.execute(select(kinds, func.count().label("n")).group_by(*kinds.c))
-        alike = rows.mappings().all()
-        counted = [row for row in alike if row["counted"]]
+        groups = [
+            _Group(
+                {(name, getattr(row, name)) for name in ("state", "result", "confirmation")}
+                | {("timely", value) for value in timely if getattr(row, f"timely_{value}")}
+                | {("part", value) for value in PARTS if getattr(row, f"part_{value}")},
+                bool(row.counted),
+                row.n,
+            )
+            for row in rows
+        ]
+        counted = [group for group in groups if group.is_counted]
         standing = {name: _count(counted, filters) for name, filters in STANDING.items()}
-        return standing | {name: _count(alike, filters) for name, filters in INTAKE.items()}
+        return standing | {name: _count(groups, filters) for name, filters in INTAKE.items()}
 
     def by(self, dimension: str) -> list[ReportRow]:
-        """Return the largest first, and last those of which it is not known."""
+        """Count the results for each value of a dimension, such as each field.
+
+        The largest row comes first, and the row of unknown values last.
+        """
         names = ("commune", "place") if dimension == "place" else (dimension,)
         named = self._places() if dimension == "place" else self._naming(dimension)
         columns, lines = petitions.c[(*names, "result")], dict[object, ReportRow]()
@@ -120,6 +135,8 @@ class Figures:
         return text(self.language, "report.unknown")
 
     def _naming(self, dimension: str) -> Callable[..., ReportRow]:
+        """Return a function that makes the empty row for a value of a dimension."""
+
         def named(value: str) -> ReportRow:
             worded = dimension == "level" and value in tuple(Level)
             label = text(self.language, f"petitions.level_{value}") if worded else value
@@ -128,7 +145,10 @@ class Figures:
         return named
 
     def _places(self) -> Callable[..., ReportRow]:
-        """A commune of today takes in its forerunners. A place nobody knows keeps its name."""
+        """Return a function that makes the empty row for a place.
+
+        A commune of today includes those merged into it. An unlisted place keeps its name.
+        """
         known, members = gazetteer(self.connection), dict[int, list[str]]()
         for commune in known.by_id.values():
             members.setdefault(known.on(commune, self.today).id, []).append(str(commune.id))
@@ -142,18 +162,27 @@ class Figures:
         return named
 
 
-def _count(kinds: Sequence[RowMapping], filters: Filters) -> int:
-    def fits(kind: RowMapping, name: str, values: tuple[str, ...]) -> bool:
-        return (
-            kind[name] in values
-            if name in kind
-            else any(kind[f"{name}_{value}"] for value in values)
+class _Group(NamedTuple):
+    """Petitions that pass the same filters. `traits` holds each filter's name and value."""
+
+    traits: set[tuple[str, str]]
+    is_counted: bool
+    size: int
+
+    def passes(self, filters: Filters) -> bool:
+        """Return whether the group has one of the values of every filter."""
+        return all(
+            any((name, value) in self.traits for value in values)
+            for name, values in filters.items()
         )
 
-    return sum(kind["n"] for kind in kinds if all(fits(kind, *entry) for entry in filters.items()))
+
+def _count(groups: Sequence[_Group], filters: Filters) -> int:
+    return sum(group.size for group in groups if group.passes(filters))
 
 
 def sum_of(lines: Sequence[ReportRow], language: str) -> ReportRow:
+    """Return the row of totals below these rows."""
     return ReportRow(
         text(language, "report.sum"), {}, sum((line.counts for line in lines), Counter())
     )

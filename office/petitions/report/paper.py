@@ -1,4 +1,4 @@
-"""Words the report to the session: people's passages around counted sentences."""
+"""Words the report to the session: the clerk's passages around sentences made from the figures."""
 
 from __future__ import annotations
 
@@ -43,10 +43,12 @@ _figure = partial(format_number, OFFICIAL)
 
 
 def share(part: int, whole: int) -> str:
+    """Format a part of a whole as a percentage."""
     return format_percent(hundredths(part, whole))
 
 
 def load_draft(request: PageRequest, key: str) -> Draft | None:
+    """Return the report with the key `round:serial`, or None if it is unknown or forbidden."""
     if not may(actor_of(request), READ_PAPERS, {}):
         return None
     subject, fingerprint = f"{REPORT_PAPER}:{key}", key.partition(":")[0]
@@ -115,6 +117,7 @@ def _heading(numeral: str, part: str) -> Paragraph:
 
 
 def _facts(figures: Figures) -> Iterator[Block]:
+    """Yield the report's three counted parts: intake, answers and results."""
     summary, fields = figures.summary(), figures.by("field")
     yield Paragraph(say("report.paper_as_of", day=format_value(figures.today)))
     yield _heading("I", "intake")
@@ -128,11 +131,12 @@ def _facts(figures: Figures) -> Iterator[Block]:
 
 
 def _format_summary(key: str, summary: Mapping[str, int], **more: str) -> str:
+    """Fill a sentence of the catalogue with the summary's figures."""
     return say(key, **{name: _figure(count) for name, count in summary.items()}, **more)
 
 
 def _either(sentence: str, summary: Mapping[str, int], *two: str) -> list[str]:
-    """Word a sentence of two figures without the one that is nought."""
+    """Word a sentence about two figures, leaving out any that is zero."""
     some = [name for name in two if summary[name]]
     return (
         [_format_summary(f"report.paper_{sentence if some[1:] else some[0] + '_only'}", summary)]
@@ -142,6 +146,7 @@ def _either(sentence: str, summary: Mapping[str, int], *two: str) -> list[str]:
 
 
 def _intake(summary: Mapping[str, int], levels: Sequence[ReportRow]) -> Iterator[Block]:
+    """Yield the paragraphs on what was received, merged and split, and on the levels."""
     steps = [
         _format_summary(f"report.paper_{value}", summary)
         for value in ("merged", "split", "moved")
@@ -160,16 +165,17 @@ def _intake(summary: Mapping[str, int], levels: Sequence[ReportRow]) -> Iterator
 
 
 def _answers(summary: Mapping[str, int], figures: Figures) -> Iterator[Block]:
+    """Yield the paragraphs on what was answered in time, and on who still owes answers."""
     undated = summary["answered"] - summary["on_time"] - summary["late"]
-    said = [
+    sentences = [
         _format_summary(
             "report.paper_answered", summary, share=share(summary["answered"], summary["total"])
         )
     ]
-    said += _either("timely", summary, "on_time", "late")
-    said += [say("report.paper_undated", count=_figure(undated))] if undated else []
-    said += [_format_summary("report.paper_unsent", summary)] if summary["unsent"] else []
-    yield Paragraph(" ".join(said))
+    sentences += _either("timely", summary, "on_time", "late")
+    sentences += [say("report.paper_undated", count=_figure(undated))] if undated else []
+    sentences += [_format_summary("report.paper_unsent", summary)] if summary["unsent"] else []
+    yield Paragraph(" ".join(sentences))
     if summary["owed"]:
         yield Paragraph(_format_summary("report.paper_owed", summary))
     for body, count, overdue in figures.owing():
@@ -178,6 +184,7 @@ def _answers(summary: Mapping[str, int], figures: Figures) -> Iterator[Block]:
 
 
 def _results(summary: Mapping[str, int], fields: Sequence[ReportRow]) -> Iterator[Block]:
+    """Yield a paragraph for each result, with its count and share."""
     whole = sum_of(fields, OFFICIAL)
     if whole.total:
         yield Paragraph(_format_summary("report.paper_results", summary))
@@ -188,6 +195,7 @@ def _results(summary: Mapping[str, int], fields: Sequence[ReportRow]) -> Iterato
 
 
 def _voters(summary: Mapping[str, int], figures: Figures) -> Iterator[Block]:
+    """Yield what voters confirmed, and quote the petitions whose result they deny."""
     yield from map(Paragraph, _either("voters", summary, "confirmed", "denied"))
     denied = select(petitions).where(figures.scope, DENIED).order_by(petitions.c.id)
     for row in figures.connection.execute(denied.limit(MOST_QUOTED)):
@@ -198,6 +206,8 @@ def _voters(summary: Mapping[str, int], figures: Figures) -> Iterator[Block]:
 
 
 def _table(dimension: str, lines: Sequence[ReportRow]) -> Table:
+    """Build the table of results by one dimension, with a row of totals."""
+
     def cells(place: object, line: ReportRow) -> tuple[str, ...]:
         counts = (line.total, *(line.counts[result] for result in RESULTS))
         return (str(place), line.label, *map(_figure, counts))

@@ -22,6 +22,8 @@ if TYPE_CHECKING:
 
 
 class Approval(Struct, frozen=True):
+    """The part of an old job's arguments that names the round."""
+
     round: str | None
 
 
@@ -35,10 +37,12 @@ def _reports(request: PageRequest) -> Reports:
 
 
 def current_subject(request: PageRequest) -> str:
+    """Return the subject of the current report on the round that the URL names."""
     return _reports(request).current_subject
 
 
 def last_subject(request: PageRequest) -> str:
+    """Return the subject of the round's last submitted report, or else of its first."""
     reports = _reports(request)
     return reports.last.subject if reports.last else reports.next_subject
 
@@ -50,7 +54,10 @@ def save_passages(request: PageRequest) -> Response:
 
 
 def _ask_to_submit_again(job: Job[SubmitArgs]) -> None:
-    """Give up, and so tell the clerk. The job's fingerprint is of words that have changed."""
+    """Fail a job that an older release queued, which tells the clerk to submit again.
+
+    The report's wording has changed since, so the job's fingerprint no longer matches.
+    """
     with job.office.connect() as connection:
         reports = Reports(connection, fingerprint_of_round(job.args.paper.round))
     if not reports.under_way:  # else an earlier attempt has submitted it

@@ -48,11 +48,13 @@ def get_round(connection: Connection, request: PageRequest) -> str | None:
     return round
 
 
-def round_told(language: str, round: str | None) -> str:
+def round_label(language: str, round: str | None) -> str:
+    """Return a round's label, also for all rounds and for petitions without one."""
     return round or text(language, "report.every_round" if round is None else "report.no_round")
 
 
 def page(request: PageRequest) -> Response:
+    """Show a round's figures, broken down by the dimension in `?by=`."""
     language, by = request.user.language, request.query.get("by", "")
     by = by if by in DIMENSIONS else DIMENSIONS[0]
     with request.site.office.connect() as connection:
@@ -67,14 +69,15 @@ def page(request: PageRequest) -> Response:
         "note": _note(request, round),
         "reads_papers": may(actor_of(request), READ_PAPERS, {}),
     }
-    values |= {"keeps": may(actor_of(request), KEEP, {}), **_drawing(language, round)}
+    values |= {"keeps": may(actor_of(request), KEEP, {}), **_template_helpers(language, round)}
     return render(request, "report/figures.html", 200, **values)
 
 
-def _drawing(language: str, round: str | None) -> dict[str, object]:
+def _template_helpers(language: str, round: str | None) -> dict[str, object]:
+    """Return the links, labels and functions that the template needs."""
     scope = {} if round is None else {"round": round}
-    links = {name: list_link(**scope, **its) for name, its in figures.STANDING.items()}
-    links |= {name: whole_link(**scope, **its) for name, its in figures.INTAKE.items()}
+    links = {name: list_link(**scope, **filters) for name, filters in figures.STANDING.items()}
+    links |= {name: whole_link(**scope, **filters) for name, filters in figures.INTAKE.items()}
     return {
         "links": links,
         "wholes": workbook.WHOLES,
@@ -83,12 +86,13 @@ def _drawing(language: str, round: str | None) -> dict[str, object]:
         "dimensions": DIMENSIONS,
         "query": query_of(round),
         "address_of": lambda entry: name_of(entry) or NONE,
-        "round_told": partial(round_told, language),
+        "round_told": partial(round_label, language),
         "share": paper.share,
     }
 
 
 def as_file(request: PageRequest) -> Response:
+    """Send the figures as a workbook, or the draft report as a PDF or Word file."""
     kind = request.query.get("kind", "pdf")
     if kind not in (*MAKERS, "xlsx"):
         raise NotFound
@@ -121,6 +125,7 @@ def _draft(request: PageRequest) -> Official:
 
 
 def _note(request: PageRequest, round: str | None) -> str:
+    """Return the line that names the round and the time of the figures."""
     language, now = request.user.language, localtime(request.now)
     dated = text(language, "report.as_of", hour=f"{now:%H:%M}", day=f"{now:%d/%m/%Y}")
-    return f"{round_told(language, round)} · {dated}"
+    return f"{round_label(language, round)} · {dated}"

@@ -42,6 +42,7 @@ def sheets_of(figures: Figures) -> Sheets:
 
 
 def as_workbook(title: str, note: str, sheets: Sheets) -> bytes:
+    """Write sheets to an Excel file, each under the same title and note."""
     from office.kit.export import Export, as_sheets
 
-    return as_sheets({name: Export(title, note, *its) for name, its in sheets.items()})
+    return as_sheets({name: Export(title, note, *sheet) for name, sheet in sheets.items()})

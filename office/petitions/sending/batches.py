@@ -1,4 +1,4 @@
-"""What waits for a letter, body by body, and whether a letter still says what is so."""
+"""Finds the petitions that wait for a letter, body by body, and loads submitted letters."""
 
 from __future__ import annotations
 
@@ -9,18 +9,17 @@ from typing import TYPE_CHECKING, Any
 from msgspec import Struct
 from sqlalchemy import func, select
 
+from office.kit.database.records import fetch_all, fetch_first
 from office.kit.fingerprints import fingerprint_of
 from office.outgoing.operations import UNISSUED
 from office.outgoing.tables import outgoing
 from office.petitions.rules import WITH_BODY, Level, State
-from office.petitions.sending.tables import lines, transfers
+from office.petitions.sending.tables import Transfer, lines, transfers
 from office.petitions.store import OWED_BY, OWN, overdue
-from office.petitions.tables import petitions
+from office.petitions.tables import Petition, petitions
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping
-
-    from sqlalchemy import ColumnElement, Connection, Row, RowMapping, Select
+    from sqlalchemy import ColumnElement, Connection, Select
 
 PATH = "/office/petitions/sending"
 MOST = 300  # in one letter; the rest wait for the next
@@ -51,8 +50,28 @@ class Batch(Struct, frozen=True):
         return f"{PATH}/new/{self.kind}/{self.first}"
 
 
+class SubmittedLetter(Transfer, frozen=True):
+    """A letter with the state and files of its outgoing paper. It names `named` petitions."""
+
+    subject: str
+    state: str
+    notation: str
+    day: date | None
+    reason: str
+    pdf: str | None
+    docx: str | None
+    signer: str
+    named: int
+
+
+class ListedPetition(Petition, frozen=True):
+    """A petition in a letter. `mark` is its fingerprint at the time the letter was made."""
+
+    mark: str
+
+
 def waiting(kind: Kind, today: date) -> ColumnElement[bool]:
-    """Say of a petition that it needs such a letter, and that none is on its way."""
+    """Match the petitions that need a letter of this kind and are in none that awaits issue."""
     query = select(lines.c.petition).select_from(lines.join(transfers).join(outgoing))
     query = query.where(ON_ITS_WAY, transfers.c.kind == kind)
     needs = P.state == State.CLASSIFIED if kind is Kind.TRANSFER else overdue(today)
@@ -60,6 +79,7 @@ def waiting(kind: Kind, today: date) -> ColumnElement[bool]:
 
 
 def batches(connection: Connection, kind: Kind, today: date) -> list[Batch]:
+    """Group the waiting petitions by body. The batches for central bodies come last."""
     since = func.min(P.received if kind is Kind.TRANSFER else OWED_BY)
     query = select(func.min(P.id), P.body, P.unit, func.count(), since).where(waiting(kind, today))
     query = query.group_by(P.body, P.unit).order_by(func.min(P.body_order))
@@ -72,55 +92,65 @@ def batches(connection: Connection, kind: Kind, today: date) -> list[Batch]:
     ]
 
 
-def last_urged(connection: Connection, today: date) -> dict[str, Row[Any]]:
+def last_urged(connection: Connection, today: date) -> dict[str, SubmittedLetter]:
     """Return by body the latest issued letter that urges a petition which is still overdue."""
     query = select(lines.c.transfer).join(petitions).where(overdue(today), OWN)
-    issued = letters().where(transfers.c.kind == Kind.URGING, outgoing.c.state == "issued")
-    rows = connection.execute(issued.where(transfers.c.id.in_(query)).order_by(transfers.c.id))
-    return {row.body: row for row in rows}
+    issued = select_letters().where(transfers.c.kind == Kind.URGING, outgoing.c.state == "issued")
+    urging = issued.where(transfers.c.id.in_(query)).order_by(transfers.c.id)
+    return {letter.body: letter for letter in fetch_all(connection, SubmittedLetter, urging)}
 
 
-def rows_of(connection: Connection, kind: Kind, like: int, today: date) -> list[RowMapping]:
-    """Return the batch of the body that has the petition `like`."""
-    row = connection.execute(select(petitions).filter_by(id=like)).first()
-    if row is None:
+def list_batch(connection: Connection, kind: Kind, like: int, today: date) -> list[Petition]:
+    """Return the waiting petitions of the same body as the petition `like`, at most `MOST`."""
+    petition = fetch_first(connection, Petition, select(petitions).filter_by(id=like))
+    if petition is None:
         return []
-    same = waiting_for(kind, row.body, today, central=row.level == Level.CENTRAL)
-    return list(connection.execute(same.filter_by(unit=row.unit).limit(MOST)).mappings())
+    same = waiting_for(kind, petition.body, today, central=petition.level == Level.CENTRAL)
+    return fetch_all(connection, Petition, same.filter_by(unit=petition.unit).limit(MOST))
 
 
 def waiting_for(kind: Kind, body: str, today: date, *, central: bool) -> Select[Any]:
+    """Select the petitions that wait for a letter of this kind to one body."""
     query = select(petitions).filter_by(body=body).order_by(P.number)
     return query.where(CENTRAL if central else ~CENTRAL, waiting(kind, today))
 
 
-def mark(row: Mapping[Any, Any]) -> str:
-    """Stand for all that a letter says of a petition."""
+def mark(petition: Petition) -> str:
+    """Return a fingerprint of all that a letter says about a petition."""
     return fingerprint_of(
-        [row[name] for name in ("text", "place", "body", "unit", "level", "helping")]
+        [
+            petition.text,
+            petition.place,
+            petition.body,
+            petition.unit,
+            petition.level,
+            petition.helping,
+        ]
     )
 
 
-def petitions_in_letter(connection: Connection, letter: int) -> list[RowMapping]:
+def petitions_in_letter(connection: Connection, letter: int) -> list[ListedPetition]:
     query = (
         select(petitions, lines.c.mark)
         .join_from(petitions, lines)
         .where(lines.c.transfer == letter)
     )
-    return list(connection.execute(query.order_by(P.number)).mappings())
+    return fetch_all(connection, ListedPetition, query.order_by(P.number))
 
 
-def is_outdated(kind: str, row: Mapping[Any, Any]) -> bool:
-    """Say that a petition was changed, split, merged or answered since its letter was made."""
+def is_outdated(kind: str, petition: ListedPetition) -> bool:
+    """Return whether a petition was changed, split, merged or answered since its listing."""
     states = (State.CLASSIFIED,) if kind == Kind.TRANSFER else WITH_BODY
-    return row["state"] not in states or mark(row) != row["mark"]
+    return petition.state not in states or mark(petition) != petition.mark
 
 
-def letters() -> Select[Any]:
+def select_letters() -> Select[Any]:
+    """Select the columns of `SubmittedLetter`."""
     count = select(func.count()).where(lines.c.transfer == transfers.c.id).scalar_subquery()
     facts = outgoing.c["subject", "state", "notation", "day", "reason", "pdf", "docx", "signer"]
     return select(transfers, *facts, count.label("named")).join_from(transfers, outgoing)
 
 
-def letter_of(connection: Connection, paper: int) -> Row[Any] | None:
-    return connection.execute(letters().where(transfers.c.id == paper)).first()
+def find_letter(connection: Connection, paper: int) -> SubmittedLetter | None:
+    """Return the letter that an outgoing paper is, or None if it is another kind of paper."""
+    return fetch_first(connection, SubmittedLetter, select_letters().where(transfers.c.id == paper))

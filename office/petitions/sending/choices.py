@@ -10,6 +10,7 @@ from msgspec.structs import asdict, replace
 from sqlalchemy import func, select
 
 from office.kit.council.workspace import current_workspace
+from office.kit.database.records import fetch_all
 from office.outgoing.operations import active_edition
 from office.outgoing.series import workspace_of
 from office.paperwork.store import last_editions
@@ -17,17 +18,18 @@ from office.petitions.rules import LETTER_PAPER, Level
 from office.petitions.sending import batches
 from office.petitions.sending.batches import Kind
 from office.petitions.sending.tables import choices, transfers
+from office.petitions.tables import Petition
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
     from datetime import date
 
-    from sqlalchemy import Connection, RowMapping
+    from sqlalchemy import Connection
 
     from office.kit.changes import Change
 
 
-class Choice(Struct, frozen=True):
+class LetterChoice(Struct, frozen=True):
     """A letter's body and petitions. The columns of `choices` explain the fields."""
 
     id: int
@@ -42,36 +44,39 @@ class Choice(Struct, frozen=True):
         return f"{LETTER_PAPER}:{self.id}"
 
 
-def get_choice(connection: Connection, id: int) -> Choice | None:
+def get_choice(connection: Connection, id: int) -> LetterChoice | None:
     """Return a letter of the current workspace. One of release 0.3 has only its edition."""
     query = select(choices).filter_by(id=id, workspace=current_workspace())
     if row := connection.execute(query).mappings().first():
-        return msgspec.convert(row, Choice)
+        return msgspec.convert(row, LetterChoice)
     subject = f"{LETTER_PAPER}:{id}"
     edition = last_editions(connection, [subject]).get(subject)
-    letter = batches.letter_of(connection, edition.id) if edition else None
+    letter = batches.find_letter(connection, edition.id) if edition else None
     if not (edition and letter) or workspace_of(edition.series) != current_workspace():
         return None
-    named = tuple(row["id"] for row in batches.petitions_in_letter(connection, letter.id))
-    return Choice(id, Kind(letter.kind), letter.body, letter.central, named)
+    named = tuple(row.id for row in batches.petitions_in_letter(connection, letter.id))
+    return LetterChoice(id, Kind(letter.kind), letter.body, letter.central, named)
 
 
-def open_choice(connection: Connection, kind: Kind, waiting: Sequence[RowMapping]) -> Choice:
+def open_choice(connection: Connection, kind: Kind, waiting: Sequence[Petition]) -> LetterChoice:
     """Return the draft that names some of a body's waiting petitions, or else an unsaved one."""
-    first, ids = waiting[0], tuple(row["id"] for row in waiting)
-    body, central = first["body"], first["level"] == Level.CENTRAL
+    first, ids = waiting[0], tuple(row.id for row in waiting)
+    body, central = first.body, first.level == Level.CENTRAL
     query = select(choices).filter_by(kind=kind, body=body, central=central)
     for row in connection.execute(query.order_by(choices.c.id.desc())).mappings().all():
-        choice = msgspec.convert(row, Choice)
+        choice = msgspec.convert(row, LetterChoice)
         if set(ids) & set(choice.petitions) and not active_edition(connection, choice.subject):
             return choice
     # Release 0.3 numbered its subjects by counting the letters.
     taken = (select(func.count(transfers.c.id)), select(func.max(choices.c.id)))
-    return Choice(max(connection.scalar(it) or 0 for it in taken) + 1, kind, body, central, ids)
+    return LetterChoice(
+        max(connection.scalar(count) or 0 for count in taken) + 1, kind, body, central, ids
+    )
 
 
-def save_choice(tx: Change, choice: Choice, chosen: Sequence[RowMapping]) -> Choice:
-    choice = replace(choice, petitions=tuple(row["id"] for row in chosen))
+def save_choice(tx: Change, choice: LetterChoice, chosen: Sequence[Petition]) -> LetterChoice:
+    """Store a letter's draft with the chosen petitions, and return it."""
+    choice = replace(choice, petitions=tuple(row.id for row in chosen))
     values = asdict(choice) | {"petitions": list(choice.petitions)}
     if tx.connection.scalar(select(choices.c.id).filter_by(id=choice.id)):
         tx.update(choices, values.pop("id"), **values)
@@ -80,7 +85,7 @@ def save_choice(tx: Change, choice: Choice, chosen: Sequence[RowMapping]) -> Cho
     return choice
 
 
-def waiting_petitions(connection: Connection, choice: Choice, today: date) -> list[RowMapping]:
+def waiting_petitions(connection: Connection, choice: LetterChoice, today: date) -> list[Petition]:
     """Return the chosen petitions that still need such a letter to this body."""
     query = batches.waiting_for(choice.kind, choice.body, today, central=choice.central)
-    return list(connection.execute(query.where(batches.P.id.in_(choice.petitions))).mappings())
+    return fetch_all(connection, Petition, query.where(batches.P.id.in_(choice.petitions)))

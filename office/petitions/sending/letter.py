@@ -11,6 +11,7 @@ from hub.catalogue import text
 from hub.errors import NotFound, UserError
 from office.assignments.link_panel import LinkPanel, LinkTarget
 from office.kit.acts import run_idempotent
+from office.kit.database.records import fetch_all
 from office.kit.formats import parse_id
 from office.kit.rendering import render
 from office.kit.tables.cells import as_date
@@ -18,28 +19,29 @@ from office.outgoing import operations as papers
 from office.petitions.answering import mail
 from office.petitions.answering.links import LINKS
 from office.petitions.answering.notifications import locked_out, mailed_links, people_of
-from office.petitions.answering.tables import declined
+from office.petitions.answering.tables import DeclinedPetition, declined
 from office.petitions.sending import batches, operations, released
-from office.petitions.sending.batches import PATH, Kind
+from office.petitions.sending.batches import PATH, Kind, ListedPetition, SubmittedLetter
 from office.petitions.tables import petitions
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Sequence
 
-    from sqlalchemy import Connection, Row, RowMapping
+    from sqlalchemy import Connection
     from starlette.responses import Response
 
     from hub.web.requests import PageRequest
     from office.kit.changes import Change
 
 
-def _get_letter(connection: Connection, request: PageRequest) -> Row[Any]:
-    if letter := batches.letter_of(connection, parse_id(request.path["id"])):
+def _get_letter(connection: Connection, request: PageRequest) -> SubmittedLetter:
+    if letter := batches.find_letter(connection, parse_id(request.path["id"])):
         return letter
     raise NotFound
 
 
 def _link_target(connection: Connection, request: PageRequest) -> LinkTarget:
+    """Describe the letter to the panel of links. Only an issued transfer can have links."""
     letter = _get_letter(connection, request)
     return LinkTarget(
         subject=letter.id,
@@ -56,6 +58,7 @@ LINK_PANEL = LinkPanel(LINKS, mail.OUTBOX, "answering.notice_link", _link_target
 def page(
     request: PageRequest, links: dict[str, Any] | None = None, refusal: UserError | None = None
 ) -> Response:
+    """Show a submitted letter with its petitions, its warnings and its links."""
     links = links or LINK_PANEL.context(request)
     with request.site.office.connect() as connection:
         letter = _get_letter(connection, request)
@@ -76,42 +79,49 @@ def page(
     )
 
 
-def outdated_petitions(letter: Row[Any], rows: Sequence[RowMapping]) -> list[RowMapping]:
+def outdated_petitions(
+    letter: SubmittedLetter, rows: Sequence[ListedPetition]
+) -> list[ListedPetition]:
     """Return the petitions that keep a waiting letter from being issued."""
     waits = letter.state in papers.UNISSUED
     return [row for row in rows if waits and batches.is_outdated(letter.kind, row)]
 
 
 def warnings_about(
-    request: PageRequest, connection: Connection, letter: Row[Any], rows: Sequence[RowMapping]
+    request: PageRequest,
+    connection: Connection,
+    letter: SubmittedLetter,
+    rows: Sequence[ListedPetition],
 ) -> Iterator[str]:
-    """Say why a letter cannot be issued, or will not reach its body."""
+    """Yield the reasons why a letter cannot be issued, or will not reach its body."""
     t, auth = partial(text, request.user.language), request.site.auth
     if letter.state not in (*papers.UNISSUED, papers.State.ISSUED):
         return
     if outdated := outdated_petitions(letter, rows):
-        yield t("sending.outdated", codes=", ".join(row["code"] for row in outdated[:10]))
+        yield t("sending.outdated", codes=", ".join(row.code for row in outdated[:10]))
     people = people_of(connection, letter.unit, request.now)
     is_locked_out = locked_out(auth, people)
     if letter.kind == Kind.TRANSFER:
         if is_locked_out and not LINKS.active(connection, LINKS.subject == letter.id):
             yield t("sending.locked_out", name=letter.body)
-    elif (is_locked_out or not people) and not (
-        rows and auth.settings.sends_mail and mailed_links(connection, rows)
-    ):
-        yield t("sending.unreached", name=letter.addressee)
+    elif is_locked_out or not people:
+        gets_mail = rows and auth.settings.sends_mail and mailed_links(connection, rows)
+        if not gets_mail:
+            yield t("sending.unreached", name=letter.addressee)
 
 
-def _declined(connection: Connection, letter: Row[Any]) -> dict[int, Row[Any]]:
+def _declined(connection: Connection, letter: SubmittedLetter) -> dict[int, DeclinedPetition]:
     """Return by petition why the body handed it back after this letter."""
     if letter.day is None:
         return {}
     since = select(declined).filter_by(body=letter.body).where(declined.c.day >= letter.day)
     query = since.join(petitions).where(petitions.c.transfer.is_distinct_from(letter.id))
-    return {row.petition: row for row in connection.execute(query.order_by(declined.c.id.desc()))}
+    rows = fetch_all(connection, DeclinedPetition, query.order_by(declined.c.id.desc()))
+    return {row.petition: row for row in rows}
 
 
 def act(request: PageRequest) -> Response:
+    """Withdraw the letter, note its delivery, or pass the form to the panel of links."""
     try:
         if request.form.get("act") == "withdraw":
             return released.withdraw(request)

@@ -1,4 +1,4 @@
-"""What a body still owes for petitions goes to its heir. Settled ones keep its name."""
+"""Passes a merged body's unsettled petitions to its heir. Settled ones keep the old name."""
 
 from __future__ import annotations
 
@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING, Any
 from sqlalchemy import select
 
 from hub.clock import localtime
+from office.kit.rights.tables import Unit
 from office.kit.unit_merge import belongs_to_body, reassign_rows, select_rows
 from office.outgoing import operations as papers
 from office.outgoing.tables import outgoing
@@ -27,7 +28,9 @@ P = petitions.c
 UNSETTLED = P.state.not_in(UNCOUNTED) & ((P.state != State.EVALUATED) | P.result.in_(UNFINISHED))
 
 
-def merged(tx: Change, old: Row[Any], heir: Row[Any]) -> dict[str, int]:
+def merged(tx: Change, old_row: Row[Any], heir_row: Row[Any]) -> dict[str, int]:
+    """Move a unit's open petitions, links, fields and meetings to its heir, and count them."""
+    old, heir = Unit.from_row(old_row), Unit.from_row(heir_row)
     theirs = belongs_to_body(petitions, old) & UNSETTLED
     to_heir = {"unit": heir.id, "body": heir.name}
     unjudged = answers.c.body == old.name, answers.c.state.in_(("draft", "sent"))
@@ -53,8 +56,11 @@ def merged(tx: Change, old: Row[Any], heir: Row[Any]) -> dict[str, int]:
     }
 
 
-def _pass_letters(tx: Change, old: Row[Any], heir: Row[Any]) -> None:
-    """New links are granted to a letter's body. The signed paper itself does not change."""
+def _pass_letters(tx: Change, old: Unit, heir: Unit) -> None:
+    """Readdress the issued letters with unsettled petitions, so that new links go to the heir.
+
+    The signed paper itself does not change.
+    """
     owed = (
         select(lines.c.transfer).join(petitions).where(belongs_to_body(petitions, old), UNSETTLED)
     )
@@ -69,7 +75,7 @@ def _pass_letters(tx: Change, old: Row[Any], heir: Row[Any]) -> None:
 
 
 def _pass_address(tx: Change, old: str, heir: str) -> int:
-    """An heir that has an address keeps its own."""
+    """Give the heir the old body's e-mail address, unless it has one. Return 1 if it did."""
     query = select(contacts.c.address)
     address = tx.connection.scalar(query.filter_by(name=old))
     if not address or tx.connection.scalar(query.filter_by(name=heir)) is not None:

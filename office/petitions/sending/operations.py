@@ -1,4 +1,4 @@
-"""A letter's submission holds its petitions, its issue sends them, its annulment frees them."""
+"""What happens to a letter's petitions when it is submitted, issued, delivered or annulled."""
 
 from __future__ import annotations
 
@@ -11,6 +11,7 @@ from hub.errors import UserError
 from office.deadlines.calculator import Deadlines
 from office.outgoing.reached import note_shown
 from office.outgoing.series import LETTER
+from office.outgoing.tables import OutgoingPaper
 from office.petitions import store
 from office.petitions.answering import mail
 from office.petitions.answering.links import LINKS
@@ -18,30 +19,33 @@ from office.petitions.answering.notifications import notify_about_petitions, peo
 from office.petitions.answering.operations import UNSENT
 from office.petitions.rules import Level, State, deadline_code
 from office.petitions.sending import batches
-from office.petitions.sending.batches import Kind
+from office.petitions.sending.batches import Kind, SubmittedLetter
 from office.petitions.sending.choices import waiting_petitions
 from office.petitions.sending.tables import lines, transfers
 from office.petitions.sending.texts import addressee_of
-from office.petitions.tables import petitions
+from office.petitions.tables import Petition, petitions
 from office.units.addresses import address_of
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
     from datetime import date
 
-    from sqlalchemy import Row, RowMapping
+    from sqlalchemy import Row
 
     from office.kit.changes import Change
-    from office.petitions.sending.choices import Choice
+    from office.petitions.sending.choices import LetterChoice
 
 SERIES = {Kind.TRANSFER: "transfer", Kind.URGING: LETTER}
 
 
-def submitted(choice: Choice, rows: Sequence[RowMapping], tx: Change, paper: int) -> None:
-    """Note a letter's petitions, unless they changed or got another while it was typeset."""
+def submitted(choice: LetterChoice, rows: Sequence[Petition], tx: Change, paper: int) -> None:
+    """Record a submitted letter's petitions, and the address chosen for it.
+
+    Raise UserError if a petition changed or got another letter while this one was typeset.
+    """
     free = waiting_petitions(tx.connection, choice, localtime(tx.now).date())
-    marks = {row["id"]: batches.mark(row) for row in rows}
-    if not marks.items() <= {row["id"]: batches.mark(row) for row in free}.items():
+    marks = {petition.id: batches.mark(petition) for petition in rows}
+    if not marks.items() <= {petition.id: batches.mark(petition) for petition in free}.items():
         raise UserError("sending.changed_meanwhile")
     note_letter(tx, paper, choice.kind, rows)
     usual = address_of(tx.connection, addressee_of(tx.connection, choice.body, choice.central))
@@ -51,20 +55,25 @@ def submitted(choice: Choice, rows: Sequence[RowMapping], tx: Change, paper: int
             LINKS.revoke(tx, link)
 
 
-def note_letter(tx: Change, paper: int, kind: Kind, rows: Sequence[RowMapping]) -> None:
-    first, central = rows[0], rows[0]["level"] == Level.CENTRAL
-    to = {"addressee": addressee_of(tx.connection, first["body"], central), "central": central}
-    tx.insert(transfers, id=paper, kind=kind, body=first["body"], unit=first["unit"], **to)
-    for row in rows:
-        tx.insert(lines, transfer=paper, petition=row["id"], mark=batches.mark(row))
+def note_letter(tx: Change, paper: int, kind: Kind, rows: Sequence[Petition]) -> None:
+    """Store a letter's addressee, and its petitions with their fingerprints."""
+    first, central = rows[0], rows[0].level == Level.CENTRAL
+    to = {"addressee": addressee_of(tx.connection, first.body, central), "central": central}
+    tx.insert(transfers, id=paper, kind=kind, body=first.body, unit=first.unit, **to)
+    for petition in rows:
+        tx.insert(lines, transfer=paper, petition=petition.id, mark=batches.mark(petition))
 
 
-def issued(tx: Change, paper: Row[Any]) -> None:
-    """Send the petitions. A letter that no longer tells the truth is not issued at all."""
-    if (letter := batches.letter_of(tx.connection, paper.id)) is None:
+def issued(tx: Change, paper_row: Row[Any]) -> None:
+    """Send an issued letter's petitions and notify the body.
+
+    Raise UserError, which stops the issue, if a petition has changed since the letter was made.
+    """
+    paper = OutgoingPaper.from_row(paper_row)
+    if (letter := batches.find_letter(tx.connection, paper.id)) is None:
         return
     rows = batches.petitions_in_letter(tx.connection, paper.id)
-    if codes := [row["code"] for row in rows if batches.is_outdated(letter.kind, row)]:
+    if codes := [petition.code for petition in rows if batches.is_outdated(letter.kind, petition)]:
         raise UserError("sending.outdated", codes=", ".join(codes[:10]))
     if letter.kind == Kind.TRANSFER:
         _send(tx, letter, rows)
@@ -77,34 +86,38 @@ def issued(tx: Change, paper: Row[Any]) -> None:
         note_shown(tx.connection, paper.id, [letter.body, letter.addressee], people)
 
 
-def _send(tx: Change, letter: Row[Any], rows: Sequence[RowMapping]) -> None:
-    due = Deadlines(tx.connection).due(deadline_code(rows[0]["level"]), letter.day).day
-    for row in rows:
-        store.move(tx, row["id"], State.SENT, transfer=letter.id, sent_on=letter.day, due=due)
+def _send(tx: Change, letter: SubmittedLetter, rows: Sequence[Petition]) -> None:
+    """Mark petitions as sent with their deadline, and grant a link to a body without accounts."""
+    assert letter.day is not None  # it has just been issued
+    due = Deadlines(tx.connection).due(deadline_code(rows[0].level), letter.day).day
+    for petition in rows:
+        store.move(tx, petition.id, State.SENT, transfer=letter.id, sent_on=letter.day, due=due)
     address = address_of(tx.connection, letter.addressee)
     is_addressed = tx.connection.scalar(select(exists().where(LINKS.subject == letter.id)))
     if address and not is_addressed and not people_of(tx.connection, letter.unit, tx.now):
         LINKS.grant(tx, letter.id, letter.body, address)
 
 
-def note_delivery(tx: Change, letter: Row[Any], day: date | None, today: date) -> None:
+def note_delivery(tx: Change, letter: SubmittedLetter, day: date | None, today: date) -> None:
     """Count the deadlines from the body's receipt. Noting it again corrects the day."""
     if letter.kind != Kind.TRANSFER or letter.state != "issued":
         raise UserError("outgoing.moved_on")
+    assert letter.day is not None  # an issued letter has one
     if day is None or not letter.day <= day <= today:
         raise UserError("sending.delivery_wrong")
     tx.update(transfers, letter.id, delivered_on=day)
     deadlines = Deadlines(tx.connection)
-    for row in tx.connection.execute(select(petitions).filter_by(transfer=letter.id)).all():
-        store.amend(tx, row.id, due=deadlines.due(deadline_code(row.level), day).day)
+    for petition in store.list_petitions(tx.connection, petitions.c.transfer == letter.id):
+        store.amend(tx, petition.id, due=deadlines.due(deadline_code(petition.level), day).day)
 
 
-def annulled(tx: Change, paper: Row[Any]) -> None:
-    """Free what is still unanswered; an answer that was given stays."""
-    sent = select(petitions).filter_by(transfer=paper.id, state=State.SENT)
-    rows = tx.connection.execute(sent).mappings().all()
-    for row in rows:
-        store.move(tx, row["id"], State.CLASSIFIED, **UNSENT)
+def annulled(tx: Change, paper_row: Row[Any]) -> None:
+    """Take back an annulled letter's unanswered petitions and tell the body. Answers stay."""
+    paper = OutgoingPaper.from_row(paper_row)
+    sent = petitions.c.transfer == paper.id, petitions.c.state == State.SENT
+    rows = store.list_petitions(tx.connection, *sent)
+    for petition in rows:
+        store.move(tx, petition.id, State.CLASSIFIED, **UNSENT)
     if rows:
         notify_about_petitions(tx.connection, rows, mail.ANNULLED, tx.now, number=paper.notation)
         facts = {"number": paper.notation, "count": len(rows)}

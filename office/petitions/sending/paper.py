@@ -32,21 +32,23 @@ from office.petitions.sending.batches import PATH, Kind
 from office.petitions.sending.choices import get_choice, waiting_petitions
 from office.petitions.sending.letter import outdated_petitions, warnings_about
 from office.petitions.sending.texts import WORDING, addressee_of
-from office.petitions.tables import petitions
+from office.petitions.store import list_petitions
+from office.petitions.tables import Petition, petitions
 from office.roster.queries import list_terms
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
     from datetime import date
 
-    from sqlalchemy import Connection, RowMapping
+    from sqlalchemy import Connection
 
     from hub.web.requests import PageRequest
     from office.paperwork.paper import Paper
-    from office.petitions.sending.choices import Choice
+    from office.petitions.sending.choices import LetterChoice
 
 
 def load_draft(request: PageRequest, key: str) -> Draft | None:
+    """Return the draft of the letter with this key, or None if it is unknown or forbidden."""
     actor, t = actor_of(request), partial(text, request.user.language)
     if not may(actor, READ_PAPERS, {}):
         return None
@@ -56,11 +58,9 @@ def load_draft(request: PageRequest, key: str) -> Draft | None:
         if choice is None or key != str(choice.id):
             return None
         edition = active_edition(connection, choice.subject)
-        letter = batches.letter_of(connection, edition.id) if edition else None
-        if letter:
-            rows = batches.petitions_in_letter(connection, letter.id)
-        else:
-            rows = waiting_petitions(connection, choice, request.today)
+        letter = batches.find_letter(connection, edition.id) if edition else None
+        listed = batches.petitions_in_letter(connection, letter.id) if letter else []
+        rows = listed if letter else waiting_petitions(connection, choice, request.today)
         draft = replace(
             word_letter(connection, choice, rows, request.site.council(), request.today),
             signers=signers,
@@ -71,13 +71,13 @@ def load_draft(request: PageRequest, key: str) -> Draft | None:
         if letter:
             return replace(
                 draft,
-                obsolete="sending.obsolete" if outdated_petitions(letter, rows) else "",
-                notes=tuple(warnings_about(request, connection, letter, rows)),
+                obsolete="sending.obsolete" if outdated_petitions(letter, listed) else "",
+                notes=tuple(warnings_about(request, connection, letter, listed)),
                 links=(("sending.follow", f"{PATH}/{letter.id}"),),
             )
     if not rows:
         return replace(draft, lacks="sending.none_left")
-    choosing = f"{PATH}/new/{choice.kind}/{rows[0]['id']}?chosen=1"
+    choosing = f"{PATH}/new/{choice.kind}/{rows[0].id}?chosen=1"
     return replace(draft, links=(("sending.choose", choosing),))
 
 
@@ -90,7 +90,11 @@ def signers_of_letters(request: PageRequest) -> tuple[Signer, ...]:
 
 
 def build_letter(
-    connection: Connection, choice: Choice, rows: Sequence[RowMapping], council: str, today: date
+    connection: Connection,
+    choice: LetterChoice,
+    rows: Sequence[Petition],
+    council: str,
+    today: date,
 ) -> Paper:
     """Return a letter with its edits, for those who may send petitions."""
     draft = word_letter(connection, choice, rows, council, today)
@@ -98,12 +102,17 @@ def build_letter(
 
 
 def word_letter(
-    connection: Connection, choice: Choice, rows: Sequence[RowMapping], council: str, today: date
+    connection: Connection,
+    choice: LetterChoice,
+    rows: Sequence[Petition],
+    council: str,
+    today: date,
 ) -> Draft:
+    """Word a letter from the office's template, with the petitions in an annex."""
     words, kind = WORDING.read(connection), choice.kind
     to = addressee_of(connection, choice.body, choice.central)
     template = words["central" if choice.central and kind is Kind.TRANSFER else kind]
-    helpers = dict.fromkeys(row["helping"] for row in rows if kind is Kind.TRANSFER)
+    helpers = dict.fromkeys(row.helping for row in rows if kind is Kind.TRANSFER)
     values = _values(connection, choice, rows, council, today)
     return Draft(
         type=operations.SERIES[kind],
@@ -120,14 +129,14 @@ def word_letter(
     )
 
 
-def _rounds(connection: Connection, rows: Sequence[RowMapping], today: date) -> list[str]:
+def _rounds(connection: Connection, rows: Sequence[Petition], today: date) -> list[str]:
     """Return the petitions' rounds. If one is of an earlier term, sessions get their terms."""
     terms = [] if for_delegation() else list_terms(connection)
 
     def term_of(day: date) -> str:
         return next((term.label for term in terms if term.first_day <= day), "")
 
-    rounds = [(row["round"], term_of(row["received"])) for row in rows if row["round"]]
+    rounds = [(row.round, term_of(row.received)) for row in rows if row.round]
     is_mixed = any(term not in ("", term_of(today)) for _, term in rounds)
     return [
         name_with_term(name, term) if is_mixed and "ky hop" in normalize_text(name) else name
@@ -136,11 +145,16 @@ def _rounds(connection: Connection, rows: Sequence[RowMapping], today: date) -> 
 
 
 def _values(
-    connection: Connection, choice: Choice, rows: Sequence[RowMapping], council: str, today: date
+    connection: Connection,
+    choice: LetterChoice,
+    rows: Sequence[Petition],
+    council: str,
+    today: date,
 ) -> dict[str, str]:
+    """Return the values of the template's placeholders."""
     code = deadline_code(Level.CENTRAL if choice.central else Level.PROVINCE)
     rule = rule_on(Deadlines(connection).rules, code, today)
-    rounds = dict.fromkeys(it[:1].lower() + it[1:] for it in _rounds(connection, rows, today))
+    rounds = dict.fromkeys(name[:1].lower() + name[1:] for name in _rounds(connection, rows, today))
     issuer = get_issuer(connection, own_issuer(), council)
     return {
         "body": choice.body,
@@ -152,21 +166,20 @@ def _values(
     }
 
 
-def _table(connection: Connection, kind: Kind, rows: Sequence[RowMapping]) -> Table:
-    places = defaultdict(list, {entry["id"]: [entry["place"]] for entry in rows})
-    merged = select(petitions).where(petitions.c.merged_into.in_(places)).order_by(petitions.c.id)
-    for row in connection.execute(merged):
+def _table(connection: Connection, kind: Kind, rows: Sequence[Petition]) -> Table:
+    """Build the annex: each petition with its places, and its helpers or its missed deadline."""
+    places = defaultdict(list, {entry.id: [entry.place] for entry in rows})
+    for row in list_petitions(connection, petitions.c.merged_into.in_(places)):
+        assert row.merged_into is not None  # it was selected by that column
         places[row.merged_into].append(row.place)
-    papers = select(outgoing).where(
-        outgoing.c.id.in_({entry["transfer"] for entry in rows} - {None})
-    )
+    papers = select(outgoing).where(outgoing.c.id.in_({entry.transfer for entry in rows} - {None}))
     numbers = {entry.id: entry.notation for entry in connection.execute(papers)}
 
-    def cells(place: int, row: RowMapping) -> tuple[str, ...]:
-        owed = (numbers.get(row["transfer"]), format_value(row["due_again"] or row["due"]))
-        last = "; ".join(filter(None, owed)) if kind is Kind.URGING else row["helping"]
-        where = ", ".join(filter(None, dict.fromkeys(places[row["id"]])))
-        return str(place), row["text"], where, last
+    def cells(place: int, row: Petition) -> tuple[str, ...]:
+        owed = (numbers.get(row.transfer), format_value(row.due_again or row.due))
+        last = "; ".join(filter(None, owed)) if kind is Kind.URGING else row.helping
+        where = ", ".join(filter(None, dict.fromkeys(places[row.id])))
+        return str(place), row.text, where, last
 
     heads = ("place", "text", "where", "owed" if kind is Kind.URGING else "helping")
     return Table(

@@ -22,7 +22,7 @@ if TYPE_CHECKING:
 def file(request: PageRequest) -> Response:
     """Send a file of this very edition. The paper's page may have gone on to the next."""
     with request.site.office.connect() as connection:
-        letter = or_404(batches.letter_of(connection, parse_id(request.path["id"])))
+        letter = or_404(batches.find_letter(connection, parse_id(request.path["id"])))
     format = request.path["format"]
     digest = or_404({"pdf": letter.pdf, "docx": letter.docx}.get(format))
     name = say(f"sending.name_{letter.kind}", body=letter.body)
@@ -30,7 +30,8 @@ def file(request: PageRequest) -> Response:
 
 
 def withdraw(request: PageRequest) -> Response:
+    """Pass the old form for withdrawing a letter on to the paper's page."""
     with request.site.office.connect() as connection:
-        letter = or_404(batches.letter_of(connection, parse_id(request.path["id"])))
+        letter = or_404(batches.find_letter(connection, parse_id(request.path["id"])))
     form = request.form | {"seen": str(letter.id)}
     return moved("take-back", letter.subject)(replace(request, form=form))

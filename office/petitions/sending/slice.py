@@ -10,8 +10,8 @@ OFFICE = KEEP.allowed
 
 SLICE = Slice(
     pages=[
-        Page(PATH, OFFICE, views.every, views.submit_all),
-        Page(f"{PATH}/wording", OFFICE, views.wording, views.wording),
+        Page(PATH, OFFICE, views.overview, views.submit_all),
+        Page(f"{PATH}/wording", OFFICE, views.wording_page, views.wording_page),
         Page(f"{PATH}/new/{{kind}}/{{id}}", OFFICE, views.compose, views.compose, MOST + 10),
         Page(f"{PATH}/{{id}}", OFFICE, letter.page, letter.act),
         Page(f"{PATH}/{{id}}/file/{{format}}", OFFICE, released.file),

@@ -86,7 +86,7 @@ def _submit_all(job: Job[SubmitArgs]) -> Outcome:
     for done in range(job.done, len(firsts)):
         job.progress(done, len(firsts))
         with change(job.office, by, job.now) as tx:
-            if not (rows := batches.rows_of(tx.connection, Kind.TRANSFER, firsts[done], today)):
+            if not (rows := batches.list_batch(tx.connection, Kind.TRANSFER, firsts[done], today)):
                 continue
             choice = save_choice(tx, open_choice(tx.connection, Kind.TRANSFER, rows), rows)
         with job.office.connect() as connection:

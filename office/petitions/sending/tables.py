@@ -1,9 +1,12 @@
 """Which petitions a letter names, and how the office words its letters."""
 
+from datetime import date
+
 from sqlalchemy import JSON, Boolean, Column, Date, ForeignKey, Integer, Table, Text
 
 from db.tables import office
 from office.kit.council.workspace_sql import workspace_column
+from office.kit.database.records import Record
 from office.kit.rights.tables import unit
 from office.outgoing.tables import outgoing
 from office.petitions.tables import petitions
@@ -33,13 +36,28 @@ transfers = Table(
     Column("delivered_on", Date),  # none: it counts as received on the day of its issue
 )
 
+
+class Transfer(Record, frozen=True):
+    """The addressee of a submitted letter. Its id is that of the outgoing paper."""
+
+    stored_in = transfers
+
+    id: int
+    kind: str
+    body: str
+    unit: int | None
+    central: bool
+    addressee: str
+    delivered_on: date | None
+
+
 lines = Table(
     "petition_transfer_line",
     office,
     Column("id", Integer, primary_key=True),
     Column("transfer", ForeignKey(transfers.c.id), nullable=False, index=True),
     Column("petition", ForeignKey(petitions.c.id), nullable=False, index=True),
-    Column("mark", Text, nullable=False),  # of what the letter says about it
+    Column("mark", Text, nullable=False),  # a fingerprint of what the letter says about it
     sqlite_autoincrement=True,
 )
 

@@ -16,6 +16,7 @@ from office.kit.council.cached_sql import cached_sql
 from office.kit.council.workspace import (
     for_delegation,
 )
+from office.kit.database.records import fetch_all
 from office.kit.formats import parse_id
 from office.kit.forms import EmailField, Form
 from office.kit.jobs import enqueue
@@ -33,7 +34,7 @@ from office.petitions.answering.reminders import choose_days, chosen_days
 from office.petitions.links import list_link
 from office.petitions.permissions import KEEP
 from office.petitions.sending import batches, operations
-from office.petitions.sending.batches import ON_ITS_WAY, PATH, Kind
+from office.petitions.sending.batches import ON_ITS_WAY, PATH, Kind, SubmittedLetter
 from office.petitions.sending.choices import open_choice, save_choice
 from office.petitions.sending.paper import build_letter
 from office.petitions.sending.submission import SUBMIT_ALL, SubmitArgs, sender_of, submit_letter
@@ -46,11 +47,12 @@ if TYPE_CHECKING:
     from collections.abc import Iterator
     from datetime import date
 
-    from sqlalchemy import Connection, RowMapping
+    from sqlalchemy import Connection
     from starlette.responses import Response
 
     from hub.web.requests import PageRequest
     from office.kit.changes import Change
+    from office.petitions.tables import Petition
 
 PAGE = 20
 
@@ -59,10 +61,11 @@ class AddressForm(Form):
     address = EmailField("sending.address", width=6)
 
 
-def every(request: PageRequest) -> Response:
+def overview(request: PageRequest) -> Response:
+    """Show the petitions that wait for a letter, the letters being signed, and past letters."""
     today = request.today
     letters = (
-        batches.letters()
+        batches.select_letters()
         .where(outgoing.c.series.in_(map(own_series, operations.SERIES.values())))
         .order_by(transfers.c.id.desc())
     )
@@ -71,9 +74,9 @@ def every(request: PageRequest) -> Response:
         job = connection.execute(query.order_by(jobs.c.id.desc()).limit(1)).first()
         waiting, late = (batches.batches(connection, kind, today) for kind in Kind)
         past, paginator = paginate(connection, request, letters.where(~ON_ITS_WAY), PAGE, first=0)
-        signing = connection.execute(letters.where(ON_ITS_WAY)).all()
+        signing = fetch_all(connection, SubmittedLetter, letters.where(ON_ITS_WAY))
         values: dict[str, object] = {
-            "reach": _reach(connection, waiting, request.now),
+            "reach": _addresses(connection, waiting, request.now),
             "urged": batches.last_urged(connection, today),
             "bodiless": connection.scalar(select(func.count()).where(batches.BODILESS)),
             "past": past,
@@ -86,12 +89,15 @@ def every(request: PageRequest) -> Response:
 
 
 def _is_outdated(connection: Connection, letter: int, kind: str) -> bool:
+    """Return whether any petition of a letter has changed since the letter was made."""
     return any(
         batches.is_outdated(kind, row) for row in batches.petitions_in_letter(connection, letter)
     )
 
 
-def _reach(connection: Connection, waiting: list[batches.Batch], now: int) -> dict[int, str | None]:
+def _addresses(
+    connection: Connection, waiting: list[batches.Batch], now: int
+) -> dict[int, str | None]:
     """Return each batch's e-mail address; None where the body has accounts."""
     known = {row.name: row.address for row in connection.execute(select(contacts))}
     delegation, staffed = WORDING.read(connection)["delegation"], with_accounts(connection, now)
@@ -104,6 +110,7 @@ def _reach(connection: Connection, waiting: list[batches.Batch], now: int) -> di
 
 
 def submit_all(request: PageRequest) -> Response:
+    """Start a job that submits a letter of transfer to each body with waiting petitions."""
     sender = sender_of(request)
 
     def work(tx: Change) -> int:
@@ -121,16 +128,18 @@ def compose(request: PageRequest) -> Response:
         raise NotFound
     kind, today = Kind(request.path["kind"]), request.today
     with request.site.office.connect() as connection:
-        if not (rows := batches.rows_of(connection, kind, parse_id(request.path["id"]), today)):
+        if not (rows := batches.list_batch(connection, kind, parse_id(request.path["id"]), today)):
             return request.redirect(PATH)  # all have their letter, as when the form came twice
         choice = open_choice(connection, kind, rows)
         chosen = [
-            it for it in rows if "chosen" not in request.query or it["id"] in choice.petitions
+            petition
+            for petition in rows
+            if "chosen" not in request.query or petition.id in choice.petitions
         ]
         paper = build_letter(connection, choice, chosen, request.site.council(), today)
         to = addressee_of(connection, choice.body, choice.central)
         usual = address_of(connection, to)
-        by_mail = kind is Kind.TRANSFER and not people_of(connection, rows[0]["unit"], request.now)
+        by_mail = kind is Kind.TRANSFER and not people_of(connection, rows[0].unit, request.now)
     stored = {"address": usual if choice.address is None else choice.address}
     form, error = AddressForm(request.user.language, request.form or None, stored), None
     try:
@@ -139,24 +148,29 @@ def compose(request: PageRequest) -> Response:
             return request.redirect(_choose(request, kind, rows, address))
     except UserError as refused:
         error = refused
-    values = {"rows": rows, "paper": paper, "sender": sender_of(request), "tick": _tick}
+    values = {"rows": rows, "paper": paper, "sender": sender_of(request), "tick": _checkbox_value}
     values |= {"form": form if by_mail else None, "refusal": error, "to": to, "kind": kind}
     values["remember"] = (
         "remember" in request.form if request.form else not usual and choice.address is None
     )
-    values["ticked"] = request.form_lists.get("row", ()) if form.errors else [*map(_tick, chosen)]
+    values["ticked"] = (
+        request.form_lists.get("row", ()) if form.errors else [*map(_checkbox_value, chosen)]
+    )
     return render(request, "sending/compose.html", **values)
 
 
-def _tick(row: RowMapping) -> str:
-    """Name a petition as it was shown: nobody submits what they have not seen."""
-    return f"{row['id']}:{batches.mark(row)}"
+def _checkbox_value(petition: Petition) -> str:
+    """Return a petition's checkbox value: its id and its fingerprint.
+
+    So a petition that changed after it was shown is not submitted.
+    """
+    return f"{petition.id}:{batches.mark(petition)}"
 
 
-def _choose(request: PageRequest, kind: Kind, shown: list[RowMapping], address: str | None) -> str:
+def _choose(request: PageRequest, kind: Kind, shown: list[Petition], address: str | None) -> str:
     """Save the form and return the letter's page. Submit it, unless it needs editing."""
     site, ticked = request.site, set(request.form_lists.get("row", ()))
-    rows = [row for row in shown if _tick(row) in ticked]
+    rows = [petition for petition in shown if _checkbox_value(petition) in ticked]
     if not ticked or len(rows) < len(ticked):
         raise UserError("sending.changed_meanwhile" if ticked else "sending.tick_first")
     with change(site.office, request.acting_user, request.now) as tx:
@@ -174,7 +188,8 @@ def _choose(request: PageRequest, kind: Kind, shown: list[RowMapping], address: 
     return paper.path
 
 
-def wording(request: PageRequest) -> Response:
+def wording_page(request: PageRequest) -> Response:
+    """Show or save the office's letter templates and reminder days."""
     language = request.user.language
     with request.site.office.connect() as connection:
         stored = WORDING.read(connection) | chosen_days(connection)
@@ -194,11 +209,13 @@ def _count_unsent(day: date) -> Select[int]:
 
 
 def count(request: PageRequest) -> int:
+    """Count the petitions that wait for a letter of transfer."""
     with request.site.office.connect() as connection:
         return connection.execute(_count_unsent(request.today)).scalar_one()
 
 
 def today(request: PageRequest) -> Iterator[Todo]:
+    """Yield a to-do if petitions wait for a letter of transfer."""
     if may(actor_of(request), KEEP, None) and (waiting := count(request)):
         title = text(request.user.language, "sending.todo", count=waiting)
         yield Todo(title=title, path=PATH, act=text(request.user.language, "sending.make_transfer"))

@@ -32,13 +32,17 @@ _FORMER_DEPARTMENTS = {
 
 
 class CurrentBodies:
+    """Translates the names of bodies into the names that they have on a day."""
+
     def __init__(self, connection: Connection, directory: Directory, day: date) -> None:
         self._directory, self._day = directory, day
         merged = connection.execute(select(mergers).where(mergers.c.day <= day))
         self._heirs = {row.unit: row.heir for row in merged}
 
     def name(self, written: str, unit: int | None = None) -> str:
-        """Follow renamings and mergers. A unit that ended without an heir has no name."""
+        """Return a body's present name after renamings and mergers, or "" if it ended without an
+        heir.
+        """
         unit = unit or self._unit(written)
         if not unit and (successor := _FORMER_DEPARTMENTS.get(body_key(written))):
             unit = self._unit(successor)
@@ -47,10 +51,13 @@ class CurrentBodies:
         for _ in self._heirs:  # no chain is longer
             unit = self._heirs.get(unit, unit)
         row = self._directory.units[unit]
-        return str(row.name) if (row.last_day or self._day) >= self._day else ""
+        return row.name if (row.last_day or self._day) >= self._day else ""
 
     def of_field(self, usual_body: str) -> str:
-        """A commune that keeps no divisions as units sends everything to its People's Committee."""
+        """Return the present name of a field's usual body.
+
+        In a commune where that body is not a unit, it is the People's Committee.
+        """
         profile = current_profile()
         if profile.is_commune and not self._unit(usual_body):
             return self.name(f"UBND {profile.territory}")

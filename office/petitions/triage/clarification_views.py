@@ -1,9 +1,9 @@
-"""Asks the voters back, through the delegates who met them. The petition stays in the pile."""
+"""Asks voters to clarify a petition, through the delegates who met them. It stays in the queue."""
 
 from __future__ import annotations
 
 from functools import partial
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from sqlalchemy import select
 
@@ -11,6 +11,7 @@ from hub.auth.posts import DELEGATION_POSTS
 from hub.clock import localtime
 from hub.errors import NotFound
 from office.kit.acts import run_idempotent
+from office.kit.database.records import fetch_first
 from office.kit.formats import parse_id
 from office.kit.notices import notify
 from office.kit.rendering import render
@@ -18,18 +19,18 @@ from office.kit.rights import actor_of, may
 from office.kit.rights.actors import post_is_staffed
 from office.kit.rights.departures import owner_or_clerks
 from office.kit.rights.groups import GROUPS
-from office.kit.rights.tables import post, unit
+from office.kit.rights.tables import Unit, post, unit
 from office.petitions import store
 from office.petitions.directory import Directory
 from office.petitions.likeness.lineage import is_free
 from office.petitions.permissions import KEEP
-from office.petitions.tables import meetings
+from office.petitions.tables import Petition, meetings
 from office.petitions.triage import queue
 from office.petitions.triage.forms import QuestionForm, ReplyForm
-from office.petitions.triage.tables import questions
+from office.petitions.triage.tables import Clarification, questions
 
 if TYPE_CHECKING:
-    from sqlalchemy import Connection, Row, RowMapping
+    from sqlalchemy import Connection
     from starlette.responses import Response
 
     from hub.web.requests import PageRequest
@@ -38,83 +39,89 @@ if TYPE_CHECKING:
 REPLYING = KEEP.allowed | GROUPS | DELEGATION_POSTS
 
 
-def question_of(connection: Connection, petition: int) -> Row[Any] | None:
-    return connection.execute(select(questions).filter_by(petition=petition)).first()
+def question_of(connection: Connection, petition: int) -> Clarification | None:
+    return fetch_first(connection, Clarification, select(questions).filter_by(petition=petition))
 
 
 def question(request: PageRequest) -> Response:
-    """A new question takes the place of the last."""
+    """Show or save the office's question about a petition. A new one replaces the last."""
     form = QuestionForm(request.user.language, request.form or None)
     if request.form and form.accepted():
-        petition = run_idempotent(request, partial(_put, request, form.data["question"]))
+        petition = run_idempotent(request, partial(_save_question, request, form.data["question"]))
         return request.redirect(f"{queue.PILE}?after={petition}")
     with request.site.office.connect() as connection:
         row = queue.open_row(connection, request)
-        group, asked = _group_of(connection, request, row), question_of(connection, row["id"])
+        group, asked = _group_of(connection, request, row), question_of(connection, row.id)
         reached = _members(connection, request, group)
     values = {"form": form, "row": row, "asked": asked, "group": group if reached else None}
     return render(request, "triage/question.html", what="ask", **values)
 
 
-def _put(request: PageRequest, words: str, tx: Change) -> int:
-    row = queue.open_row(tx.connection, request)
-    said = {"owner": tx.by.actor, "day": localtime(tx.now).date(), "question": words, "reply": ""}
-    tx.connection.execute(questions.delete().filter_by(petition=row["id"]))
-    tx.connection.execute(questions.insert().values(petition=row["id"], **said))
-    group, link = _group_of(tx.connection, request, row), f"{store.PATH}/{row['id']}/reply"
+def _save_question(request: PageRequest, words: str, tx: Change) -> int:
+    """Store a question, notify the group's members, and return the petition's id."""
+    petition = queue.open_row(tx.connection, request)
+    values = {"owner": tx.by.actor, "day": localtime(tx.now).date(), "question": words, "reply": ""}
+    tx.connection.execute(questions.delete().filter_by(petition=petition.id))
+    tx.connection.execute(questions.insert().values(petition=petition.id, **values))
+    group, link = _group_of(tx.connection, request, petition), f"{store.PATH}/{petition.id}/reply"
     for person in _members(tx.connection, request, group):
-        notify(tx.connection, person, "triage.notice_asked", tx.now, link=link, code=row["code"])
-    return int(row["id"])
+        notify(tx.connection, person, "triage.notice_asked", tx.now, link=link, code=petition.code)
+    return petition.id
 
 
 def reply(request: PageRequest) -> Response:
+    """Show or save the reply to the office's question."""
     with request.site.office.connect() as connection:
-        row, asked = _get_petition(connection, request)
+        petition, asked = _get_petition(connection, request)
     language = request.user.language
     form = (
         ReplyForm(language, request.form)
         if request.form
-        else ReplyForm(language, None, asked._asdict())
+        else ReplyForm(language, None, asked.as_dict())
     )
     if request.form and form.accepted():
-        run_idempotent(request, partial(_note, request, form.data["reply"]))
-        back = "/triage" if may(actor_of(request), KEEP, row) and is_free(row) else ""
-        return request.redirect(f"{store.PATH}/{row['id']}{back}")
-    return render(request, "triage/question.html", what="reply", form=form, row=row, asked=asked)
+        run_idempotent(request, partial(_save_reply, request, form.data["reply"]))
+        back = "/triage" if may(actor_of(request), KEEP, petition) and is_free(petition) else ""
+        return request.redirect(f"{store.PATH}/{petition.id}{back}")
+    return render(
+        request, "triage/question.html", what="reply", form=form, row=petition, asked=asked
+    )
 
 
-def _note(request: PageRequest, words: str, tx: Change) -> int:
-    row, asked = _get_petition(tx.connection, request)
-    tx.connection.execute(questions.update().filter_by(petition=row["id"]).values(reply=words))
+def _save_reply(request: PageRequest, words: str, tx: Change) -> int:
+    """Store a reply, notify whoever asked, and return the petition's id."""
+    petition, asked = _get_petition(tx.connection, request)
+    tx.connection.execute(questions.update().filter_by(petition=petition.id).values(reply=words))
     if asked.owner != tx.by.actor:
-        link = f"{store.PATH}/{row['id']}{'/triage' if is_free(row) else '/reply'}"
+        link = f"{store.PATH}/{petition.id}{'/triage' if is_free(petition) else '/reply'}"
         for person in owner_or_clerks(tx, asked.owner):
             notify(
-                tx.connection, person, "triage.notice_reply", tx.now, link=link, code=row["code"]
+                tx.connection, person, "triage.notice_reply", tx.now, link=link, code=petition.code
             )
-    return int(row["id"])
+    return petition.id
 
 
-def _get_petition(connection: Connection, request: PageRequest) -> tuple[RowMapping, Row[Any]]:
-    """The office may note a reply, and so may the group that was asked."""
-    row, actor = store.read(connection, parse_id(request.path["id"])), actor_of(request)
-    group, asked = _group_of(connection, request, row), question_of(connection, row["id"])
-    theirs = group and any(entry.unit == group.id for entry in actor.posts)
-    if asked is None or not (theirs or may(actor, KEEP, row)):
+def _get_petition(connection: Connection, request: PageRequest) -> tuple[Petition, Clarification]:
+    """Return the petition and its question, if the user is of the office or the asked group."""
+    petition, actor = store.read(connection, parse_id(request.path["id"])), actor_of(request)
+    group, asked = _group_of(connection, request, petition), question_of(connection, petition.id)
+    is_in_group = group and any(entry.unit == group.id for entry in actor.posts)
+    if asked is None or not (is_in_group or may(actor, KEEP, petition)):
         raise NotFound
-    return row, asked
+    return petition, asked
 
 
-def _group_of(connection: Connection, request: PageRequest, row: RowMapping) -> Row[Any] | None:
+def _group_of(connection: Connection, request: PageRequest, petition: Petition) -> Unit | None:
     """Return the group that held the meeting, or else the commune's."""
     directory = Directory(connection)
-    group = connection.scalar(select(meetings.c.unit).filter_by(id=row["meeting"]))
-    if not group and (commune := directory.places.by_id.get(row["commune"])):
+    group = connection.scalar(select(meetings.c.unit).filter_by(id=petition.meeting))
+    if not group and (commune := directory.places.by_id.get(petition.commune or 0)):
         name = directory.places.on(commune, localtime(request.now).date()).group_name
         group = directory.body(name)["unit"]
-    return directory.units.get(group)
+    return directory.units.get(group) if group else None
 
 
-def _members(connection: Connection, request: PageRequest, group: Row[Any] | None) -> list[str]:
+def _members(connection: Connection, request: PageRequest, group: Unit | None) -> list[str]:
+    """Return the people who hold a post in the group today."""
     query = select(post.c.person).join(unit).where(post_is_staffed(localtime(request.now).date()))
     return list(connection.scalars(query.where(unit.c.id == group.id).distinct())) if group else []

@@ -5,6 +5,7 @@ from office.petitions.triage.phrases import parse_phrases
 
 
 def _cues(lists: dict[str, str]) -> tuple[tuple[str, str], ...]:
+    """Turn lists of phrases by meaning into pairs of phrase and meaning."""
     return tuple(
         (value, meaning) for meaning, words in lists.items() for value in parse_phrases(words)
     )

@@ -80,6 +80,7 @@ class DecisionIndex:
         self._by_topic: dict[tuple[str, str], dict[frozenset[str], Decision]] = defaultdict(dict)
 
     def add(self, decision: Decision) -> None:
+        """Index a decision by its pairs of words, its field and its level."""
         pairs, position = word_pairs(decision.text), len(self._entries)
         self._entries.append((decision, pairs))
         for pair in pairs:
@@ -97,7 +98,7 @@ class DecisionIndex:
         return list(reversed(self._by_topic.get((field, level), {}).values()))
 
     def search(self, text: str) -> list[Precedent]:
-        """Return the most alike; among equals the latest."""
+        """Return the decisions most like a text. Among equals, the latest comes first."""
         pairs = word_pairs(text[:READ])
         found = {pair: self._by_pair.get(pair, []) for pair in sorted(pairs)}
         weights = {pair: log(2 + len(self._entries) / (len(at) or 1)) for pair, at in found.items()}
@@ -115,8 +116,10 @@ class DecisionIndex:
 
 @lru_cache(maxsize=2 * LATEST)
 def word_pairs(text: str) -> frozenset[str]:
+    """Return a text's pairs of neighbouring words, without stock phrases."""
     return frozenset(intern(" ".join(pair)) for pair in TokenizedText(text).pairs()) - _EMPTY
 
 
 def is_same_wording(pairs: frozenset[str], other: frozenset[str]) -> bool:
+    """Return whether two texts share so many pairs of words that they count as copies."""
     return 2 * len(pairs & other) >= SAME * (len(pairs) + len(other))

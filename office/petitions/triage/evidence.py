@@ -58,6 +58,7 @@ class Evidence(NamedTuple):
 
 @lru_cache(maxsize=1024)
 def find_matches(vocabulary: Vocabulary, text: str) -> Matches:
+    """Find the phrases in a text that point to a field, a level or a body."""
     find = TokenizedText(text).find
     addressed = [match for match in find(cues.ADDRESSED) if match.meaning]
     if addressed and vocabulary.own_level == Level.COMMUNE:
@@ -81,6 +82,7 @@ class Case(Struct, frozen=True):
     local_body: str
 
     def level_evidence(self) -> dict[Kind, Evidence]:
+        """Return the level that each kind of evidence points to, unless it is contradicted."""
         matches, own_level = self.matches, self.vocabulary.own_level
         addressed = [
             *matches.addressed,
@@ -97,8 +99,8 @@ class Case(Struct, frozen=True):
             Kind.FIELD_PRACTICE: _agreed(self._in_field(), "level", MIN_PRACTICE),
         }
         # Voters often address the wrong level, so a subject that says otherwise means doubt.
-        said = {match.meaning for match in (*addressed, *matches.kept_by)}
-        return _uncontradicted(found, said, copies, "level")
+        stated = {match.meaning for match in (*addressed, *matches.kept_by)}
+        return _uncontradicted(found, stated, copies, "level")
 
     def body_evidence(self, level: str) -> dict[Kind, Evidence]:
         """Return who would lead if this level is competent."""
@@ -142,18 +144,19 @@ class Case(Struct, frozen=True):
         ]
 
     def _in_field(self, level: str = "") -> list[Decision]:
+        """Return the last decisions in the text's field, if its keywords agree on one."""
         field = _unanimous(self.matches.fields)
         return self.index.latest(field=field.value, level=level) if field else []
 
 
 def _is_vague(keyword: PhraseMatch) -> bool:
-    """One syllable is vague too: `thuốc` is a medicine or a pesticide."""
+    """Return whether a keyword says little. One syllable does: `thuốc` is medicine or pesticide."""
     words = normalize_text(keyword.words)
     return " " not in words or words in cues.VAGUE
 
 
 def _level_of(department: str, own_level: Level) -> Level:
-    """A commune may keep the province's departments among its units."""
+    """Return a department's level. A "Sở" is the province's, even among a commune's units."""
     return Level.PROVINCE if department.startswith("Sở ") else own_level
 
 
@@ -172,11 +175,13 @@ def _split(precedents: Iterable[Precedent]) -> tuple[list[Decision], list[Decisi
 
 
 def _unanimous(matches: Sequence[PhraseMatch]) -> Evidence | None:
+    """Return the matches as evidence if they all have the same meaning."""
     meanings = {match.meaning for match in matches}
     return Evidence(meanings.pop(), matches) if len(meanings) == 1 and all(meanings) else None
 
 
 def _agreed(decisions: Sequence[Decision], column: str, at_least: int) -> Evidence | None:
+    """Return the value that most decisions have in a column, if enough of them agree."""
     if len(decisions) < at_least:
         return None
     values = [getattr(decision, column) for decision in decisions]
@@ -188,10 +193,10 @@ def _agreed(decisions: Sequence[Decision], column: str, at_least: int) -> Eviden
 
 
 def _uncontradicted(
-    found: dict[Kind, Evidence | None], said: set[str], copies: list[Decision], column: str
+    found: dict[Kind, Evidence | None], stated: set[str], copies: list[Decision], column: str
 ) -> dict[Kind, Evidence]:
     """Drop what the text or the last decision on the same words speaks against."""
-    expected = said | {getattr(decision, column) for decision in copies[:1]}
+    expected = stated | {getattr(decision, column) for decision in copies[:1]}
     kept = {
         kind: evidence
         for kind, evidence in found.items()

@@ -22,7 +22,10 @@ class PhraseMatch(NamedTuple):
 
 
 class TokenizedText:
-    """A text in words. Marks count where it has them throughout: `chợ` is not `cho`."""
+    """A text split into words.
+
+    Diacritics matter only if the text has them throughout: then `chợ` is not `cho`.
+    """
 
     def __init__(self, text: str) -> None:
         self.text = unicodedata.normalize("NFC", text)
@@ -43,7 +46,7 @@ class TokenizedText:
             if _plain_words(phrase) <= self._plain  # rules out most phrases cheaply
             for phrase_match in self._each(phrase, meaning)
         ]
-        return _apart(phrase_matches)
+        return _without_overlaps(phrase_matches)
 
     def pairs(self) -> frozenset[tuple[str, str]]:
         """Return neighbouring words without marks. Names and figures say nothing of the subject."""
@@ -56,13 +59,14 @@ class TokenizedText:
     def marked(self, phrase_matches: Iterable[PhraseMatch]) -> Iterator[tuple[str, bool]]:
         """Yield the whole text in pieces, and whether each is underlined."""
         at = 0
-        for phrase_match in _apart(phrase_matches):
+        for phrase_match in _without_overlaps(phrase_matches):
             yield self.text[at : phrase_match.start], False
             yield phrase_match.words, True
             at = phrase_match.end
         yield self.text[at:], False
 
     def _each(self, phrase: str, meaning: str) -> Iterator[PhraseMatch]:
+        """Yield each occurrence of a phrase. A single word does not match within a name."""
         keys = _spellings(phrase, bare=self._bare)
         for at in (
             at for first in keys[:1] for value in first for at in self._places.get(value, ())
@@ -74,7 +78,7 @@ class TokenizedText:
                 yield PhraseMatch(start, end, self.text[start:end], meaning)
 
     def _is_name(self, at: int) -> bool:
-        """A capital within a sentence: `xã Chợ Chu` has no market."""
+        """Return whether a word is capitalized within a sentence, like `Chợ` in `xã Chợ Chu`."""
         word = self._words[at]
         if not word[0].istitle():
             return False
@@ -97,7 +101,8 @@ def _spellings(phrase: str, *, bare: bool) -> list[set[str]]:
     return [{key, normalize_text(key)} if bare and keys[1:] else {key} for key in keys]
 
 
-def _apart(phrase_matches: Iterable[PhraseMatch]) -> list[PhraseMatch]:
+def _without_overlaps(phrase_matches: Iterable[PhraseMatch]) -> list[PhraseMatch]:
+    """Drop each match that overlaps a longer one, and return the rest in order."""
     kept: list[PhraseMatch] = []
     for phrase_match in sorted(phrase_matches, key=lambda match: match.start - match.end):
         if all(

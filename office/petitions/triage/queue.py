@@ -9,20 +9,20 @@ from sqlalchemy import func, select
 from hub.catalogue import text
 from hub.errors import UserError
 from hub.web.rendering import may_see
+from office.kit.database.records import fetch_first
 from office.kit.formats import parse_id
 from office.kit.lists.page import parse_ids
-from office.kit.rights import actor_of, require
 from office.kit.today import Todo
 from office.petitions import store
 from office.petitions.likeness.lineage import is_free
 from office.petitions.permissions import KEEP
 from office.petitions.rules import State
-from office.petitions.tables import petitions
+from office.petitions.tables import Petition, petitions
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
 
-    from sqlalchemy import ColumnElement, Connection, RowMapping
+    from sqlalchemy import ColumnElement, Connection
 
     from hub.web.requests import PageRequest
 
@@ -30,41 +30,48 @@ PILE = f"{store.PATH}/triage"
 MOST_CHOSEN = 200  # their ids travel in the address
 
 
-class Place(NamedTuple):
+class Position(NamedTuple):
     at: int
     of: int
 
 
-class Way(NamedTuple):
-    """How many the clerk has `settled` so far, and the petitions chosen in a list, if any."""
+class Progress(NamedTuple):
+    """A clerk's progress through the queue.
+
+    `settled` counts the petitions classified so far. `only` holds the ids chosen in a list, if any.
+    """
 
     settled: int = 0
     only: str = ""
 
     @classmethod
-    def of(cls, request: PageRequest) -> Way:
-        said = request.form or request.query
-        ids = parse_ids(said.get("only", "").split(",")[:MOST_CHOSEN])
-        return cls(parse_id(said.get("settled", "")), ",".join(map(str, ids)))
+    def of(cls, request: PageRequest) -> Progress:
+        """Read the progress from the form or the URL."""
+        sent = request.form or request.query
+        ids = parse_ids(sent.get("only", "").split(",")[:MOST_CHOSEN])
+        return cls(parse_id(sent.get("settled", "")), ",".join(map(str, ids)))
 
     def query(self, step: int = 0) -> str:
+        """Return the progress as a query string, with `step` more petitions settled."""
         return f"settled={max(self.settled + step, 0)}" + (self.only and f"&only={self.only}")
 
-    def next_after(self, connection: Connection, petition: int) -> RowMapping | None:
+    def next_after(self, connection: Connection, petition: int) -> Petition | None:
+        """Return the next waiting petition after this id, if there is one."""
         later = select(petitions).where(self._pile(), petitions.c.id > petition)
-        return connection.execute(later.order_by(petitions.c.id).limit(1)).mappings().first()
+        return fetch_first(connection, Petition, later.order_by(petitions.c.id).limit(1))
 
-    def place_of(self, connection: Connection, petition: int) -> Place:
-        """The settled ones count, so that the total stands still."""
+    def place_of(self, connection: Connection, petition: int) -> Position:
+        """Return a petition's position and the total. Both include the settled petitions."""
         counts = select(func.count().filter(petitions.c.id <= petition), func.count())
         before, left = connection.execute(counts.where(self._pile())).one()
-        return Place(self.settled + before, self.settled + left)
+        return Position(self.settled + before, self.settled + left)
 
     def left(self, connection: Connection) -> int:
+        """Count the petitions that still wait."""
         return connection.execute(select(func.count()).where(self._pile())).scalar_one()
 
     def _pile(self) -> ColumnElement[bool]:
-        """An archived petition comes up only when it is chosen."""
+        """Match the waiting petitions. An archived one is included only if it was chosen."""
         chosen = petitions.c.id.in_(parse_ids(self.only.split(",")))
         return (
             store.OWN
@@ -73,20 +80,22 @@ class Way(NamedTuple):
         )
 
 
-def open_row(connection: Connection, request: PageRequest) -> RowMapping:
-    """Return the petition of the address, while no letter of transfer names it."""
-    row = require(actor_of(request), KEEP, store.read(connection, parse_id(request.path["id"])))
-    if not is_free(row):
-        raise UserError("triage.too_late", code=row["code"])
-    return row
+def open_row(connection: Connection, request: PageRequest) -> Petition:
+    """Return the petition that the URL names, or raise UserError if it is too late for triage."""
+    petition = store.get_petition(connection, request, KEEP)
+    if not is_free(petition):
+        raise UserError("triage.too_late", code=petition.code)
+    return petition
 
 
 def waiting(request: PageRequest) -> int:
+    """Count the petitions that wait to be classified."""
     with request.site.office.connect() as connection:
-        return Way().left(connection)
+        return Progress().left(connection)
 
 
 def today(request: PageRequest) -> Iterator[Todo]:
+    """Yield a to-do if petitions wait to be classified."""
     if may_see(request.site, request.user, PILE) and (left := waiting(request)):
         language = request.user.language
         title, action = text(language, "triage.todo", count=left), text(language, "triage.title")

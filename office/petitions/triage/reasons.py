@@ -41,6 +41,7 @@ def reasons(language: str, guess: Guess) -> Iterator[Reason]:
 
 
 def cautions(language: str, guess: Guess) -> Iterator[str]:
+    """Yield warnings about words that point to a complaint, another body or another field."""
     t, matches = partial(text, language), guess.matches
     if guess.letter:
         yield t("triage.why_letter", words=_quoted(guess.letter))
@@ -53,6 +54,7 @@ def cautions(language: str, guess: Guess) -> Iterator[str]:
 
 
 def _reason(language: str, title: str, suggestion: Suggestion) -> Reason:
+    """Explain a suggestion's evidence, and how often that kind of evidence was right."""
     t, (kind, evidence, record) = partial(text, language), suggestion
     why = t(
         f"triage.because_{kind}",
@@ -68,6 +70,7 @@ def _reason(language: str, title: str, suggestion: Suggestion) -> Reason:
 
 
 def _by_meaning(matches: Sequence[PhraseMatch]) -> dict[str, str]:
+    """Return the quoted words of the matches, by their meaning."""
     return {
         match.meaning: _quoted(other for other in matches if other.meaning == match.meaning)
         for match in matches

@@ -10,7 +10,14 @@ from msgspec import Struct
 from office.petitions.rules import Level
 from office.petitions.triage.decisions import Decision, DecisionIndex
 from office.petitions.triage.evidence import Case, Evidence, Vocabulary, find_matches
-from office.petitions.triage.rules import Kind, Record, Trial, first_trusted, judge, judge_kinds
+from office.petitions.triage.rules import (
+    Kind,
+    TrackRecord,
+    Trial,
+    first_trusted,
+    judge,
+    judge_kinds,
+)
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
@@ -18,7 +25,7 @@ if TYPE_CHECKING:
 REPLAYED = 400
 # With `presumed_for_body`, what a new installation shows. See `bench/suggestions_triage.py`.
 PRESUMED_FOR_LEVEL = {Kind.ADDRESSEE}
-Records = dict[Kind, Record]
+Records = dict[Kind, TrackRecord]
 
 
 class Tally(NamedTuple):
@@ -28,10 +35,12 @@ class Tally(NamedTuple):
 
 
 class Replay(Struct, frozen=True):
+    """How well each kind of evidence predicted the council's own decisions."""
+
     index: DecisionIndex
     level_records: Records
     body_records: dict[str, Records]  # by level
-    both: Record  # of competence and lead body, where they are suggested together
+    both: TrackRecord  # of competence and lead body, where they are suggested together
     level_tally: Tally
     body_tally: Tally
 
@@ -44,6 +53,7 @@ class _Replayed(NamedTuple):
 
 
 def presumed_for_body(level: str, own_level: Level) -> set[Kind]:
+    """Return the kinds of evidence for a lead body that are trusted until they fail."""
     if level == own_level:
         return {Kind.ADDRESSEE, Kind.FIELD}
     return {Kind.PLACE} if level == Level.COMMUNE else set()
@@ -52,6 +62,7 @@ def presumed_for_body(level: str, own_level: Level) -> set[Kind]:
 # The arguments hold all that the result depends on, so a correction or an erasure counts at once.
 @lru_cache(maxsize=2)
 def replay(vocabulary: Vocabulary, decisions: tuple[Decision, ...]) -> Replay:
+    """Predict the latest decisions from the earlier ones, and judge each kind of evidence."""
     index, replayed = _predict_each(vocabulary, decisions)
     level_trials = [entry.level for entry in replayed]
     level_records = judge_kinds(level_trials, PRESUMED_FOR_LEVEL)
@@ -96,6 +107,8 @@ def _predict_each(
 
 
 def _predict(case: Case, decision: Decision, wording: int) -> _Replayed:
+    """Compare what each kind of evidence suggests with what was decided."""
+
     def trial(found: Mapping[Kind, Evidence], decided: str) -> Trial:
         return Trial(wording, {kind: evidence.value == decided for kind, evidence in found.items()})
 
@@ -109,8 +122,8 @@ def _predict(case: Case, decision: Decision, wording: int) -> _Replayed:
 
 def _judge_both(
     replayed: list[_Replayed], level_records: Records, body_records: dict[str, Records]
-) -> Record:
-    """Two suggestions that each pass may fail together."""
+) -> TrackRecord:
+    """Judge the level and the body together, since two that each pass may fail as a pair."""
     outcomes: dict[int, bool] = {}
     for entry in replayed:
         if entry.bodies and (kind := first_trusted(entry.levels, level_records)):

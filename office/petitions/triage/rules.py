@@ -41,7 +41,9 @@ class Standing(StrEnum):
     FAILED = auto()
 
 
-class Record(NamedTuple):
+class TrackRecord(NamedTuple):
+    """How often a kind of evidence was right, and whether it may be shown."""
+
     right: int
     cases: int
     standing: Standing
@@ -51,18 +53,18 @@ class Record(NamedTuple):
         return self.standing in (Standing.PROVEN, Standing.PRESUMED)
 
 
-def judge(outcomes: Sequence[bool], *, presumed: bool) -> Record:
+def judge(outcomes: Sequence[bool], *, presumed: bool) -> TrackRecord:
     """Judge outcomes, the latest first. A single miss fails nothing."""
     right, cases = sum(outcomes), len(outcomes)
     below = 100 * right < REQUIRED_PERCENT * cases and cases - right > 1
     if below or outcomes[:RECENT_CASES].count(False) > MAX_RECENT_MISSES:
-        return Record(right, cases, Standing.FAILED)
+        return TrackRecord(right, cases, Standing.FAILED)
     if 100 * right >= REQUIRED_PERCENT * (cases + ASSUMED_MISSES):
-        return Record(right, cases, Standing.PROVEN)
-    return Record(right, cases, Standing.PRESUMED if presumed else Standing.UNPROVEN)
+        return TrackRecord(right, cases, Standing.PROVEN)
+    return TrackRecord(right, cases, Standing.PRESUMED if presumed else Standing.UNPROVEN)
 
 
-def judge_kinds(trials: Sequence[Trial], presumed: Collection[Kind]) -> dict[Kind, Record]:
+def judge_kinds(trials: Sequence[Trial], presumed: Collection[Kind]) -> dict[Kind, TrackRecord]:
     """Judge each kind where it would be shown: on the trials that no earlier kind answers."""
     records = {}
     for kind in Kind:
@@ -72,12 +74,16 @@ def judge_kinds(trials: Sequence[Trial], presumed: Collection[Kind]) -> dict[Kin
     return records
 
 
-def first_trusted(kinds: Collection[Kind], records: Mapping[Kind, Record]) -> Kind | None:
+def first_trusted(kinds: Collection[Kind], records: Mapping[Kind, TrackRecord]) -> Kind | None:
+    """Return the first of these kinds, in the order of `records`, that may be shown."""
     return next((kind for kind in records if kind in kinds and records[kind].trusted), None)
 
 
 def _outcomes(trials: Sequence[Trial], kind: Kind) -> list[bool]:
-    """A sentence that many communes send is one case, except for the kind that is about it."""
+    """Return whether a kind was right in each trial.
+
+    A sentence that many communes send counts once, or a few times for `SAME_WORDING`.
+    """
     limit = MAX_CASES_PER_WORDING if kind is Kind.SAME_WORDING else 1
     seen: Counter[int] = Counter()
     outcomes = []

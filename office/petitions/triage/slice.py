@@ -9,10 +9,10 @@ KEEPERS, ONE = KEEP.allowed, f"{PATH}/{{id}}"
 
 SLICE = Slice(
     pages=[
-        Page(queue.PILE, KEEPERS, views.next_one),
+        Page(queue.PILE, KEEPERS, views.next_page),
         Page(f"{queue.PILE}/accuracy", KEEPERS, views.accuracy),
         Page(f"{queue.PILE}/undo", KEEPERS, post=views.undo),
-        Page(f"{ONE}/triage", KEEPERS, views.one, views.decide),
+        Page(f"{ONE}/triage", KEEPERS, views.petition_page, views.decide),
         Page(
             f"{ONE}/ask-back", KEEPERS, clarification_views.question, clarification_views.question
         ),

@@ -21,7 +21,7 @@ from office.petitions.triage.decisions import READ, read_decisions
 from office.petitions.triage.evidence import Case, Evidence, Matches, Vocabulary, find_matches
 from office.petitions.triage.phrases import PhraseMatch, TokenizedText, parse_phrases
 from office.petitions.triage.replay import Records, Replay, replay
-from office.petitions.triage.rules import Kind, Record, first_trusted
+from office.petitions.triage.rules import Kind, TrackRecord, first_trusted
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterable, Mapping
@@ -35,11 +35,11 @@ CLOSE = 0.3  # a precedent with this score says more about the field than keywor
 class Suggestion(NamedTuple):
     kind: Kind
     evidence: Evidence
-    record: Record
+    record: TrackRecord
 
 
 class Guess(Struct, frozen=True, kw_only=True):
-    """`level`, `body` and `field` are empty where nothing is suggested."""
+    """The suggestions for one text. `level`, `body` and `field` are empty if there is none."""
 
     level: str
     body: str
@@ -57,7 +57,10 @@ class Guess(Struct, frozen=True, kw_only=True):
 
 
 class Guesser:
-    """Read once for many guesses; communes and bodies are those of `day`, or else the latest."""
+    """Suggests levels, bodies and fields. Build one and use it for many guesses.
+
+    Communes and bodies are those of `day`, or else the latest.
+    """
 
     def __init__(self, connection: Connection, day: date = date.max) -> None:
         self.directory = Directory(connection)
@@ -74,12 +77,16 @@ class Guesser:
     def guess(
         self,
         text: str,
-        place_columns: Mapping[Any, Any],
+        place_columns: Mapping[str, Any],
         *,
         without: int = 0,
         but: Collection[str] = (),
     ) -> Guess:
-        """`without` is the petition's own id, and `but` the bodies that have handed it back."""
+        """Suggest a level, a body and a field for a text.
+
+        `place_columns` may hold its `commune` and `place`. `without` is the petition's own id, and
+        `but` names the bodies that have handed it back.
+        """
         case = self._case(text, place_columns, without)
         # A body that hands a petition back often disputes the level too.
         competence = None if but else _suggest(case.level_evidence(), self.replay.level_records)
@@ -155,7 +162,8 @@ class Guesser:
             ),
         )
 
-    def _case(self, text: str, place: Mapping[Any, Any], without: int) -> Case:
+    def _case(self, text: str, place: Mapping[str, Any], without: int) -> Case:
+        """Collect a text's phrases and precedents."""
         index = self.replay.index
         return Case(
             self._vocabulary,
@@ -166,6 +174,7 @@ class Guesser:
         )
 
     def _leads(self, case: Case, declined: Collection[str]) -> dict[str, Suggestion]:
+        """Return the suggested lead body for each level, except bodies that have declined."""
         return {
             level: suggestion
             for level, records in self.replay.body_records.items()
@@ -174,7 +183,10 @@ class Guesser:
         }
 
     def _field(self, case: Case) -> str:
-        """The council's practice comes first. Long phrases say more, and so does the first."""
+        """Return the likeliest field, from close precedents or else from keywords.
+
+        Among keywords, long phrases and the first one weigh more.
+        """
         result = _heaviest(
             (decision.field, score**2)
             for decision, score, _ in case.precedents
@@ -192,6 +204,7 @@ def own_level() -> Level:
 
 
 def _suggest(found: Mapping[Kind, Evidence], records: Records) -> Suggestion | None:
+    """Return the first evidence whose kind has a good record."""
     kind = first_trusted(found, records)
     return Suggestion(kind, found[kind], records[kind]) if kind else None
 

@@ -13,15 +13,16 @@ from hub.errors import UserError
 from office.deadlines.calculator import Deadlines, describe_deadline
 from office.kit.acts import run_idempotent, submission_key, undoable_changes
 from office.kit.changes import revisions, version
+from office.kit.database.records import fetch_all
 from office.kit.formats import parse_id
 from office.kit.rendering import render
 from office.kit.tables.words import normalize_text
 from office.petitions import store
-from office.petitions.answering.tables import declined
+from office.petitions.answering.tables import DeclinedPetition, declined
 from office.petitions.directory import Directory
 from office.petitions.likeness.jobs import undecided_twin
 from office.petitions.rules import Level, State, deadline_code, has_number
-from office.petitions.tables import petitions
+from office.petitions.tables import Petition, petitions
 from office.petitions.triage import queue
 from office.petitions.triage.clarification_views import question_of
 from office.petitions.triage.forms import CHOICES, LETTER, LEVELS, TriageForm
@@ -30,7 +31,7 @@ from office.petitions.triage.rules import REQUIRED_PERCENT, Kind
 from office.petitions.triage.suggestions import Guesser, own_level
 
 if TYPE_CHECKING:
-    from sqlalchemy import Connection, RowMapping
+    from sqlalchemy import Connection
     from starlette.responses import Response
 
     from hub.web.requests import PageRequest
@@ -38,33 +39,36 @@ if TYPE_CHECKING:
     from office.petitions.triage.suggestions import Guess
 
 
-def next_one(request: PageRequest) -> Response:
-    way = queue.Way.of(request)
+def next_page(request: PageRequest) -> Response:
+    """Show the next petition of the queue, or the page that ends it."""
+    progress = queue.Progress.of(request)
     with request.site.office.connect() as connection:
-        if row := way.next_after(connection, parse_id(request.query.get("after", ""))):
-            return _render_page(connection, request, row)
-        left, done = way.left(connection), _done(connection, request)
-    return render(request, "triage/end.html", left=left, done=done, way=way)
+        if petition := progress.next_after(connection, parse_id(request.query.get("after", ""))):
+            return _render_page(connection, request, petition)
+        left, done = progress.left(connection), _done(connection, request)
+    return render(request, "triage/end.html", left=left, done=done, way=progress)
 
 
-def one(request: PageRequest) -> Response:
+def petition_page(request: PageRequest) -> Response:
+    """Show the petition that the URL names, for classifying."""
     with request.site.office.connect() as connection:
         return _render_page(connection, request, queue.open_row(connection, request))
 
 
 def accuracy(request: PageRequest) -> Response:
+    """Show how often the suggestions matched the council's decisions."""
     with request.site.office.connect() as connection:
         replay = Guesser(connection, localtime(request.now).date()).replay
     return render(request, "triage/accuracy.html", replay=replay, required=REQUIRED_PERCENT)
 
 
 def decide(request: PageRequest) -> Response:
-    """Classify; sending is a person's later act."""
+    """Classify a petition and go on to the next. It is sent later, in a letter."""
     petition = parse_id(request.path["id"])
     if request.form.get("level") == LETTER:
         return request.redirect(f"{store.PATH}/{petition}/letter")
     form, error = TriageForm(request.user.language, request.form), None
-    if _other_level(request):
+    if _has_stale_body(request):
         error = UserError("triage.check_body")
     elif form.accepted():
         try:
@@ -72,35 +76,42 @@ def decide(request: PageRequest) -> Response:
         except UserError as refused:
             error = refused
         else:
-            return request.redirect(_onwards(request, petition))
+            return request.redirect(_next_path(request, petition))
     with request.site.office.connect() as connection:
         return _render_page(connection, request, queue.open_row(connection, request), form, error)
 
 
-def _other_level(request: PageRequest) -> bool:
-    """Without the page's script, another level comes with the body proposed for the first."""
-    said = request.form.get
-    changed = said("level") in LEVELS and said("level") != said("for_level")
+def _has_stale_body(request: PageRequest) -> bool:
+    """Return whether the level was changed but the body proposed for the old one was kept.
+
+    That happens when the page's script does not run.
+    """
+    sent = request.form.get
+    changed = sent("level") in LEVELS and sent("level") != sent("for_level")
     # A body that was there before any level came from a person or a file.
-    proposed = said("proposed") if said("for_level") else ""
-    return changed and said("body") == proposed
+    proposed = sent("proposed") if sent("for_level") else ""
+    return changed and sent("body") == proposed
 
 
 def _classify(request: PageRequest, form: TriageForm, tx: Change) -> int:
-    row, said = queue.open_row(tx.connection, request), form.data
-    tx.expect(petitions, row["id"], parse_id(request.form.get("seen", "")))
+    """Save the level, field and bodies, and return the petition's id."""
+    petition, sent = queue.open_row(tx.connection, request), form.data
+    tx.expect(petitions, petition.id, parse_id(request.form.get("seen", "")))
     directory = Directory(tx.connection)
-    named = directory.field(said["field"]) | directory.body(said["body"])
-    store.move(tx, row["id"], State.CLASSIFIED, **said | named)
-    return int(row["id"])
+    named = directory.field(sent["field"]) | directory.body(sent["body"])
+    store.move(tx, petition.id, State.CLASSIFIED, **sent | named)
+    return petition.id
 
 
-def _onwards(request: PageRequest, petition: int) -> str:
-    progress = queue.Way.of(request).query(1)
+def _next_path(request: PageRequest, petition: int) -> str:
+    """Return the URL of the next petition after this one is settled."""
+    progress = queue.Progress.of(request).query(1)
     return f"{queue.PILE}?after={petition}&{progress}&done={submission_key(request)}"
 
 
 def undo(request: PageRequest) -> Response:
+    """Undo a classification and go back to its petition."""
+
     def take_back(tx: Change) -> int:
         revision = _decision(tx.connection, request, request.form.get("undo", ""))
         if revision is None:
@@ -110,7 +121,7 @@ def undo(request: PageRequest) -> Response:
 
     petition = run_idempotent(request, take_back)
     return request.redirect(
-        f"{store.PATH}/{petition}/triage?{queue.Way.of(request).query(-1)}&undone"
+        f"{store.PATH}/{petition}/triage?{queue.Progress.of(request).query(-1)}&undone"
     )
 
 
@@ -125,6 +136,7 @@ def _decision(connection: Connection, request: PageRequest, action: str) -> Revi
 
 
 def _done(connection: Connection, request: PageRequest) -> dict[str, Any] | None:
+    """Return the action in `?done=` and the petition's values after it, for the undo strip."""
     action = request.query.get("done", "")
     revision = _decision(connection, request, action)
     return {"act": action, "row": revision.after} if revision else None
@@ -133,23 +145,27 @@ def _done(connection: Connection, request: PageRequest) -> dict[str, Any] | None
 def _render_page(
     connection: Connection,
     request: PageRequest,
-    row: RowMapping,
+    petition: Petition,
     form: TriageForm | None = None,
     refusal: UserError | None = None,
 ) -> Response:
+    """Render a petition with the guess, or with a rejected form."""
     guesser, language = Guesser(connection, localtime(request.now).date()), request.user.language
-    back = select(declined).filter_by(petition=row["id"]).order_by(declined.c.id)
-    refusing = connection.execute(back).all()
+    back = select(declined).filter_by(petition=petition.id).order_by(declined.c.id)
+    refusing = fetch_all(connection, DeclinedPetition, back)
     declining = {entry.body for entry in refusing}
-    guess = guesser.guess(row["text"], row, without=row["id"], but=declining)
-    values = _begun(row, guess) if form is None else _form_values(request, form, guess)
+    place = {"commune": petition.commune, "place": petition.place}
+    guess = guesser.guess(petition.text, place, without=petition.id, but=declining)
+    values = (
+        _initial_values(petition, guess) if form is None else _form_values(request, form, guess)
+    )
     # Choosing the level may fill in the rest, so it is asked for alone.
     checked = [entry for entry in form or () if values["level"] or entry.name == "level"]
     return render(
         request,
         "triage/one.html",
         200 if form is None else 400,
-        **_around(connection, request, row),
+        **_page_context(connection, request, petition),
         **_offered(guesser, guess, values, declining),
         values=values,
         errors={entry.name: entry.errors for entry in checked},
@@ -161,30 +177,37 @@ def _render_page(
     )
 
 
-def _begun(row: RowMapping, guess: Guess) -> dict[str, str]:
-    """What a person or a file has said already comes before the guess.
+def _initial_values(petition: Petition, guess: Guess) -> dict[str, str]:
+    """Return the form's initial values. What a person or a file has said comes before the guess.
 
-    One Enter must not hand what may be a denunciation, name and all, to a department.
+    A likely denunciation starts as a letter, so that one Enter cannot hand it, name and all, to a
+    department.
     """
     denounces = any(phrase_match.meaning == "denunciation" for phrase_match in guess.letter)
-    if denounces and row["state"] == State.RECEIVED:
-        field = row["field"] or guess.field
-        return {"level": LETTER, "field": field, "body": "", "helping": row["helping"]}
-    if row["level"] in LEVELS:
-        level, body = row["level"], row["body"] or guess.bodies.get(row["level"], "")
-    elif row["body"] and row["body"] != guess.body:  # it may belong to another level
-        level, body = "", row["body"]
+    if denounces and petition.state == State.RECEIVED:
+        field = petition.field or guess.field
+        return {"level": LETTER, "field": field, "body": "", "helping": petition.helping}
+    if petition.level in LEVELS:
+        level, body = petition.level, petition.body or guess.bodies.get(petition.level, "")
+    elif petition.body and petition.body != guess.body:  # it may belong to another level
+        level, body = "", petition.body
     else:
         level, body = guess.level, guess.body
-    helping = row["helping"] if row["body"] else row["helping"] or guess.helping
-    return {"level": level, "field": row["field"] or guess.field, "body": body, "helping": helping}
+    helping = petition.helping if petition.body else petition.helping or guess.helping
+    return {
+        "level": level,
+        "field": petition.field or guess.field,
+        "body": body,
+        "helping": helping,
+    }
 
 
 def _form_values(request: PageRequest, form: TriageForm, guess: Guess) -> dict[str, str]:
+    """Return the submitted values, with the body proposed anew if the level was changed."""
     values = {name: request.form.get(name, "") for name in form.fields}
     if values["level"] not in LEVELS:
         return values | {"level": ""}
-    if _other_level(request):
+    if _has_stale_body(request):
         values["body"] = guess.bodies.get(values["level"], "")
     return values
 
@@ -192,6 +215,7 @@ def _form_values(request: PageRequest, form: TriageForm, guess: Guess) -> dict[s
 def _offered(
     guesser: Guesser, guess: Guess, values: dict[str, str], declining: set[str]
 ) -> dict[str, object]:
+    """Return the levels, fields and bodies that the form offers."""
     subjects = guesser.directory.fields.values()
     names = sorted((subject.name for subject in subjects), key=normalize_text)
     return {
@@ -206,7 +230,10 @@ def _offered(
 
 
 def _field_bodies(guesser: Guesser, field: str, declining: set[str]) -> dict[Level, str]:
-    """Choosing a field fills in its body, at the levels where the council follows its list."""
+    """Return by level the body that choosing a field fills in.
+
+    Only the levels at which the council follows its list of fields are included.
+    """
     usual = {
         own_level(): guesser.usual_body(field),
         Level.COUNCIL: guesser.directory.field(field)["committee"],
@@ -218,26 +245,34 @@ def _field_bodies(guesser: Guesser, field: str, declining: set[str]) -> dict[Lev
     }
 
 
-def _around(connection: Connection, request: PageRequest, row: RowMapping) -> dict[str, object]:
+def _page_context(
+    connection: Connection, request: PageRequest, petition: Petition
+) -> dict[str, object]:
+    """Return the rest of the page: the progress, a likely duplicate, the question and the
+    deadlines.
+    """
     deadlines, today, language = (
         Deadlines(connection),
         localtime(request.now).date(),
         request.user.language,
     )
-    way = queue.Way.of(request)
+    progress = queue.Progress.of(request)
     dues = {
         value: describe_deadline(language, deadlines.due(deadline_code(value), today))
         for value in LEVELS
     }
     return {
-        "row": row,
-        "seen": version(connection, petitions, row["id"]),
-        "place": way.place_of(connection, row["id"]),
-        "way": way,
+        "row": petition,
+        "seen": version(connection, petitions, petition.id),
+        "place": progress.place_of(connection, petition.id),
+        "way": progress,
         "done": _done(connection, request),
         "undone": "undone" in request.query,
-        "twin": undecided_twin(connection, request.site.auth.settings, row),
-        "personal": has_number(row["text"]),
-        "asked": question_of(connection, row["id"]),
-        "dues": {value: text(language, "triage.due", told=its) for value, its in dues.items()},
+        "twin": undecided_twin(connection, request.site.auth.settings, petition),
+        "personal": has_number(petition.text),
+        "asked": question_of(connection, petition.id),
+        "dues": {
+            value: text(language, "triage.due", told=description)
+            for value, description in dues.items()
+        },
     }

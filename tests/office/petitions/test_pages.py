@@ -10,8 +10,8 @@ from hub.clock import localtime
 from office.kit.changes import change
 from office.petitions import store
 from office.petitions.links import list_link
-from office.petitions.progress import life_of, step_of
-from office.petitions.tables import answers, petitions
+from office.petitions.progress import next_step_of, stages_of
+from office.petitions.tables import Petition, answers, petitions
 from tests.hub.auth.hall import HA, THE_HUB
 from tests.hub.web.guests import where
 
@@ -151,9 +151,10 @@ def test_a_correction_is_kept_in_the_history_and_can_be_undone(backoffice, clerk
     ],
 )
 def test_life_line_and_next_step(state, result, confirmation, passed, step) -> None:
-    row = {"id": 1, "state": state, "result": result, "confirmation": confirmation}
-    assert [it.standing for it in life_of(row)].count("done") == passed
-    assert getattr(step_of(row), "name", None) == step
+    values = {"id": 1, "state": state, "result": result, "confirmation": confirmation}
+    row = Petition.from_mapping(dict.fromkeys(Petition.__struct_fields__) | values)
+    assert [it.standing for it in stages_of(row)].count("done") == passed
+    assert getattr(next_step_of(row), "name", None) == step
 
 
 @pytest.mark.slow

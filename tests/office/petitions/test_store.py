@@ -23,8 +23,9 @@ def test_petitions_are_numbered_and_take_no_step_out_of_turn(office_db: Engine) 
         with pytest.raises(UserError, match="moved_on"):
             store.move(tx, first, State.ANSWERED)
         row = store.read(tx.connection, second)
-    assert row["code"] == "KN-0002"
-    assert "so xay dung" in row["words"]
+        words = tx.connection.scalar(select(petitions.c.words).filter_by(id=second))
+    assert row.code == "KN-0002"
+    assert "so xay dung" in words
 
 
 @pytest.mark.parametrize(("state", "late"), [(State.SENT, 3), (State.ANSWERED, 0)])

@@ -74,12 +74,12 @@ class Province:
     def answer(self, c, petition, text):
         row, blank = store.read(c.connection, petition), {"claim_reason": "", "verdict": ""}
         said = {"text": text, "claim": "resolved", "notation": "12/SYT", "state": "sent"}
-        c.insert(answers, petition=petition, owner="so", body=row["body"], **said, **blank)
+        c.insert(answers, petition=petition, owner="so", body=row.body, **said, **blank)
 
     def of(self, petition, *columns):
         with self.house.office.connect() as connection:
             row = store.read(connection, petition)
-        return tuple(row[name] for name in columns)
+        return tuple(getattr(row, name) for name in columns)
 
     def notices(self):
         found = self.house.rows(notice, "person", "key")

@@ -4,7 +4,12 @@ import unicodedata
 
 import pytest
 
-from office.petitions.evaluation.rules import CONCRETE, VAGUE, common_word, highlight_answer
+from office.petitions.evaluation.rules import (
+    CONCRETE,
+    VAGUE,
+    highlight_answer,
+    overall_confirmation,
+)
 
 
 def marked(answer: str, mark: str) -> list[str]:
@@ -45,4 +50,4 @@ def test_evasions_are_marked_and_no_word_is_lost() -> None:
     ],
 )
 def test_it_is_done_only_when_every_place_says_so(words: list[str], together: str) -> None:
-    assert common_word(words) == together
+    assert overall_confirmation(words) == together

@@ -59,7 +59,7 @@ def unmerge_on_the_pairs_page(backoffice, first, second):
     assert "Bỏ gộp" not in member.text()
     clerk.open(pair)
     clerk.follow(clerk.fill_in(pair, act="unmerged"))
-    assert (row(office, second)["state"], row(office, second)["text"]) == (State.CLASSIFIED, AGAIN)
+    assert (row(office, second).state, row(office, second).text) == (State.CLASSIFIED, AGAIN)
     clerk.open(PILE)
     assert "Không còn cặp nào" in clerk.text()
 
@@ -74,13 +74,13 @@ def test_a_matter_of_an_earlier_session_is_a_repeat_and_counts_twice(backoffice)
     clerk.fill_in(FIRST, act="merged")
     assert "Không gộp được" in clerk.refusal()
     clerk.fill_in(FIRST, act="repeat")
-    assert (row(office, second)["repeat_of"], counted(office)) == (first, [first, second])
+    assert (row(office, second).repeat_of, counted(office)) == (first, [first, second])
     pair = f"/office/petitions/{second}/compare/{first}"
     clerk.open(pair)
     clerk.fill_in(pair, act="related")
     with office.connect() as connection:
         family = lineage.family(connection, first)
-    assert (family.repeats, [it["id"] for it in family.related]) == ([], [second])
+    assert (family.repeats, [it.id for it in family.related]) == ([], [second])
 
 
 @pytest.mark.slow
@@ -97,7 +97,7 @@ def test_a_split_is_counted_by_its_parts_and_rejoined_until_one_is_sent(backoffi
         clerk.open(path)
         clerk.follow(clerk.fill_in(path, part=["Điện quá yếu.", "Thiếu giống lúa.", ""]))
         parts = [row(office, one) for one in counted(office)]
-        assert [(it["parent"], it["place"]) for it in parts] == [(whole, "xã Ưu Lộc")] * 2
+        assert [(it.parent, it.place) for it in parts] == [(whole, "xã Ưu Lộc")] * 2
         clerk.follow(clerk.fill_in(back))
         assert counted(office) == [whole]
     clerk.follow(clerk.fill_in(path, part=["Một", "Hai"]))
@@ -111,9 +111,9 @@ def test_merged_petitions_follow_their_own_head_out_again(office_db):
     a, b, c_, d = (raised(office_db, DYKE) for _ in range(4))
     with change(office_db, THE_HUB, 0) as tx:
         lineage.merge(tx, a, b)
-        assert lineage.same_matter(tx, b, c_) == "merged"
+        assert lineage.merge_or_repeat(tx, b, c_) == "merged"
         lineage.merge(tx, d, a)
-        assert [it["id"] for it in lineage.family(tx.connection, c_).merged] == [a, b, d]
+        assert [it.id for it in lineage.family(tx.connection, c_).merged] == [a, b, d]
         for act, reason in (
             (lambda: lineage.merge(tx, c_, a), "itself"),
             (lambda: lineage.split(tx, c_, ["Một", "Hai"]), "split_merged"),
@@ -123,15 +123,15 @@ def test_merged_petitions_follow_their_own_head_out_again(office_db):
             with pytest.raises(UserError, match=reason):
                 act()
         lineage.unmerge(tx, b)
-    assert [row(office_db, one)["merged_into"] for one in (a, b, d)] == [b, None, c_]
+    assert [row(office_db, one).merged_into for one in (a, b, d)] == [b, None, c_]
 
 
 def test_repeats_form_a_chain_and_never_a_circle(office_db):
     a, b, c_ = (raised(office_db, DYKE, round=name) for name in "123")
     with change(office_db, THE_HUB, 0) as tx:
-        assert lineage.same_matter(tx, c_, a) == "repeat"
+        assert lineage.merge_or_repeat(tx, c_, a) == "repeat"
         lineage.repeat(tx, b, a)
         lineage.repeat(tx, c_, b)
-        assert [it["id"] for it in lineage.family(tx.connection, c_).earlier] == [a, b]
+        assert [it.id for it in lineage.family(tx.connection, c_).earlier] == [a, b]
         with pytest.raises(UserError, match="circle"):
             lineage.repeat(tx, a, c_)

@@ -28,8 +28,7 @@ PENSION = "Đề nghị hạ tuổi hưởng trợ cấp hưu trí xuống 70 tu
 def found(office, text, commune=None, place="", **more):
     with office.connect() as connection:
         return {
-            it.row["id"]: it.shared_words
-            for it in similar(connection, text, commune, place, **more)
+            it.row.id: it.shared_words for it in similar(connection, text, commune, place, **more)
         }
 
 
@@ -98,7 +97,7 @@ def test_the_flagged_pairs_of_the_shared_set_are_found(office_db):
     with office_db.connect() as connection:
         rows = {row.id: row for row in connection.execute(select(petitions))}
         typed = {
-            (row.id, it.row["id"])
+            (row.id, it.row.id)
             for row in rows.values()
             for it in similar(connection, row.text, None, row.place, without=row.id)
         }

@@ -42,7 +42,7 @@ def with_model(tmp_path, office_url, monkeypatch):
 def test_the_real_model_finds_other_wording_and_follows_changes(office_db, with_model):
     def found(text, place="Ưu Lộc"):
         with office_db.connect() as connection:
-            return [it.row["id"] for it in suggest(connection, with_model, text, place=place)]
+            return [it.row.id for it in suggest(connection, with_model, text, place=place)]
 
     bridge, water, jobs = (raised(office_db, text) for text in (BRIDGE, WATER, JOBS))
     far = raised(office_db, WATER, "Khe Sến")
@@ -60,7 +60,7 @@ def test_the_real_model_finds_other_wording_and_follows_changes(office_db, with_
     assert swept(office_db) == set()
     with office_db.connect() as connection:
         twin = undecided_twin(connection, with_model, store.read(connection, pipes))
-    assert twin.row["id"] == water
+    assert twin.row.id == water
     sweep_by_meaning(office_db, with_model)
     assert swept(office_db) == {(pipes, water)}
     with change(office_db, THE_HUB, 0) as tx:

@@ -28,13 +28,13 @@ def test_weeks_hours_and_groups_are_written_as_in_an_office():
     assert rules.week_of(SUNDAY)[::6] == [date(2026, 12, 28), SUNDAY]
     assert [rules.short_hour(it) for it in ("08:00", "19:30", "10:05")] == ["8h", "19h30", "10h05"]
     assert rules.short_group("Tổ đại biểu số 6 - các xã Ưu Lộc") == "Tổ 6"
-    assert sorted(["Tổ 10", "Tổ 2"], key=rules.natural) == ["Tổ 2", "Tổ 10"]
+    assert sorted(["Tổ 10", "Tổ 2"], key=rules.natural_key) == ["Tổ 2", "Tổ 10"]
 
 
 def test_only_a_later_sending_is_news():
-    assert rules.is_news(1, "a", None)
-    assert rules.is_news(3, "b", (2, "a"))
-    assert not rules.is_news(2, "a", (2, "a"))
+    assert rules.is_newer(1, "a", None)
+    assert rules.is_newer(3, "b", (2, "a"))
+    assert not rules.is_newer(2, "a", (2, "a"))
     for revision in (1, 2):
         with pytest.raises(UserError, match="overtaken"):
-            rules.is_news(revision, "b", (2, "a"))
+            rules.is_newer(revision, "b", (2, "a"))

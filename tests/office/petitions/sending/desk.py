@@ -50,7 +50,7 @@ class Desk:
     def read(self, petition: int, *columns: str) -> tuple:
         with self.house.office.connect() as connection:
             row = store.read(connection, petition)
-        return tuple(row[name] for name in columns)
+        return tuple(getattr(row, name) for name in columns)
 
     def submit(self, petition: int, kind: str = "transfer", **fields) -> int:
         """Submit a body's letter as it is proposed, and return its id in the register."""
