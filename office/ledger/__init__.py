@@ -1,1 +1,1 @@
-"""The thread from a petition over question, promise and resolution to what the voters say."""
+"""Follows a matter from petition, question and promise to resolution, task and feedback."""

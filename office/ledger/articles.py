@@ -9,17 +9,18 @@ from sqlalchemy import select
 
 from hub.meeting.agenda.purposes import plain
 from office.kit.council.profile import module_on
+from office.kit.database.records import fetch_first
 from office.kit.tables.cells import tidy
 from office.ledger.suggestions import Link
-from office.ledger.tables import links, promises
-from office.record.resolutions.articles import OPEN, articles_of
+from office.ledger.tables import Promise, links
+from office.ledger.thread import list_promises
+from office.outgoing.tables import OutgoingPaper
+from office.record.resolutions.articles import OPEN, SubmittedResolution, articles_of
 from office.record.resolutions.tables import resolutions
 from office.tasks.giving.sources import SOURCES
 from office.tasks.rules import Source
 
 if TYPE_CHECKING:
-    from collections.abc import Sequence
-
     from sqlalchemy import Connection, Row
 
     from office.kit.changes import Change
@@ -27,13 +28,9 @@ if TYPE_CHECKING:
     from office.kit.rights import Actor
 
 
-def repeats(paragraph: str, promise: Row[Any]) -> bool:
+def repeats(paragraph: str, promise: Promise) -> bool:
     """Return whether a paragraph names the promise's body, directly followed by its words."""
     return f" {plain(f'{promise.body} {promise.text}')} " in f" {plain(paragraph)} "
-
-
-def _promises_of(connection: Connection, session: int | None) -> Sequence[Row[Any]]:
-    return connection.execute(select(promises).filter_by(session=session)).all()
 
 
 def resolution_passages(connection: Connection, key: str, actor: Actor | None) -> list[Passage]:
@@ -42,25 +39,26 @@ def resolution_passages(connection: Connection, key: str, actor: Actor | None) -
     if not (passages and module_on("supervision")):
         return passages
     session = passages[0].origin.session
-    rows = _promises_of(connection, session)
+    rows = list_promises(connection, session)
     result = []
     for passage in passages:
         lines = map(tidy, passage.text.splitlines())
-        covered = tuple(line for line in lines if any(repeats(line, row) for row in rows))
+        covered = tuple(line for line in lines if any(repeats(line, promise) for promise in rows))
         covered_by = f"{Source.PROMISE}:{session}" if covered else ""
         result.append(replace(passage, covered=covered, covered_by=covered_by))
     return result
 
 
-def link_articles(tx: Change, paper: Row[Any]) -> None:
-    """Link an issued resolution to the promises that it repeats, unless somebody has judged."""
-    resolution = tx.connection.execute(OPEN.where(resolutions.c.paper == paper.id)).first()
+def link_articles(tx: Change, row: Row[Any]) -> None:
+    """Link an issued resolution to the promises that it repeats, unless a person has decided."""
+    issued = OPEN.where(resolutions.c.paper == OutgoingPaper.from_row(row).id)
+    resolution = fetch_first(tx.connection, SubmittedResolution, issued)
     if resolution is None:
         return
     articles = articles_of(tx.connection, resolution.id)
     found = (
         Link(promise.id, None, resolution.key, number)
-        for promise in _promises_of(tx.connection, resolution.session)
+        for promise in list_promises(tx.connection, resolution.session)
         for number, lines in articles.items()
         if any(repeats(line, promise) for line in lines)
     )

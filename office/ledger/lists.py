@@ -1,4 +1,4 @@
-"""One page of the picture: the threads of the hall, and petitions with tasks or asked voters."""
+"""Lists threads: those of questions and promises, and petitions that have tasks or feedback."""
 
 from __future__ import annotations
 
@@ -26,6 +26,7 @@ HAVING = {"question": "question", "promise": "promises", "resolution": "articles
 
 
 def _voters_say(*words: Confirmation) -> ColumnElement[bool]:
+    """Match the petitions with one of these confirmations, on themselves or on a merged one."""
     heads = select(HEAD).where(petitions.c.confirmation.in_(words)).correlate(None)
     return petitions.c.id.in_(heads)
 
@@ -38,6 +39,7 @@ _DISPUTED = (
 
 
 def _having_tasks(*which: ColumnElement[bool]) -> ColumnElement[bool]:
+    """Match the petitions with such a task, for themselves or for a merged one."""
     query = select(work.PETITION).where(work.OF_PETITIONS, *which)
     return petitions.c.id.in_(select(HEAD).where(petitions.c.id.in_(query)).correlate(None))
 
@@ -69,6 +71,7 @@ class ThreadList(NamedTuple):
 
 
 def list_threads(connection: Connection, request: PageRequest, wanted: ThreadFilter) -> ThreadList:
+    """Return one page of the filtered threads, by rank and age, with the counts of all."""
     today = request.today
     every = spoken_threads(connection, unheard=wanted.unheard)
     spoken = with_tasks(connection, [thread for thread in every if _is_wanted(thread, wanted)])
@@ -97,15 +100,21 @@ def list_threads(connection: Connection, request: PageRequest, wanted: ThreadFil
     shown = (by_key.get(key or f"petition:{id}") for *_, key, id in page)
     query = select(petitions.c.field).where(petitions.c.field != "").distinct()
     counts = _counts(connection, chosen, spoken)
-    fields, lists = sorted(connection.scalars(query)), _lists(connection, wanted, counts["voters"])
+    fields, lists = (
+        sorted(connection.scalars(query)),
+        _list_links(connection, wanted, counts["voters"]),
+    )
     verdicts = count_verdicts(
         thread.judgement(promise, today) for thread in spoken for promise in thread.promises
     )
     return ThreadList(list(filter(None, shown)), paginator, counts, fields, lists, verdicts)
 
 
-def _lists(connection: Connection, wanted: ThreadFilter, confirmed: int) -> dict[str, str]:
-    """The list has no filter by session, and does not know what a merged petition's voters say."""
+def _list_links(connection: Connection, wanted: ThreadFilter, confirmed: int) -> dict[str, str]:
+    """Return links to the list of petitions, for the counts that it can show exactly.
+
+    That list has no filter by session, and ignores what a merged petition's voters say.
+    """
     if wanted.session:
         return {}
     scope = {"field": wanted.field} if wanted.field else {}
@@ -119,12 +128,14 @@ def _lists(connection: Connection, wanted: ThreadFilter, confirmed: int) -> dict
 
 
 def _is_wanted(thread: Thread, wanted: ThreadFilter) -> bool:
+    """Return whether a question's or promise's thread passes the filters by session and field."""
     session = (thread.question or thread.promises[0]).session
     fields = {"", *(row.field for row in thread.petitions)}
     return wanted.session in (0, session) and wanted.field in fields
 
 
 def _chosen(wanted: ThreadFilter) -> ColumnElement[bool]:
+    """Match the counted petitions that pass the filters by session and field."""
     session = petitions.c.session == wanted.session if wanted.session else true()
     return COUNTED & session & (petitions.c.field == wanted.field if wanted.field else true())
 
@@ -132,6 +143,7 @@ def _chosen(wanted: ThreadFilter) -> ColumnElement[bool]:
 def _counts(
     connection: Connection, chosen: ColumnElement[bool], spoken: list[Thread]
 ) -> dict[str, int]:
+    """Count the petitions, questions, promises, recorded promises, tasks and confirmations."""
     counted = select(func.count(), func.count().filter(_CONFIRMED)).select_from(petitions)
     total, confirmed = connection.execute(counted.where(chosen)).one()
     query = select(petitions.c.id).where(

@@ -1,4 +1,4 @@
-"""Tying, untying and giving back, each by a person, and taking that back."""
+"""Handles the ledger's forms: linking, unlinking, feedback, returning an answer, and undoing."""
 
 from __future__ import annotations
 
@@ -34,35 +34,36 @@ if TYPE_CHECKING:
     from office.kit.changes import Change
 
 DONE = ("tied", "untied", "returned", "heard", "reopened", "undone")
-_OF_TASKS = {"heard": voter_feedback.write_down, "reopened": voter_feedback.reopen}
+_OF_TASKS = {"heard": voter_feedback.save_feedback, "reopened": voter_feedback.reopen}
 _UNDONE_BY = {links.name: KEEP, words.name: voter_feedback.HEAR, tasks.name: DECIDE}
 _NUMBER = re.compile(r"\D{0,10}?0*(\d{1,9})\.?", re.ASCII)  # `KN-0012`, `Điều 2` or the figure
 
 
 def act(request: PageRequest) -> dict[str, str]:
-    """Do what the form asks, and return what the next page needs to tell of it."""
-    wish = "undone" if "undo" in request.form else request.form.get("act", "")
-    if wish not in DONE:
+    """Do what the form asks, and return the query parameters that report it on the next page."""
+    action = "undone" if "undo" in request.form else request.form.get("act", "")
+    if action not in DONE:
         raise NotFound
-    if wish in ("tied", "untied") and not request.user.may(KEEP.allowed):
+    if action in ("tied", "untied") and not request.user.may(KEEP.allowed):
         raise UserError("doors.not_allowed")
 
     def work(tx: Change) -> str:
-        if wish == "returned":
+        if action == "returned":
             _give_back(tx, request)
-        elif wish in _OF_TASKS:
-            _OF_TASKS[wish](tx, request)
-        elif wish == "undone":
+        elif action in _OF_TASKS:
+            _OF_TASKS[action](tx, request)
+        elif action == "undone":
             _undo(tx, request)
         else:
-            judge(tx, _link(tx, request), agreed=wish == "tied")
-        return wish
+            judge(tx, _link(tx, request), agreed=action == "tied")
+        return action
 
     run_idempotent(request, work)
-    return {"did": wish, "done": "" if wish == "undone" else submission_key(request)}
+    return {"did": action, "done": "" if action == "undone" else submission_key(request)}
 
 
 def _link(tx: Change, request: PageRequest) -> Link:
+    """Read a link from the form: to a petition by its code, or else to a resolution's article."""
     form = {name: value.replace("\0", "").strip() for name, value in request.form.items()}
     spoken = form.get("spoken", "")
     if "code" not in form:
@@ -74,11 +75,13 @@ def _link(tx: Change, request: PageRequest) -> Link:
 
 
 def _number(raw_value: str) -> str:
+    """Return the number in `KN-0012` or `Điều 2`, or else the text unchanged."""
     match = _NUMBER.fullmatch(raw_value)
     return match[1] if match else raw_value
 
 
 def _give_back(tx: Change, request: PageRequest) -> None:
+    """Return a disputed petition's answer to its body, quoting what the voters say."""
     petition = parse_id(request.form.get("petition", ""))
     row = require(actor_of(request), EVALUATE, store.read(tx.connection, petition))
     thread = next(iter(lone_threads(tx.connection, [petition])), None)
@@ -97,6 +100,7 @@ def _give_back(tx: Change, request: PageRequest) -> None:
 
 
 def _undo(tx: Change, request: PageRequest) -> None:
+    """Undo the user's action, after checking their right to each row that it changed."""
     result = undoable_changes(tx.connection, request.form["undo"], request.session.person)
     if not result:
         raise UserError("data.undone")

@@ -1,21 +1,30 @@
 """The verdict on a promise, and how far a thread has really come."""
 
+from __future__ import annotations
+
 from collections import Counter
-from collections.abc import Iterable, Sequence
 from datetime import date
 from enum import IntEnum, StrEnum, auto
-from typing import Any, NamedTuple
+from typing import TYPE_CHECKING, NamedTuple, Protocol
 
 from msgspec import Struct
 
+from office.kit.database.records import Record
+from office.ledger.tables import AskedQuestion, Promise, TaskFeedback
 from office.petitions.rules import Confirmation, Result, State
 from office.tasks.rules import OPEN, Status, is_short
 
-Record = Any  # a row with the columns that `thread.py` reads
+if TYPE_CHECKING:
+    from collections.abc import Iterable, Sequence
+
+    from office.record.resolutions.articles import SubmittedResolution
+
 STEPS = ("petition", "question", "promise", "resolution", "task", "voters")
 
 
 class Mark(StrEnum):
+    """How one step of a thread is drawn."""
+
     DONE = auto()
     NOW = auto()  # as far as it has come
     BAD = auto()  # time ran out, or the voters contradict the report
@@ -24,7 +33,7 @@ class Mark(StrEnum):
 
 
 class Rank(IntEnum):
-    """The groups of the picture, from the top."""
+    """The groups in which threads are listed, from the top."""
 
     DISPUTED = 0
     FOLLOWED = 1  # something was promised, or a delegate took a petition up
@@ -51,6 +60,21 @@ class Reason(StrEnum):
     DONE = auto()
 
 
+class JudgedTask(Protocol):
+    """What a verdict needs of a task. A `Work` has it, and so does its public copy."""
+
+    @property
+    def status(self) -> str: ...
+    @property
+    def done(self) -> date | None: ...
+    @property
+    def disputed(self) -> bool: ...
+    @property
+    def amount(self) -> int | None: ...
+    @property
+    def amount_done(self) -> int | None: ...
+
+
 class Judgement(NamedTuple):
     verdict: Verdict
     reason: Reason
@@ -58,7 +82,7 @@ class Judgement(NamedTuple):
     days_late: int = 0  # from the promised day to `kept_on`, or else to today
 
 
-def judge_promise(due: date | None, tasks: Sequence[Record], today: date) -> Judgement:
+def judge_promise(due: date | None, tasks: Sequence[JudgedTask], today: date) -> Judgement:
     """Judge a promise by the promised day and the tasks that were given for it.
 
     A task is a `Work` or its public copy. Its own deadline, extended or not, plays no part.
@@ -73,12 +97,13 @@ def judge_promise(due: date | None, tasks: Sequence[Record], today: date) -> Jud
     return Judgement(Verdict.NOT_KEPT if failed or late else Verdict.OPEN, reason, None, late)
 
 
-def kept_on(tasks: Sequence[Record]) -> date | None:
+def kept_on(tasks: Sequence[JudgedTask]) -> date | None:
     """Return the day on which these tasks, none of them withdrawn, fulfilled their promise."""
-    return max(task.done for task in tasks) if _reason(tasks) is Reason.DONE else None
+    return max(task.done for task in tasks if task.done) if _reason(tasks) is Reason.DONE else None
 
 
-def _reason(tasks: Sequence[Record]) -> Reason:
+def _reason(tasks: Sequence[JudgedTask]) -> Reason:
+    """Return the first `Reason` that applies to a promise's tasks."""
     if not tasks:
         return Reason.NO_TASK
     if any(task.status == Status.NOT_IMPLEMENTED for task in tasks):
@@ -91,13 +116,35 @@ def _reason(tasks: Sequence[Record]) -> Reason:
 
 
 def count_verdicts(judgements: Iterable[Judgement]) -> dict[Verdict, int]:
+    """Count the judgements by verdict, including the verdicts that none has."""
     counts = Counter(judgement.verdict for judgement in judgements)
     return {verdict: counts[verdict] for verdict in Verdict}
 
 
+class ThreadPetition(Record, frozen=True):
+    """The columns of a petition that a thread shows."""
+
+    id: int
+    code: str
+    text: str
+    place: str
+    field: str
+    received: date
+    merged_into: int | None
+    committee_unit: int | None
+    body: str
+    state: str
+    result: str
+    answered_on: date | None
+    confirmation: str
+    confirmed_on: date | None
+
+
 class Article(NamedTuple):
+    """An article of a resolution that records the promise with this id."""
+
     promise: str
-    resolution: Record
+    resolution: SubmittedResolution
     number: str
 
 
@@ -120,10 +167,13 @@ class Work(Struct, frozen=True, kw_only=True):
     asks_time: bool = False
     source_change: str = ""
     awaits_acceptance: bool = False  # a report has been sent and not yet judged
-    words: list[Record] = []
+    words: list[TaskFeedback] = []
 
-    def saying(self, word: str) -> list[Record]:
-        """What was said before the work was done no longer stands."""
+    def saying(self, word: str) -> list[TaskFeedback]:
+        """Return the feedback that says this word.
+
+        What was said before the work was done is left out.
+        """
         return [
             entry
             for entry in self.words
@@ -132,18 +182,25 @@ class Work(Struct, frozen=True, kw_only=True):
 
     @property
     def disputed(self) -> bool:
+        """Whether it counts as done although voters say that it is not."""
         return self.status == Status.DONE and bool(self.saying(Confirmation.NOT_DONE))
 
     @property
     def confirmed(self) -> bool:
+        """Whether it is done, some voters say so, and none deny it."""
         return bool(self.done and self.saying(Confirmation.DONE)) and not self.disputed
 
 
 class Thread(Struct):
+    """One matter: a question or promise with the petitions, articles and tasks linked to it.
+
+    A petition that no question takes up is a thread of its own.
+    """
+
     key: str
-    question: Record | None = None
-    petitions: list[Record] = []  # those merged into another too
-    promises: list[Record] = []
+    question: AskedQuestion | None = None
+    petitions: list[ThreadPetition] = []  # those merged into another too
+    promises: list[Promise] = []
     articles: list[Article] = []
     tasks: list[Work] = []
 
@@ -159,11 +216,12 @@ class Thread(Struct):
     @property
     def title(self) -> str:
         if self.question:
-            return str(self.question.topic or self.question.text)
-        return str((self.promises or self.petitions)[0].text)
+            return self.question.topic or self.question.text
+        return (self.promises or self.petitions)[0].text
 
     @property
-    def counted(self) -> list[Record]:
+    def counted(self) -> list[ThreadPetition]:
+        """The petitions that are not merged into another."""
         return [row for row in self.petitions if not row.merged_into]
 
     @property
@@ -171,7 +229,7 @@ class Thread(Struct):
         return list(dict.fromkeys(row.place for row in self.petitions if row.place))
 
     @property
-    def disputed(self) -> list[Record]:
+    def disputed(self) -> list[ThreadPetition]:
         """The petitions that count as resolved although their voters say they are not."""
         denied = {row.merged_into or row.id for row in self.saying(Confirmation.NOT_DONE)}
         resolved = (State.EVALUATED, Result.RESOLVED)
@@ -191,26 +249,28 @@ class Thread(Struct):
 
     @property
     def denied(self) -> bool:
+        """Whether any voters say that a petition or a task is not done."""
         of_tasks = any(work.saying(Confirmation.NOT_DONE) for work in self.tasks)
         return of_tasks or bool(self.saying(Confirmation.NOT_DONE))
 
     @property
     def moved(self) -> date:
         """The day on which something last happened."""
-        days = [row.day for row in (self.question, *self.promises) if row]
+        days: list[date | None] = [row.day for row in (self.question, *self.promises) if row]
         days += [row.confirmed_on or row.answered_on or row.received for row in self.petitions]
         days += [article.resolution.day for article in self.articles] + [
             work.done for work in self.tasks
         ]
         return max(day for day in days if isinstance(day, date))
 
-    def saying(self, confirmation: str) -> list[Record]:
+    def saying(self, confirmation: str) -> list[ThreadPetition]:
+        """Return the petitions that have this confirmation."""
         return [row for row in self.petitions if row.confirmation == confirmation]
 
-    def tasks_of(self, promise: Record) -> list[Work]:
+    def tasks_of(self, promise: Promise) -> list[Work]:
         return [work for work in self.tasks if work.subject == f"promise:{promise.id}"]
 
-    def judgement(self, promise: Record, today: date) -> Judgement:
+    def judgement(self, promise: Promise, today: date) -> Judgement:
         return judge_promise(promise.due, self.tasks_of(promise), today)
 
     def verdicts(self, today: date) -> set[Verdict]:
@@ -218,7 +278,7 @@ class Thread(Struct):
 
     def days_late(self, today: date) -> dict[str, int]:
         """Return by how many days the written answer and the open tasks are overdue."""
-        dues = {
+        dues: dict[str, list[date | None]] = {
             "question": [self.question.owed_by] if self.question else [],
             "task": [work.due for work in self.tasks if work.status in OPEN],
         }
@@ -233,9 +293,8 @@ def marks(thread: Thread, today: date) -> list[Mark]:
     )
     has = (thread.petitions, thread.question, thread.promises, thread.articles, thread.tasks, asked)
     last = max(at for at, reached in enumerate(has) if reached)
-    results = [
-        Mark.DONE if entry else Mark.SKIP if at < last else Mark.NOT for at, entry in enumerate(has)
-    ]
+    results = [Mark.DONE if reached else Mark.SKIP for reached in has[: last + 1]]
+    results += [Mark.NOT] * (len(has) - len(results))
     results[last] = Mark.DONE if is_over(thread) else Mark.NOW
     if not (thread.petitions or asked):
         results[-1] = Mark.SKIP
@@ -249,6 +308,10 @@ def marks(thread: Thread, today: date) -> list[Mark]:
 
 
 def is_over(thread: Thread) -> bool:
+    """Return whether all promises are kept and the matter is confirmed.
+
+    A thread without petitions needs no confirmation, only finished tasks that nobody denies.
+    """
     if not all(kept_on(thread.tasks_of(promise)) for promise in thread.promises):
         return False
     if thread.petitions:
@@ -257,6 +320,7 @@ def is_over(thread: Thread) -> bool:
 
 
 def rank(thread: Thread) -> Rank:
+    """Return the group in which a thread is listed."""
     if thread.disputed or any(work.disputed for work in thread.tasks):
         return Rank.DISPUTED
     if is_over(thread):

@@ -3,20 +3,32 @@
 from __future__ import annotations
 
 from collections import defaultdict
+from datetime import date
 from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import select
 
+from office.kit.database.records import Record, fetch_all
 from office.ledger.work import last_reports
 from office.petitions.evaluation.places import STILL_MERGED
 from office.petitions.evaluation.tables import voices
-from office.petitions.tables import answers
+from office.petitions.tables import PetitionAnswer, answers
 from office.tasks.doing.evidence import evidence_of
 
 if TYPE_CHECKING:
     from sqlalchemy import Connection, Row
 
     from office.ledger.rules import Thread
+
+
+class PlaceReply(Record, frozen=True):
+    """What one place says about a petition."""
+
+    petition: int
+    place: str
+    word: str
+    day: date | None
+    remark: str
 
 
 def sides_of(connection: Connection, threads: list[Thread]) -> dict[str, object]:
@@ -27,10 +39,13 @@ def sides_of(connection: Connection, threads: list[Thread]) -> dict[str, object]
     for file in evidence_of(connection, [report.id for report in reports.values()]):
         evidence[int(file.row_id)].append(file)
     sent = select(answers).where(answers.c.petition.in_(heads), answers.c.state != "draft")
-    answered = {row.petition: row for row in connection.execute(sent.order_by(answers.c.id))}
-    said: dict[int, list[Row[Any]]] = defaultdict(list)
+    answered = {
+        answer.petition: answer
+        for answer in fetch_all(connection, PetitionAnswer, sent.order_by(answers.c.id))
+    }
+    replies: dict[int, list[PlaceReply]] = defaultdict(list)
     spoken = select(*voices.c["petition", "place", "word", "day", "remark"]).distinct()
     spoken = spoken.where(voices.c.petition.in_(heads), voices.c.word != "", STILL_MERGED)
-    for voice in connection.execute(spoken.order_by(voices.c.place)):
-        said[voice.petition].append(voice)
-    return {"reports": reports, "evidence": evidence, "answered": answered, "said": said}
+    for voice in fetch_all(connection, PlaceReply, spoken.order_by(voices.c.place)):
+        replies[voice.petition].append(voice)
+    return {"reports": reports, "evidence": evidence, "answered": answered, "said": replies}

@@ -9,9 +9,14 @@ from office.petitions.permissions import KEEP, READ
 
 SLICE = Slice(
     pages=[
-        Page(views.PATH, READ.allowed, views.picture, views.acting(views.picture)),
-        Page(views.THREAD, READ.allowed, views.one_thread, views.acting(views.one_thread)),
-        Page(views.LINKS, KEEP.allowed, views.pile, views.acting(views.pile)),
+        Page(views.PATH, READ.allowed, views.overview, views.form_handler(views.overview)),
+        Page(views.THREAD, READ.allowed, views.thread_page, views.form_handler(views.thread_page)),
+        Page(
+            views.LINKS,
+            KEEP.allowed,
+            views.proposals_page,
+            views.form_handler(views.proposals_page),
+        ),
     ],
     entries=[
         Entry(Area.FOLLOW_UP, "ledger.title", views.PATH, order=5, keywords="ledger.keywords")

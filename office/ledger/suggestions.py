@@ -3,26 +3,33 @@
 from __future__ import annotations
 
 from datetime import timedelta
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import TYPE_CHECKING, NamedTuple
 
 from sqlalchemy import exists, func, select
 
 from hub.errors import UserError
-from office.ledger.tables import links, promises, proposals, questions
-from office.ledger.thread import HEAD
+from office.kit.database.records import fetch_all, fetch_first
+from office.ledger.tables import AskedQuestion, Promise, links, promises, proposals, questions
+from office.ledger.thread import HEAD, list_promises
 from office.petitions import store
 from office.petitions.likeness.rules import ALIKE, common_terms, overlap
 from office.petitions.likeness.search import clues
 from office.petitions.likeness.terms import Wording, analyze_text
 from office.petitions.rules import State
-from office.petitions.tables import petitions
-from office.record.resolutions.articles import KEY, OPEN, articles_of, resolution_of
+from office.petitions.tables import Petition, petitions
+from office.record.resolutions.articles import (
+    KEY,
+    OPEN,
+    SubmittedResolution,
+    articles_of,
+    resolution_of,
+)
 from office.record.resolutions.tables import resolutions
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
 
-    from sqlalchemy import ColumnElement, Connection, Row
+    from sqlalchemy import ColumnElement, Connection
 
     from office.kit.changes import Change
 
@@ -32,6 +39,11 @@ LOOSELY = 0.3  # an article says in one clause what several people have promised
 
 
 class Link(NamedTuple):
+    """A link from a question to a petition, or from a promise to a resolution's article.
+
+    `spoken` is the id of the question or the promise.
+    """
+
     spoken: str
     petition: int | None = None
     resolution: str = ""
@@ -42,8 +54,8 @@ class Ends(NamedTuple):
     """Both ends of a link, and their texts with the shared words marked."""
 
     link: Link
-    spoken: Row[Any]
-    other: Any
+    spoken: AskedQuestion | Promise
+    other: Petition | SubmittedResolution
     texts: list[list[tuple[str, bool]]]
     words: list[str]
 
@@ -61,14 +73,17 @@ WAITING = select(*proposals.c[Link._fields]).where(~_JUDGED, _STANDS)
 
 
 def propose_links(connection: Connection, session: int) -> Iterator[tuple[Link, float]]:
-    for question in connection.execute(select(questions).filter_by(session=session)).all():
+    """Yield the likely links of a session's questions and promises, each with its score."""
+    asked = select(questions).filter_by(session=session)
+    for question in fetch_all(connection, AskedQuestion, asked):
         yield from _petitions_for(connection, question)
-    rows = connection.execute(select(promises).filter_by(session=session)).all()
-    for row in (
-        connection.execute(OPEN.where(resolutions.c.session == session)).all() if rows else ()
+    if not (promised := list_promises(connection, session)):
+        return
+    for resolution in fetch_all(
+        connection, SubmittedResolution, OPEN.where(resolutions.c.session == session)
     ):
-        articles = articles_of(connection, row.id)
-        for promise in rows:
+        articles = articles_of(connection, resolution.id)
+        for promise in promised:
             scores = {
                 number: max(
                     overlap(analyze_text(promise.text), analyze_text(line)) for line in lines
@@ -77,14 +92,15 @@ def propose_links(connection: Connection, session: int) -> Iterator[tuple[Link, 
             }
             best = max(scores, key=scores.__getitem__, default="")
             if best and scores[best] >= LOOSELY:
-                yield Link(promise.id, None, row.key, best), scores[best]
+                yield Link(promise.id, None, resolution.key, best), scores[best]
 
 
-def _question_wording(question: Row[Any]) -> Wording:
+def _question_wording(question: AskedQuestion) -> Wording:
     return analyze_text(". ".join(filter(None, (question.topic, question.text))))
 
 
-def _petitions_for(connection: Connection, question: Row[Any]) -> Iterator[tuple[Link, float]]:
+def _petitions_for(connection: Connection, question: AskedQuestion) -> Iterator[tuple[Link, float]]:
+    """Yield a scored link to each earlier petition whose words are like a question's."""
     asked = _question_wording(question)
     before = petitions.c.received.between(question.day - REMEMBERED, question.day)
     likely = select(*petitions.c["id", "text"]).where(store.COUNTED, before)
@@ -99,19 +115,23 @@ def _petitions_for(connection: Connection, question: Row[Any]) -> Iterator[tuple
 
 
 def ends_of(connection: Connection, link: Link) -> Ends:
-    """Refuse a link to what is not there, or may not be known."""
-    table = questions if link.petition else promises
-    spoken = connection.execute(select(table).filter_by(id=link.spoken)).first()
+    """Load both ends of a link. Raise UserError if one is missing or not public."""
+    spoken: AskedQuestion | Promise | None
+    other: Petition | SubmittedResolution | None
+    if link.petition:
+        spoken = fetch_first(connection, AskedQuestion, select(questions).filter_by(id=link.spoken))
+    else:
+        spoken = fetch_first(connection, Promise, select(promises).filter_by(id=link.spoken))
     if spoken is None:
         raise UserError("ledger.gone")
-    other: Any
     if link.petition:
+        assert isinstance(spoken, AskedQuestion)  # loaded as one above
         other = store.read(connection, link.petition)
-        left, right = _question_wording(spoken), analyze_text(other["text"])
+        left, right = _question_wording(spoken), analyze_text(other.text)
     else:
         other = resolution_of(connection, link.resolution)
         lines = articles_of(connection, other.id).get(link.article) if other else None
-        if not lines:
+        if not (other and lines):
             raise UserError("ledger.no_article")
         left, right = analyze_text(spoken.text), analyze_text("\n".join(lines))
     both = common_terms(left, right)
@@ -119,9 +139,12 @@ def ends_of(connection: Connection, link: Link) -> Ends:
 
 
 def judge(tx: Change, link: Link, *, agreed: bool) -> None:
-    """Tie or untie. Untying a petition unties those that were merged into it."""
+    """Store a link as agreed or refused, in place of earlier decisions on it.
+
+    For a petition, that includes the decisions on those merged into it.
+    """
     ends = ends_of(tx.connection, link)
-    if link.petition and ends.other["state"] in (State.SPLIT, State.MOVED):
+    if link.petition and ends.other.state in (State.SPLIT, State.MOVED):
         raise UserError("ledger.uncounted")
     for old in tx.connection.scalars(select(links.c.id).where(_same(link))).all():
         tx.delete(links, old)
@@ -129,6 +152,7 @@ def judge(tx: Change, link: Link, *, agreed: bool) -> None:
 
 
 def _same(link: Link) -> ColumnElement[bool]:
+    """Match the stored decisions on a link, including those on merged petitions."""
     if link.petition:
         kin = select(petitions.c.id).where(
             HEAD.in_([link.petition]) | (petitions.c.id == link.petition)
@@ -139,4 +163,5 @@ def _same(link: Link) -> ColumnElement[bool]:
 
 
 def count_waiting(connection: Connection) -> int:
+    """Count the proposed links on which nobody has decided."""
     return connection.scalar(select(func.count()).select_from(WAITING.subquery())) or 0

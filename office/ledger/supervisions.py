@@ -3,18 +3,21 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import TYPE_CHECKING, NamedTuple
 
 from sqlalchemy import select
 
 from office.kit.council.workspace_sql import in_workspace
+from office.kit.database.records import fetch_all
 from office.ledger.work import work_for
 from office.supervision.rules import Kind, conclusion_subject
 from office.supervision.store import resolutions_by_key
-from office.supervision.tables import papers, supervisions
+from office.supervision.tables import Supervision, papers, supervisions
 
 if TYPE_CHECKING:
-    from sqlalchemy import ColumnElement, Connection, Row
+    from datetime import date
+
+    from sqlalchemy import ColumnElement, Connection
 
     from office.ledger.rules import Work
     from office.record.life.queries import Life
@@ -22,15 +25,25 @@ if TYPE_CHECKING:
 CONCLUDED = (papers.c.kind == Kind.CONCLUSION) & papers.c.day.is_not(None)
 
 
-class Supervision(NamedTuple):
-    row: Row[Any]  # `notation`, `day` and `fixed` are the issued conclusion's, or None
+class SupervisionWithConclusion(Supervision, frozen=True):
+    """A supervision with the number, day and text of its conclusion, which are None until issue."""
+
+    notation: str | None
+    day: date | None
+    fixed: str | None
+
+
+class SupervisionOutcome(NamedTuple):
+    """A supervision with the resolution and the tasks that came of it."""
+
+    row: SupervisionWithConclusion
     resolution: Life | None
     tasks: list[Work]
 
 
 def list_supervisions(
     connection: Connection, *which: ColumnElement[bool], limit: int | None = None
-) -> list[Supervision]:
+) -> list[SupervisionOutcome]:
     """Return open supervisions before closed ones, each with the latest conclusion first."""
     query = (
         select(supervisions, *papers.c["notation", "day", "fixed"])
@@ -42,12 +55,14 @@ def list_supervisions(
             supervisions.c.id,
         )
     )
-    rows = connection.execute(query.limit(limit)).all()
+    rows = fetch_all(connection, SupervisionWithConclusion, query.limit(limit))
     resolutions = resolutions_by_key(connection) if any(row.resolution for row in rows) else {}
     tasks = defaultdict(list)
     for task in work_for(connection, [conclusion_subject(row.id) for row in rows]):
         tasks[task.subject].append(task)
     return [
-        Supervision(row, resolutions.get(row.resolution), tasks[conclusion_subject(row.id)])
+        SupervisionOutcome(
+            row, resolutions.get(row.resolution or ""), tasks[conclusion_subject(row.id)]
+        )
         for row in rows
     ]

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from datetime import date, datetime, timedelta
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from sqlalchemy import func, or_, select
 
@@ -34,8 +34,8 @@ if TYPE_CHECKING:
     from hub.record.shapes import Export
     from hub.settings import Settings
     from office.kit.changes import Change
+    from office.kit.database.rows import Values
 
-Values = dict[str, Any]
 RECENT = 2  # sessions whose proposals follow new petitions and resolutions
 FILTER_VERSION = 2  # raise it when the public record changes, so that sessions are read again
 UNASKED = (QuestionStage.WITHDRAWN, QuestionStage.REJECTED)
@@ -44,7 +44,10 @@ _ENDS = ("ItemFinished", "SittingClosed", "PrivacyDecided")
 
 
 def follow(office: Engine, settings: Settings) -> set[int]:
-    """Bring the copy up to date. Return the sessions that it covers: not the bodies' meetings."""
+    """Bring the copy up to date, and return the sessions that it covers.
+
+    The meetings of the council's bodies are not among them.
+    """
     with office.connect() as connection:
         seen = {row.id: row for row in connection.execute(select(watched))}
     with read_live(settings) as journals, office.connect() as connection:
@@ -64,17 +67,21 @@ def follow(office: Engine, settings: Settings) -> set[int]:
             _copy(office, settings, session, head, secrets[session])
         elif since.get(session) != head:
             with write(office) as connection:
-                _note(connection, session, number=head, secrets=secrets[session])
+                _save_progress(connection, session, number=head, secrets=secrets[session])
     propose(office)
     return set(heads)
 
 
 def _filter_key(connection: Connection, session: int) -> str:
+    """Return a key that changes whenever other parts of a session must be left out."""
     return f"{FILTER_VERSION}:{secrets_of(connection, session)}"
 
 
 def _has_news(journals: Connection, office: Connection, session: int, after: int) -> bool:
-    """A replay takes seconds, so only events that can change a question call for one."""
+    """Return whether the journal has an event after `after` that can change a question.
+
+    Only those call for a replay, which takes seconds.
+    """
     event = journal.event.c
     news = [event.name.startswith(start) for start in _OF_QUESTIONING]
     if office.scalar(select(questions.c.id).filter_by(session=session).limit(1)):
@@ -84,13 +91,14 @@ def _has_news(journals: Connection, office: Connection, session: int, after: int
 
 
 def _copy(office: Engine, settings: Settings, session: int, head: int, secrets: str) -> None:
+    """Replace the copy of a session's questions and promises from its public record."""
     try:
         export = strictly_open_account(settings, office, session).export
     except UserError as refused:
         if refused.reason != "record.in_a_moment":  # a record that does not fit tells nothing
             with write(office) as connection:
                 _forget(connection, session)
-                _note(connection, session, number=head, secrets=secrets)
+                _save_progress(connection, session, number=head, secrets=secrets)
         return
     asked = list(_questions(session, export))
     with change(office, HUB, machine_time()) as tx:
@@ -102,19 +110,19 @@ def _copy(office: Engine, settings: Settings, session: int, head: int, secrets: 
         for table, rows in ((questions, asked), (promises, list(_promises(session, export)))):
             if rows:
                 connection.execute(table.insert(), rows)
-        _note(connection, session, number=head, secrets=secrets)
+        _save_progress(connection, session, number=head, secrets=secrets)
 
 
 def _questions(session: int, export: Export) -> Iterator[Values]:
+    """Yield the rows of a session's public questions."""
     names = {person.id: person.name for person in export.people}
     began = {speech.request: speech.started_at for speech in export.speeches}
     groups = {None, *(group.id for group in export.issue_groups)}  # without those of a secret item
     for question in (
         entry for entry in export.questions if entry.stage not in UNASKED and entry.group in groups
     ):
-        if not (
-            question.asked or question.form or question.due
-        ):  # a raised hand is no question yet
+        is_only_raised_hand = not (question.asked or question.form or question.due)
+        if is_only_raised_hand:
             continue
         spoken = next((began[turn] for turn in question.asked if turn in began), "")
         yield {
@@ -131,6 +139,7 @@ def _questions(session: int, export: Export) -> Iterator[Values]:
 
 
 def _promises(session: int, export: Export) -> Iterator[Values]:
+    """Yield the rows of a session's public promises."""
     for promise in export.promises:
         yield {
             "id": f"{session}:{promise.id}",
@@ -144,7 +153,7 @@ def _promises(session: int, export: Export) -> Iterator[Values]:
 
 
 def _day(moment: str) -> date | None:
-    """Return the hall's day of a date, or of a time in UTC."""
+    """Convert an ISO date, or a time in UTC, to the local day. An empty text gives None."""
     if moment.endswith("Z"):
         return localtime(int(datetime.fromisoformat(moment).timestamp()) * SECOND).date()
     return date.fromisoformat(moment) if moment else None
@@ -168,16 +177,18 @@ def propose(office: Engine) -> None:
                 continue
             connection.execute(proposals.delete().filter_by(session=session))
             for link, score in scored:
-                own = proposals.insert().values(**link._asdict(), session=session, score=score)
-                connection.execute(own)
+                insert = proposals.insert().values(**link._asdict(), session=session, score=score)
+                connection.execute(insert)
 
 
-def _note(connection: Connection, session: int, **values: object) -> None:
+def _save_progress(connection: Connection, session: int, **values: object) -> None:
+    """Insert or update a session's row in `watched`."""
     if not connection.execute(watched.update().filter_by(id=session).values(values)).rowcount:
         connection.execute(watched.insert().values(id=session, proposed="", **values))
 
 
 def _forget(connection: Connection, session: int) -> None:
+    """Delete all that was copied or proposed for a session. A hearing's promises stay."""
     copied = ~promises.c.id.contains(FROM_HEARING)
     connection.execute(promises.delete().filter_by(session=session).where(copied))
     for table in (questions, proposals):
@@ -186,7 +197,7 @@ def _forget(connection: Connection, session: int) -> None:
 
 
 def forget_session(tx: Change, session: int) -> None:
-    """Drop all of a session as an item becomes a state secret; what may stay is copied again."""
+    """Drop a session's copy when an item becomes a state secret. The rest is copied again."""
     _forget(tx.connection, session)
 
 

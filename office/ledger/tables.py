@@ -1,4 +1,4 @@
-"""The links that people have judged, and a copy of what the journals tell in the open.
+"""The links that people have judged, and a copy of the journals' public questions and promises.
 
 A question or promise is named `session:id`. The copy is not logged, so that it can be erased.
 """
@@ -41,6 +41,20 @@ words = Table(
     sqlite_autoincrement=True,
 )
 
+
+class TaskFeedback(Record, frozen=True):
+    """What the voters of one place say about a task."""
+
+    stored_in = words
+
+    id: int
+    task: int
+    place: str
+    word: str
+    remark: str
+    day: date
+
+
 proposals = Table(
     "ledger_proposal",
     office,
@@ -63,6 +77,23 @@ questions = Table(
     Column("day", Date, nullable=False),
     Column("owed_by", Date),  # while an answer in writing is owed
 )
+
+
+class AskedQuestion(Record, frozen=True):
+    """A question of a questioning session, as copied from the journal."""
+
+    stored_in = questions
+
+    id: str
+    session: int
+    asker: str
+    respondent: str
+    topic: str
+    text: str
+    heard: bool
+    day: date
+    owed_by: date | None
+
 
 promises = Table(
     "ledger_promise",
@@ -95,7 +126,7 @@ watched = Table(
     office,
     Column("id", Integer, primary_key=True, autoincrement=False),  # the session
     Column("number", Integer, nullable=False),  # of the last event looked at
-    *text_columns("secrets", "proposed"),  # marks of what the copy and the proposals rest on
+    *text_columns("secrets", "proposed"),  # fingerprints of what the copy and the proposals rest on
 )
 
 citizen_words.masked(words.c.task, Whose.TASK, "remark", places=("place",))

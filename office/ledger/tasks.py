@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import TYPE_CHECKING, NamedTuple
 from urllib.parse import urlencode
 
 from msgspec.structs import replace
@@ -10,13 +10,15 @@ from sqlalchemy import func, select
 
 from hub.catalogue import text
 from office.kit.changes import change
+from office.kit.database.records import fetch_all
 from office.kit.formats import parse_id
 from office.kit.hooks import Origin, Passage
 from office.kit.jobs import Job, JobKind, Retry, enqueue
 from office.kit.jobs.args import SessionArgs
+from office.kit.subjects import Subject
 from office.kit.tables.cells import format_value
 from office.ledger.sync import follow, forget_session
-from office.ledger.tables import promises, watched
+from office.ledger.tables import Promise, promises, watched
 from office.ledger.thread import threads
 from office.ledger.views import THREAD
 from office.record.resolutions.articles import resolution_of
@@ -29,7 +31,7 @@ from office.tasks.tables import tasks
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterator
 
-    from sqlalchemy import Connection, Row
+    from sqlalchemy import Connection
 
     from hub.web.requests import PageRequest
     from office.kit.changes import Change
@@ -48,21 +50,28 @@ class Step(NamedTuple):
 def promise_passages(connection: Connection, key: str, actor: Actor | None) -> list[Passage]:
     """Return a promise, or all of a session, as sources of tasks. None is of a closed sitting."""
     if ":" in key:
-        return list(map(_passage, connection.execute(select(promises).filter_by(id=key))))
+        return list(
+            map(_passage, fetch_all(connection, Promise, select(promises).filter_by(id=key)))
+        )
     query = select(promises).filter_by(session=parse_id(key))
-    rows = connection.execute(query.order_by(func.length(promises.c.id), promises.c.id))
-    return [replace(_passage(row), whole=text("vi", "ledger.all_promises")) for row in rows]
+    rows = fetch_all(connection, Promise, query.order_by(func.length(promises.c.id), promises.c.id))
+    return [replace(_passage(promise), whole=text("vi", "ledger.all_promises")) for promise in rows]
 
 
-def _passage(row: Row[Any]) -> Passage:
+def _passage(promise: Promise) -> Passage:
+    """Describe a promise as a source of tasks."""
     origin = Origin(
         source=Source.PROMISE,
-        subject=f"promise:{row.id}",
-        source_title=text("vi", "giving.of_promise", body=row.body, day=format_value(row.day)),
-        source_path=f"{THREAD}?promise={row.id}",
-        session=row.session,
+        subject=f"promise:{promise.id}",
+        source_title=text(
+            "vi", "giving.of_promise", body=promise.body, day=format_value(promise.day)
+        ),
+        source_path=f"{THREAD}?promise={promise.id}",
+        session=promise.session,
     )
-    return Passage(origin=origin, text=row.text, day=row.day, lead=row.body, due=row.due)
+    return Passage(
+        origin=origin, text=promise.text, day=promise.day, lead=promise.body, due=promise.due
+    )
 
 
 def promise_tasks(request: PageRequest, subject: str) -> AssignedTasks:
@@ -80,22 +89,24 @@ def _promise_subjects(connection: Connection, session: int) -> list[str]:
 
 def thread_steps(request: PageRequest, subject: str) -> list[Step]:
     """Return the other steps of the threads that contain a task's subject."""
+    parsed = Subject.parse(subject)
     with request.site.office.connect() as connection:
         steps = [
             step
-            for thread in _threads(connection, subject)
+            for thread in _threads(connection, parsed)
             if subject in thread.subjects
-            for step in _steps(thread, subject.partition(":")[0], request.user.language)
+            for step in _steps(thread, parsed.kind, request.user.language)
         ]
     return list(dict.fromkeys(steps))[:MAX_STEPS]
 
 
-def _threads(connection: Connection, subject: str) -> list[Thread]:
-    kind, _, key = subject.partition(":")
+def _threads(connection: Connection, subject: Subject) -> list[Thread]:
+    """Return the threads through a promise, a petition or the resolution of an article."""
+    kind, key = subject
     if kind == Source.PROMISE:
         return threads(connection, promise=key)
     if kind == Source.PETITION:
-        return threads(connection, petition=parse_id(key))
+        return threads(connection, petition=subject.id)
     row = resolution_of(connection, key.rpartition(":")[0]) if kind == Source.RESOLUTION else None
     return threads(connection, resolution=row.id) if row else []
 
@@ -127,7 +138,10 @@ def made_secret(tx: Change, session: int, items: Collection[str]) -> None:
 
 
 def _forget_promises(job: Job[SessionArgs]) -> None:
-    """Only the journal knows which promises belong to the item: those that the ledger now lacks."""
+    """Erase the tasks of a session's promises that have become secret.
+
+    Only the journal knows which those are, so it is copied again and they are the ones now missing.
+    """
     session = job.args.session
     if session not in follow(job.office, job.settings):
         return

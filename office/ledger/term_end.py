@@ -25,7 +25,7 @@ class Owed(NamedTuple):
 
 
 def still_owed(request: PageRequest, subject: str) -> Owed | None:
-    """Return what bodies still owe the council. It stays theirs, whoever asked for it."""
+    """Return the promises and written answers that bodies still owe, or None if there are none."""
     with request.site.office.connect() as connection:
         judged = judged_promises(connection, request.today)
         answers = connection.scalars(select(questions.c.id).where(questions.c.owed_by.is_not(None)))

@@ -1,34 +1,33 @@
-"""What a petition, a question, a promise or a resolution belongs to: ask `threads`.
+"""Loads the threads that a petition, a question, a promise or a resolution belongs to.
 
-The caller checks that its visitor may read petitions. Nothing here is of a closed sitting or a
-state secret.
+The caller checks that its visitor may read petitions. Nothing here comes from a closed sitting or
+is a state secret.
 """
 
 from __future__ import annotations
 
 from collections import defaultdict
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from sqlalchemy import func, select
 
-from office.ledger.rules import Article, Thread
-from office.ledger.tables import links, promises, questions
+from office.kit.database.records import fetch_all
+from office.ledger.rules import Article, Thread, ThreadPetition
+from office.ledger.tables import AskedQuestion, Promise, links, promises, questions
 from office.ledger.work import work_for
 from office.petitions.rules import State
 from office.petitions.store import OWN
 from office.petitions.tables import petitions
-from office.record.resolutions.articles import OPEN
+from office.record.resolutions.articles import OPEN, SubmittedResolution
 
 if TYPE_CHECKING:
     from collections.abc import Collection
 
-    from sqlalchemy import Connection, Row
+    from sqlalchemy import Connection
 
 HEAD = func.coalesce(petitions.c.merged_into, petitions.c.id)
-_WHERE = ("id", "code", "text", "place", "field", "received", "merged_into", "committee_unit")
-_FATE = ("body", "state", "result", "answered_on", "confirmation", "confirmed_on")
 _PETITIONS = (
-    select(*petitions.c[_WHERE + _FATE])
+    select(*petitions.c[ThreadPetition.__struct_fields__])
     .where(petitions.c.state.not_in((State.SPLIT, State.MOVED)), OWN)
     .order_by(petitions.c.received, petitions.c.id)
 )
@@ -65,25 +64,29 @@ def threads(
 def spoken_threads(connection: Connection, *, unheard: bool) -> list[Thread]:
     """Return a thread for each question, and for each promise that answers none."""
     query = select(questions).order_by(questions.c.day, questions.c.id)
-    existing = connection.execute(query if unheard else query.where(questions.c.heard))
+    existing = fetch_all(
+        connection, AskedQuestion, query if unheard else query.where(questions.c.heard)
+    )
     result = {row.id: Thread(row.id, question=row) for row in existing}
     of_promise = {}
-    for row in connection.execute(select(promises).order_by(promises.c.day, promises.c.id)):
-        key = row.question if row.question in result else row.id
-        of_promise[row.id] = result.setdefault(key, Thread(key))
-        of_promise[row.id].promises.append(row)
+    ordered = select(promises).order_by(promises.c.day, promises.c.id)
+    for promise in fetch_all(connection, Promise, ordered):
+        key = promise.question if promise.question in result else promise.id
+        of_promise[promise.id] = result.setdefault(key, Thread(key))
+        of_promise[promise.id].promises.append(promise)
     _add_petitions(connection, result)
     _add_articles(connection, of_promise)
     return list(result.values())
 
 
 def lone_threads(connection: Connection, heads: Collection[int]) -> list[Thread]:
+    """Return a thread for each of these petitions, with those merged into it."""
     families = _families(connection, heads)
     return [Thread(f"petition:{head}", petitions=rows) for head, rows in families.items()]
 
 
 def with_tasks(connection: Connection, results: list[Thread]) -> list[Thread]:
-    """Read the tasks of all these threads at once."""
+    """Load the tasks of all these threads at once, add them, and return the threads."""
     wanted: dict[str, list[Thread]] = defaultdict(list)
     for thread in results:
         for subject in thread.subjects:
@@ -94,16 +97,17 @@ def with_tasks(connection: Connection, results: list[Thread]) -> list[Thread]:
     return results
 
 
-def _families(connection: Connection, heads: Collection[int]) -> dict[int, list[Row[Any]]]:
+def _families(connection: Connection, heads: Collection[int]) -> dict[int, list[ThreadPetition]]:
     """Return each head with the petitions merged into it, unless the head has left the register."""
     result = defaultdict(list)
-    own = petitions.c.id.in_(heads) | petitions.c.merged_into.in_(heads)
-    for row in connection.execute(_PETITIONS.where(own)):
+    in_family = petitions.c.id.in_(heads) | petitions.c.merged_into.in_(heads)
+    for row in fetch_all(connection, ThreadPetition, _PETITIONS.where(in_family)):
         result[row.merged_into or row.id].append(row)
     return {head: rows for head, rows in result.items() if head in {row.id for row in rows}}
 
 
 def _add_petitions(connection: Connection, result: dict[str, Thread]) -> None:
+    """Add to each question's thread the petitions that are linked to it."""
     tied = select(links.c.spoken, HEAD.label("head")).join_from(links, petitions)
     pairs = connection.execute(tied.where(links.c.agreed).distinct().order_by("head")).all()
     families = _families(connection, {pair.head for pair in pairs})
@@ -112,9 +116,15 @@ def _add_petitions(connection: Connection, result: dict[str, Thread]) -> None:
 
 
 def _add_articles(connection: Connection, of_promise: dict[str, Thread]) -> None:
-    standing = {row.key: row for row in connection.execute(OPEN)}
+    """Add to each promise's thread the articles that are linked to it."""
+    standing = {row.key: row for row in fetch_all(connection, SubmittedResolution, OPEN)}
     tied = select(links).where(links.c.agreed, links.c.petition.is_(None)).order_by(links.c.id)
     for link in connection.execute(tied):
         if link.spoken in of_promise and link.resolution in standing:
             article = Article(link.spoken, standing[link.resolution], link.article)
             of_promise[link.spoken].articles.append(article)
+
+
+def list_promises(connection: Connection, session: int | None) -> list[Promise]:
+    """Return the promises that were made in public in one session."""
+    return fetch_all(connection, Promise, select(promises).filter_by(session=session))

@@ -9,11 +9,13 @@ from sqlalchemy import select
 
 from hub.catalogue import text
 from hub.meeting.sitting.terms import distinct_names
+from office.kit.database.records import fetch_all
 from office.kit.formats import format_number
 from office.kit.hooks import PromiseResult, PromiseResults
+from office.kit.subjects import PartKey
 from office.kit.tables.cells import format_value
 from office.ledger.rules import Verdict, count_verdicts, judge_promise
-from office.ledger.tables import FROM_HEARING, promises
+from office.ledger.tables import FROM_HEARING, Promise, promises
 from office.ledger.work import work_for
 from office.tasks.rules import status_on
 
@@ -23,7 +25,7 @@ if TYPE_CHECKING:
     from sqlalchemy import Connection
 
     from hub.web.requests import PageRequest
-    from office.ledger.rules import Judgement, Record, Work
+    from office.ledger.rules import Judgement, Work
 
 SHAPES = {
     Verdict.KEPT: "done",
@@ -34,7 +36,7 @@ SHAPES = {
 
 
 class JudgedPromise(NamedTuple):
-    promise: Record  # a row of `promises`
+    promise: Promise
     tasks: list[Work]
     judgement: Judgement
 
@@ -44,7 +46,7 @@ def judged_promises(connection: Connection, today: date, session: int = 0) -> li
     query = select(promises).order_by(promises.c.day, promises.c.id)
     if session:
         query = query.filter_by(session=session)
-    rows = {f"promise:{row.id}": row for row in connection.execute(query)}
+    rows = {f"promise:{row.id}": row for row in fetch_all(connection, Promise, query)}
     tasks: dict[str, list[Work]] = defaultdict(list)
     for task in work_for(connection, list(rows)):
         tasks[task.subject].append(task)
@@ -55,7 +57,7 @@ def judged_promises(connection: Connection, today: date, session: int = 0) -> li
 
 
 def session_names(request: PageRequest) -> dict[int, str]:
-    """Name the council's sessions, and by their day the hearings whose record is issued."""
+    """Return the name of each session, and of each hearing with an issued record, by number."""
     names = distinct_names(request.site.sessions.outlines())
     hearings = select(*promises.c["session", "day"]).where(promises.c.id.contains(FROM_HEARING))
     with request.site.office.connect() as connection:
@@ -65,6 +67,7 @@ def session_names(request: PageRequest) -> dict[int, str]:
 
 
 def verdict_counts(connection: Connection, today: date) -> dict[Verdict, int]:
+    """Count all promises by their verdict."""
     return count_verdicts(judged.judgement for judged in judged_promises(connection, today))
 
 
@@ -76,7 +79,7 @@ def promise_results(request: PageRequest, session: int) -> PromiseResults:
     counts = count_verdicts(entry.judgement for entry in judged)
     return PromiseResults(
         by_id={
-            promise.id.partition(":")[2]: PromiseResult(
+            PartKey.parse(promise.id).part: PromiseResult(
                 SHAPES[judgement.verdict],
                 describe(judgement, language),
                 [describe_task(task, request.today, language) for task in tasks],

@@ -1,4 +1,4 @@
-"""The picture of all threads, one thread, and the pile of proposed links."""
+"""The pages for the overview of all threads, for one thread, and for the proposed links."""
 
 from __future__ import annotations
 
@@ -11,6 +11,7 @@ from sqlalchemy import select
 from hub.catalogue import text
 from hub.clock import localtime
 from hub.errors import UserError
+from office.kit.database.records import fetch_all
 from office.kit.formats import parse_id
 from office.kit.rendering import render
 from office.kit.rights import actor_of, may
@@ -18,16 +19,16 @@ from office.kit.rights.groups import LEADERS, OFFICE
 from office.kit.today import Todo
 from office.ledger import operations
 from office.ledger.lists import HAVING, SIZE, ThreadFilter, list_threads
-from office.ledger.rules import STEPS, Thread, Verdict, Work, marks
+from office.ledger.rules import STEPS, Thread, ThreadPetition, Verdict, Work, marks
 from office.ledger.sides import sides_of
 from office.ledger.suggestions import WAITING, Link, count_waiting, ends_of
 from office.ledger.supervisions import list_supervisions
-from office.ledger.tables import proposals, questions
+from office.ledger.tables import AskedQuestion, proposals, questions
 from office.ledger.thread import threads
 from office.ledger.verdicts import describe, session_names, verdict_counts
 from office.ledger.voter_feedback import HEAR
 from office.petitions.permissions import EVALUATE, KEEP, READ
-from office.record.resolutions.articles import OPEN
+from office.record.resolutions.articles import OPEN, SubmittedResolution
 from office.record.resolutions.tables import resolutions
 from office.tasks import store
 from office.tasks.permissions import decides
@@ -38,7 +39,6 @@ if TYPE_CHECKING:
     from starlette.responses import Response
 
     from hub.web.requests import PageRequest
-    from office.ledger.rules import Record
 
 PATH = "/office/ledger"
 THREAD, LINKS = f"{PATH}/thread", f"{PATH}/links"
@@ -47,7 +47,8 @@ KEPT = (*NAMED, "session", "field", "order", "view", "page", "skip", "having", "
 CHOICES = 200  # of questions or resolutions in a menu, the newest first
 
 
-def picture(request: PageRequest, error: UserError | None = None) -> Response:
+def overview(request: PageRequest, error: UserError | None = None) -> Response:
+    """Show the filtered threads, and on the first unfiltered page the supervisions too."""
     query = _query(request)
     if "from" in request.query and not request.form:  # older addresses name the first row
         return request.redirect(_address(request, page=parse_id(request.query["from"]) // SIZE + 1))
@@ -56,7 +57,7 @@ def picture(request: PageRequest, error: UserError | None = None) -> Response:
     having = query["having"] if query.get("having") in HAVING else ""
     verdict = query["verdict"] if query.get("verdict") in tuple(Verdict) else ""
     wanted = ThreadFilter(
-        session, query.get("field", ""), newest, _knows_forms(request), having, verdict
+        session, query.get("field", ""), newest, _may_see_unheard(request), having, verdict
     )
     with request.site.office.connect() as connection:
         thread_list = list_threads(connection, request, wanted)
@@ -64,7 +65,7 @@ def picture(request: PageRequest, error: UserError | None = None) -> Response:
         narrowed = session or wanted.field or having or thread_list.paginator.offset
         supervisions = [] if narrowed else list_supervisions(connection, limit=SIZE)
     sessions = sorted(session_names(request).items(), reverse=True)
-    own = {"listed": thread_list, "wanted": wanted, "sessions": sessions}
+    context = {"listed": thread_list, "wanted": wanted, "sessions": sessions}
     return _render_page(
         request,
         "ledger/picture.html",
@@ -73,11 +74,12 @@ def picture(request: PageRequest, error: UserError | None = None) -> Response:
         waiting=waiting,
         narrows=HAVING,
         supervisions=supervisions,
-        **own,
+        **context,
     )
 
 
-def one_thread(request: PageRequest, error: UserError | None = None) -> Response:
+def thread_page(request: PageRequest, error: UserError | None = None) -> Response:
+    """Show the threads through the petition, question, promise or resolution that the URL names."""
     query = _query(request)
     with request.site.office.connect() as connection:
         results = threads(
@@ -86,18 +88,22 @@ def one_thread(request: PageRequest, error: UserError | None = None) -> Response
             question=query.get("question", ""),
             promise=query.get("promise", ""),
             resolution=parse_id(query.get("resolution", "")),
-            unheard=_knows_forms(request),
+            unheard=_may_see_unheard(request),
         )
         newest = OPEN.order_by(None).order_by(resolutions.c.id.desc()).limit(CHOICES)
         asked = select(questions).order_by(questions.c.day.desc(), questions.c.id).limit(CHOICES)
         keeps = request.user.may(KEEP.allowed)
-        menus = [connection.execute(entry).all() if keeps else [] for entry in (newest, asked)]
+        menus = {
+            "resolutions": fetch_all(connection, SubmittedResolution, newest) if keeps else [],
+            "questions": fetch_all(connection, AskedQuestion, asked) if keeps else [],
+        }
         sides = sides_of(connection, results) | {"hears": request.user.may(HEAR.allowed)}
-    own = {"keeps": keeps, "resolutions": menus[0], "questions": menus[1], "typed": request.form}
-    return _render_page(request, "ledger/thread.html", error, results, **own, **sides)
+    context = {"keeps": keeps, "typed": request.form, **menus}
+    return _render_page(request, "ledger/thread.html", error, results, **context, **sides)
 
 
-def pile(request: PageRequest, error: UserError | None = None) -> Response:
+def proposals_page(request: PageRequest, error: UserError | None = None) -> Response:
+    """Show the likeliest proposed link, after those that the user has skipped."""
     with request.site.office.connect() as connection:
         total = count_waiting(connection)
         at = parse_id(request.query.get("skip", "")) % (total or 1)
@@ -107,7 +113,9 @@ def pile(request: PageRequest, error: UserError | None = None) -> Response:
     return _render_page(request, "ledger/links.html", error, [], ends=ends, at=at, total=total)
 
 
-def acting(page: Callable[[PageRequest, UserError], Response]) -> Callable[[PageRequest], Response]:
+def form_handler(
+    page: Callable[[PageRequest, UserError], Response],
+) -> Callable[[PageRequest], Response]:
     """Return the handler of a page's forms, which leads back to that page."""
 
     def act(request: PageRequest) -> Response:
@@ -119,17 +127,20 @@ def acting(page: Callable[[PageRequest, UserError], Response]) -> Callable[[Page
     return act
 
 
-def _knows_forms(request: PageRequest) -> bool:
+def _may_see_unheard(request: PageRequest) -> bool:
+    """Return whether the user may know of question forms that were not asked in the hall."""
     return request.user.may(OFFICE | LEADERS)
 
 
 def _query(request: PageRequest) -> dict[str, str]:
+    """Return the query parameters that the pages pass on, cleaned and cut short."""
     return {
         name: request.query[name].replace("\0", "")[:200] for name in KEPT if name in request.query
     }
 
 
 def _address(request: PageRequest, **changes: object) -> str:
+    """Return this page's URL with some query parameters changed. Empty ones are dropped."""
     query = urlencode({name: value for name, value in (_query(request) | changes).items() if value})
     return f"{request.user.path}?{query}".removesuffix("?")
 
@@ -140,10 +151,10 @@ def _path_of(thread: Thread) -> str:
     return f"{THREAD}?petition={thread.counted[0].id}"
 
 
-def _dispute(request: PageRequest, results: list[Thread]) -> Record | None:
+def _dispute(request: PageRequest, results: list[Thread]) -> ThreadPetition | None:
     """Return the first petition here that this visitor can give back."""
     actor, disputed = actor_of(request), (row for thread in results for row in thread.disputed)
-    return next((row for row in disputed if may(actor, EVALUATE, row._mapping)), None)
+    return next((row for row in disputed if may(actor, EVALUATE, row)), None)
 
 
 def _disputed_task(request: PageRequest, results: list[Thread]) -> Work | None:
@@ -168,6 +179,7 @@ def _render_page(
     results: list[Thread],
     **values: object,
 ) -> Response:
+    """Render a template with the threads, the shared helpers and the first dispute."""
     today, did = localtime(request.now).date(), request.query.get("did", "")
     values |= {"did": did if did in operations.DONE else "", "done": request.query.get("done", "")}
     values |= {"today": today, "steps": STEPS, "marks": partial(marks, today=today)}
@@ -183,7 +195,7 @@ def today(request: PageRequest) -> Iterator[Todo]:
 
 
 def _promises_not_kept(request: PageRequest) -> Iterator[Todo]:
-    """The bodies owe these, so they wait and do not count as the user's own work."""
+    """Yield a to-do for broken promises. It is marked as waiting, since bodies owe them."""
     if not request.user.may(READ.allowed):
         return
     with request.site.office.connect() as connection:
@@ -198,6 +210,7 @@ def _promises_not_kept(request: PageRequest) -> Iterator[Todo]:
 
 
 def _proposed_links(request: PageRequest) -> Iterator[Todo]:
+    """Yield a to-do if proposed links wait for a decision."""
     if not request.user.may(KEEP.allowed):
         return
     with request.site.office.connect() as connection:

@@ -1,4 +1,4 @@
-"""Writes down what voters say of a task, and returns one that they deny."""
+"""Records what voters say about a task, and returns a task that they deny to its body."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from office.kit.formats import parse_id
 from office.kit.rights import Policy, actor_of, require
 from office.kit.rights.groups import GROUPS, OFFICE
 from office.ledger.work import hear, work_for
-from office.petitions.evaluation.forms import Word
+from office.petitions.evaluation.forms import ConfirmationForm
 from office.petitions.rules import has_number
 from office.tasks import notifications, operations, store
 from office.tasks.permissions import decides
@@ -24,13 +24,14 @@ HEAR = Policy(all=OFFICE | GROUPS)
 LONGEST_PLACE = 120
 
 
-def write_down(tx: Change, request: PageRequest) -> None:
+def save_feedback(tx: Change, request: PageRequest) -> None:
+    """Save a place's feedback on a task. Refuse the task's own body, and telephone numbers."""
     actor = actor_of(request)
     task = require(actor, HEAR, store.read(tx.connection, parse_id(request.form.get("task", ""))))
-    if task["unit"] in {post.unit for post in actor.posts}:
+    if task.unit in {post.unit for post in actor.posts}:
         raise UserError("ledger.own_task")
     form, place = (
-        Word(request.user.language, request.form),
+        ConfirmationForm(request.user.language, request.form),
         " ".join(request.form.get("place", "").split()),
     )
     if not 0 < len(place) <= LONGEST_PLACE or not form.accepted():
@@ -39,7 +40,7 @@ def write_down(tx: Change, request: PageRequest) -> None:
         raise UserError("ledger.word_personal")
     hear(
         tx,
-        task["id"],
+        task.id,
         request.today,
         place=place,
         word=form.data["word"],
@@ -48,11 +49,12 @@ def write_down(tx: Change, request: PageRequest) -> None:
 
 
 def reopen(tx: Change, request: PageRequest) -> None:
+    """Mark a disputed task as unsatisfactory, quoting what the voters say."""
     task = store.read(tx.connection, parse_id(request.form.get("task", "")))
     if not decides(tx.connection, actor_of(request), task, request.today):
         raise NotFound
     work = next(
-        (entry for entry in work_for(tx.connection, [task["subject"]]) if entry.id == task["id"]),
+        (entry for entry in work_for(tx.connection, [task.subject]) if entry.id == task.id),
         None,
     )
     if not (work and work.disputed):
@@ -66,6 +68,6 @@ def reopen(tx: Change, request: PageRequest) -> None:
 
 
 def notify_undone(tx: Change, task: int) -> None:
-    """The body was told that the task is returned, and would start on it again."""
+    """Tell a task's body that its return was undone, so that it does not start again."""
     row, reason = store.read(tx.connection, task), text("vi", "ledger.return_undone")
     notifications.notify_lead(tx.connection, row, "tasks.notice_changed", tx.now, reason=reason)

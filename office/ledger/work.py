@@ -3,24 +3,25 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from sqlalchemy import Integer, cast, func, select
 
 from office.kit.council.workspace_sql import in_workspace
+from office.kit.database.records import fetch_all
 from office.kit.tables.words import normalize_text
 from office.ledger.rules import Work
-from office.ledger.tables import words
+from office.ledger.tables import TaskFeedback, words
 from office.petitions.rules import Confirmation
 from office.tasks import store
 from office.tasks.rules import ReportState, Status
-from office.tasks.tables import reports, tasks
+from office.tasks.tables import TaskReport, reports, tasks
 
 if TYPE_CHECKING:
     from collections.abc import Collection
     from datetime import date
 
-    from sqlalchemy import Connection, Row
+    from sqlalchemy import Connection
 
     from office.kit.changes import Change
 
@@ -37,10 +38,13 @@ _SHOWN = ("id", "subject", "title", "body", "status", "due", "first_due", "sourc
 
 
 def work_for(connection: Connection, subjects: Collection[str]) -> list[Work]:
+    """Return the tasks that were given for these subjects, each with its voters' feedback."""
     chosen = store.COUNTED & tasks.c.subject.in_(subjects)
-    heard: dict[int, list[Row[Any]]] = defaultdict(list)
-    for word in connection.execute(select(words).join(tasks).where(chosen).order_by(words.c.id)):
-        heard[word.task].append(word)
+    feedback: dict[int, list[TaskFeedback]] = defaultdict(list)
+    for word in fetch_all(
+        connection, TaskFeedback, select(words).join(tasks).where(chosen).order_by(words.c.id)
+    ):
+        feedback[word.task].append(word)
     query = select(
         *tasks.c[(*_SHOWN, "session", "amount", "amount_done", "amount_of")],
         tasks.c.done_on.label("done"),
@@ -48,23 +52,24 @@ def work_for(connection: Connection, subjects: Collection[str]) -> list[Work]:
         store.TO_JUDGE.label("awaits_acceptance"),
     )
     rows = connection.execute(query.where(chosen).order_by(tasks.c.id)).mappings()
-    return [Work(**row, path=f"{store.PATH}/{row['id']}", words=heard[row["id"]]) for row in rows]
+    return [
+        Work(**row, path=f"{store.PATH}/{row['id']}", words=feedback[row["id"]]) for row in rows
+    ]
 
 
-def last_reports(connection: Connection, ids: Collection[int]) -> dict[int, Row[Any]]:
-    """Return what each task's lead has sent last."""
+def last_reports(connection: Connection, ids: Collection[int]) -> dict[int, TaskReport]:
+    """Return by task the last report that its lead body has sent."""
     sent = select(reports).join(tasks).where(reports.c.state != ReportState.DRAFT)
     query = sent.where(tasks.c.id.in_(ids), reports.c.body == tasks.c.body)
-    return {
-        row.task: row for row in connection.execute(query.order_by(reports.c.day, reports.c.id))
-    }
+    ordered = fetch_all(connection, TaskReport, query.order_by(reports.c.day, reports.c.id))
+    return {report.task: report for report in ordered}
 
 
 def hear(tx: Change, task: int, today: date, *, place: str, word: str, remark: str) -> None:
-    """Keep the word of a place, instead of what it said before."""
-    said = {"place": place, "word": word, "remark": remark, "day": today}
-    for row in tx.connection.execute(select(words).filter_by(task=task)).all():
+    """Store a place's feedback on a task, in place of what it said before."""
+    values = {"place": place, "word": word, "remark": remark, "day": today}
+    for row in fetch_all(tx.connection, TaskFeedback, select(words).filter_by(task=task)):
         if normalize_text(row.place) == normalize_text(place):
-            tx.update(words, row.id, **said)
+            tx.update(words, row.id, **values)
             return
-    tx.insert(words, task=task, **said)
+    tx.insert(words, task=task, **values)

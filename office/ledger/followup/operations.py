@@ -34,7 +34,7 @@ if TYPE_CHECKING:
 
     from hub.web.requests import PageRequest
     from office.kit.changes import Change
-    from office.ledger.followup.queries import Report
+    from office.ledger.followup.queries import FollowUpReport
     from office.session.access import SessionContext
 
 MINUTES = 10
@@ -53,6 +53,7 @@ def is_follow_up(title: str) -> bool:
 
 
 def report_matter(session: int, title: str = "") -> Matter:
+    """Describe the report's agenda item, which goes before the questioning."""
     return Matter(
         f"follow-up:{session}",
         title,
@@ -63,7 +64,7 @@ def report_matter(session: int, title: str = "") -> Matter:
     )
 
 
-def file_report(request: PageRequest, context: SessionContext, report: Report) -> None:
+def file_report(request: PageRequest, context: SessionContext, report: FollowUpReport) -> None:
     """File the report as a draft under its item. Each step is skipped if it is done."""
     paper = build_paper(request, report, unheard=False)
     title = full_title(paper)
@@ -83,6 +84,10 @@ def file_report(request: PageRequest, context: SessionContext, report: Report) -
 def _add_to_dossier(
     tx: Change, facts: Facts, digest: str, fingerprint: str, quoted: list[str]
 ) -> None:
+    """File the report as a new version, unless the last copy is the same.
+
+    Raise UserError if something that it quotes has left the ledger meanwhile.
+    """
     refuse_paper_item(tx, facts.session, facts.item)
     if not _in_ledger(tx.connection).issuperset(quoted):
         raise UserError("changed_meanwhile")
@@ -99,16 +104,21 @@ def _add_to_dossier(
 
 
 def _in_ledger(connection: Connection) -> set[str]:
+    """Return the ids of all promises and questions in the ledger."""
     return set(connection.scalars(select(promises.c.id).union(select(questions.c.id))))
 
 
 def made_secret(tx: Change, session: int, items: Collection[str]) -> None:
+    """Queue the erasure of filed reports that quote what has become secret, if any is filed."""
     if tx.connection.scalar(select(filings.c.rendition).limit(1)):
         enqueue(tx.connection, ERASE, SessionArgs(session))
 
 
 def _erase_secret_copies(job: Job[SessionArgs]) -> None:
-    """What has become secret is what the ledger lacks once it has read the journal again."""
+    """Erase the filed reports that quote a session's secret promises or questions.
+
+    Those are the ones that the ledger lacks once it has read the journal again.
+    """
     session = job.args.session
     is_copied = session in follow(job.office, job.settings)
     with job.office.connect() as connection:

@@ -17,16 +17,17 @@ if TYPE_CHECKING:
     from datetime import date
 
     from hub.web.requests import PageRequest
-    from office.ledger.followup.queries import Report
+    from office.ledger.followup.queries import FollowUpReport
     from office.official.document import Block
 
 
 def say(key: str, **values: object) -> str:
+    """Return a Vietnamese text of the report."""
     return text("vi", f"followup.{key}", **values)
 
 
-def build_paper(request: PageRequest, report: Report, *, unheard: bool) -> Official:
-    """`unheard` shows the asker and topic of a form that was not asked in the hall."""
+def build_paper(request: PageRequest, report: FollowUpReport, *, unheard: bool) -> Official:
+    """Lay out the report. `unheard` also shows asker and topic of forms not asked in the hall."""
     names = session_names(request)
     session = names.pop(report.session, "")  # rows name only other sessions than the title
     council = request.site.council()
@@ -53,20 +54,24 @@ def build_paper(request: PageRequest, report: Report, *, unheard: bool) -> Offic
 
 
 def full_title(paper: Official) -> str:
+    """Return the paper's kind and title as one phrase."""
     return f"{say('kind')} {paper.title[0].lower()}{paper.title[1:]}"
 
 
 def _table(subject: str, rows: list[tuple[str, str, str, str]]) -> Table:
+    """Build a numbered table. `subject` names the heading of its main column."""
     heads = tuple(say(f"head_{name}") for name in ("number", "body", subject, "due", "result"))
     numbered = tuple((str(number), *row) for number, row in enumerate(rows, 1))
     return Table(heads, numbered, (12, 32, 58, 26, 50))
 
 
 def _source(content: str, session: str | None) -> str:
+    """Append a session's name in brackets, if there is one."""
     return f"{content} ({session})" if session else content
 
 
-def _promises(report: Report, names: Mapping[int, str], today: date) -> Iterator[Block]:
+def _promises(report: FollowUpReport, names: Mapping[int, str], today: date) -> Iterator[Block]:
+    """Yield the counts of verdicts and the table of promises."""
     counts = count_verdicts(judged.judgement for judged in report.promises)
     yield from fact_lines(
         (text("vi", f"ledger.verdict_{verdict}"), str(count)) for verdict, count in counts.items()
@@ -81,13 +86,15 @@ def _promises(report: Report, names: Mapping[int, str], today: date) -> Iterator
 
 
 def _answers(
-    report: Report, names: Mapping[int, str], today: date, *, unheard: bool
+    report: FollowUpReport, names: Mapping[int, str], today: date, *, unheard: bool
 ) -> Iterator[Block]:
+    """Yield the table of written answers that are still owed."""
     rows = []
     for row in report.answers:
         question = (
             f"{row.asker}: {row.topic or row.text}" if row.heard or unheard else say("unheard")
         )
+        assert row.owed_by is not None  # only owed answers are reported
         late = (today - row.owed_by).days
         result = text("vi", "ledger.late", count=late) if late > 0 else say("in_time")
         content = _source(question.removesuffix(": "), names.get(row.session))
@@ -95,7 +102,8 @@ def _answers(
     yield _table("question", rows)
 
 
-def _conclusions(report: Report, today: date) -> Iterator[Block]:
+def _conclusions(report: FollowUpReport, today: date) -> Iterator[Block]:
+    """Yield each supervision's conclusion with the table of its tasks."""
     for number, (row, resolution, tasks) in enumerate(report.conclusions, 1):
         key = "conclusion" if row.day else "conclusion_annulled"
         heading = say(key, number=row.notation, day=format_value(row.day), title=row.title)

@@ -3,29 +3,30 @@
 from __future__ import annotations
 
 from datetime import date
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import TYPE_CHECKING, NamedTuple
 
 from sqlalchemy import func, select
 
 from hub.meeting.kinds import Mark
 from office.documents.rules import State
 from office.documents.tables import documents, renditions, versions
+from office.kit.database.records import Record, fetch_all, fetch_first
 from office.ledger.followup.tables import filings
-from office.ledger.supervisions import Supervision, list_supervisions
-from office.ledger.tables import questions
+from office.ledger.supervisions import SupervisionOutcome, list_supervisions
+from office.ledger.tables import AskedQuestion, questions
 from office.ledger.verdicts import JudgedPromise, judged_promises
 from office.tasks.rules import OPEN
 
 if TYPE_CHECKING:
-    from sqlalchemy import Connection, Row
+    from sqlalchemy import Connection
 
     from hub.meeting.sitting.schedule import Schedule
 
 
-class Report(NamedTuple):
+class FollowUpReport(NamedTuple):
     promises: list[JudgedPromise]
-    answers: list[Row[Any]]  # the questions that are still owed a written answer
-    conclusions: list[Supervision]
+    answers: list[AskedQuestion]  # the questions that are still owed a written answer
+    conclusions: list[SupervisionOutcome]
     session: int = 0  # the one that its title names
 
     @property
@@ -41,21 +42,23 @@ class Report(NamedTuple):
         return not any(self.counts.values())
 
 
-def ledger_report(connection: Connection, today: date, session: int = 0) -> Report:
+def ledger_report(connection: Connection, today: date, session: int = 0) -> FollowUpReport:
     """Return everything, or only what was promised and asked in one session."""
     owed = select(questions).where(questions.c.owed_by.is_not(None))
-    rows = connection.execute(owed.order_by(questions.c.owed_by, questions.c.id))
+    rows = fetch_all(connection, AskedQuestion, owed.order_by(questions.c.owed_by, questions.c.id))
     answers = [row for row in rows if session in (0, row.session)]
     supervisions = [] if session else list_supervisions(connection)
     # Tasks still count after their conclusion's number is annulled.
     conclusions = [entry for entry in supervisions if entry.row.day or entry.tasks]
-    return Report(judged_promises(connection, today, session), answers, conclusions, session)
+    return FollowUpReport(
+        judged_promises(connection, today, session), answers, conclusions, session
+    )
 
 
 def held_before(schedule: Schedule, session: int) -> list[int]:
     """Return the meetings held before a session, the latest first. A rehearsal does not count."""
-    own = schedule.outlines[session]
-    start = schedule.latest_first.index(session) + 1 if own.begun else 0
+    outline = schedule.outlines[session]
+    start = schedule.latest_first.index(session) + 1 if outline.begun else 0
     return [
         number
         for number in schedule.latest_first[start:]
@@ -63,7 +66,9 @@ def held_before(schedule: Schedule, session: int) -> list[int]:
     ]
 
 
-def session_report(connection: Connection, today: date, schedule: Schedule, session: int) -> Report:
+def session_report(
+    connection: Connection, today: date, schedule: Schedule, session: int
+) -> FollowUpReport:
     """Return all that was not settled before the council's last questioning."""
     earlier = held_before(schedule, session)
     whole = ledger_report(connection, today)
@@ -78,7 +83,7 @@ def session_report(connection: Connection, today: date, schedule: Schedule, sess
     ]
     answers = [row for row in whole.answers if row.session in earlier]
     conclusions = [entry for entry in whole.conclusions if _settled_on(entry) >= since]
-    return Report(promises, answers, conclusions, last)
+    return FollowUpReport(promises, answers, conclusions, last)
 
 
 def _last_questioning(connection: Connection, sessions: list[int]) -> tuple[int, date]:
@@ -88,8 +93,12 @@ def _last_questioning(connection: Connection, sessions: list[int]) -> tuple[int,
     return next(((number, days[number]) for number in sessions if number in days), (0, date.min))
 
 
-def _settled_on(supervision: Supervision) -> date:
-    """A conclusion with no task, or one not implemented, is settled when its supervision closes."""
+def _settled_on(supervision: SupervisionOutcome) -> date:
+    """Return the day on which a conclusion was settled, or `date.max` while it is not.
+
+    One with no task, or with a task that was not implemented, is settled when its supervision
+    closes.
+    """
     row, _, tasks = supervision
     if any(task.status in OPEN or task.disputed for task in tasks):
         return date.max
@@ -99,7 +108,15 @@ def _settled_on(supervision: Supervision) -> date:
     return max(days)
 
 
-def last_filing(connection: Connection, session: int) -> Row[Any, Any, Any] | None:
+class FiledReport(Record, frozen=True):
+    """A report's copy in a dossier, with the fingerprint of its content."""
+
+    fingerprint: str
+    document: int
+    item: str
+
+
+def last_filing(connection: Connection, session: int) -> FiledReport | None:
     """Return the newest copy in a session's dossiers that is neither withdrawn nor erased."""
     query = (
         select(filings.c.fingerprint, versions.c.document, documents.c.item)
@@ -108,4 +125,4 @@ def last_filing(connection: Connection, session: int) -> Row[Any, Any, Any] | No
         .where(documents.c.session == session)
         .where(versions.c.state != State.WITHDRAWN, renditions.c.state != "erased")
     )
-    return connection.execute(query.order_by(versions.c.id.desc())).first()
+    return fetch_first(connection, FiledReport, query.order_by(versions.c.id.desc()))

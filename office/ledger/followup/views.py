@@ -25,7 +25,7 @@ from office.kit.today import Todo
 from office.ledger.followup.operations import file_report, report_matter
 from office.ledger.followup.paper import build_paper, say
 from office.ledger.followup.queries import (
-    Report,
+    FollowUpReport,
     held_before,
     last_filing,
     ledger_report,
@@ -46,6 +46,7 @@ LEDGER_PATH = "/office/ledger/report"
 
 
 def ledger_page(request: PageRequest) -> Response:
+    """Show the report on everything, or on the session in `?session=`."""
     session = parse_id(request.query.get("session", ""))
     with request.site.office.connect() as connection:
         report = ledger_report(connection, request.today, session)
@@ -53,6 +54,7 @@ def ledger_page(request: PageRequest) -> Response:
 
 
 def session_page(request: PageRequest, refusal: UserError | None = None) -> Response:
+    """Show the report to a session, and whether its filed copy is up to date."""
     context = get_session(request)
     report = _load_report(request, context.number)
     with request.site.office.connect() as connection:
@@ -77,6 +79,7 @@ def session_page(request: PageRequest, refusal: UserError | None = None) -> Resp
 
 
 def put_on_agenda(request: PageRequest) -> Response:
+    """Put the report on a session's agenda and file it in the dossier."""
     context = get_session(request)
     report = _load_report(request, context.number)
     if report.is_empty:
@@ -89,7 +92,8 @@ def put_on_agenda(request: PageRequest) -> Response:
     return request.redirect(PATH.format(session=context.number))
 
 
-def _load_report(request: PageRequest, session: int) -> Report:
+def _load_report(request: PageRequest, session: int) -> FollowUpReport:
+    """Return the report to a session of the council. Refuse any other meeting."""
     schedule = request.site.sessions.schedule()
     if session not in schedule.plenary:
         raise UserError("followup.not_council")
@@ -98,8 +102,9 @@ def _load_report(request: PageRequest, session: int) -> Report:
 
 
 def _respond(
-    request: PageRequest, report: Report, refusal: UserError | None, **values: object
+    request: PageRequest, report: FollowUpReport, refusal: UserError | None, **values: object
 ) -> Response:
+    """Render the report, or send it as a file if `?as=` names a format."""
     paper = build_paper(request, report, unheard=request.user.may(OFFICE | LEADERS))
     extension = request.query.get("as", "")
     if extension in MAKERS:
@@ -132,6 +137,7 @@ def offer(request: PageRequest, subject: str) -> dict[str, object] | None:
 
 
 def today(request: PageRequest) -> Iterator[Todo]:
+    """Yield a to-do to file the report for the next session, if it has none yet."""
     schedule = request.site.sessions.schedule()
     planned = (
         number

@@ -113,14 +113,14 @@ def test_what_the_voters_deny_comes_first_and_is_given_back(backoffice):
         office, "Cầu treo mục ván.", body="UBND xã", received=date(2026, 11, 9), **DENIED
     )
     a_member_reads_and_cannot_act(backoffice.committee(SON)[0], bridge)
-    assert row(office, bridge)["state"] == State.EVALUATED
+    assert row(office, bridge).state == State.EVALUATED
     clerk.open(LEDGER)
     page = clerk.page
     clerk.follow(clerk.fill_in(LEDGER))
-    assert (row(office, bridge)["state"], row(office, bridge)["result"]) == (State.RETURNED, "")
+    assert (row(office, bridge).state, row(office, bridge).result) == (State.RETURNED, "")
     assert "Trả lại UBND" not in clerk.text()
     clerk.follow(clerk.fill_in(f"{LEDGER}?undo"))
-    assert row(office, bridge)["result"] == "resolved"
+    assert row(office, bridge).result == "resolved"
     assert 'confirmation.0=done&amp;counted.0=yes">20 việc' in clerk.page
     clerk.page = page
     assert clerk.fill_in(LEDGER, petition="1").status_code == 400
