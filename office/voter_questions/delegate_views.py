@@ -30,21 +30,22 @@ AT_DESK = RECORD_KEEPERS | {Role.PRESIDING}
 def passed_to_user(request: PageRequest) -> dict[int, ColumnElement[bool]]:
     """Return the condition for the user's questions in each session that has not closed."""
     schedule, person = request.site.sessions.schedule(), request.session.person
-    own = (questions.c.state == State.DELEGATE) & (questions.c.person == person)
-    with_chair = own | (questions.c.state == State.CHAIR)
+    to_user = (questions.c.state == State.DELEGATE) & (questions.c.person == person)
+    with_chair = to_user | (questions.c.state == State.CHAIR)
     return {
-        number: with_chair if Role.PRESIDING in schedule.roles_in(person, number) else own
+        number: with_chair if Role.PRESIDING in schedule.roles_in(person, number) else to_user
         for number in schedule.order
         if number in schedule.plenary and schedule.timing[number] is not Timing.CLOSED
     }
 
 
-def every(request: PageRequest) -> Response:
+def own_questions(request: PageRequest) -> Response:
+    """Show a delegate the questions that were passed to them."""
     with request.site.office.connect() as connection:
         groups = [
             group
-            for number, own in passed_to_user(request).items()
-            for group in queries.groups(connection, seal_of(request), number, own)
+            for number, condition in passed_to_user(request).items()
+            for group in queries.groups(connection, seal_of(request), number, condition)
         ]
     return render(request, "voter_questions/own.html", groups=groups, describe=describe)
 

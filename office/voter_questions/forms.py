@@ -32,10 +32,12 @@ class DecisionForm(Form):
     reply = LongTextField("voter_questions.field_reply", longest=8000)
 
     def require_for(self, state: str) -> None:
+        """Make the fields required that a decision needs."""
         for name in NEEDS.get(state, ()):
             self.fields[name].required = True
 
     def decision(self, state: str) -> Decision:
+        """Return the decision for a state, with the fields that it needs."""
         if state == State.DELEGATE:
             return Decision(state, self.person.data, self.person.format(self.person.data))
         return Decision(

@@ -15,13 +15,19 @@ from office.voter_questions import operations, queries
 
 
 def _close_ended(job: Job) -> None:
-    """The portal never reads the journal, so it learns of the chair's closing from here."""
+    """Close the queues of sessions that the chair has closed.
+
+    The portal never reads the journal, so this is how it learns of that.
+    """
     with job.office.connect() as connection:
         sessions = queries.open_queues(connection, localtime(job.now).date())
     if not sessions:
         return
     with read_live(job.settings) as connection:
-        outlines = {it: outline_from_rows(read_outline_rows(connection, it)) for it in sessions}
+        outlines = {
+            session_id: outline_from_rows(read_outline_rows(connection, session_id))
+            for session_id in sessions
+        }
     for session, outline in outlines.items():
         if outline.session.stage is Stage.CLOSED:
             with change(job.office, ActingUser("hub", ""), job.now) as tx:

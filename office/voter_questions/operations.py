@@ -2,24 +2,23 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from msgspec import json, structs
 from sqlalchemy import func, select
 
 from hub.errors import UserError
+from office.kit.database.records import fetch_all, fetch_one
 from office.kit.notices import notify
 from office.submissions import store
 from office.submissions.mail import tell_sender
 from office.voter_questions import queries
 from office.voter_questions.rules import OPEN, OWN_PATH, TRACK, WITH_REPLY, Decision, Reason, State
-from office.voter_questions.tables import openings, questions, texts
+from office.voter_questions.tables import VoterQuestion, openings, questions, texts
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
     from datetime import date
-
-    from sqlalchemy import Row
 
     from hub.auth.keys import Key
     from hub.settings import Settings
@@ -30,7 +29,7 @@ MAX_NEW = 2000  # unread questions of one session
 
 
 def open_until(tx: Change, session: int, last_day: date | None) -> None:
-    """Take questions from the portal up to a day, or no longer."""
+    """Open a session's queue to the portal until `last_day`, or close it if that is None."""
     if tx.connection.scalar(select(openings.c.id).filter_by(id=session)):
         tx.delete(openings, session)
     if last_day:
@@ -38,7 +37,7 @@ def open_until(tx: Change, session: int, last_day: date | None) -> None:
 
 
 def receive(tx: Change, submission: int, session: int, topic: str = "") -> None:
-    """Queue a question from the portal."""
+    """Queue a question from the portal, or raise UserError if the queue is closed or full."""
     current = queries.open_session(tx.connection, tx.now)
     if current is None or current.id != session:
         raise UserError("voter_questions.not_open")
@@ -50,6 +49,7 @@ def receive(tx: Change, submission: int, session: int, topic: str = "") -> None:
 
 
 def add(tx: Change, submission: int, session: int, topic: str, *, by_hotline: bool) -> None:
+    """Insert a new question under its session's next number."""
     tx.insert(
         questions,
         id=submission,
@@ -62,8 +62,11 @@ def add(tx: Change, submission: int, session: int, topic: str, *, by_hotline: bo
     )
 
 
-def decision_of(row: Row[Any]) -> Decision:
-    return Decision(*(getattr(row, name) for name in Decision.__struct_fields__))
+def decision_of(question: VoterQuestion) -> Decision:
+    """Return the decision that a question has now."""
+    return Decision(
+        question.state, question.person, question.recipient, question.due, question.reason
+    )
 
 
 def decide(tx: Change, settings: Settings, group: Group, decision: Decision) -> None:
@@ -73,21 +76,24 @@ def decide(tx: Change, settings: Settings, group: Group, decision: Decision) -> 
     seal = store.key_of(settings)
     words = {"wording": _sealed(seal, group.wording), "reply": _sealed(seal, group.reply)}
     shared = {"number": group.first.number, "changed_at": tx.now, **structs.asdict(decision)}
-    for row in group.rows:
-        tx.update(questions, row.id, **shared)
-        tx.connection.execute(texts.delete().filter_by(id=row.id))
-        if not row.erased_at:
-            tx.connection.execute(texts.insert().values(id=row.id, **words))
+    for question in group.rows:
+        tx.update(questions, question.id, **shared)
+        tx.connection.execute(texts.delete().filter_by(id=question.id))
+        if not question.erased_at:
+            tx.connection.execute(texts.insert().values(id=question.id, **words))
         if decision.state in OPEN:
-            store.set_track(tx.connection, row.id, TRACK)  # opens it again
+            store.set_track(tx.connection, question.id, TRACK)  # opens it again
         else:
-            store.close(tx.connection, row.id, tx.now)
-        if decision.state != row.state:
-            tell_sender(tx.connection, settings, row.id, tx.now)
+            store.close(tx.connection, question.id, tx.now)
+        if decision.state != question.state:
+            tell_sender(tx.connection, settings, question.id, tx.now)
 
 
 def merge(tx: Change, settings: Settings, groups: Sequence[Group]) -> None:
-    """Make one group. New questions join one that is decided, or else the oldest."""
+    """Merge groups into the one that is decided, or else into the first.
+
+    Raise UserError if more than one is decided.
+    """
     decided = [group for group in groups if group.first.state != State.NEW]
     if len(groups) < 2 or decided[1:]:
         raise UserError("voter_questions.cannot_group")
@@ -96,12 +102,14 @@ def merge(tx: Change, settings: Settings, groups: Sequence[Group]) -> None:
     decide(tx, settings, kept._replace(rows=rows), decision_of(kept.first))
 
 
-def separate(tx: Change, row: Row[Any]) -> None:
+def separate(tx: Change, question: VoterQuestion) -> None:
     """Return one question of a group to the queue, in the voter's own words."""
     new = structs.asdict(Decision(State.NEW))
-    tx.update(questions, row.id, number=_next_number(tx, row.session), changed_at=tx.now, **new)
-    tx.connection.execute(texts.delete().filter_by(id=row.id))
-    store.set_track(tx.connection, row.id, TRACK)
+    tx.update(
+        questions, question.id, number=_next_number(tx, question.session), changed_at=tx.now, **new
+    )
+    tx.connection.execute(texts.delete().filter_by(id=question.id))
+    store.set_track(tx.connection, question.id, TRACK)
 
 
 def cancel(tx: Change, session: int) -> None:
@@ -109,14 +117,17 @@ def cancel(tx: Change, session: int) -> None:
     open_until(tx, session, None)
     rejected = structs.asdict(Decision(State.REJECTED, reason=Reason.CANCELLED))
     unfinished = questions.c.session == session, questions.c.state.not_in(WITH_REPLY)
-    for row in tx.connection.execute(queries.STANDING.where(*unfinished)).all():
-        tx.update(questions, row.id, changed_at=tx.now, **rejected)
-        store.close(tx.connection, row.id, tx.now)
+    for question in fetch_all(tx.connection, VoterQuestion, queries.STANDING.where(*unfinished)):
+        tx.update(questions, question.id, changed_at=tx.now, **rejected)
+        store.close(tx.connection, question.id, tx.now)
 
 
 def erase(tx: Change, settings: Settings, question: int) -> list[str]:
-    """Take an erased question out of the queue. Others of its group keep their wording."""
-    row = tx.connection.execute(select(questions).filter_by(id=question)).one()
+    """Take an erased question out of the queue. Others of its group keep their wording.
+
+    Return the catalogue keys that explain what could not be erased.
+    """
+    row = fetch_one(tx.connection, VoterQuestion, select(questions).filter_by(id=question))
     tx.update(questions, question, state=State.ERASED, changed_at=tx.now)
     same = questions.c.session == row.session, questions.c.number == row.number
     kept = {
@@ -132,4 +143,5 @@ def _next_number(tx: Change, session: int) -> int:
 
 
 def _sealed(seal: Key, text: str) -> bytes:
+    """Encrypt a text in the form of a submission's content."""
     return seal.seal(json.encode(store.Content(text=text)))

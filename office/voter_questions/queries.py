@@ -3,24 +3,25 @@
 from __future__ import annotations
 
 from itertools import groupby
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import TYPE_CHECKING, NamedTuple
 
 from sqlalchemy import func, select
 
 from hub.clock import localtime
 from hub.meeting.kinds import ItemKind, ItemStage, Stage
-from office.delegate_messages.operations import without_sender
+from office.kit.database.records import fetch_all
+from office.privacy.reporters import mask_personal_data
 from office.publishing.sessions import public
 from office.submissions.store import unseal
 from office.submissions.tables import submissions
 from office.voter_questions.rules import TRACK, State
-from office.voter_questions.tables import openings, questions, texts
+from office.voter_questions.tables import VoterQuestion, openings, questions, texts
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
     from datetime import date
 
-    from sqlalchemy import ColumnElement, Connection, Row
+    from sqlalchemy import ColumnElement, Connection
 
     from hub.auth.keys import Key
 
@@ -34,15 +35,25 @@ QUESTIONS = (
 STANDING = QUESTIONS.where(questions.c.state != State.ERASED)
 
 
+class QueuedQuestion(VoterQuestion, frozen=True):
+    """A row of `QUESTIONS`: a question with its sealed texts and its submission's times."""
+
+    wording: bytes | None
+    reply: bytes | None
+    content: bytes | None
+    at: int
+    erased_at: int | None
+
+
 class Group(NamedTuple):
     """Questions that are dealt with as one, the oldest first."""
 
-    rows: Sequence[Row[Any]]
+    rows: Sequence[QueuedQuestion]
     wording: str  # the secretariat's, or else the first voter's with personal data masked
     reply: str
 
     @property
-    def first(self) -> Row[Any]:
+    def first(self) -> QueuedQuestion:
         return self.rows[0]
 
 
@@ -60,6 +71,7 @@ def open_session(connection: Connection, now: int) -> public.Session | None:
 
 
 def has_questioning(session: public.Session | None) -> bool:
+    """Return whether a published session is not closed and has questioning on its agenda."""
     if session is None or session.stage is Stage.CLOSED:
         return False
     return any(
@@ -69,12 +81,13 @@ def has_questioning(session: public.Session | None) -> bool:
 
 
 def open_until(connection: Connection, session: int, today: date) -> date | None:
+    """Return the last day on which a session's queue is open, or None if it is closed."""
     query = select(openings.c.last_day).filter_by(id=session)
     return connection.scalar(query.where(openings.c.last_day >= today))
 
 
 def count(connection: Connection, *where: ColumnElement[bool]) -> int:
-    """Count single questions."""
+    """Count the questions that meet the conditions, each on its own and not by group."""
     return connection.scalar(STANDING.where(*where).with_only_columns(func.count())) or 0
 
 
@@ -94,20 +107,24 @@ def groups(
     limit: int | None = None,
 ) -> list[Group]:
     """Return a session's groups in the order of their numbers."""
-    own = STANDING.where(questions.c.session == session)
-    numbers = own.where(*where).with_only_columns(questions.c.number).distinct()
+    of_session = STANDING.where(questions.c.session == session)
+    numbers = of_session.where(*where).with_only_columns(questions.c.number).distinct()
     chosen = connection.scalars(numbers.order_by(questions.c.number).offset(offset).limit(limit))
-    query = own.where(questions.c.number.in_(chosen.all()))
-    rows = connection.execute(query.order_by(questions.c.number, questions.c.id))
+    query = of_session.where(questions.c.number.in_(chosen.all()))
+    rows = fetch_all(connection, QueuedQuestion, query.order_by(questions.c.number, questions.c.id))
     return [_group(seal, list(members)) for _, members in groupby(rows, lambda row: row.number)]
 
 
 def group_of(connection: Connection, seal: Key, session: int, question: int) -> Group | None:
+    """Return the group that a question belongs to, if it is in this session's queue."""
     return next(iter(groups(connection, seal, session, questions.c.id == question)), None)
 
 
-def _group(seal: Key, rows: list[Row[Any]]) -> Group:
+def _group(seal: Key, rows: list[QueuedQuestion]) -> Group:
+    """Build a group from its questions, decrypting its wording and its reply."""
     first = rows[0]
     wording = unseal(seal, first.wording).text
-    wording = wording or without_sender(seal, first, unseal(seal, first.content).text)
+    if not wording:
+        sent = unseal(seal, first.content)
+        wording = mask_personal_data(sent.text, sent.name, sent.phone)
     return Group(rows, wording, unseal(seal, first.reply).text)

@@ -34,12 +34,13 @@ if TYPE_CHECKING:
     from office.voter_questions.queries import Group
 
 
-def one(request: PageRequest) -> Response:
+def question_page(request: PageRequest) -> Response:
+    """Show a question's group with the form for the decision."""
     return _show(request, get_session(request))
 
 
 def decide(request: PageRequest) -> Response:
-    """Without a decision, only the wording and the reply are saved."""
+    """Save the decision on a group. If the form has none, save only the wording and the reply."""
     context, state = get_session(request), request.form.get("act", "")
     form = _offer_delegates(DecisionForm(request.user.language, request.form), context)
     form.require_for(state)
@@ -62,6 +63,7 @@ def decide(request: PageRequest) -> Response:
 
 
 def separate(request: PageRequest) -> Response:
+    """Take the question that the URL names out of its group."""
     context, question = get_session(request), parse_id(request.path["id"])
 
     def work(tx: Change) -> bool:
@@ -80,6 +82,7 @@ def _get_group(connection: Connection, request: PageRequest, context: SessionCon
 
 
 def _offer_delegates(form: DecisionForm, context: SessionContext) -> DecisionForm:
+    """Fill the form's choice of delegates, and return the form."""
     form.person.choices = {delegate.id: delegate.listed for delegate in roster_of(context.meeting)}
     return form
 
@@ -90,6 +93,7 @@ def _show(
     sent: DecisionForm | None = None,
     refusal: UserError | None = None,
 ) -> Response:
+    """Render a group's page. After a `refusal`, show a colleague's texts beside the user's."""
     with request.site.office.connect() as connection:
         group = _get_group(connection, request, context)
         seen = version(connection, questions, group.first.id)

@@ -46,7 +46,7 @@ VIEWS = {
 
 
 class Decision(Struct, frozen=True):
-    """The fields are columns of a question."""
+    """What the secretariat has decided about a question. The fields are columns of `questions`."""
 
     state: str
     person: str = ""

@@ -23,9 +23,11 @@ SLICE = Slice(
         Page(f"{QUEUE}/chair", delegate_views.AT_DESK, delegate_views.for_desk),
         Page(f"{QUEUE}/summary", RECORD_KEEPERS, summary.page),
         Page(f"{QUEUE}/summary/pdf", RECORD_KEEPERS, summary.pdf),
-        Page(f"{QUEUE}/{{id}}", RECORD_KEEPERS, question_views.one, question_views.decide),
+        Page(
+            f"{QUEUE}/{{id}}", RECORD_KEEPERS, question_views.question_page, question_views.decide
+        ),
         Page(f"{QUEUE}/{{id}}/separate", RECORD_KEEPERS, post=question_views.separate),
-        Page(OWN_PATH, DELEGATES, delegate_views.every, doors=SEAT_DOOR),
+        Page(OWN_PATH, DELEGATES, delegate_views.own_questions, doors=SEAT_DOOR),
         replace(changes_page(f"{OWN_PATH}/changes", DELEGATES, questions.name), doors=SEAT_DOOR),
     ],
     jobs=[CLOSE, ERASE],

@@ -31,6 +31,7 @@ if TYPE_CHECKING:
 
 
 def page(request: PageRequest) -> Response:
+    """Show the summary as a sheet to print."""
     context = get_session(request)
     path = queue_path(context.number)
     return render(
@@ -47,11 +48,13 @@ def page(request: PageRequest) -> Response:
 
 
 def pdf(request: PageRequest) -> Response:
+    """Send the summary as a PDF."""
     printout = _printout(request, get_session(request))
     return download(request, make_file(official_pdf, printout), f"{printout.key}.pdf", inline=True)
 
 
 def _printout(request: PageRequest, context: SessionContext) -> Printout:
+    """Build the summary: the counts, and a table of the passed questions by topic."""
     language, number, sessions = request.user.language, context.number, request.site.sessions
     t, topics = partial(text, language), topics_of(context.meeting)
     counted = {

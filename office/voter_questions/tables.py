@@ -1,5 +1,7 @@
 """The queue of voters' questions. All words are sealed, in tables that are not logged."""
 
+from datetime import date
+
 from sqlalchemy import (
     BigInteger,
     Boolean,
@@ -16,6 +18,7 @@ from sqlalchemy import (
 from db.tables import office
 from office.kit import citizen_words
 from office.kit.citizen_words import Part, Whose
+from office.kit.database.records import Record
 from office.kit.derived_columns import text_column
 from office.submissions.tables import submissions
 
@@ -45,6 +48,25 @@ questions = Table(
     Index("ix_voter_question_number", "session", "number"),
     Index("ix_voter_question_state", "state", "session"),
 )
+
+
+class VoterQuestion(Record, frozen=True):
+    """A voter's question and the decision on it. Its words are stored apart, sealed."""
+
+    stored_in = questions
+
+    id: int
+    session: int
+    number: int
+    by_hotline: bool
+    topic: str
+    state: str
+    person: str
+    recipient: str
+    due: date | None
+    reason: str
+    changed_at: int
+
 
 texts = Table(
     "voter_question_text",

@@ -9,8 +9,8 @@ from sqlalchemy import func, or_
 
 from hub.catalogue import text
 from hub.meeting.kinds import ItemKind
-from office.kit.formats import parse_id
 from office.kit.roles import DELEGATES, RECORD_KEEPERS
+from office.kit.subjects import Subject
 from office.kit.today import Todo
 from office.voter_questions import queries
 from office.voter_questions.delegate_views import passed_to_user
@@ -40,8 +40,8 @@ def today(request: PageRequest) -> Iterator[Todo]:
 
 
 def link_to_queue(request: PageRequest, subject: str) -> str | None:
-    """Lead the secretariat from a session with questioning to its queue."""
-    session = parse_id(subject.removeprefix("session:"))
+    """Return the URL of a session's queue, if it has questioning and the user keeps its record."""
+    session = Subject.parse(subject).id
     if not request.user.roles_in(session) & RECORD_KEEPERS:
         return None
     if session not in request.site.sessions.outlines():  # a body's meeting
@@ -51,6 +51,7 @@ def link_to_queue(request: PageRequest, subject: str) -> str | None:
 
 
 def _for_secretariat(request: PageRequest) -> Iterator[Todo]:
+    """Yield a to-do for each session's unread questions, and for its owed answers."""
     t = partial(text, request.user.language)
     with request.site.office.connect() as connection:
         owed = connection.execute(OWED).all()
@@ -66,12 +67,15 @@ def _for_secretariat(request: PageRequest) -> Iterator[Todo]:
 
 
 def _for_delegate(request: PageRequest) -> Iterator[Todo]:
+    """Yield a to-do if questions have been passed to the user."""
     t = partial(text, request.user.language)
-    own = [(questions.c.session == key) & where for key, where in passed_to_user(request).items()]
-    if not own:
+    conditions = [
+        (questions.c.session == key) & where for key, where in passed_to_user(request).items()
+    ]
+    if not conditions:
         return
     with request.site.office.connect() as connection:
-        count = queries.count(connection, or_(*own))
+        count = queries.count(connection, or_(*conditions))
     if count:
         title = t("voter_questions.todo_own", count=count)
         yield Todo(title=title, path=OWN_PATH, act=t("voter_questions.see"))

@@ -1,4 +1,4 @@
-"""What the voter who holds a question's code learns of it."""
+"""Tells the voter who holds a question's code what has become of it."""
 
 from __future__ import annotations
 
@@ -8,11 +8,14 @@ from typing import TYPE_CHECKING, Any
 from hub.catalogue import text
 from hub.clock import localtime
 from hub.meeting.kinds import Stage
+from office.kit.database.records import fetch_one
 from office.kit.tables.cells import format_value
 from office.publishing.sessions import public
 from office.submissions import store
+from office.submissions.tables import Submission
 from office.submissions.tracks import Status, Step, Track
 from office.voter_questions import operations, queries, rules
+from office.voter_questions.queries import QueuedQuestion
 from office.voter_questions.rules import WITH_REPLY, State
 from office.voter_questions.tables import questions
 
@@ -23,38 +26,47 @@ if TYPE_CHECKING:
 
 
 def status(
-    connection: Connection, settings: Settings, submission: Row[Any], language: str, now: int
+    connection: Connection, settings: Settings, row: Row[Any], language: str, now: int
 ) -> Status:
-    t = partial(text, language)
-    row = connection.execute(queries.QUESTIONS.where(questions.c.id == submission.id)).one()
-    steps = [Step(localtime(row.at).date(), t("voter_questions.step_received"))]
-    if row.state == State.ERASED:
+    """Return a question's steps for its voter, with the reply once there is one."""
+    t, submission = partial(text, language), Submission.from_row(row)
+    question = fetch_one(
+        connection, QueuedQuestion, queries.QUESTIONS.where(questions.c.id == submission.id)
+    )
+    steps = [Step(localtime(question.at).date(), t("voter_questions.step_received"))]
+    if question.state == State.ERASED:
         return Status(t("voter_questions.state_erased"), steps)
-    day = localtime(row.changed_at).date()
-    same = questions.c.session == row.session, questions.c.number == row.number
+    day = localtime(question.changed_at).date()
+    same = questions.c.session == question.session, questions.c.number == question.number
     if others := queries.count(connection, *same) - 1:
         steps.append(Step(day, t("voter_questions.step_grouped", count=others)))
-    session = public.session(connection, row.session, now)
-    if row.state != State.NEW:
-        shown = row.state in WITH_REPLY and not row.erased_at
-        reply = store.unseal(store.key_of(settings), row.reply if shown else None).text
-        path = session.path if session and row.state == State.RAISED else ""
+    session = public.session(connection, question.session, now)
+    if question.state != State.NEW:
+        shown = question.state in WITH_REPLY and not question.erased_at
+        reply = store.unseal(store.key_of(settings), question.reply if shown else None).text
+        path = session.path if session and question.state == State.RAISED else ""
         label = t("voter_questions.see_session") if path else ""
-        steps.append(Step(day, describe(language, row), reply, path, label, cleared=True))
-    note = "" if row.state in WITH_REPLY else t(f"voter_questions.note_{row.state}")
-    if row.state in (State.CHAIR, State.DELEGATE) and session and session.stage is Stage.CLOSED:
+        steps.append(Step(day, describe(language, question), reply, path, label, cleared=True))
+    note = "" if question.state in WITH_REPLY else t(f"voter_questions.note_{question.state}")
+    if (
+        question.state in (State.CHAIR, State.DELEGATE)
+        and session
+        and session.stage is Stage.CLOSED
+    ):
         note = t("voter_questions.note_ended")
-    topics = [topic.title for topic in session.topics if topic.id == row.topic] if session else []
+    topics = (
+        [topic.title for topic in session.topics if topic.id == question.topic] if session else []
+    )
     subject = " · ".join([*topics, session.name]) if session else ""
-    headline = t(f"voter_questions.headline_{row.state}")
+    headline = t(f"voter_questions.headline_{question.state}")
     return Status(headline, steps, note, subject, subject_cleared=True)
 
 
-def describe(language: str, row: Row[Any]) -> str:
+def describe(language: str, question: QueuedQuestion) -> str:
     """Return a question's state with its recipient, deadline or reason."""
-    reason = text(language, f"voter_questions.reason_{row.reason}") if row.reason else ""
-    values = {"name": row.recipient, "day": format_value(row.due), "reason": reason}
-    return text(language, f"voter_questions.state_{row.state}", **values)
+    reason = text(language, f"voter_questions.reason_{question.reason}") if question.reason else ""
+    values = {"name": question.recipient, "day": format_value(question.due), "reason": reason}
+    return text(language, f"voter_questions.state_{question.state}", **values)
 
 
 TRACK = Track(

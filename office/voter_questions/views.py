@@ -33,6 +33,7 @@ PAGE_SIZE = 50
 
 
 def queue(request: PageRequest, refusal: UserError | None = None) -> Response:
+    """Show one page of a session's questions in the chosen view."""
     context = get_session(request)
     view = request.query["view"] if request.query.get("view") in VIEWS else "new"
     number = context.number
@@ -86,6 +87,7 @@ def act(request: PageRequest) -> Response:
 
 
 def _last_day(meeting: Meeting, today: date) -> date:
+    """Return the session's last planned day, or today if that is later. Refuse a closed session."""
     if meeting.session.stage is Stage.CLOSED:
         raise UserError("voter_questions.ended")
     planned = [meeting.session.ends, *(sitting.starts for sitting in meeting.sittings.values())]
@@ -93,6 +95,7 @@ def _last_day(meeting: Meeting, today: date) -> date:
 
 
 def _decide_ticked(tx: Change, request: PageRequest, session: int, action: str) -> None:
+    """Group the ticked questions, pass them to the chair, or reject them."""
     settings, seal = request.site.auth.settings, seal_of(request)
     ticked = questions.c.id.in_([parse_id(value) for value in request.form_lists.get("row", [])])
     groups = queries.groups(tx.connection, seal, session, ticked)
@@ -113,6 +116,7 @@ def _decide_ticked(tx: Change, request: PageRequest, session: int, action: str) 
 
 
 def _bulk_decision(action: str, reason: str) -> Decision:
+    """Return the decision for many questions at once. A rejection needs a reason."""
     if action == State.CHAIR:
         return Decision(State.CHAIR)
     if action == State.REJECTED and reason in REASONS:
@@ -121,6 +125,7 @@ def _bulk_decision(action: str, reason: str) -> Decision:
 
 
 def hotline(request: PageRequest) -> Response:
+    """Show or save the form for a question that came by telephone."""
     context = get_session(request)
     form = HotlineForm(request.user.language, request.form or None)
     form.topic.choices = topics_of(context.meeting)
@@ -144,5 +149,6 @@ def hotline(request: PageRequest) -> Response:
 
 
 def topics_of(meeting: Meeting) -> dict[str, str]:
+    """Return the titles of a session's groups of issues by id, without the dropped ones."""
     groups = meeting.questioning.groups.values()
     return {group.id: group.title for group in groups if group.stage is not GroupStage.DROPPED}
