@@ -13,7 +13,7 @@ from hub.meeting.sitting.schedule import first_day
 from hub.meeting.state.host_state import BodyKind, MeetingPurpose
 from office.agenda.links import is_coming, placements, removable_placements
 from office.agenda.operations import Agenda, Matter, waiting_matters
-from office.kit.formats import parse_id
+from office.kit.subjects import Subject
 from office.kit.tables.cells import format_value
 from office.meetings.permissions import may_manage
 from office.paperwork.drafts import say
@@ -47,7 +47,7 @@ def _purpose(question: Question) -> str:
 
 
 def _matter(question: Question) -> Matter:
-    """Describe its item. The title leaves out its words, which may later become a secret."""
+    """Describe a question's agenda item. The title omits its words, which may become a secret."""
     purpose = _purpose(question)
     names = {"asker": question.asker, "respondent": question.respondent}
     title = say(f"written_questions.agenda_{purpose}", day=format_value(question.day), **names)
@@ -74,8 +74,9 @@ def _meetings(request: PageRequest, purpose: str) -> list[int]:
 
 def next_meetings(request: PageRequest, found: Iterable[Question]) -> dict[int, NextMeeting]:
     """Return where each objected or referred question is to be dealt with, by its id."""
-    waiting = [one for one in found if one.stage in (Stage.OBJECTED, Stage.REFERRED)]
-    placed = placements(request.site, [_matter(one).subject for one in waiting]) if waiting else []
+    waiting = [question for question in found if question.stage in (Stage.OBJECTED, Stage.REFERRED)]
+    subjects = [_matter(question).subject for question in waiting]
+    placed = placements(request.site, subjects) if waiting else []
     meetings = {question.id: _next_meeting(request, question, placed) for question in waiting}
     return {id: meeting for id, meeting in meetings.items() if meeting}
 
@@ -83,10 +84,14 @@ def next_meetings(request: PageRequest, found: Iterable[Question]) -> dict[int, 
 def _next_meeting(
     request: PageRequest, question: Question, placed: list[Placement]
 ) -> NextMeeting | None:
+    """Return the last meeting that lists the question, or else the first coming one.
+
+    A past meeting counts only if it began on or after the day of the objection or ruling.
+    """
     schedule, answer = request.site.sessions.schedule(), question.answers[-1]
     since = str(answer.replied_on if question.stage == Stage.OBJECTED else answer.ruled_on)
     subject = _matter(question).subject
-    listing = {one.session for one in placed if one.subject == subject}
+    listing = {placement.session for placement in placed if placement.subject == subject}
     listed, free = [], []
     for number in _meetings(request, _purpose(question)):
         outline, ahead = schedule.outlines[number], is_coming(schedule, number)
@@ -122,28 +127,30 @@ def referred_to(connection: Connection, request: PageRequest, session: int) -> l
 def obsolete_items(request: PageRequest) -> list[tuple[Question, Placement]]:
     """Return the items of coming meetings whose ruling or objection no longer stands."""
     placed = [
-        (parse_id(one.subject.partition(":")[2]), one)
-        for one in removable_placements(request, _PREFIX)
+        (Subject.parse(placement.subject).id, placement)
+        for placement in removable_placements(request, _PREFIX)
     ]
     if not placed:
         return []
     with request.site.office.connect() as connection:
         found = find(connection, visible(request), questions.c.id.in_([id for id, _ in placed]))
     return [
-        (question, one)
+        (question, placement)
         for question in found
-        for id, one in placed
-        if id == question.id and question.answers and _is_obsolete(question, one.subject)
+        for id, placement in placed
+        if id == question.id and question.answers and _is_obsolete(question, placement.subject)
     ]
 
 
 def _is_obsolete(question: Question, subject: str) -> bool:
+    """Return whether the objection or ruling behind an agenda item no longer stands."""
     if subject.startswith(f"{_PREFIX}objection:"):
         return not question.answers[-1].objection and question.stage == Stage.CLOSED
     return question.stage != Stage.REFERRED or subject != _matter(question).subject
 
 
 def obsolete_items_of(request: PageRequest, question: Question) -> list[Placement]:
+    """Return one question's obsolete agenda items."""
     return [placed for other, placed in obsolete_items(request) if other.id == question.id]
 
 
@@ -161,5 +168,7 @@ def agenda_start(request: PageRequest, bodies: Sequence[str]) -> list[Matter]:
         return []
     with request.site.office.connect() as connection:
         objected = find(connection, visible(request), questions.c.stage == Stage.OBJECTED)
-    matters = [_matter(one) for one in reversed(objected) if not one.answers[-1].ruling]
+    matters = [
+        _matter(question) for question in reversed(objected) if not question.answers[-1].ruling
+    ]
     return waiting_matters(request.site, matters)

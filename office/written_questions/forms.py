@@ -17,7 +17,7 @@ from office.written_questions.rules import WISHES, Ruling
 
 
 class DatedForm(Form):
-    """Its `day` lies between `earliest` and `latest`. A delegate's own form has no such field."""
+    """A form whose `day` must lie between `earliest` and `latest`. A delegate's has no `day`."""
 
     earliest, latest = date.min, date.max
 

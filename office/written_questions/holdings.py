@@ -21,13 +21,20 @@ from office.written_questions.tables import questions
 
 
 def _find(connection: Connection, departure: Departure) -> Iterator[Held]:
+    """Yield the open questions whose answer goes to the person who leaves."""
     request, person = departure.request, departure.person
     recipients = Recipients(connection, departure.day)
     theirs = (questions.c.person == person) | (questions.c.recipient == person)
     found = queries.find(connection, queries.visible(request), theirs)[::-1]
     if person in recipients.former:
-        found += (one for one in _only_in_journals(connection, request) if one.person == person)
-    held = [one for one in found if one.is_open(request.today) and _holds(recipients, one, person)]
+        found += (
+            asked for asked in _only_in_journals(connection, request) if asked.person == person
+        )
+    held = [
+        candidate
+        for candidate in found
+        if candidate.is_open(request.today) and _holds(recipients, candidate, person)
+    ]
     serving = acting_delegates(connection, departure.day) if held else {}
     able = [other for other in departure.colleagues if other in serving]
     reads = may(actor_of(request), queries.READ, None)
@@ -61,10 +68,13 @@ def _only_in_journals(connection: Connection, request: PageRequest) -> Iterator[
             meeting = request.site.sessions.meeting(number, FORM_TIMEOUT)
         except UserError:  # a damaged session must not stop an account from being closed
             continue
-        yield from (one for one in queries.of_meeting(connection, number, meeting) if not one.id)
+        yield from (
+            asked for asked in queries.of_meeting(connection, number, meeting) if not asked.id
+        )
 
 
 def _hand_over(tx: Change, departure: Departure, key: str, person: str) -> None:
+    """Make another delegate the recipient of a question's answer."""
     question = or_404(queries.load(tx.connection, departure.request, key))
     operations.change_recipient(tx, operations.store(tx, question), person)
 

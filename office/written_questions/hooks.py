@@ -1,4 +1,4 @@
-"""Follows the papers, the tasks' reports, merged bodies and state secrets."""
+"""Reacts to issued and annulled papers, reports on tasks, merged bodies and state secrets."""
 
 from __future__ import annotations
 
@@ -6,9 +6,11 @@ from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import select
 
-from office.kit.formats import parse_id
 from office.kit.registry import erase_subjects
+from office.kit.rights.tables import Unit
+from office.kit.subjects import Subject
 from office.kit.unit_merge import reassign_rows
+from office.outgoing.tables import OutgoingPaper
 from office.paperwork.drafts import say
 from office.paperwork.secrecy import withhold_paper
 from office.registers.secrecy import erase_entry
@@ -40,11 +42,11 @@ if TYPE_CHECKING:
 
 def question_of(connection: Connection, subject: str) -> Question | None:
     """Return the stored question that a paper is about."""
-    kind, _, key = subject.partition(":")
-    if kind == LETTER:
-        found = find(connection, questions.c.id == parse_id(key), questions.c.session.is_(None))
-    elif kind == RULING:
-        ruled = select(answers.c.question).filter_by(id=parse_id(key))
+    parsed = Subject.parse(subject)
+    if parsed.kind == LETTER:
+        found = find(connection, questions.c.id == parsed.id, questions.c.session.is_(None))
+    elif parsed.kind == RULING:
+        ruled = select(answers.c.question).filter_by(id=parsed.id)
         found = find(connection, questions.c.id.in_(ruled))
     else:
         found = []
@@ -52,12 +54,17 @@ def question_of(connection: Connection, subject: str) -> Question | None:
 
 
 def _is_latest(question: Question, subject: str) -> bool:
-    """An earlier paper may be issued again, which must not restart the procedure."""
+    """Return whether a paper belongs to the question's present step.
+
+    An earlier paper may be issued again, which must not restart the procedure.
+    """
     last = question.answers[-1].ruling_subject if question.answers else question.letter_subject
     return subject == last
 
 
-def issued(tx: Change, paper: Row[Any]) -> None:
+def issued(tx: Change, row: Row[Any]) -> None:
+    """Move a question on when its letter or ruling is issued, and ask for any answer owed."""
+    paper = OutgoingPaper.from_row(row)
     question = question_of(tx.connection, paper.subject)
     if question is None or not _is_latest(question, paper.subject):
         return
@@ -65,7 +72,7 @@ def issued(tx: Change, paper: Row[Any]) -> None:
         stage = Stage.OWED
     elif question.stage == Stage.OBJECTED:
         stage = STAGE_AFTER[Ruling(question.answers[-1].ruling)]
-        operations.tell_delegate(tx, question, "written_questions.notice_ruled")
+        operations.notify_delegate(tx, question, "written_questions.notice_ruled")
     else:
         return
     tx.update(questions, question.id, stage=stage)
@@ -73,7 +80,9 @@ def issued(tx: Change, paper: Row[Any]) -> None:
         operations.ask_for_answer(tx, question, paper)
 
 
-def annulled(tx: Change, paper: Row[Any]) -> None:
+def annulled(tx: Change, row: Row[Any]) -> None:
+    """Move a question back when its letter or ruling is annulled, and withdraw its task."""
+    paper = OutgoingPaper.from_row(row)
     question = question_of(tx.connection, paper.subject)
     if question is None or not _is_latest(question, paper.subject):
         return
@@ -85,14 +94,17 @@ def annulled(tx: Change, paper: Row[Any]) -> None:
 
 
 def changed(tx: Change) -> None:
-    """Pass on the report that completes a task. A corrected one replaces it until the reply."""
+    """Pass to the delegate each accepted report that completes a question's task.
+
+    A corrected report replaces the earlier one until the delegate has replied.
+    """
     for key, report in requests.accepted_reports(tx, "question:"):
         task = read_task(tx.connection, report.task)
-        is_answer = report.claim == Status.DONE and report.body == task["body"]
-        if not (is_answer and task["status"] == Status.DONE):
+        is_answer = report.claim == Status.DONE and report.body == task.body
+        if not (is_answer and task.status == Status.DONE):
             continue
-        _, id, position = key.split(":")
-        [question] = find(tx.connection, questions.c.id == int(id))
+        id, position = Subject.parse(key).part_key
+        [question] = find(tx.connection, questions.c.id == id)
         if question.stage == Stage.OWED and key == question.request_key:
             operations.add_answer(tx, question, report=report.id)
         elif question.stage == Stage.ANSWERED and int(position) + 1 == len(question.answers):
@@ -102,8 +114,12 @@ def changed(tx: Change) -> None:
                 operations.add_answer(tx, question, report=report.id)
 
 
-def merged(tx: Change, old: Row[Any], heir: Row[Any]) -> dict[str, int]:
-    """The heir's head answers from now on. Open tasks are handed over by their own slice."""
+def merged(tx: Change, old_row: Row[Any], heir_row: Row[Any]) -> dict[str, int]:
+    """Readdress a merged body's open questions to the head of its heir.
+
+    Their tasks are handed over by the tasks' own slice.
+    """
+    old, heir = Unit.from_row(old_row), Unit.from_row(heir_row)
     is_open = questions.c.stage.in_((Stage.SUBMITTED, Stage.OWED, Stage.ANSWERED, Stage.OBJECTED))
     values = dict(zip(("body", "respondent"), addressee(heir.name, ""), strict=True))
     count = reassign_rows(tx, questions, values, questions.c.body == old.name, is_open)

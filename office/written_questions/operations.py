@@ -31,19 +31,21 @@ from office.written_questions.tables import answers, questions
 if TYPE_CHECKING:
     from datetime import date
 
-    from sqlalchemy import Connection, Row
+    from sqlalchemy import Connection
 
     from office.deadlines.rules import Due
     from office.kit.changes import Change
     from office.kit.files.evidence import StoredFiles
+    from office.outgoing.tables import OutgoingPaper
     from office.tasks.requests import Request
 
 MAX_UNFORWARDED = 20  # of one delegate
 
 
 def submit(tx: Change, question: Question) -> int:
-    own = find(tx.connection, questions.c.person == question.person)
-    waiting = [other for other in own if other.stage in (Stage.SUBMITTED, Stage.OWED)]
+    """Store a new question and return its id. Refuse a duplicate, or too many unforwarded ones."""
+    earlier = find(tx.connection, questions.c.person == question.person)
+    waiting = [other for other in earlier if other.stage in (Stage.SUBMITTED, Stage.OWED)]
     if any((other.body, other.text) == (question.body, question.text) for other in waiting):
         raise UserError("question_sent_already")
     if sum(other.stage == Stage.SUBMITTED for other in waiting) >= MAX_UNFORWARDED:
@@ -52,16 +54,22 @@ def submit(tx: Change, question: Question) -> int:
 
 
 def store(tx: Change, question: Question) -> Question:
-    """Insert what has no row yet. The words of a meeting's question are not copied."""
+    """Insert a question and its answers if they have no row yet, and return it with their ids.
+
+    The words of a meeting's question stay in the journal and are not copied.
+    """
     if not question.id:
         values = asdict(question) | ({"topic": "", "text": ""} if question.session else {})
         del values["id"], values["answers"]
         question = replace(question, id=int(tx.insert(questions, **values)))
-    stored = (answer if answer.id else _insert(tx, question, answer) for answer in question.answers)
+    stored = (
+        answer if answer.id else _insert_answer(tx, question, answer) for answer in question.answers
+    )
     return replace(question, answers=tuple(stored))
 
 
-def _insert(tx: Change, question: Question, answer: Answer) -> Answer:
+def _insert_answer(tx: Change, question: Question, answer: Answer) -> Answer:
+    """Insert an answer, mark its question as answered, and return the answer with its id."""
     values = asdict(answer) | {"question": question.id}
     del values["id"]
     tx.update(questions, question.id, stage=Stage.ANSWERED)
@@ -69,13 +77,14 @@ def _insert(tx: Change, question: Question, answer: Answer) -> Answer:
 
 
 def recall_paper(tx: Change, subject: str) -> None:
-    """Take back a paper whose facts are about to change."""
+    """Take back a paper whose facts are about to change. Raise UserError if it is too late."""
     withdraw_paper(tx, subject, say("written_questions.why_recalled"))
     if active_edition(tx.connection, subject):
         raise UserError("written_questions.numbered")
 
 
 def withdraw(tx: Change, question: Question, reason: str) -> None:
+    """Withdraw a question, with its letter and its task."""
     remark = say("written_questions.why_withdrawn", reason=reason)
     withdraw_paper(tx, question.letter_subject, remark)
     withdraw_requests(tx, [question.request_key], remark)
@@ -83,7 +92,7 @@ def withdraw(tx: Change, question: Question, reason: str) -> None:
 
 
 def answer_due(connection: Connection, start: date) -> Due:
-    """The council sets the days of this limit among the rules of its sessions."""
+    """Return the deadline for an answer. The council's rules of session may set its days."""
     deadlines = Deadlines(connection)
     rule = rule_on(deadlines.rules, "written_answer", start)
     if saved := saved_rules(connection, COUNCIL):
@@ -92,10 +101,11 @@ def answer_due(connection: Connection, start: date) -> Due:
 
 
 def current_request(connection: Connection, question: Question) -> Request | None:
+    """Return the task that asks for the question's next answer, if there is one."""
     return load_requests(connection, [question.request_key]).get(question.request_key)
 
 
-def ask_for_answer(tx: Change, question: Question, paper: Row[Any]) -> None:
+def ask_for_answer(tx: Change, question: Question, paper: OutgoingPaper) -> None:
     """Give the task that an issued letter or ruling asks for, to be accepted by its drafter."""
     today = localtime(tx.now).date()
     bodies = Bodies(tx.connection, today)
@@ -131,6 +141,7 @@ def count_from(tx: Change, question: Question, delivered: date) -> None:
 
 
 def _deadline(connection: Connection, start: date) -> dict[str, Any]:
+    """Return a task's `due` and `due_basis`, counted from a day."""
     due = answer_due(connection, start)
     basis = say("written_questions.task_basis", days=due.rule.days, day=format_value(start))
     return {"due": due.day, "due_basis": basis}
@@ -140,8 +151,8 @@ def add_answer(tx: Change, question: Question, **values: Any) -> Answer:
     """Pass an answer to the delegate, whose time to object starts today."""
     today = localtime(tx.now).date()
     object_by = Deadlines(tx.connection).due("answer_contest", today).day
-    tell_delegate(tx, question, "written_questions.notice_answered")
-    return _insert(tx, question, Answer(day=today, object_by=object_by, **values))
+    notify_delegate(tx, question, "written_questions.notice_answered")
+    return _insert_answer(tx, question, Answer(day=today, object_by=object_by, **values))
 
 
 def enter_answer(
@@ -154,24 +165,25 @@ def enter_answer(
         FILES.amend(tx, answer.id, files, "")
         return
     lead = Body(request.task.body, request.task.unit)
-    said = {"claim": Status.DONE, "day": day, "notation": notation, "text": text}
-    report = reports.draft(tx, request.task.id, lead, on_paper=True, **said)
+    values = {"claim": Status.DONE, "day": day, "notation": notation, "text": text}
+    report = reports.draft(tx, request.task.id, lead, on_paper=True, **values)
     EVIDENCE.amend(tx, report, files, "")
     reports.send(tx, report)
     reports.judge(tx, report, accepted=True)  # `hooks.changed` passes it on
 
 
-def tell_delegate(tx: Change, question: Question, key: str) -> None:
+def notify_delegate(tx: Change, question: Question, key: str) -> None:
+    """Notify the delegate who gets the question's answer, if there is one."""
     if person := Recipients(tx.connection, localtime(tx.now).date()).of(question).person:
         notify(tx.connection, person, key, tx.now, link=question.own_path, code=question.code)
 
 
 def change_recipient(tx: Change, question: Question, person: str) -> None:
-    """Name who gets the answer once the asker has left. Nobody means the Standing Committee."""
+    """Set who gets the answer once the asker has left. "" means the Standing Committee."""
     if person == question.recipient:
         return
     tx.update(questions, question.id, recipient=person)
     recipient = Recipients(tx.connection, localtime(tx.now).date()).of(question)
     if recipient.asker_left:
         withdraw_paper(tx, question.letter_subject, say("written_questions.why_recalled"))
-        tell_delegate(tx, replace(question, recipient=person), "written_questions.notice_taken")
+        notify_delegate(tx, replace(question, recipient=person), "written_questions.notice_taken")

@@ -24,6 +24,7 @@ if TYPE_CHECKING:
 
 
 def _load(request: PageRequest, subject: str) -> Question | None:
+    """Return the question that a paper is about, or None if the user may not read it."""
     if not may(actor_of(request), READ, None):
         return None
     with request.site.office.connect() as connection:
@@ -32,7 +33,7 @@ def _load(request: PageRequest, subject: str) -> Question | None:
 
 
 def _recipient(request: PageRequest, question: Question, subject: str) -> Recipient:
-    """Return whom a paper names. An issued one is judged by its own day, so it stays true."""
+    """Return the recipient whom a paper names. For an issued paper, it is the one of its day."""
     with request.site.office.connect() as connection:
         edition = last_editions(connection, [subject]).get(subject)
         issued_on = edition.day if edition and edition.state == State.ISSUED else None
@@ -40,10 +41,12 @@ def _recipient(request: PageRequest, question: Question, subject: str) -> Recipi
 
 
 def _copy_for(recipient: Recipient) -> tuple[str, ...]:
+    """Return the recipient's line among those who get a copy, if it is a delegate."""
     return (say("written_questions.to_asker", asker=recipient.name),) if recipient.person else ()
 
 
 def _values(request: PageRequest, question: Question, recipient: Recipient) -> dict[str, object]:
+    """Return the values that the letter's and the ruling's texts quote."""
     reader = say("written_questions.reader_asker")
     if recipient.asker_left:
         key = "reader_delegate" if recipient.person else "reader_standing"
@@ -62,11 +65,13 @@ def _values(request: PageRequest, question: Question, recipient: Recipient) -> d
 
 
 def _parent(request: PageRequest, question: Question) -> tuple[str, str]:
+    """Return the title and URL of the page that a paper belongs to."""
     title = text(request.user.language, "written_questions.one", code=question.code)
     return title, question.path
 
 
-def letter(request: PageRequest, key: str) -> Draft | None:
+def letter_draft(request: PageRequest, key: str) -> Draft | None:
+    """Return the draft of the letter that forwards a question, or None if there is none."""
     question = _load(request, f"{LETTER}:{key}")
     if question is None:
         return None
@@ -93,12 +98,13 @@ def letter(request: PageRequest, key: str) -> Draft | None:
     )
 
 
-def ruling(request: PageRequest, key: str) -> Draft | None:
+def ruling_draft(request: PageRequest, key: str) -> Draft | None:
+    """Return the draft of the notice of a ruling, or None if there is none."""
     subject = f"{RULING}:{key}"
     question = _load(request, subject)
     if question is None:
         return None
-    answer = next((one for one in question.answers if one.ruling_subject == subject), None)
+    answer = next((given for given in question.answers if given.ruling_subject == subject), None)
     if answer is None or not answer.ruling:
         return None
     recipient = _recipient(request, question, subject)

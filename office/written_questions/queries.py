@@ -41,20 +41,21 @@ FILES = Evidence(answers)
 
 
 def visible(request: PageRequest) -> ColumnElement[bool]:
-    """Leave out state secrets, and the questions of meetings that the user may not know of."""
+    """Match the questions that are no state secret, and not of a meeting hidden from the user."""
     hidden = request.user.hidden_meetings()
     known = questions.c.session.is_(None) | questions.c.session.not_in(hidden)
     return known & (questions.c.stage != Stage.ERASED)
 
 
 def keeps(request: PageRequest) -> bool:
+    """Return whether the user belongs to the Office, which keeps written questions."""
     return may(actor_of(request), KEEP, None)
 
 
 def find(connection: Connection, *conditions: ColumnElement[bool]) -> list[Question]:
     """Return stored questions, the newest first."""
     query = select(questions).where(*conditions).order_by(questions.c.id.desc())
-    return with_answers(connection, connection.execute(query).all())
+    return with_answers(connection, [question_from_row(row) for row in connection.execute(query)])
 
 
 def asked_by(connection: Connection, request: PageRequest) -> list[Question]:
@@ -65,23 +66,30 @@ def asked_by(connection: Connection, request: PageRequest) -> list[Question]:
     if all(question.person == person for question in found):
         return found
     recipients = Recipients(connection, request.today)
-    return [one for one in found if person in (one.person, recipients.of(one).person)]
+    return [asked for asked in found if person in (asked.person, recipients.of(asked).person)]
 
 
-def with_answers(connection: Connection, rows: Sequence[Row[Any]]) -> list[Question]:
+def question_from_row(row: Row[Any]) -> Question:
+    """Convert a row of `questions`. The question has no answers until `with_answers` adds them."""
+    return Question(**row._asdict())
+
+
+def with_answers(connection: Connection, stored: Sequence[Question]) -> list[Question]:
+    """Return the questions with their answers. An answer to a task has its report's words."""
     found = defaultdict(list)
     reported = reports.c.notation.label("report_notation"), reports.c.text.label("report_text")
     query = select(answers, *reported).outerjoin(reports).order_by(answers.c.id)
-    for ids in chunked([row.id for row in rows]):
+    for ids in chunked([question.id for question in stored]):
         for row in connection.execute(query.where(answers.c.question.in_(ids))):
             answer = Answer(**{name: getattr(row, name) for name in Answer.__struct_fields__})
             if answer.report:
                 answer = replace(answer, notation=row.report_notation, text=row.report_text)
             found[answer.question].append(answer)
-    return [Question(**row._asdict(), answers=tuple(found[row.id])) for row in rows]
+    return [replace(question, answers=tuple(found[question.id])) for question in stored]
 
 
 def files_of(connection: Connection, answer: Answer) -> list[Row[Any]]:
+    """Return an answer's attachments, which belong to its report if it has one."""
     if answer.report:
         return evidence_of(connection, [answer.report])
     return FILES.of(connection, [answer.id])
@@ -91,8 +99,8 @@ def load(connection: Connection, request: PageRequest, key: str) -> Question | N
     """Return a question by `Question.key`. The caller checks whose it is."""
     number, _, journal_id = key.partition("-")
     if not journal_id:
-        own = questions.c.id == parse_id(number), questions.c.session.is_(None)
-        return next(iter(find(connection, *own)), None)
+        conditions = questions.c.id == parse_id(number), questions.c.session.is_(None)
+        return next(iter(find(connection, *conditions)), None)
     session = parse_id(number)
     if not request.site.sessions.schedule().outlines.get(session):
         return None

@@ -26,6 +26,7 @@ class Recipients:
         self.former = former_delegates(connection, day)
 
     def of(self, question: Question) -> Recipient:
+        """Return the asker, or after their mandate the named delegate or the Standing Committee."""
         last_day = self.former.get(question.person)
         if last_day is None:
             return Recipient(question.person, question.asker)

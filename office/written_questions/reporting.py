@@ -12,7 +12,11 @@ from office.written_questions.tables import answers, questions
 
 
 def list_work(connection: Connection, first: date, last: date) -> Iterator[SupervisionWork]:
-    """A meeting's questions count with its questioning. Not every reader may know a topic."""
+    """Yield the questions that were answered between two days.
+
+    Those of a meeting are left out, since they count with its questioning. The title omits the
+    topic, which not every reader may know.
+    """
     answered = select(answers.c.question).where(answers.c.day.between(first, last))
     for question in find(connection, questions.c.id.in_(answered), questions.c.session.is_(None)):
         day = max(answer.day for answer in question.answers if answer.day <= last)

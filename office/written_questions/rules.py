@@ -97,6 +97,7 @@ class Question(Struct, frozen=True, kw_only=True):
 
     @property
     def key(self) -> str:
+        """The question's name in URLs: its id, or its session and its id in that journal."""
         return f"{self.session}-{self.journal_id}" if self.session else str(self.id)
 
     @property
@@ -121,7 +122,10 @@ class Question(Struct, frozen=True, kw_only=True):
         return f"question:{self.id}:{len(self.answers)}"
 
     def stage_on(self, today: date) -> Stage:
-        """An answer stands once the time to object has passed."""
+        """Return the stage on a day.
+
+        An answered question is closed once the time to object has passed.
+        """
         if self.stage == Stage.ANSWERED and self.answers[-1].object_by < today:
             return Stage.CLOSED
         return Stage(self.stage)

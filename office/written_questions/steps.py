@@ -26,6 +26,7 @@ if TYPE_CHECKING:
 def question_form(
     connection: Connection, request: PageRequest, question: Question | None, *, by_office: bool
 ) -> forms.QuestionForm:
+    """Build the form for a new or edited question. Only the Office chooses asker and day."""
     names = ("person", "day", "body", "respondent", "topic", "text")
     stored = {name: getattr(question, name) for name in names} if question else None
     if question and stored and addressee(question.body, "")[1] == question.respondent:
@@ -49,14 +50,16 @@ def question_form(
 
 
 def question_values(form: forms.QuestionForm) -> dict[str, Any]:
+    """Return the form's data, with body and respondent each completed from the other."""
     values = dict(form.data)
     values["body"], values["respondent"] = addressee(values.get("body", ""), values["respondent"])
     return values
 
 
 def submit(tx: Change, request: PageRequest, form: forms.QuestionForm) -> int:
-    own: dict[str, Any] = {"person": request.session.person, "day": request.today}
-    values = own | question_values(form)
+    """Store the form's question and return its id. The asker must be a delegate in office."""
+    defaults: dict[str, Any] = {"person": request.session.person, "day": request.today}
+    values = defaults | question_values(form)
     serving = delegates(tx.connection, request)
     if serving and values["person"] not in serving:
         raise UserError("mandate_ended")
@@ -67,6 +70,7 @@ def submit(tx: Change, request: PageRequest, form: forms.QuestionForm) -> int:
 def step_form(
     connection: Connection, request: PageRequest, question: Question, step: str, *, by_office: bool
 ) -> forms.DatedForm:
+    """Build the form of a step, with its initial values and the range of its day."""
     if step == "edit":
         return question_form(connection, request, question, by_office=by_office)
     if step == "recipient":
@@ -105,7 +109,7 @@ def _recipient_form(
 def save_step(
     tx: Change, question: Question, step: str, data: dict[str, Any], today: date, files: StoredFiles
 ) -> None:
-    """`data` are the values of the step's form, and `files` the uploads of an answer."""
+    """Carry out a step. `data` are its form's values, and `files` the uploads of an answer."""
     question = operations.store(tx, question)
     day = data.pop("day", today)
     last = question.answers[-1].id if question.answers else 0
@@ -123,7 +127,7 @@ def save_step(
             for earlier in FILES.of(tx.connection, [last]) if files else ():
                 FILES.amend(tx, last, [], earlier.file)
             FILES.amend(tx, last, files, "")
-            operations.tell_delegate(tx, question, "written_questions.notice_answered")
+            operations.notify_delegate(tx, question, "written_questions.notice_answered")
         case "accept":
             tx.update(answers, last, replied_on=day, objection="", wish="")
             tx.update(questions, question.id, stage=Stage.CLOSED)
@@ -136,6 +140,7 @@ def save_step(
 
 
 def save_edit(tx: Change, question: Question, form: forms.QuestionForm) -> None:
+    """Save an edited question, and take back its letter if anything has changed."""
     values = question_values(form)
     if any(getattr(question, name) != value for name, value in values.items()):
         operations.recall_paper(tx, question.letter_subject)

@@ -14,6 +14,7 @@ from office.written_questions.tables import answers, questions
 
 
 def today(request: PageRequest) -> Iterator[Todo]:
+    """Yield the user's unread answers, and the Office's questions by what they wait for."""
     t = partial(text, request.user.language)
     in_time = answers.select().with_only_columns(answers.c.question)
     in_time = in_time.where(answers.c.object_by >= request.today)
@@ -52,6 +53,10 @@ def today(request: PageRequest) -> Iterator[Todo]:
 
 
 def _office_work(question: Question, place: NextMeeting | None) -> str:
+    """Return what the Office must do next with a question, or "" if nothing.
+
+    "forward", "rule" and "agenda" are its own work. "meeting" means waiting for one.
+    """
     if question.stage == Stage.SUBMITTED:
         return "forward"
     if question.stage == Stage.OBJECTED and question.answers[-1].ruling:

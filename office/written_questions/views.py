@@ -36,21 +36,26 @@ if TYPE_CHECKING:
     from office.kit.files.evidence import StoredFiles
 
 
-def _is_own(request: PageRequest) -> bool:
+def _is_delegate_page(request: PageRequest) -> bool:
+    """Return whether the request is for a delegate's own page, not for the Office's."""
     return request.user.path.startswith(OWN_PATH)
 
 
-def _get(connection: Connection, request: PageRequest) -> Question:
+def _get_question(connection: Connection, request: PageRequest) -> Question:
+    """Return the question that the URL names. A delegate must have asked it or taken it over."""
     question = or_404(queries.load(connection, request, request.path["key"]))
     recipient = Recipients(connection, request.today).of(question)
-    if _is_own(request) and request.session.person not in (question.person, recipient.person):
+    if _is_delegate_page(request) and request.session.person not in (
+        question.person,
+        recipient.person,
+    ):
         raise NotFound
     return question
 
 
 def _steps(request: PageRequest, question: Question, recipient: Recipient) -> list[str]:
-    """Return the user's steps. Who takes a question over reads it, but never acts as its asker."""
-    if _is_own(request):
+    """Return the steps that the user may take. Whoever took a question over only reads it."""
+    if _is_delegate_page(request):
         is_asker = question.person == request.session.person
         return open_steps(question, request.today, by_office=False) if is_asker else []
     if not queries.keeps(request):
@@ -61,10 +66,11 @@ def _steps(request: PageRequest, question: Question, recipient: Recipient) -> li
 
 
 def index(request: PageRequest) -> Response:
+    """Show the Office's list of questions, the newest first."""
     query = select(questions).where(queries.visible(request)).order_by(questions.c.id.desc())
     with request.site.office.connect() as connection:
         rows, paginator = paginate(connection, request, query)
-        listed = queries.with_answers(connection, rows)
+        listed = queries.with_answers(connection, [queries.question_from_row(row) for row in rows])
         owed = load_requests(connection, [question.request_key for question in listed])
         recipients = Recipients(connection, request.today)
     return render(
@@ -93,38 +99,45 @@ def _questioning_pages(request: PageRequest) -> dict[str, str]:
 
 
 def new(request: PageRequest) -> Response:
-    own, refusal = _is_own(request), None
-    build = partial(steps.question_form, request=request, question=None, by_office=not own)
+    """Show or save the form for a new question."""
+    is_delegate, refusal = _is_delegate_page(request), None
+    build = partial(steps.question_form, request=request, question=None, by_office=not is_delegate)
     try:
         if id := save_form(request, build, lambda tx, form: steps.submit(tx, request, form)):
-            return request.redirect(f"{OWN_PATH if own else PATH}/{id}")
+            return request.redirect(f"{OWN_PATH if is_delegate else PATH}/{id}")
     except UserError as error:
         refusal = error
     with request.site.office.connect() as connection:
         form = build(connection)
-    values = {"own": own, "question": None, "step": "send", "refusal": refusal}
+    values = {"own": is_delegate, "question": None, "step": "send", "refusal": refusal}
     return render_form(request, form, "written_questions/question.html", **values)
 
 
 def detail(
     request: PageRequest, form: DatedForm | None = None, refusal: UserError | None = None
 ) -> Response:
+    """Show a question with its answers and papers, and with a step's form if one is given."""
     with request.site.office.connect() as connection:
-        question = _get(connection, request)
+        question = _get_question(connection, request)
         recipient = Recipients(connection, request.today).of(question)
-        subjects = [question.letter_subject, *(one.ruling_subject for one in question.answers)]
+        subjects = [
+            question.letter_subject,
+            *(answer.ruling_subject for answer in question.answers),
+        ]
         values = {
             "editions": last_editions(connection, subjects),
             "owed": operations.current_request(connection, question),
-            "files": {one.id: queries.files_of(connection, one) for one in question.answers},
+            "files": {
+                answer.id: queries.files_of(connection, answer) for answer in question.answers
+            },
         }
-    own = _is_own(request)
-    keeps = not own and queries.keeps(request)
+    is_delegate = _is_delegate_page(request)
+    keeps = not is_delegate and queries.keeps(request)
     meeting = question.session and request.site.sessions.meeting(question.session, FORM_TIMEOUT)
     page = {
-        "own": own,
+        "own": is_delegate,
         "question": question,
-        "path": question.own_path if own else question.path,
+        "path": question.own_path if is_delegate else question.path,
         "meeting_name": meeting.session.name if meeting else "",
         "in_journal": meeting and meeting.questioning.questions[question.journal_id].answer,
         "obsolete": agenda.obsolete_items_of(request, question) if keeps else [],
@@ -143,9 +156,10 @@ def detail(
 
 
 def take_step(request: PageRequest) -> Response:
+    """Show or save the form of the step that the URL names."""
     step, origin = request.path["step"], request.user.path.rpartition("/")[0]
     with request.site.office.connect() as connection:
-        question = _get(connection, request)
+        question = _get_question(connection, request)
         if request.form and is_resubmission(connection, request):
             return request.redirect(origin)
         recipient = Recipients(connection, request.today).of(question)
@@ -153,7 +167,9 @@ def take_step(request: PageRequest) -> Response:
             or_404(step in ("edit", *steps.FORMS) or None)
             moved_on = UserError("written_questions.moved_on")
             return detail(request, refusal=moved_on) if request.form else request.redirect(origin)
-        form = steps.step_form(connection, request, question, step, by_office=not _is_own(request))
+        form = steps.step_form(
+            connection, request, question, step, by_office=not _is_delegate_page(request)
+        )
     try:
         if request.form and form.accepted():
             _save(request, question, step, form)
@@ -164,6 +180,7 @@ def take_step(request: PageRequest) -> Response:
 
 
 def _save(request: PageRequest, shown: Question, step: str, form: DatedForm) -> None:
+    """Save a step, unless the question has changed since it was loaded."""
     files: StoredFiles = []
     if step == "answer":
         files, unfit = queries.FILES.keep_uploads(request, 0)
@@ -172,10 +189,10 @@ def _save(request: PageRequest, shown: Question, step: str, form: DatedForm) -> 
     if step == "answer" and shown.session and not shown.answers:
         _note_received(request, shown.session, shown.journal_id, form)
         with request.site.office.connect() as connection:
-            shown = _get(connection, request)
+            shown = _get_question(connection, request)
 
     def work(tx: Change) -> bool:
-        if _get(tx.connection, request) != shown:
+        if _get_question(tx.connection, request) != shown:
             raise UserError("written_questions.moved_on")
         if isinstance(form, QuestionForm):
             steps.save_edit(tx, shown, form)
@@ -187,7 +204,7 @@ def _save(request: PageRequest, shown: Question, step: str, form: DatedForm) -> 
 
 
 def _note_received(request: PageRequest, session: int, question: str, form: DatedForm) -> None:
-    """The journal holds this answer's deadline, and so must learn that it has come."""
+    """Record in a meeting's journal that the answer has come, since the deadline is kept there."""
     roles = request.user.roles_in(session)
     if not roles & ReceiveAnswer.allowed:
         raise UserError("doors.not_allowed")
@@ -197,8 +214,9 @@ def _note_received(request: PageRequest, session: int, question: str, form: Date
 
 
 def change_agenda(request: PageRequest) -> Response:
+    """Put a question on its next meeting's agenda, or remove its obsolete items."""
     with request.site.office.connect() as connection:
-        question = _get(connection, request)
+        question = _get_question(connection, request)
     try:
         if "remove" in request.form:
             agenda.take_off_agenda(request, question)
@@ -209,15 +227,16 @@ def change_agenda(request: PageRequest) -> Response:
     return request.redirect(question.path)
 
 
-def file(request: PageRequest) -> Response:
+def download_file(request: PageRequest) -> Response:
+    """Send a file that is attached to one of the question's answers."""
     with request.site.office.connect() as connection:
-        answers = _get(connection, request).answers
+        answers = _get_question(connection, request).answers
         rows = [row for answer in answers for row in queries.files_of(connection, answer)]
     return send_attachment(request, rows)
 
 
 def section(request: PageRequest, subject: str) -> dict[str, object] | None:
-    """Lead from a meeting's questioning page to the questions referred to it or left by it."""
+    """Return the questions that a meeting left for writing or that are referred to it, if any."""
     if not may_see(request.site, request.user, PATH):
         return None
     context = get_session(request)
