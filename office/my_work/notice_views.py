@@ -18,6 +18,7 @@ from office.my_work.own_pages import page_of_matter
 
 
 def index(request: PageRequest) -> Response:
+    """List the user's notices."""
     with request.site.office.connect() as connection:
         rows = list_notices(connection, request.session.person)
     summaries = [notices.summarize(request, row) for row in rows]
@@ -25,12 +26,13 @@ def index(request: PageRequest) -> Response:
 
 
 def read_all(request: PageRequest) -> Response:
+    """Mark all the user's notices as read."""
     notices.read_all(request)
     return request.redirect(OWN_PATH)
 
 
 def detail(request: PageRequest) -> Response:
-    """Mark a notice as read. Lead on to its page if this sign-in opens one, or show its words."""
+    """Mark a notice as read. Redirect to its page if the user may open it, or else show it."""
     person = request.session.person
     query = select(notice).filter_by(id=parse_id(request.path["notice"]), person=person)
     with write(request.site.office) as connection:
@@ -38,9 +40,9 @@ def detail(request: PageRequest) -> Response:
         if row is None:  # a mail outlives its notice
             return request.redirect(OWN_PATH)
         mark_read(connection, person, row.id, row.id, request.now)
-        own = page_of_matter(connection, person, row.link, request.now)
+        own_page = page_of_matter(connection, person, row.link, request.now)
     # With `words`, the notice's page has just refused this user.
-    for target in () if "words" in request.query else (own, row.link):
+    for target in () if "words" in request.query else (own_page, row.link):
         if target and target != OWN_PATH and may_see(request.site, request.user, target):
             return request.redirect(target)
     return render(

@@ -1,4 +1,4 @@
-"""Says where a staff page's address leads somebody who has only a card and PIN."""
+"""Finds the page under My work that stands in for a staff page, for a user with only a PIN."""
 
 import logging
 import re
@@ -51,8 +51,10 @@ def page_of_matter(connection: Connection, person: str, path: str, now: int) -> 
         return SAME_PAGES.get(path)
     register, id = row["register"], int(row["id"])
     if register in (task_store.WORK, task_store.PATH):
-        own = select(tasks.c.id).filter_by(id=id).where(assigned_to(actor(connection, person, now)))
-        return f"{task_store.OWN}/{id}" if connection.scalar(own) else None
+        assigned = (
+            select(tasks.c.id).filter_by(id=id).where(assigned_to(actor(connection, person, now)))
+        )
+        return f"{task_store.OWN}/{id}" if connection.scalar(assigned) else None
     if register == MEETINGS:
         invitation = invitations_to(connection, id).get(person)
         return f"{OWN_INVITATIONS}/{id}" if invitation and not invitation.withdrawn else None

@@ -3,7 +3,7 @@
 from datetime import date, time
 from typing import Any, NamedTuple
 
-from sqlalchemy import Connection, Row, select
+from sqlalchemy import Connection, Select, select
 
 from hub.clock import localtime
 from hub.meeting.sitting.schedule import Timing
@@ -15,8 +15,9 @@ from office.calendars.rules import YEAR
 from office.documents.access import SHELF, readable, reader_of, select_versions, to_appraise
 from office.documents.appraised import appraised_items
 from office.documents.compare.summary import changes_of
-from office.documents.tables import documents, openings, versions
+from office.documents.tables import VersionDetails, documents, openings, versions
 from office.kit.calendar_entries import CalendarEntry
+from office.kit.database.records import fetch_all
 from office.kit.registry import active_slices
 from office.kit.slice import MY
 from office.kit.today import Todo
@@ -28,7 +29,7 @@ EVENTS_SHOWN = 4
 
 
 class UnreadDocument(NamedTuple):
-    version: Row[Any]
+    version: VersionDetails
     meeting: str
     revised: bool
     changes: dict[str, int] | None  # see `changes_of`
@@ -36,7 +37,7 @@ class UnreadDocument(NamedTuple):
 
 def todos(request: PageRequest) -> list[Todo]:
     """Return the to-dos that lead to a delegate's own pages, the earliest deadline first."""
-    own = (
+    of_user = (
         item
         for slice_ in active_slices()
         if slice_.today and any(page.path.startswith(MY) for page in slice_.pages)
@@ -46,13 +47,13 @@ def todos(request: PageRequest) -> list[Todo]:
     # Whoever leads a body's meeting signs its papers with the same sign-in.
     to_sign = signing_todos(request) if may_see(request.site, request.user, SIGNING) else ()
     return sorted(
-        (*own, *task_todos(request), *to_sign),
+        (*of_user, *task_todos(request), *to_sign),
         key=lambda todo: (not todo.urgent, todo.due or date.max, todo.hour or time.max),
     )
 
 
 def next_events(request: PageRequest) -> list[CalendarEntry]:
-    """A session appears once, with its next sitting, however many events come before it."""
+    """Return the next few events, and each coming session once, at its next sitting."""
     now = f"{localtime(request.now):%Y-%m-%dT%H:%M}"
     sessions: dict[str, CalendarEntry] = {}
     others = []
@@ -66,13 +67,13 @@ def next_events(request: PageRequest) -> list[CalendarEntry]:
     return sorted([*sessions.values(), *others[:EVENTS_SHOWN]], key=lambda entry: entry.starts)
 
 
-def files_to_appraise(connection: Connection, request: PageRequest) -> list[Row[Any]]:
+def files_to_appraise(connection: Connection, request: PageRequest) -> list[VersionDetails]:
     """Return the newest versions that the user's committee has before the other delegates."""
     timing = request.site.sessions.schedule().timing
     ahead = [number for number in timing if timing[number] is not Timing.CLOSED]
     query = select_versions(to_appraise(reader_of(request)) & documents.c.session.in_(ahead))
-    newest = {row.document: row for row in connection.execute(query.order_by(versions.c.id))}
-    return [row for row in newest.values() if row.issued_at is None]
+    newest = _newest_versions(connection, query)
+    return [row for row in newest if row.issued_at is None]
 
 
 def meetings_with_papers(connection: Connection, request: PageRequest) -> dict[int, str]:
@@ -90,6 +91,7 @@ def meetings_with_papers(connection: Connection, request: PageRequest) -> dict[i
 
 
 def _coming_meetings(request: PageRequest) -> list[int]:
+    """Return the numbers of the running and upcoming meetings that the user attends."""
     schedule = request.site.sessions.schedule()
     return [
         number
@@ -102,18 +104,30 @@ def unread_documents(connection: Connection, request: PageRequest) -> list[Unrea
     """Return the coming meetings' documents whose newest version is unread, revised ones first."""
     schedule, ahead = request.site.sessions.schedule(), _coming_meetings(request)
     issued = select_versions(readable(reader_of(request)) & documents.c.session.in_(ahead))
-    newest = {row.document: row for row in connection.execute(issued.order_by(versions.c.id))}
-    own = select(openings.c.version).filter_by(person=request.session.person)
-    opened = set(connection.scalars(own))
-    rows = [row for row in newest.values() if row.id not in opened]
+    newest = _newest_versions(connection, issued)
+    of_user = select(openings.c.version).filter_by(person=request.session.person)
+    opened = set(connection.scalars(of_user))
+    rows = [row for row in newest if row.id not in opened]
     changes = changes_of(connection, [row.id for row in rows])
     unread = (
         UnreadDocument(
             version=row,
             meeting=schedule.names[row.session],
-            revised=row.number > row.first_issued,
+            revised=_is_revised(row),
             changes=changes.get(row.id),
         )
         for row in rows
     )
     return sorted(unread, key=lambda item: (not item.revised, ahead.index(item.version.session)))
+
+
+def _newest_versions(connection: Connection, query: Select[Any]) -> list[VersionDetails]:
+    """Run a query of `select_versions`, and return the newest version of each document."""
+    ordered = fetch_all(connection, VersionDetails, query.order_by(versions.c.id))
+    return list({version.document: version for version in ordered}.values())
+
+
+def _is_revised(version: VersionDetails) -> bool:
+    """Return whether an issued version follows an earlier issued one."""
+    assert version.first_issued is not None  # at the latest this one
+    return version.number > version.first_issued

@@ -1,9 +1,9 @@
 """A delegate's own questions (chất vấn) in the last meetings and the coming ones."""
 
 from collections.abc import Iterator
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
-from sqlalchemy import Connection, Row, select
+from sqlalchemy import Connection, select
 
 from hub.errors import UserError
 from hub.meeting.outside import without_any_closed_period
@@ -14,7 +14,8 @@ from hub.meeting.state.meeting import Meeting
 from hub.meeting.state.question_state import Question, QuestionStage
 from hub.web.requests import PageRequest
 from office.documents.tables import paper_items
-from office.ledger.tables import promises
+from office.ledger.tables import Promise
+from office.ledger.thread import list_promises
 
 
 class OwnQuestion(NamedTuple):
@@ -22,7 +23,7 @@ class OwnQuestion(NamedTuple):
     session: str
     respondent: str
     stage: QuestionStage
-    promises: list[Row[Any]]
+    promises: list[Promise]
     key: str  # of its page, once it is answered in writing
 
 
@@ -51,16 +52,17 @@ def own_questions(request: PageRequest) -> tuple[list[OwnQuestion], list[str]]:
             continue
         with request.site.office.connect() as connection:
             asked = _asked_by(connection, number, meeting, request.session.person)
-            questions += (it._replace(session=schedule.names[number]) for it in asked)
+            questions += (question._replace(session=schedule.names[number]) for question in asked)
     return questions, unavailable
 
 
 def _asked_by(
     connection: Connection, number: int, meeting: Meeting, person: str
 ) -> Iterator[OwnQuestion]:
+    """Yield a person's questions in a meeting, the latest first, except those of secret items."""
     secret = set(connection.scalars(select(paper_items.c.item).filter_by(session=number)))
     # The ledger holds only the promises that were made in public.
-    promised = connection.execute(select(promises).filter_by(session=number)).all()
+    promised = list_promises(connection, number)
     questioning = meeting.questioning
     for question in reversed(questioning.questions.values()):
         group = questioning.groups.get(question.group or "")

@@ -3,9 +3,9 @@
 from collections.abc import Collection, Iterator
 from datetime import date, timedelta
 from functools import partial
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
-from sqlalchemy import Connection, Row, exists, select
+from sqlalchemy import Connection, exists, select
 
 from db.engine import chunked
 from hub.catalogue import text
@@ -13,6 +13,7 @@ from hub.web.requests import PageRequest
 from office.delegate_messages.rules import State as MessageState
 from office.delegate_messages.tables import messages
 from office.kit.council.profile import module_on
+from office.kit.database.records import fetch_all
 from office.kit.search.sources import joined
 from office.kit.tables.cells import format_value
 from office.ledger import verdicts
@@ -21,7 +22,7 @@ from office.my_work.briefing.places import Places, constituency
 from office.petitions.columns import SHAPES
 from office.petitions.rules import HAS_ANSWER, WITH_BODY, Confirmation, Result, State
 from office.petitions.store import COUNTED, OWED_BY, overdue
-from office.petitions.tables import answers, petitions
+from office.petitions.tables import Petition, PetitionAnswer, answers, petitions
 from office.privacy.reporters import mask_personal_data
 from office.publishing.petitions.drafts import GIVEN
 from office.record.resolutions.store import KEPT
@@ -36,6 +37,8 @@ UNPROTECTED = ~exists().where(
 
 
 class Item(NamedTuple):
+    """One entry of a briefing: a petition, a promise or a resolution."""
+
     label: str
     text: str
     shape: str = ""  # a kind of the macro `state`
@@ -57,7 +60,15 @@ class Counts(NamedTuple):
     promises: int
 
 
+class BriefedPetition(Petition, frozen=True):
+    """A petition with the present deadline of its answer, and whether that is overdue."""
+
+    owed_by: date | None
+    late: bool | None
+
+
 def constituency_counts(connection: Connection, request: PageRequest) -> Counts:
+    """Count the unsettled petitions and the promises of the user's constituency."""
     places = constituency(connection, request)
     rows = _petitions(connection, request.today, places.petition_ids(connection))
     promises = list(_promises(connection, request, places, {row.id for row in rows}))
@@ -69,18 +80,20 @@ def sections(connection: Connection, request: PageRequest, places: Places) -> di
     language = request.user.language
     t = partial(text, language)
     rows = _petitions(connection, request.today, places.petition_ids(connection))
-    ids = [row.id for row in rows]
+    ids = [petition.id for petition in rows]
     last_answers = {
         answer.petition: answer
         for chunk in chunked(ids)
-        for answer in connection.execute(GIVEN.where(answers.c.petition.in_(chunk)))
+        for answer in fetch_all(
+            connection, PetitionAnswer, GIVEN.where(answers.c.petition.in_(chunk))
+        )
     }
     unsettled, settled = [], []
-    for row in rows:
-        if not _is_settled(row):
-            unsettled.append(_describe(language, row, last_answers.get(row.id)))
-        elif (row.answered_on or row.received) >= request.today - RECENT:
-            settled.append(_describe(language, row, last_answers.get(row.id)))
+    for petition in rows:
+        if not _is_settled(petition):
+            unsettled.append(_describe(language, petition, last_answers.get(petition.id)))
+        elif (petition.answered_on or petition.received) >= request.today - RECENT:
+            settled.append(_describe(language, petition, last_answers.get(petition.id)))
     result = {t("briefing.open"): unsettled}
     if settled:
         result[t("briefing.settled")] = settled
@@ -92,7 +105,7 @@ def sections(connection: Connection, request: PageRequest, places: Places) -> di
 def describe_petitions(
     connection: Connection, today: date, ids: Collection[int], language: str
 ) -> list[PetitionText]:
-    """Return those of some petitions whose words delegates may read, with personal data masked."""
+    """Describe those of these petitions that delegates may read, with personal data masked."""
     return [
         PetitionText(row.id, row.code, row.place, item.text, item.status)
         for row in _petitions(connection, today, ids)
@@ -100,50 +113,55 @@ def describe_petitions(
     ]
 
 
-def _petitions(connection: Connection, today: date, ids: Collection[int]) -> list[Row[Any]]:
+def _petitions(connection: Connection, today: date, ids: Collection[int]) -> list[BriefedPetition]:
+    """Load the counted petitions among these, except those of a protected sender."""
     query = select(petitions, OWED_BY.label("owed_by"), overdue(today).label("late"))
     query = query.where(COUNTED, UNPROTECTED).order_by(petitions.c.id)
     return [
         row
         for chunk in chunked(sorted(ids))
-        for row in connection.execute(query.where(petitions.c.id.in_(chunk)))
+        for row in fetch_all(connection, BriefedPetition, query.where(petitions.c.id.in_(chunk)))
     ]
 
 
-def _is_settled(row: Row[Any]) -> bool:
-    if row.state != State.EVALUATED or row.confirmation == Confirmation.NOT_DONE:
+def _is_settled(petition: BriefedPetition) -> bool:
+    """Return whether a petition is resolved or explained, and voters do not deny it."""
+    if petition.state != State.EVALUATED or petition.confirmation == Confirmation.NOT_DONE:
         return False
-    return row.result in (Result.RESOLVED, Result.EXPLAINED)
+    return petition.result in (Result.RESOLVED, Result.EXPLAINED)
 
 
-def _describe(language: str, row: Row[Any], answer: Row[Any] | None) -> Item:
+def _describe(language: str, petition: BriefedPetition, answer: PetitionAnswer | None) -> Item:
+    """Describe a petition with its status and answer. The text of an unsent one is withheld."""
     t = partial(text, language)
-    shape = SHAPES[row.state]
-    status = t(f"petitions.state_{row.state}")
-    if row.state not in (*WITH_BODY, *HAS_ANSWER):
+    shape = SHAPES[petition.state]
+    status = t(f"petitions.state_{petition.state}")
+    if petition.state not in (*WITH_BODY, *HAS_ANSWER):
         # Until it is sent, a petition may still turn out to be a denunciation.
-        label = joined(row.code, format_value(row.received), row.field)
+        label = joined(petition.code, format_value(petition.received), petition.field)
         return Item(label, t("briefing.unsent"), shape, status)
-    if row.state in WITH_BODY:
-        key = "my_work.overdue" if row.late else "my_work.due"
-        status = joined(status, row.owed_by and t(key, day=format_value(row.owed_by)))
-    elif row.state == State.EVALUATED and row.result:
-        shape = SHAPES[row.result]
+    if petition.state in WITH_BODY:
+        key = "my_work.overdue" if petition.late else "my_work.due"
+        due = t(key, day=format_value(petition.owed_by)) if petition.owed_by else ""
+        status = joined(status, due)
+    elif petition.state == State.EVALUATED and petition.result:
+        shape, promised = SHAPES[petition.result], format_value(petition.result_due)
         status = joined(
-            t(f"petitions.result_{row.result}"),
-            row.result_due and t("briefing.promised", day=format_value(row.result_due)),
-            row.confirmation and t(f"petitions.confirmation_{row.confirmation}"),
+            t(f"petitions.result_{petition.result}"),
+            t("briefing.promised", day=promised) if petition.result_due else "",
+            petition.confirmation and t(f"petitions.confirmation_{petition.confirmation}"),
         )
     return Item(
-        label=joined(row.code, format_value(row.received), row.place, row.body),
-        text=mask_personal_data(row.text),
-        shape="late" if row.late or row.confirmation == Confirmation.NOT_DONE else shape,
+        label=joined(petition.code, format_value(petition.received), petition.place, petition.body),
+        text=mask_personal_data(petition.text),
+        shape="late" if petition.late or petition.confirmation == Confirmation.NOT_DONE else shape,
         status=status,
-        answer=_quote(language, answer) if answer and row.state in HAS_ANSWER else "",
+        answer=_quote(language, answer) if answer and petition.state in HAS_ANSWER else "",
     )
 
 
-def _quote(language: str, answer: Row[Any]) -> str:
+def _quote(language: str, answer: PetitionAnswer) -> str:
+    """Quote an answer with its source, with personal data masked."""
     source = ", ".join(filter(None, (answer.body, answer.notation, format_value(answer.day))))
     return text(language, "briefing.answer", source=source, answer=mask_personal_data(answer.text))
 
@@ -165,7 +183,8 @@ def _promises(
         is_local = promise.id in linked or places.are_named_in(promise.text)
         is_recent = (judgement.kept_on or request.today) >= request.today - RECENT
         if is_local and is_recent and request.user.knows_of(promise.session):
-            due = promise.due and text(language, "briefing.promised", day=format_value(promise.due))
+            day = format_value(promise.due)
+            due = text(language, "briefing.promised", day=day) if promise.due else ""
             yield Item(
                 label=joined(promise.body, format_value(promise.day), due),
                 text=promise.text,

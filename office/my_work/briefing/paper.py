@@ -14,6 +14,7 @@ from office.registers.books import paper_mark
 def printout(
     request: PageRequest, title: str, facts: list[str], sections: dict[str, list[Item]]
 ) -> Printout:
+    """Lay out a briefing for printing, with its items numbered under each heading."""
     t = partial(text, request.user.language)
     blocks = [Paragraph(fact) for fact in facts]
     for heading, items in sections.items():

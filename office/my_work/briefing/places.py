@@ -31,6 +31,7 @@ class Places:
         return current_profile().territory if self.everywhere else ", ".join(self.names.values())
 
     def add(self, commune: int | None, place: str = "") -> None:
+        """Add a commune or a typed place. In a commune's council, its own name means all."""
         self.names |= self._resolve(commune, place)
         profile = current_profile()
         # A commune's own petitions name only the village.
@@ -40,7 +41,10 @@ class Places:
             self.everywhere = True
 
     def petition_ids(self, connection: Connection) -> set[int]:
-        """A merged petition is represented by the one into which it was merged."""
+        """Return the ids of the petitions raised in these places.
+
+        A merged petition is represented by the one into which it was merged.
+        """
         rows = connection.execute(select(HEAD, *petitions.c["commune", "place"]).where(OWN)).all()
         inside = {
             origin
@@ -50,6 +54,7 @@ class Places:
         return {head for head, commune, place in rows if (commune, place) in inside}
 
     def are_named_in(self, text: str) -> bool:
+        """Return whether a text names one of these places."""
         names = (
             self.gazetteer.by_id[key].name if isinstance(key, int) else key for key in self.names
         )
@@ -57,6 +62,10 @@ class Places:
         return self.everywhere or any(_padded(name) in padded for name in names)
 
     def _resolve(self, commune: int | None, place: str) -> dict[int | str, str]:
+        """Return the titles of today's communes that a place means, by id.
+
+        If it names no commune, return its parts by their spelling.
+        """
         if commune:
             current = self.gazetteer.on(self.gazetteer.by_id[commune], self.today)
             return {current.id: current.title}

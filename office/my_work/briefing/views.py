@@ -12,10 +12,11 @@ from office.my_work.briefing.places import Places, constituency
 from office.official.files import MAKERS
 from office.petitions.meetings import papers
 from office.petitions.meetings.inviting import get_own_meeting, invited_to
-from office.petitions.meetings.week import helpers
+from office.petitions.meetings.week import template_helpers
 
 
 def briefing(request: PageRequest) -> Response:
+    """Show the briefing for one meeting or for the constituency, or send it as a PDF."""
     with request.site.office.connect() as connection:
         meeting = get_own_meeting(connection, request) if "id" in request.path else None
         if meeting and meeting.place:
@@ -38,5 +39,5 @@ def briefing(request: PageRequest) -> Response:
         coming=coming,
         place_names=title,
         sections=sections,
-        **helpers(request),
+        **template_helpers(request),
     )
