@@ -1,4 +1,4 @@
-"""The clerk keeps the delegates' e-mail addresses: typed one by one, or pasted from a sheet."""
+"""The page on which a clerk keeps the delegates' e-mail addresses, typed or pasted from a sheet."""
 
 from collections.abc import Mapping, Sequence
 from urllib.parse import urlencode
@@ -28,35 +28,39 @@ class AddressForm(Form):
 
 
 def index(request: PageRequest) -> Response:
+    """Show each delegate's address, those without one first."""
     return _page(request, _delegates(request), {}, [])
 
 
 def from_session(request: PageRequest) -> Response:
-    """Redirect a session's former page. The secretary of only that session stays within it."""
+    """Redirect a session's former page to the council's list.
+
+    A user who is secretary of that session only is shown the list there instead.
+    """
     if not request.user.may(ORGANIZERS):
         return index(request)
     return request.redirect(f"{PATH}?session={get_session(request).number}")
 
 
 def save(request: PageRequest) -> Response:
-    """Keep every address that can be read, and show the rest again."""
+    """Save every valid address, and show the invalid ones and the unmatched lines again."""
     roster = _delegates(request)
     language = request.user.language
-    pasted, strays = _pasted(request.form.get("pasted", ""), roster)
+    pasted, unmatched = _pasted(request.form.get("pasted", ""), roster)
     typed = _changed(request.form, roster) | pasted
     protected = protected_people(request, typed)
-    wrong = {}
+    errors = {}
     with change(request.site.office, request.acting_user, request.now) as tx:
         for person, raw_value in typed.items():
             form = AddressForm(language, {"address": raw_value})
             if person in protected:
-                wrong[person] = raw_value, text(language, "roster.contact_protected")
+                errors[person] = raw_value, text(language, "roster.contact_protected")
             elif form.accepted():
                 keep_address(tx, person, form.address.data, request.site.auth.settings.language)
             else:
-                wrong[person] = raw_value, form.address.errors[0]
-    if wrong or strays:
-        return _page(request, roster, wrong, strays)
+                errors[person] = raw_value, form.address.errors[0]
+    if errors or unmatched:
+        return _page(request, roster, errors, unmatched)
     return request.redirect(f"{request.user.path}?{urlencode({**request.query, 'saved': 1})}")
 
 
@@ -71,37 +75,39 @@ def _delegates(request: PageRequest) -> list[Delegate]:
 
 
 def _changed(form: Mapping[str, str], roster: Sequence[Delegate]) -> dict[str, str]:
-    """Return only what was typed over, so that a colleague's other changes stay."""
+    """Return the addresses that the clerk edited, so that a colleague's other changes stay."""
     typed = {
         delegate.id: form[f"to:{delegate.id}"] for delegate in roster if f"to:{delegate.id}" in form
     }
     return {
-        who: value
-        for who, value in typed.items()
-        if fingerprint_of(value) != form.get(f"was:{who}")
+        person: value
+        for person, value in typed.items()
+        if fingerprint_of(value) != form.get(f"was:{person}")
     }
 
 
 def _pasted(lines: str, roster: Sequence[Delegate]) -> tuple[dict[str, str], list[str]]:
-    result, strays = {}, []
+    """Return the pasted addresses by delegate, and the lines that matched nobody."""
+    result, unmatched = {}, []
     for line in filter(str.strip, lines.splitlines()):
         given, owner = dict.fromkeys(ADDRESS.findall(line)), owner_of(line, roster)
         if given and owner:
             result[owner.id] = "; ".join(given)  # of several, the clerk has to choose one
         elif owner or not is_heading(line):
-            strays.append(line)
-    return result, strays
+            unmatched.append(line)
+    return result, unmatched
 
 
 def _page(
     request: PageRequest,
     roster: list[Delegate],
     wrong: dict[str, tuple[str, str]],
-    strays: list[str],
+    unmatched: list[str],
 ) -> Response:
+    """Render the list. `wrong` maps a delegate to the rejected text and its error."""
     with request.site.office.connect() as connection:
         known = addresses(connection)
-    count = len(wrong) + len(strays)
+    count = len(wrong) + len(unmatched)
     return render(
         request,
         "members/addresses.html",
@@ -109,7 +115,7 @@ def _page(
         roster=sorted(roster, key=lambda delegate: delegate.id in known),
         known=known,
         wrong=wrong,
-        strays=strays,
+        strays=unmatched,
         number=parse_id(request.path.get("session") or request.query.get("session", "")),
         saved="saved" in request.query,
     )

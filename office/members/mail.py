@@ -1,4 +1,4 @@
-"""Letters to delegates: each goes once for an occasion, and what became of it is kept."""
+"""Sends mail to delegates, at most once for each occasion, and records what became of it."""
 
 from __future__ import annotations
 
@@ -7,7 +7,7 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from datetime import date
 from enum import StrEnum, auto
 from functools import partial
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import TYPE_CHECKING, NamedTuple
 
 from msgspec import Struct, to_builtins
 from sqlalchemy import func, select
@@ -18,6 +18,7 @@ from hub.catalogue import text
 from hub.clock import localtime
 from hub.errors import UserError
 from office.kit.council.workspace import COUNCIL_WORK, current_workspace
+from office.kit.database.records import fetch_all
 from office.kit.jobs import Job, JobKind, Outcome, Retry, enqueue
 from office.kit.notices.mail import RECEIVES_MAIL, get_mailbox, receiving_mailbox
 from office.kit.notices.sender import (
@@ -33,11 +34,11 @@ from office.kit.rights.actors import actor, suspended_on
 from office.kit.zalo.consent import person_recipient
 from office.kit.zalo.outbox import last_occasion, queue_message
 from office.members.rules import Delegate
-from office.members.tables import letters
+from office.members.tables import QueuedLetter, letters
 from office.roster.in_office import Mandates
 
 if TYPE_CHECKING:
-    from sqlalchemy import ColumnElement, Connection, Row
+    from sqlalchemy import ColumnElement, Connection
 
     from hub.settings import Settings
 
@@ -56,17 +57,19 @@ class State(StrEnum):
 
 
 class Letter(NamedTuple):
+    """The content of one mail."""
+
     subject: str
     paragraphs: Sequence[str]
     files: Sequence[Enclosure] = ()
 
 
 # Gets the letter's row and its reader's language; None if it is not needed any more.
-Compose = Callable[[Job, "Row[Any]", str], Letter | None]
+Compose = Callable[[Job, QueuedLetter, str], Letter | None]
 
 
 class Delivery(Struct):
-    """Where the letters of one occasion are. `troubles` holds reasons, by person."""
+    """Delegates by the state of their mail on one occasion. Errors are in `troubles`."""
 
     sent: list[Delegate] = []
     waiting: list[Delegate] = []
@@ -85,7 +88,10 @@ class Mailing(Struct, frozen=True):
     def post(
         self, connection: Connection, occasion: str, to: Sequence[Delegate], day: date
     ) -> None:
-        """Queue a letter to those whom `delivery` names as due, in the same transaction."""
+        """Queue a letter to these delegates, replacing any that failed.
+
+        Pass only those whom `delivery` has named as due within the same transaction.
+        """
         if not to:
             return
         batch, people = secrets.token_hex(16), [delegate.id for delegate in to]
@@ -118,11 +124,12 @@ class Mailing(Struct, frozen=True):
     def delivery(
         self, connection: Connection, settings: Settings, occasion: str, roster: Iterable[Delegate]
     ) -> Delivery:
+        """Sort the delegates by the state of their letter for an occasion."""
         delivery = Delivery()
         receiving = select(mailbox.c.person).where(RECEIVES_MAIL)
         reached = set(connection.scalars(receiving)) if settings.sends_mail else set()
         posted = select(letters).where(self.own, letters.c.occasion == occasion)
-        rows = {row.person: row for row in connection.execute(posted)}
+        rows = {row.person: row for row in fetch_all(connection, QueuedLetter, posted)}
         for delegate in roster:
             row = rows.get(delegate.id)
             if row and row.trouble:
@@ -155,6 +162,7 @@ class Mailing(Struct, frozen=True):
 
     @property
     def own(self) -> ColumnElement[bool]:
+        """The condition that matches this mailing's letters."""
         return (letters.c.kind == self.kind.name) & (letters.c.matter == self.matter)
 
 
@@ -162,11 +170,12 @@ _REMINDERS = letters.c.occasion.startswith(REMINDER)
 
 
 def reminder_of(day: date) -> str:
-    """Name a reminder by its day: clerk and clock together send one a day at most."""
+    """Return the occasion of a day's reminder. So clerk and clock send at most one a day."""
     return f"{REMINDER} {day}"
 
 
 def addresses(connection: Connection) -> dict[str, str]:
+    """Return the e-mail address of each person who has one."""
     query = select(mailbox.c.person, mailbox.c.address).where(mailbox.c.address != "")
     return {row.person: row.address for row in connection.execute(query)}
 
@@ -183,6 +192,7 @@ def letter_job(name: str, compose: Compose) -> JobKind[BatchArgs]:
 
 
 def mail(job: Job, address: str, letter: Letter) -> None:
+    """Send a letter to an address now."""
     body = "\n\n".join(filter(None, letter.paragraphs))
     deliver_mail(job, address, letter.subject, body, letter.files)
 
@@ -192,33 +202,39 @@ def way_in(settings: Settings, language: str, path: str) -> str:
     return f"{text(language, 'members.way_in')}\n{settings.public_origins[0]}{path}"
 
 
-def _batch(job: Job[BatchArgs]) -> Iterator[Row[Any]]:
+def _batch(job: Job[BatchArgs]) -> Iterator[QueuedLetter]:
+    """Yield the waiting letters of a job's batch, and report the progress."""
     with job.office.connect() as connection:
         waiting = select(letters).where(_waiting(job.args)).order_by(letters.c.id)
-        rows = connection.execute(waiting).all()
-    for done, row in enumerate(rows):
+        rows = fetch_all(connection, QueuedLetter, waiting)
+    for done, queued in enumerate(rows):
         job.progress(done, len(rows))
-        yield row
+        yield queued
 
 
-def _send(compose: Compose, job: Job, row: Row[Any]) -> None:
+def _send(compose: Compose, job: Job, queued: QueuedLetter) -> None:
+    """Compose and send one letter, or mark it as needless. Raise UserError if nobody can get it."""
     with job.office.connect() as connection:
-        if _has_left(connection, row.person, job.now):
-            _mark(job, letters.c.id == row.id, State.NEEDLESS)
+        if _has_left(connection, queued.person, job.now):
+            _mark(job, letters.c.id == queued.id, State.NEEDLESS)
             return
-        box = get_mailbox(connection, row.person)
+        box = get_mailbox(connection, queued.person)
         if box is None or not box.address:
             raise UserError("members.no_address")
-        if receiving_mailbox(connection, row.person) is None:
+        if receiving_mailbox(connection, queued.person) is None:
             raise UserError("notices.account_closed")
-    letter = compose(job, row, box.language)
+    letter = compose(job, queued, box.language)
     if letter:
         mail(job, box.address, letter)
-    _mark(job, letters.c.id == row.id, State.SENT if letter else State.NEEDLESS)
+    _mark(job, letters.c.id == queued.id, State.SENT if letter else State.NEEDLESS)
 
 
 def _has_left(connection: Connection, person: str, now: int) -> bool:
-    """Say whether a mandate has ended or is suspended. The delegation's letters still come."""
+    """Return whether a person's mandate has ended or is suspended, so that they get no letter.
+
+    A former delegate who still holds a post does get it. A suspended one gets only the delegation's
+    letters, if they have a post there.
+    """
     today = localtime(now).date()
     if not Mandates(connection).former([person], today):
         return False
@@ -229,20 +245,23 @@ def _has_left(connection: Connection, person: str, now: int) -> bool:
     return not roles
 
 
-def _record_failure(job: Job[BatchArgs], row: Row[Any], error: UserError) -> None:
-    affected = _waiting(job.args) if error.reason in OUTAGES else letters.c.id == row.id
+def _record_failure(job: Job[BatchArgs], queued: QueuedLetter, error: UserError) -> None:
+    """Store an error on a letter, or on the whole batch if the mail server is down."""
+    affected = _waiting(job.args) if error.reason in OUTAGES else letters.c.id == queued.id
     _mark(job, affected, State.WAITING if isinstance(error, Retry) else State.FAILED, error)
 
 
 def _mark(
     job: Job, which: ColumnElement[bool], state: State, reason: UserError | None = None
 ) -> None:
+    """Set the state of some letters, and the error that led to it."""
     trouble = reason and {"key": reason.reason, "values": reason.values}
     with write(job.office) as connection:
         connection.execute(letters.update().where(which).values(state=state, trouble=trouble))
 
 
 def _give_up(connection: Connection, args: BatchArgs, outcome: Outcome | None) -> None:
+    """Mark a batch's waiting letters as failed when its job ends for good."""
     trouble = to_builtins(outcome or Outcome(UNREACHABLE))
     left = letters.update().where(_waiting(args))
     connection.execute(left.values(state=State.FAILED, trouble=trouble))

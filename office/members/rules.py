@@ -21,7 +21,7 @@ MAIL_COLUMN = re.compile(r"^(dia chi )?(e ?mail|thu dien tu|hop thu)\b")
 
 
 class Delegate(Struct, frozen=True, kw_only=True):
-    """A delegate in office. Kept with what is sent, because a worker knows no session."""
+    """A delegate in office. It is stored with what is sent, since a job cannot read a session."""
 
     id: str
     name: str
@@ -31,6 +31,7 @@ class Delegate(Struct, frozen=True, kw_only=True):
 
     @property
     def label(self) -> str:
+        """The name with the group, unless the name includes that already."""
         return self.listed if self.group in self.listed else f"{self.listed}, {self.group}"
 
 
@@ -56,7 +57,10 @@ def roster_of(meeting: Meeting) -> list[Delegate]:
 def reminder_due(
     deadline: date, days: Iterable[int], last: date, now: datetime, works: Works
 ) -> bool:
-    """Say whether a reminder's day has come since the `last` letter; a missed one is made up."""
+    """Return whether a reminder's day has come since the `last` letter.
+
+    `days` counts back from the deadline. A reminder that was missed is sent late.
+    """
     if now.hour < DIGEST_HOUR or now.date() > deadline or not works(now.date()):
         return False
     return any(last < reminder_day(deadline, -before, works) <= now.date() for before in days)
@@ -70,22 +74,21 @@ def owner_of(line: str, roster: Sequence[Delegate]) -> Delegate | None:
     named = [delegate for delegate in roster if normalize_text(delegate.name) in cells]
     # A row's running number may look like somebody else's code.
     coded = [delegate for delegate in named or roster if normalize_text(delegate.id) in cells]
-    delegates = (
-        coded
-        if named[1:] or not (named or any(delegate.id.isdecimal() for delegate in coded))
-        else named
-    )
+    has_namesakes = len(named) > 1
+    is_code_sure = not named and not any(delegate.id.isdecimal() for delegate in coded)
+    delegates = coded if has_namesakes or is_code_sure else named
     return delegates[0] if len(delegates) == 1 else None
 
 
 def is_heading(line: str) -> bool:
-    """Say whether a pasted line only names the sheet's columns."""
+    """Return whether a pasted line only names the sheet's columns."""
     return "@" not in line and any(
         MAIL_COLUMN.search(normalize_text(cell)) for cell in _cells(line)
     )
 
 
 def _cells(line: str) -> list[str]:
+    """Split a pasted line into cells, leaving out its addresses."""
     return [
         clean_for_print(value).strip()
         for value in re.split(r"[\t,;:<>]| - ", ADDRESS.sub("\t", line))

@@ -1,8 +1,14 @@
-"""One row for each letter, so that nobody gets one twice and the clerk sees who got none."""
+"""One row for each mail to a delegate, so that nobody gets one twice and the clerk sees who got
+none.
+"""
+
+from datetime import date
+from typing import Any
 
 from sqlalchemy import JSON, Column, Date, Integer, Table, Text, UniqueConstraint
 
 from db.tables import office
+from office.kit.database.records import Record
 
 letters = Table(
     "delegate_letter",
@@ -19,3 +25,19 @@ letters = Table(
     UniqueConstraint("kind", "matter", "occasion", "person"),
     sqlite_autoincrement=True,
 )
+
+
+class QueuedLetter(Record, frozen=True):
+    """A mail to one delegate about one matter, waiting or sent."""
+
+    stored_in = letters
+
+    id: int
+    kind: str
+    matter: int
+    occasion: str
+    person: str
+    day: date
+    batch: str
+    state: str
+    trouble: dict[str, Any] | None
