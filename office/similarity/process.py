@@ -35,7 +35,10 @@ class ModelUnavailable(Exception):
 
 
 class ModelProcess:
-    """Runs one call at a time. A call outlives an impatient caller, so loading always ends."""
+    """Runs calls in the model's process, one at a time.
+
+    A call goes on after its caller has timed out, so that the model always finishes loading.
+    """
 
     def __init__(self) -> None:
         self._child = FunctionChild(IDLE_SECONDS)
@@ -51,7 +54,11 @@ class ModelProcess:
         *args: *Arguments,
         patient: bool = False,
     ) -> Result:
-        """Return `function(model, *args)` in this workspace. Commands and jobs are `patient`."""
+        """Return `function(model, *args)`, run in the model's process in the current workspace.
+
+        Commands and jobs are `patient` and wait longer than pages. Raise ModelUnavailable if no
+        answer comes.
+        """
         return self.start(shape, function, model, *args, patient=patient)()
 
     def start(
@@ -85,6 +92,7 @@ class ModelProcess:
         self._child.close()
 
     def _run(self, model: Path, call: tuple[Any, ...], answers: SimpleQueue[bytes]) -> None:
+        """Run one call and put its encoded result into `answers`, or empty bytes if it failed."""
         answer = b""
         with self._lock:  # held for at most the child's time limit
             try:

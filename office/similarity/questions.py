@@ -17,6 +17,7 @@ _PHRASES = [phrase for phrases in TOPICS.values() for phrase in phrases]
 
 
 def read_question(raw_query: str) -> Question:
+    """Parse a search query, and add the names of its strongest topics as related terms."""
     text = clean_query(raw_query)
     written = _diacritics().restore(text) if lacks_diacritics(text) else text
     topics = topics_of(written, min_syllables=2)  # a lone syllable misleads too often

@@ -1,4 +1,4 @@
-"""Finds the topics of a text. A small model knows few of the words of a Vietnamese village."""
+"""Finds a text's topics from a list of phrases, since a small model lacks many rural words."""
 
 import re
 from collections import defaultdict
@@ -22,6 +22,7 @@ UNRELATED = (
 
 
 def _read_topics() -> dict[str, list[str]]:
+    """Read `topics.txt`. Each topic's phrases begin with its name."""
     lines = (files(__name__.rpartition(".")[0]) / "topics.txt").read_text("utf-8").splitlines()
     entries = (line.split(": ") for line in lines if line and not line.startswith("#"))
     return {name: [name, *phrases.split(", ")] for name, phrases in entries}
@@ -29,6 +30,7 @@ def _read_topics() -> dict[str, list[str]]:
 
 @cache
 def _topics_by_phrase() -> dict[tuple[str, ...], list[str]]:
+    """Map each phrase's syllables to its topics. An unrelated phrase has none."""
     result = defaultdict(list)
     for name, phrases in TOPICS.items():
         for phrase in phrases:

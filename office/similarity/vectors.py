@@ -30,6 +30,8 @@ DOUBT = 0.3  # keeps one faint word from counting as a sure topic
 
 
 class Vectorizer:
+    """Turns texts into vectors: the model's meaning, followed by the topics' weights."""
+
     def __init__(self, model: Path) -> None:
         self._encoder = Encoder(model)
         self._cache: dict[bytes, Vectors] = {}
@@ -38,6 +40,7 @@ class Vectorizer:
         self.width = self._encoder.dimensions + len(TOPICS)
 
     def encode(self, texts: Sequence[str]) -> Vectors:
+        """Return a row for each text. Recent texts are cached."""
         if len(self._cache) > CACHED:
             self._cache.clear()
         keys = {text: sha256(text.encode(errors="ignore")).digest() for text in texts}
@@ -48,10 +51,11 @@ class Vectorizer:
         return np.array(rows, np.float32).reshape(-1, self.width)
 
     def unpack(self, packed: Sequence[bytes]) -> Vectors:
+        """Return stored vectors as the rows of a matrix."""
         return np.frombuffer(b"".join(packed), "<f2").astype(np.float32).reshape(-1, self.width)
 
     def store_topics(self) -> None:
-        """Keep the topics' meanings beside the model. Each costs as much as a whole question."""
+        """Save the topics' vectors beside the model. Each takes as long to encode as a question."""
         if self._read_topics():
             return
         meanings = np.array([self._topic_meaning(number) for number in range(len(TOPICS))], "<f4")
@@ -61,6 +65,7 @@ class Vectorizer:
             unfinished.replace(self._topics_file)
 
     def _read_topics(self) -> dict[int, Vectors]:
+        """Return the saved vectors of the topics by number, or none if the file is unusable."""
         try:
             stored = np.frombuffer(self._topics_file.read_bytes(), "<f4")
             return dict(enumerate(stored.reshape(len(TOPICS), self._encoder.dimensions)))
@@ -74,7 +79,10 @@ class Vectorizer:
         return self._topic_meanings[number]
 
     def _with_topics(self, meaning: Vectors, topics: Vectors) -> Vectors:
-        """Move a meaning towards its topics, where a text with none of their words can find it."""
+        """Move a meaning towards its topics, and append their weights.
+
+        Then a text that has none of the topics' words can still find it.
+        """
         for number in np.flatnonzero(topics).tolist():
             meaning = meaning + TOPIC_PULL * topics[number] * self._topic_meaning(number)
         return np.concatenate([meaning / np.linalg.norm(meaning), topics])
@@ -86,10 +94,12 @@ def load_vectorizer(model: Path) -> Vectorizer:
 
 
 def pack(vector: Vectors) -> bytes:
+    """Return a vector as bytes for storing, in half precision."""
     return vector.astype("<f2").tobytes()
 
 
 def topic_vector(text: str) -> Vectors:
+    """Return a text's weight for each topic, scaled to a length below 1."""
     topics = topics_of(text)
     vector = np.array([topics.get(name, 0) for name in TOPICS], np.float32)
     vector /= np.sqrt(vector @ vector + DOUBT)
