@@ -173,7 +173,7 @@ class PetitionReader(FormReader, frozen=True, dict=True):
             row.report("office.import.cell_differs", "state", **facts)
 
     def _place(self, row: Row, values: Cells) -> str:
-        """Return whether a faulty row was imported before in corrected form, and leave it out."""
+        """Return the name of the row's place. If it is unclear, ask without holding the row."""
         raw_value: str = values["place"]
         day, district = values["received"], values["district"]
         parts = (raw_value, *raw_value.split(","))

@@ -173,7 +173,7 @@ def _last_invitation(connection: Connection, meeting: int) -> Invitation | None:
         return None
     sent, held = convert(row, Invitation, from_attributes=True), store.read(connection, meeting)
     gone = leavers(connection, held, [delegate.id for delegate in sent.roster])
-    return replace(sent, roster=[one for one in sent.roster if one.id not in gone])
+    return replace(sent, roster=[delegate for delegate in sent.roster if delegate.id not in gone])
 
 
 def leavers(connection: Connection, meeting: VoterMeeting, invited: list[str]) -> set[str]:
