@@ -1,1 +1,1 @@
-"""What citizens report on the spot, from the first photo to their word that it is solved."""
+"""Citizens' on-site reports, from the first photo to the reporter's verdict on the answer."""

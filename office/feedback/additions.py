@@ -33,56 +33,62 @@ _IS_UNREAD = (steps.c.step == Step.ADDED) & ~exists().where(
 TO_RELAY = cases.c.state.in_(WITH_LEAD) & exists().where(steps.c.feedback == cases.c.id, _IS_UNREAD)
 
 
-def add(tx: Change, case: int, words: str, digests: tuple[str, ...] = ()) -> None:
-    """Keep the first reporter's remark and photos for the centre. A repeated form adds nothing."""
+def add(tx: Change, case_id: int, words: str, digests: tuple[str, ...] = ()) -> None:
+    """Store the first reporter's remark and photos for the centre. A repeated form adds nothing."""
     connection, remark = tx.connection, " ".join(clean_input(words).split())
     if not (remark or digests):
         raise UserError("feedback.nothing_added")
     if len(remark) > LONGEST_REMARK:
         raise UserError("feedback.long_addition", count=LONGEST_REMARK)
-    said = _said(connection, case)
-    stored = set(connection.scalars(select(photos.c.file).filter_by(feedback=case)))
-    new = tuple(digest for digest in dict.fromkeys(digests) if digest not in stored)
-    if remark in split(said, count(connection, case))[1]:
+    report_text = _report_text(connection, case_id)
+    stored = set(connection.scalars(select(photos.c.file).filter_by(feedback=case_id)))
+    new_photos = tuple(digest for digest in dict.fromkeys(digests) if digest not in stored)
+    _, earlier_remarks = split_remarks(report_text, count_steps(connection, case_id))
+    if remark in earlier_remarks:
         remark = ""
-    if not (remark or new):
+    if not (remark or new_photos):
         return
-    check_room(connection, case)
+    check_room(connection, case_id)
     if remark:
-        first = reporters.update().filter_by(feedback=case, decides=True)
-        connection.execute(first.values(said=f"{said}\n{remark}" if said else remark))
-    add_photos(tx, case, new)
-    store.add_step(tx, case, Step.ADDED if remark else Step.PHOTO_ADDED)
-    if is_emergency(remark) and store.read(connection, case)["state"] == State.RECEIVED:
-        dispatch.set_urgent(tx, case, urgent=True)
+        first = reporters.update().filter_by(feedback=case_id, decides=True)
+        connection.execute(first.values(said=f"{report_text}\n{remark}" if report_text else remark))
+    add_photos(tx, case_id, new_photos)
+    store.add_step(tx, case_id, Step.ADDED if remark else Step.PHOTO_ADDED)
+    if is_emergency(remark) and store.read(connection, case_id).state == State.RECEIVED:
+        dispatch.set_urgent(tx, case_id, urgent=True)
 
 
-def check_room(connection: Connection, case: int) -> None:
-    """Refuse an addition to a case that has ended, or has had its share."""
-    if store.read(connection, case)["state"] not in OPEN:
+def check_room(connection: Connection, case_id: int) -> None:
+    """Refuse an addition if the case has ended or already has the most that are allowed."""
+    if store.read(connection, case_id).state not in OPEN:
         raise UserError("feedback.closed_to_additions")
-    if count(connection, case) + count(connection, case, Step.PHOTO_ADDED) >= MOST_ADDITIONS:
+    remarks = count_steps(connection, case_id)
+    if remarks + count_steps(connection, case_id, Step.PHOTO_ADDED) >= MOST_ADDITIONS:
         raise UserError("feedback.many_additions", count=MOST_ADDITIONS)
 
 
-def count(connection: Connection, case: int, step: Step = Step.ADDED) -> int:
-    query = select(func.count(steps.c.id)).filter_by(feedback=case, step=step)
+def count_steps(connection: Connection, case_id: int, step: Step = Step.ADDED) -> int:
+    """Return how many steps of a kind a case has; by default, how many remarks were added."""
+    query = select(func.count(steps.c.id)).filter_by(feedback=case_id, step=step)
     return connection.execute(query).scalar_one()
 
 
-def split(said: str, added: int) -> tuple[str, list[str]]:
-    """Return the report as it was sent, and the last `added` lines, which came later."""
-    lines = said.split("\n") if said else []
-    at = max(0, len(lines) - added)
-    return "\n".join(lines[:at]), lines[at:]
+def split_remarks(report_text: str, added: int) -> tuple[str, list[str]]:
+    """Split a reporter's text into the original report and its last `added` lines."""
+    lines = report_text.split("\n") if report_text else []
+    first_added = max(0, len(lines) - added)
+    return "\n".join(lines[:first_added]), lines[first_added:]
 
 
-def waiting(connection: Connection, case: int) -> list[str]:
+def list_unread_remarks(connection: Connection, case_id: int) -> list[str]:
     """Return the remarks that the centre has neither relayed nor withheld."""
-    unread = select(func.count(steps.c.id)).where(steps.c.feedback == case, _IS_UNREAD)
-    return split(_said(connection, case), connection.execute(unread).scalar_one())[1]
+    unread = select(func.count(steps.c.id)).where(steps.c.feedback == case_id, _IS_UNREAD)
+    report_text = _report_text(connection, case_id)
+    _, remarks = split_remarks(report_text, connection.execute(unread).scalar_one())
+    return remarks
 
 
-def _said(connection: Connection, case: int) -> str:
-    query = select(reporters.c.said).filter_by(feedback=case, decides=True)
+def _report_text(connection: Connection, case_id: int) -> str:
+    """Return the first reporter's text, including the remarks added later."""
+    query = select(reporters.c.said).filter_by(feedback=case_id, decides=True)
     return connection.scalar(query) or ""

@@ -1,4 +1,7 @@
-"""A link opens one case for its lead. `records.amend` revokes it when the case leaves that lead."""
+"""The links with which a lead body opens one case without an account.
+
+`store.amend` revokes a link when the case leaves that body.
+"""
 
 from sqlalchemy import exists
 

@@ -1,4 +1,7 @@
-"""Words in a report that point to an emergency, a complaint or a denunciation. Staff decide."""
+"""Finds words in a report that suggest an emergency, a complaint or a denunciation.
+
+They only raise a warning: the staff decide.
+"""
 
 from office.kit.tables.words import COMMON, canonical_words, normalize_text
 from office.petitions.triage.cues import LETTER
@@ -19,24 +22,27 @@ CUES = (
     *LETTER,
     *((value, meaning) for meaning, words in _WORDS.items() for value in parse_phrases(words)),
 )
-NUMBERS = ("113", "114", "115")
+EMERGENCY_NUMBERS = ("113", "114", "115")
 FOR_BROWSER = {  # see static/counter-cues.js
     "cues": [
         (canonical_words(value).split(), normalize_text(value).split(), meaning)
         for value, meaning in CUES
     ],
     "spellings": COMMON.spellings,
-    "numbers": NUMBERS,
+    "numbers": EMERGENCY_NUMBERS,
 }
 
 
 def cues_in(tokenized_text: TokenizedText) -> list[PhraseMatch]:
+    """Return where a text has such words."""
     return tokenized_text.find(CUES)
 
 
 def warnings_in(words: str) -> set[str]:
+    """Return what a text suggests: an emergency number, `complaint` or `denunciation`."""
     return {cue.meaning for cue in cues_in(TokenizedText(words))}
 
 
 def is_emergency(words: str) -> bool:
-    return bool(words) and not warnings_in(words).isdisjoint(NUMBERS)
+    """Return whether a text suggests calling an emergency number."""
+    return bool(words) and not warnings_in(words).isdisjoint(EMERGENCY_NUMBERS)

@@ -19,7 +19,7 @@ if TYPE_CHECKING:
 
 
 class Timing:
-    """Read once for many cases."""
+    """Calculates the deadlines of cases. It loads the limits once, so reuse it for many cases."""
 
     def __init__(self, connection: Connection) -> None:
         self.deadlines = Deadlines(connection)
@@ -27,6 +27,11 @@ class Timing:
         self._days = {(row.unit, row.kind): row.days for row in rows}
 
     def due(self, start: date, kind: str, unit: int | None = None, *, urgent: bool = False) -> Due:
+        """Return the deadline of a case received on `start`.
+
+        The most specific limit that the centre has set applies. An urgent case, or one without such
+        a limit, follows the general rule.
+        """
         keys = (unit, kind), (unit, ""), (None, kind), (None, "")
         days = next((self._days[key] for key in keys if key in self._days), None)
         if urgent or days is None:

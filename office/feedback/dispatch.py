@@ -1,4 +1,4 @@
-"""What the centre does with a report, and the question that stops its clock."""
+"""Routes, passes on, rejects and merges cases, and stops their clock for a question."""
 
 from __future__ import annotations
 
@@ -13,128 +13,146 @@ from office.feedback import notifications, store
 from office.feedback.deadlines import Timing
 from office.feedback.intake import clean_input
 from office.feedback.rules import OPEN, Reason, State, Step, check_state, days_late
-from office.feedback.tables import reporters, steps
+from office.feedback.tables import FeedbackCase, reporters, steps
 
 if TYPE_CHECKING:
     from datetime import date
 
     from office.deadlines.calculator import Deadlines
-    from office.feedback.rules import Case
     from office.kit.changes import Change
     from office.kit.rights.bodies import Body
 
 _NO_WAIT = {"stopped_on": None, "asked_due": None}
 
 
-def route(tx: Change, case: int, lead: Body, *, urgent: bool = False, person: str = "") -> None:
-    """Give a screened report its lead. Its deadline counts from the day it was received."""
-    set_urgent(tx, case, urgent=urgent)
-    row = store.read(tx.connection, case)
-    check_state(row, State.RECEIVED)
-    start, timing = row["received_on"], Timing(tx.connection)
-    due = timing.due(start, row["kind"], lead.unit, urgent=urgent).day
-    if store.has_step(tx.connection, case, Step.RESUMED) and not urgent:
-        due = max(due, row["first_due"])  # the days of a question stay granted
-    first = due
-    if store.has_step(tx.connection, case, Step.HANDED_BACK):
-        first, due = _retained_deadlines(row, due, urgent=urgent)
-    values = {"state": State.HANDLING, "first_due": first, "due": due}
-    row = store.move(tx, case, Step.ROUTED, "", due, **values, **lead._asdict(), person=person)
-    notifications.notify_lead(tx, row, "feedback.notice_given")
+def route(tx: Change, case_id: int, lead: Body, *, urgent: bool = False, person: str = "") -> None:
+    """Assign a screened report to its lead body. Its deadline counts from the day of receipt."""
+    set_urgent(tx, case_id, urgent=urgent)
+    case = store.read(tx.connection, case_id)
+    check_state(case, State.RECEIVED)
+    start, timing = case.received_on, Timing(tx.connection)
+    due = timing.due(start, case.kind, lead.unit, urgent=urgent).day
+    if store.has_step(tx.connection, case_id, Step.RESUMED) and not urgent:
+        due = max(due, case.first_due)  # the days of a question stay granted
+    first_due = due
+    if store.has_step(tx.connection, case_id, Step.HANDED_BACK):
+        first_due, due = _retained_deadlines(case, due, urgent=urgent)
+    values = {"state": State.HANDLING, "first_due": first_due, "due": due}
+    case = store.take_step(
+        tx, case_id, Step.ROUTED, "", due, **values, **lead._asdict(), person=person
+    )
+    notifications.notify_lead(tx, case, "feedback.notice_given")
 
 
-def set_urgent(tx: Change, case: int, *, urgent: bool) -> None:
-    """Mark a report that has no lead, or clear its mark. The deadline follows at once."""
-    row = store.read(tx.connection, case)
-    check_state(row, State.RECEIVED)
-    if row["urgent"] == urgent:
+def set_urgent(tx: Change, case_id: int, *, urgent: bool) -> None:
+    """Set or clear the urgency of a report that has no lead yet, and recalculate its deadline."""
+    case = store.read(tx.connection, case_id)
+    check_state(case, State.RECEIVED)
+    if case.urgent == urgent:
         return
     timing = Timing(tx.connection)
-    first = due = timing.due(row["received_on"], row["kind"], urgent=urgent).day
-    if store.has_step(tx.connection, case, Step.HANDED_BACK):
-        first, due = _retained_deadlines(row, due, urgent=urgent)
+    first_due = due = timing.due(case.received_on, case.kind, urgent=urgent).day
+    if store.has_step(tx.connection, case_id, Step.HANDED_BACK):
+        first_due, due = _retained_deadlines(case, due, urgent=urgent)
     elif not urgent:
-        first = due = _with_question(tx, case, timing.deadlines, due)
-    store.amend(tx, case, urgent=urgent, first_due=first, due=due)
+        first_due = due = _with_question(tx, case_id, timing.deadlines, due)
+    store.amend(tx, case_id, urgent=urgent, first_due=first_due, due=due)
 
 
-def _retained_deadlines(row: Case, due: date, *, urgent: bool) -> list[date]:
-    """Return the first and the present deadline of a case handed back, which wins no time."""
-    return [min(due, row[value]) if urgent else row[value] for value in ("first_due", "due")]
+def _retained_deadlines(case: FeedbackCase, due: date, *, urgent: bool) -> tuple[date, date]:
+    """Return the original and the current deadline of a case that was handed back.
+
+    Handing back wins no time, so both stay. Only urgency can bring them forward, to `due`.
+    """
+    if urgent:
+        return min(due, case.first_due), min(due, case.due)
+    return case.first_due, case.due
 
 
-def _with_question(tx: Change, case: int, deadlines: Deadlines, due: date) -> date:
-    """Add the wait for a question that was asked before this deadline had passed."""
-    story = tx.connection.execute(select(steps.c.step, steps.c.at).filter_by(feedback=case))
-    days = {step: localtime(at).date() for step, at in story}
+def _with_question(tx: Change, case_id: int, deadlines: Deadlines, due: date) -> date:
+    """Return `due` extended by the wait for a question, if that was asked before `due` passed."""
+    history = tx.connection.execute(select(steps.c.step, steps.c.at).filter_by(feedback=case_id))
+    days = {step: localtime(at).date() for step, at in history}
     asked, resumed = days.get(Step.ASKED), days.get(Step.RESUMED)
-    return (
-        _after_wait(deadlines, due, asked, resumed) if asked and resumed and asked <= due else due
-    )
+    if asked and resumed and asked <= due:
+        return _after_wait(deadlines, due, asked, resumed)
+    return due
 
 
 def _after_wait(deadlines: Deadlines, due: date, stopped: date, resumed: date) -> date:
+    """Return `due` extended by the working days on which the clock was stopped."""
     waited = sum(map(deadlines.works, stretch(stopped, resumed)[1:]))
     return deadlines.by(Rule("", waited, True, ""), due).day
 
 
-def pass_on(tx: Change, case: int, lead: Body, reason: str, person: str = "") -> None:
-    """The clock goes on."""
-    check_state(store.read(tx.connection, case), State.HANDLING, State.ASKING)
-    row = store.move(
-        tx, case, Step.PASSED_ON, reason, **lead._asdict(), person=person, asked_due=None
+def pass_on(tx: Change, case_id: int, lead: Body, reason: str, person: str = "") -> None:
+    """Give a case to another lead body or person. Its deadline does not change."""
+    check_state(store.read(tx.connection, case_id), State.HANDLING, State.ASKING)
+    case = store.take_step(
+        tx, case_id, Step.PASSED_ON, reason, **lead._asdict(), person=person, asked_due=None
     )
-    notifications.notify_lead(tx, row, "feedback.notice_given")
+    notifications.notify_lead(tx, case, "feedback.notice_given")
 
 
-def return_case(tx: Change, case: int, reason: str) -> None:
-    """The lead says that it is not theirs. The case is routed anew, and its clock goes on."""
-    row = store.read(tx.connection, case)
-    check_state(row, State.HANDLING)
-    if row["reopened_on"]:
+def return_case(tx: Change, case_id: int, reason: str) -> None:
+    """Hand a case back to the centre as not the lead's. Its deadline does not change."""
+    case = store.read(tx.connection, case_id)
+    check_state(case, State.HANDLING)
+    if case.reopened_on:
         raise UserError("feedback.answered_before")
-    store.move(tx, case, Step.HANDED_BACK, reason)  # the step names who gave it back
-    store.amend(tx, case, state=State.RECEIVED, body="", unit=None, person="", asked_due=None)
+    store.take_step(tx, case_id, Step.HANDED_BACK, reason)  # the step names who gave it back
+    store.amend(tx, case_id, state=State.RECEIVED, body="", unit=None, person="", asked_due=None)
 
 
-def reject(tx: Change, case: int, reason: Reason, where_to: str) -> None:
-    check_state(store.read(tx.connection, case), *OPEN)
+def reject(tx: Change, case_id: int, reason: Reason, where_to: str) -> None:
+    """Close an open case unhandled. `where_to` tells the reporter where to turn instead."""
+    check_state(store.read(tx.connection, case_id), *OPEN)
     values = {"state": State.REJECTED, "reason": reason, "remark": where_to, "public": False}
-    store.move(tx, case, Step.REJECTED, where_to, **values, **_NO_WAIT)
+    store.take_step(tx, case_id, Step.REJECTED, where_to, **values, **_NO_WAIT)
 
 
-def merge(tx: Change, case: int, into: int) -> None:
-    """Its code leads to the other case from now on, whose own reporter decides."""
-    row, main = store.read(tx.connection, case), store.read(tx.connection, into)
-    check_state(row, *OPEN)
+def merge(tx: Change, case_id: int, into: int) -> None:
+    """Mark a case as a duplicate of another.
+
+    Its code then leads to the other case, and only that case's reporter gives the verdict.
+    """
+    case, main = store.read(tx.connection, case_id), store.read(tx.connection, into)
+    check_state(case, *OPEN)
     check_state(main, *OPEN)
-    if case == into or (row["state"] != State.RECEIVED and main["first_due"] > row["first_due"]):
+    if case_id == into or (case.state != State.RECEIVED and main.first_due > case.first_due):
         raise UserError("feedback.merge_into_earlier")
     values = {"state": State.DUPLICATE, "same_as": into, "public": False}
-    store.move(tx, case, Step.MERGED, **values, **_NO_WAIT)
-    store.amend(tx, into, people=main["people"] + row["people"])
+    store.take_step(tx, case_id, Step.MERGED, **values, **_NO_WAIT)
+    store.amend(tx, into, people=main.people + case.people)
 
 
-def ask(tx: Change, case: int, question: str) -> None:
-    """One question stops the clock, and none does so once the case is late."""
-    row, today = store.read(tx.connection, case), store.today_of(tx)
-    check_state(row, State.RECEIVED, State.HANDLING)
-    if store.has_step(tx.connection, case, Step.ASKED):
+def ask(tx: Change, case_id: int, question: str) -> None:
+    """Ask the reporter a question, which stops the clock unless the case is already late.
+
+    Only one question is allowed for each case.
+    """
+    case, today = store.read(tx.connection, case_id), store.today_of(tx)
+    check_state(case, State.RECEIVED, State.HANDLING)
+    if store.has_step(tx.connection, case_id, Step.ASKED):
         raise UserError("feedback.asked_already")
-    stopped = None if days_late(row, today) else today
-    store.move(tx, case, Step.ASKED, question, state=State.ASKING, stopped_on=stopped)
+    stopped = None if days_late(case, today) else today
+    store.take_step(tx, case_id, Step.ASKED, question, state=State.ASKING, stopped_on=stopped)
 
 
-def resume(tx: Change, case: int, reply: str) -> None:
-    """Go on, with the reporter's reply or without. The working days of the wait are added."""
-    row, today = store.read(tx.connection, case), store.today_of(tx)
-    check_state(row, State.ASKING)
-    deadlines, stopped = Timing(tx.connection).deadlines, row["stopped_on"] or today
+def resume(tx: Change, case_id: int, reply: str) -> None:
+    """Restart the clock after a question, with or without the reporter's reply.
+
+    The working days of the wait are added to the deadlines.
+    """
+    case, today = store.read(tx.connection, case_id), store.today_of(tx)
+    check_state(case, State.ASKING)
+    deadlines, stopped = Timing(tx.connection).deadlines, case.stopped_on or today
     later = {
-        value: _after_wait(deadlines, row[value], stopped, today) for value in ("first_due", "due")
+        "first_due": _after_wait(deadlines, case.first_due, stopped, today),
+        "due": _after_wait(deadlines, case.due, stopped, today),
     }
-    first = reporters.update().filter_by(feedback=case, decides=True)
-    tx.connection.execute(first.values(reply=clean_input(reply)))
-    values = {"state": State.HANDLING if row["body"] else State.RECEIVED, "stopped_on": None}
-    row = store.move(tx, case, Step.RESUMED, "", later["due"], **values, **later)
-    notifications.notify_lead(tx, row, "feedback.notice_resumed")
+    first_reporter = reporters.update().filter_by(feedback=case_id, decides=True)
+    tx.connection.execute(first_reporter.values(reply=clean_input(reply)))
+    values = {"state": State.HANDLING if case.body else State.RECEIVED, "stopped_on": None}
+    case = store.take_step(tx, case_id, Step.RESUMED, "", later["due"], **values, **later)
+    notifications.notify_lead(tx, case, "feedback.notice_resumed")

@@ -7,8 +7,9 @@ from sqlalchemy import Connection, Select, select
 
 from office.feedback import store
 from office.feedback.rules import OPEN, format_code
-from office.feedback.tables import cases
+from office.feedback.tables import FeedbackCase, cases
 from office.kit.changes import Change
+from office.kit.database.records import fetch_all
 from office.kit.holdings import Departure, Held, Holding
 from office.kit.rights.ability import Action, can_act
 
@@ -19,20 +20,22 @@ def _find(connection: Connection, departure: Departure) -> Iterator[Held]:
     Whoever gave the disputed answer may not answer again, so the Office names the next one.
     """
     query = select(cases).where(cases.c.person == departure.person, cases.c.state.in_(OPEN))
-    for row in connection.execute(query.order_by(cases.c.id)).all():
+    for case in fetch_all(connection, FeedbackCase, query.order_by(cases.c.id)):
         yield Held(
-            id=str(row.id),
-            title=f"{format_code(row.code)} · {row.body}",
-            lost=not any(post.unit == row.unit for post in departure.after.posts),
+            id=str(case.id),
+            title=f"{format_code(case.code)} · {case.body}",
+            lost=not any(post.unit == case.unit for post in departure.after.posts),
             otherwise="end",
         )
 
 
 def _release(tx: Change, _: Departure, id: str) -> None:
+    """Remove the named official from a case, which stays with its body."""
     store.amend(tx, int(id), person="")
 
 
 def _unattended(day: date) -> Select[str]:
+    """Select the officials who are named on an open case but cannot work on it that day."""
     named = select(cases.c.person).where(cases.c.person != "", cases.c.state.in_(OPEN))
     return named.where(~can_act(Action.WORK, cases.c.person, day, cases.c.unit))
 

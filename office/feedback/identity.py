@@ -1,14 +1,15 @@
-"""A reporter's key and sealed contact. Every look at a contact is recorded."""
+"""Stores and reads a reporter's key and encrypted contact. Every look at a contact is recorded."""
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from msgspec import Struct, json, structs
 from sqlalchemy import Text, bindparam, cast, select
 
 from hub.errors import UserError
-from office.feedback.tables import looks, reporters
+from office.feedback import store
+from office.feedback.tables import Reporter, looks, reporters
 from office.kit.citizen_words import Whose, erase_rows
 from office.kit.files.encryption import key_for
 from office.kit.fingerprints import digest_of
@@ -18,9 +19,7 @@ from office.letters.identity import Identities, Writer, release_writers
 from office.letters.tables import writers
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping
-
-    from sqlalchemy import ColumnElement, Connection, RowMapping
+    from sqlalchemy import ColumnElement, Connection
 
     from hub.auth.keys import Key
     from hub.settings import Settings
@@ -41,57 +40,68 @@ class Contact(Struct, frozen=True, kw_only=True):
 
 
 def key_of(settings: Settings) -> Key:
+    """Return the key that encrypts reporters' contacts and signs their links."""
     return key_for(settings, "feedback")
 
 
 def zalo_recipient(reporter: int) -> str:
+    """Return the name under which a reporter's Zalo consent is stored."""
     return f"{ZALO_PREFIX}{reporter}"
 
 
-def reporter_by(connection: Connection, key: str) -> RowMapping | None:
+def reporter_by(connection: Connection, key: str) -> Reporter | None:
     """Return the reporter whose phone holds this key."""
-    return connection.execute(_BY_KEY, {"key": digest_of(key)}).mappings().first()
+    row = connection.execute(_BY_KEY, {"key": digest_of(key)}).first()
+    return None if row is None else Reporter.from_row(row)
 
 
-def sealed(key: Key, contact: Contact) -> bytes | None:
+def seal_contact(key: Key, contact: Contact) -> bytes | None:
+    """Encrypt a contact, padded to hide its length. Return None for an empty contact."""
     line = json.encode(contact)
     return None if contact == Contact() else key.seal(line + b" " * (-len(line) % BLOCK))
 
 
 def unsealed(key: Key, contact: bytes) -> Contact:
+    """Decrypt a contact. Raise UserError if it was encrypted with another key."""
     try:
         return json.decode(key.unseal(contact), type=Contact)
-    except ValueError as other:
-        raise UserError("letters.other_key") from other
+    except ValueError as error:
+        raise UserError("letters.other_key") from error
 
 
-def contact_of(connection: Connection, settings: Settings, reporter: Mapping[Any, Any]) -> Contact:
-    """For sending a message. A person gets a contact through `look` alone."""
-    if reporter["sender"]:
-        writer = Identities(connection, settings).one(reporter["sender"]).writer or Writer()
+def contact_of(connection: Connection, settings: Settings, reporter: Reporter) -> Contact:
+    """Return a reporter's contact for the program's own use, such as sending a message.
+
+    To show a contact to a person, use `look`, which records it.
+    """
+    if reporter.sender:
+        writer = Identities(connection, settings).one(reporter.sender).writer or Writer()
         return Contact(name=writer.name, phone=writer.phone, email=writer.email)
-    return unsealed(key_of(settings), reporter["contact"]) if reporter["contact"] else Contact()
+    return unsealed(key_of(settings), reporter.contact) if reporter.contact else Contact()
 
 
-def has_contact(reporter: Mapping[Any, Any]) -> bool:
-    return bool(reporter["contact"] or reporter["sender"])
+def has_contact(reporter: Reporter) -> bool:
+    return bool(reporter.contact or reporter.sender)
 
 
 def share_contact(
-    connection: Connection, settings: Settings, reporter: Mapping[Any, Any], writer: int
+    connection: Connection, settings: Settings, reporter: Reporter, writer: int
 ) -> None:
-    """Move a reporter's contact to a writer and refer to that, unless the two disagree."""
-    if reporter["sender"] == writer or not has_contact(reporter):
+    """Move a reporter's contact to a writer in the register of letters, and refer to that writer.
+
+    Nothing changes if the two contacts disagree.
+    """
+    if reporter.sender == writer or not has_contact(reporter):
         return
     contact = contact_of(connection, settings, reporter)
     if Identities(connection, settings).absorb(writer, Writer(**structs.asdict(contact))):
-        shared = reporters.update().filter_by(id=reporter["id"])
+        shared = reporters.update().filter_by(id=reporter.id)
         connection.execute(shared.values(contact=None, sender=writer))
-        release_writers(connection, [reporter["sender"]])
+        release_writers(connection, [reporter.sender])
 
 
 def erase_contacts(connection: Connection, which: ColumnElement[bool]) -> list[str]:
-    """Erase reporters' contacts and messages, and return the keys that name what was there.
+    """Erase reporters' contacts and messages, and return the catalogue keys of what was erased.
 
     A shared sender stays for as long as the submission or the letter keeps them.
     """
@@ -102,11 +112,15 @@ def erase_contacts(connection: Connection, which: ColumnElement[bool]) -> list[s
     return erased.parts
 
 
-def look(tx: Change, settings: Settings, case: int, reason: str) -> list[Contact]:
-    """Return the contacts of a case. Show nothing before the change has committed."""
-    seen = {"feedback": case, "person": tx.by.actor, "at": tx.now, "reason": reason}
-    tx.connection.execute(looks.insert().values(seen))
-    given = select(reporters).filter_by(feedback=case).order_by(reporters.c.id)
-    rows = tx.connection.execute(given).mappings().all()
-    contacts = (contact_of(tx.connection, settings, row) for row in rows)
+def look(tx: Change, settings: Settings, case_id: int, reason: str) -> list[Contact]:
+    """Record who looks at a case's contacts and why, and return the contacts.
+
+    Show nothing before the change has committed.
+    """
+    audit_entry = {"feedback": case_id, "person": tx.by.actor, "at": tx.now, "reason": reason}
+    tx.connection.execute(looks.insert().values(audit_entry))
+    contacts = (
+        contact_of(tx.connection, settings, reporter)
+        for reporter in store.list_reporters(tx.connection, case_id)
+    )
     return [contact for contact in contacts if contact != Contact()]

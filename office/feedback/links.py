@@ -9,45 +9,54 @@ from typing import TYPE_CHECKING
 from sqlalchemy import select
 
 from office.feedback import identity
-from office.feedback.tables import reporters
+from office.feedback.tables import Reporter, reporters
+from office.kit.database.records import fetch_first
 from office.kit.formats import parse_id
 
 if TYPE_CHECKING:
-    from sqlalchemy import Connection, RowMapping
+    from sqlalchemy import Connection
 
     from hub.auth.keys import Key
     from hub.settings import Settings
 
-LETTERS = 20  # 100 bits, short enough for a text message
+SIGNATURE_LENGTH = 20  # 100 bits, short enough for a text message
 
 
-def link_url(settings: Settings, code: str, reporter: RowMapping) -> str:
-    """The key follows the `#`, which a browser sends to no server, proxy or other site."""
+def link_url(settings: Settings, code: str, reporter: Reporter) -> str:
+    """Return the address at which a reporter follows their case.
+
+    The key follows the `#`, which a browser sends to no server, proxy or other site.
+    """
     key = link_key(identity.key_of(settings), reporter)
     return f"{settings.portal_url}/feedback/{code}#k={key}"
 
 
-def link_key(seal: Key, reporter: RowMapping) -> str:
-    signed = b32encode(seal.digest("link", reporter["key"].encode())).decode().lower()
-    return f"{reporter['id']}x{signed[:LETTERS]}"
+def link_key(seal: Key, reporter: Reporter) -> str:
+    """Return the key of a reporter's link: their id, an `x` and a signature."""
+    signed = b32encode(seal.digest("link", reporter.key.encode())).decode().lower()
+    return f"{reporter.id}x{signed[:SIGNATURE_LENGTH]}"
 
 
 def key_in(raw_value: str) -> str:
-    """A link that is copied from a message may bring the end of its sentence."""
+    """Return the key from a pasted link or key.
+
+    A link copied from a message may include the full stop of its sentence.
+    """
     return raw_value.rpartition("#k=")[2].strip(" .\t\r\n")
 
 
-def holder(connection: Connection, seal: Key, case: int, raw_value: str) -> RowMapping | None:
-    """Return the reporter of this case who has a phone's key, a link's key or a whole link."""
+def holder(connection: Connection, seal: Key, case_id: int, raw_value: str) -> Reporter | None:
+    """Return this case's reporter who owns a phone's key, a link's key or a whole link, or None."""
     key = key_in(raw_value)
-    row = identity.reporter_by(connection, key) or _linked(connection, seal, key)
-    return row if row and row["feedback"] == case else None
+    reporter = identity.reporter_by(connection, key) or _reporter_by_link_key(connection, seal, key)
+    return reporter if reporter and reporter.feedback == case_id else None
 
 
-def _linked(connection: Connection, seal: Key, key: str) -> RowMapping | None:
+def _reporter_by_link_key(connection: Connection, seal: Key, key: str) -> Reporter | None:
+    """Return the reporter whose link has this key, or None if its signature is wrong."""
     query = select(reporters).filter_by(id=parse_id(key.partition("x")[0]))
-    row = connection.execute(query).mappings().first()
-    if row is None or not key.isascii():
+    reporter = fetch_first(connection, Reporter, query)
+    if reporter is None or not key.isascii():
         return None
-    valid = (link_key(fallback, row) for fallback in seal.with_fallbacks)
-    return row if any(compare_digest(key, value) for value in valid) else None
+    valid_keys = (link_key(fallback, reporter) for fallback in seal.with_fallbacks)
+    return reporter if any(compare_digest(key, valid_key) for valid_key in valid_keys) else None

@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from sqlalchemy import Connection, Row, RowMapping, select
+from sqlalchemy import Connection, Row, select
 
 from hub.catalogue import text
 from hub.errors import UserError
@@ -10,9 +10,9 @@ from office.assignments.links import holder_name
 from office.assignments.mail import send_to_link
 from office.feedback import store
 from office.feedback.answer_links import LINKS
-from office.feedback.reopening import barred, reserved_for
+from office.feedback.reopening import allowed_answerers, why_cannot_answer
 from office.feedback.rules import State
-from office.feedback.tables import link_mails, links
+from office.feedback.tables import FeedbackCase, link_mails, links
 from office.kit.jobs import Job
 from office.kit.notices.formatting import format_notice
 from office.kit.notices.outbox import LANGUAGE, Outbox, fresh_key
@@ -35,23 +35,30 @@ REQUESTS = frozenset(
 
 
 def link_note(connection: Connection, id: int, now: int) -> str:
-    """Return why a link cannot answer its reopened case and what to do instead, or nothing."""
+    """Return a line for a link's mail if that link cannot answer its reopened case, or else "".
+
+    The line says why, and what to do instead.
+    """
     link = connection.execute(select(links).filter_by(id=id)).one()
     case = store.read(connection, link.feedback)
-    if case["state"] == State.ANSWERED or not barred(connection, case, holder_name(link), now):
+    if case.state == State.ANSWERED or not why_cannot_answer(
+        connection, case, holder_name(link), now
+    ):
         return ""
-    if reserved_for(connection, case, now):
+    if allowed_answerers(connection, case, now):
         return text(LANGUAGE, "feedback.mail_needs_account")
     return text(LANGUAGE, "feedback.mail_needs_other")
 
 
-def _is_done(case: RowMapping, key: str) -> bool:
-    if case["state"] == State.ANSWERED and key not in REQUESTS:  # a photo may still be owed
-        return bool(case["proven"] or case["verdict"])
-    return case["state"] not in (State.HANDLING, State.ASKING)
+def _is_done(case: FeedbackCase, key: str) -> bool:
+    """Return whether the work that the notice with this key asks for is no longer needed."""
+    if case.state == State.ANSWERED and key not in REQUESTS:  # a photo may still be owed
+        return bool(case.proven or case.verdict)
+    return case.state not in (State.HANDLING, State.ASKING)
 
 
 def _send(job: Job, mail: Row[Any]) -> None:
+    """Mail a queued notice to its link, with a fresh key. Refuse one that is outdated."""
     with job.office.connect() as connection:
         if not (active := LINKS.active(connection, links.c.id == mail.link)):
             raise UserError("assignments.mail_outdated")
@@ -62,7 +69,7 @@ def _send(job: Job, mail: Row[Any]) -> None:
         raise UserError("assignments.mail_outdated")
     wording = "feedback.mail_read_only" if note else "feedback.mail_text"
     headline = format_notice(mail, LANGUAGE)[0]
-    news = f"{headline}\n{case['title']}".strip()
+    news = f"{headline}\n{case.title}".strip()
     with fresh_key(job, LINKS.keys, link.id) as key:
         content = text(LANGUAGE, wording, body=link.body, note=note, news=news, **key)
         send_to_link(job, link, headline, content)

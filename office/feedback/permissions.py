@@ -8,4 +8,5 @@ READ = Policy(all=OFFICE | LEADERS | COMMITTEES)
 # The centre's staff. They alone see a reporter's own words and may look at who it is.
 SCREEN = Policy(all=OFFICE)
 ANSWER = Policy(unit=OUTSIDE)
-TAKE_DOWN = OFFICE | {PostRole.COMMUNE_HEAD, PostRole.COMMUNE_MEMBER}
+# Who may record a report at a counter or on the telephone.
+COUNTER_STAFF = OFFICE | {PostRole.COMMUNE_HEAD, PostRole.COMMUNE_MEMBER}

@@ -9,7 +9,7 @@ from sqlalchemy import and_, select
 from office.feedback import identity, store
 from office.feedback.screening.erasure import FINISH
 from office.feedback.screening.tables import moved_to_petitions
-from office.feedback.tables import photos, reporters
+from office.feedback.tables import Reporter, photos, reporters
 from office.kit.citizen_words import Whose, erase_rows
 from office.kit.files.tables import files
 from office.kit.jobs import enqueue
@@ -18,7 +18,7 @@ from office.letters.earlier_petitions import has_words
 from office.letters.personal_data import erase_statement
 
 if TYPE_CHECKING:
-    from sqlalchemy import ColumnElement, RowMapping
+    from sqlalchemy import ColumnElement
 
     from office.kit.changes import Change
 
@@ -29,26 +29,28 @@ def erase_reporter(tx: Change, reporter_id: int) -> list[str]:
     The digest of their key stays, so that a phone that sends the report again does not restore it.
     """
     connection = tx.connection
-    reporter = store.read(connection, reporter_id, reporters)
-    case, kept = reporter["feedback"], erase_rows(connection, Whose.REPORTER, [reporter_id]).parts
-    kept += identity.erase_contacts(connection, reporters.c.id == reporter_id)
-    taken = connection.scalars(select(photos.c.id).where(own_photos(reporter))).all()
-    erased = erase_rows(connection, Whose.PHOTO, taken)
+    reporter = store.get_reporter(connection, reporter_id)
+    case_id = reporter.feedback
+    outcome = erase_rows(connection, Whose.REPORTER, [reporter_id]).parts
+    outcome += identity.erase_contacts(connection, reporters.c.id == reporter_id)
+    photo_ids = connection.scalars(select(photos.c.id).where(own_photos(reporter))).all()
+    erased = erase_rows(connection, Whose.PHOTO, photo_ids)
     enqueue(connection, FINISH, FilesArgs(tuple(sorted(erased.references[files]))))
-    kept += [*erased.parts, "feedback.kept_case"]
-    petition = connection.scalar(select(moved_to_petitions.c.petition).filter_by(feedback=case))
+    outcome += [*erased.parts, "feedback.kept_case"]
+    petition = connection.scalar(select(moved_to_petitions.c.petition).filter_by(feedback=case_id))
     if petition and has_words(connection, petition):
-        kept.append("petitions.kept_text")
-    return [*kept, *erase_statement(tx, reporter_id)]
+        outcome.append("petitions.kept_text")
+    return [*outcome, *erase_statement(tx, reporter_id)]
 
 
-def own_photos(reporter: RowMapping) -> ColumnElement[bool]:
-    """Return the condition for a reporter's photos.
+def own_photos(reporter: Reporter) -> ColumnElement[bool]:
+    """Return the SQL condition for a reporter's photos.
 
-    A photo names no reporter: it came with one, or later from the one who decides.
+    A photo does not name its reporter. It belongs to the one who reported at the same moment; any
+    other was added later by the first reporter.
     """
-    case = reporter["feedback"]
-    theirs: ColumnElement[bool] = photos.c.at == reporter["at"]
-    if reporter["decides"]:
-        theirs |= photos.c.at.not_in(select(reporters.c.at).filter_by(feedback=case))
-    return and_(photos.c.feedback == case, photos.c.answer.is_(None), theirs)
+    case_id = reporter.feedback
+    theirs: ColumnElement[bool] = photos.c.at == reporter.at
+    if reporter.decides:
+        theirs |= photos.c.at.not_in(select(reporters.c.at).filter_by(feedback=case_id))
+    return and_(photos.c.feedback == case_id, photos.c.answer.is_(None), theirs)

@@ -14,7 +14,7 @@ if TYPE_CHECKING:
     from hub.auth.keys import Key
     from hub.settings import Settings
 
-LASTS = 30 * MINUTE
+PASS_LIFETIME = 30 * MINUTE
 
 
 def preview_url(settings: Settings, case_id: int, now: int) -> str:
@@ -23,18 +23,22 @@ def preview_url(settings: Settings, case_id: int, now: int) -> str:
     return f"{settings.portal_url}/feedback/preview/{case_id}?pass={given}"
 
 
-def new_pass(seal: Key, case: int, viewer: ViewerKind, now: int) -> str:
-    return _signed(seal, case, viewer, (now + LASTS) // MINUTE)
+def new_pass(seal: Key, case_id: int, viewer: ViewerKind, now: int) -> str:
+    """Return a signed, short-lived pass that lets a kind of viewer see a case."""
+    return _signed(seal, case_id, viewer, (now + PASS_LIFETIME) // MINUTE)
 
 
-def get_viewer_kind(seal: Key, case: int, given: str, now: int) -> ViewerKind:
-    """A pass that is wrong or has run out opens what is public."""
+def get_viewer_kind(seal: Key, case_id: int, given: str, now: int) -> ViewerKind:
+    """Return the kind of viewer that a pass admits. A wrong or expired one gives PUBLIC."""
     until = parse_id(given.partition("-")[0])
-    for viewer in (ViewerKind.PREVIEW, ViewerKind.REPORTER) if until * MINUTE > now else ():
-        if given.isascii() and compare_digest(given, _signed(seal, case, viewer, until)):
+    if until * MINUTE <= now or not given.isascii():
+        return ViewerKind.PUBLIC
+    for viewer in (ViewerKind.PREVIEW, ViewerKind.REPORTER):
+        if compare_digest(given, _signed(seal, case_id, viewer, until)):
             return viewer
     return ViewerKind.PUBLIC
 
 
-def _signed(seal: Key, case: int, viewer: ViewerKind, until: int) -> str:
-    return f"{until}-{seal.digest('pass', f'{case} {viewer} {until}'.encode()).hex()[:32]}"
+def _signed(seal: Key, case_id: int, viewer: ViewerKind, until: int) -> str:
+    """Return a pass: the minute at which it expires, and a signature."""
+    return f"{until}-{seal.digest('pass', f'{case_id} {viewer} {until}'.encode()).hex()[:32]}"

@@ -1,4 +1,4 @@
-"""Says what of a case is public. The portal and Open311 show a case from here alone."""
+"""Decides what of a case is public. The portal and Open311 show cases only through this module."""
 
 from __future__ import annotations
 
@@ -14,15 +14,14 @@ from sqlalchemy import select
 from office.feedback import store
 from office.feedback.positions import public_position
 from office.feedback.rules import UNCOUNTED, AnswerState, Mark, State, days_late, mark_of
-from office.feedback.tables import answers, photos
+from office.feedback.tables import CaseAnswer, FeedbackCase, answers, photos
+from office.kit.database.records import fetch_all
 from office.privacy.detection import mask_addresses
 
 if TYPE_CHECKING:
     from collections.abc import Iterable
 
-    from sqlalchemy import Connection, RowMapping
-
-    from office.feedback.rules import Case
+    from sqlalchemy import Connection
 
 
 class ViewerKind(StrEnum):
@@ -31,24 +30,27 @@ class ViewerKind(StrEnum):
     PREVIEW = auto()  # the clerk, before publishing
 
 
-class Photo(Struct, frozen=True):
+class PublicPhoto(Struct, frozen=True):
     id: int
     at: int
-    covered: str  # the digest of the file that the centre has passed
+    covered: str  # the digest of the file that the centre has approved
     metres: int | None
 
 
-class Answer(Struct, frozen=True):
+class PublicAnswer(Struct, frozen=True):
     body: str
     team: str
     text: str
     day: date
     declines: bool
-    photos: tuple[Photo, ...]
+    photos: tuple[PublicPhoto, ...]
 
 
 class PublicCase(Struct, frozen=True, kw_only=True):
-    """The fields with a default keep it unless the case is public."""
+    """A case as it is shown outside.
+
+    A field with a default keeps it unless the viewer may read the case's content.
+    """
 
     code: str
     kind: str
@@ -77,84 +79,98 @@ class PublicCase(Struct, frozen=True, kw_only=True):
     position_rounded: bool = False
     body: str = ""
     people: int = 0
-    photos: tuple[Photo, ...] = ()  # from reporters, oldest first
-    answers: tuple[Answer, ...] = ()  # oldest first; a reopened case keeps its first
+    photos: tuple[PublicPhoto, ...] = ()  # from reporters, oldest first
+    answers: tuple[PublicAnswer, ...] = ()  # oldest first; a reopened case keeps its first
 
 
 _ALWAYS = ("code", "kind", "commune", "place", "public", "extended", "received_at", "first_due")
 _DAYS = ("received_on", "due", "stopped_on", "done_on", "published_on", "reopened_on", "moved_on")
-_PASSED = ("title", "text", "village", "body", "people")
+_CONTENT = ("title", "text", "village", "body", "people")
 
 
 def public_cases(
     connection: Connection,
-    rows: Iterable[Case],
+    cases: Iterable[FeedbackCase],
     today: date,
     viewer: ViewerKind = ViewerKind.PUBLIC,
 ) -> list[PublicCase]:
-    """Return cases with their published answers and passed photos, in two queries."""
-    rows = list(rows)
-    ids = [entry["id"] for entry in rows if is_open_to(entry, viewer)]
-    taken = _photos(connection, ids)
+    """Return cases with their published answers and approved photos, in two queries."""
+    cases = list(cases)
+    ids = [case.id for case in cases if is_open_to(case, viewer)]
+    photos_by_owner = _approved_photos(connection, ids)
     states = [AnswerState.PUBLISHED, *([AnswerState.SENT] if viewer == ViewerKind.PREVIEW else [])]
     query = select(answers).where(answers.c.feedback.in_(ids), answers.c.state.in_(states))
-    given = defaultdict(list)
-    for row in connection.execute(query.order_by(answers.c.id)):
-        proof = tuple(taken[row.feedback, row.id])
-        given[row.feedback].append(
-            Answer(row.body, row.team, row.text, row.day, row.declines, proof)
+    answers_by_case = defaultdict(list)
+    for answer in fetch_all(connection, CaseAnswer, query.order_by(answers.c.id)):
+        proof = tuple(photos_by_owner[answer.feedback, answer.id])
+        answers_by_case[answer.feedback].append(
+            PublicAnswer(answer.body, answer.team, answer.text, answer.day, answer.declines, proof)
         )
     return [
-        _case(entry, today, viewer, taken[entry["id"], None], given[entry["id"]]) for entry in rows
+        _visible_part(case, today, viewer, photos_by_owner[case.id, None], answers_by_case[case.id])
+        for case in cases
     ]
 
 
 def public_case(
-    connection: Connection, row: Case, today: date, viewer: ViewerKind = ViewerKind.PUBLIC
+    connection: Connection, case: FeedbackCase, today: date, viewer: ViewerKind = ViewerKind.PUBLIC
 ) -> PublicCase:
-    return public_cases(connection, [row], today, viewer)[0]
+    return public_cases(connection, [case], today, viewer)[0]
 
 
-def public_head(row: Case, today: date, viewer: ViewerKind) -> PublicCase:
+def public_head(case: FeedbackCase, today: date, viewer: ViewerKind) -> PublicCase:
     """Return a case without its photos and answers, which needs no query."""
-    return _case(row, today, viewer, [], [])
+    return _visible_part(case, today, viewer, [], [])
 
 
-def is_open_to(row: Case, viewer: ViewerKind) -> bool:
-    return row["state"] not in UNCOUNTED and (row["public"] or viewer != ViewerKind.PUBLIC)
+def is_open_to(case: FeedbackCase, viewer: ViewerKind) -> bool:
+    """Return whether a viewer may read a case's content. Nobody reads a rejected or merged one."""
+    if case.state in UNCOUNTED:
+        return False
+    return case.public or viewer != ViewerKind.PUBLIC
 
 
-def main_case(connection: Connection, row: RowMapping) -> RowMapping:
+def main_case(connection: Connection, case: FeedbackCase) -> FeedbackCase:
     """Follow a duplicate to the case that is handled."""
     seen = set()
-    while row["same_as"] and row["id"] not in seen:
-        seen.add(row["id"])
-        row = store.read(connection, row["same_as"])
-    return row
+    while case.same_as and case.id not in seen:
+        seen.add(case.id)
+        case = store.read(connection, case.same_as)
+    return case
 
 
-def _case(
-    row: Case, today: date, viewer: ViewerKind, before: list[Photo], given: list[Answer]
+def _visible_part(
+    case: FeedbackCase,
+    today: date,
+    viewer: ViewerKind,
+    reported_photos: list[PublicPhoto],
+    shown_answers: list[PublicAnswer],
 ) -> PublicCase:
-    names = (*_ALWAYS, *_DAYS, *(_PASSED if is_open_to(row, viewer) else ()))
-    position = public_position(row) if is_open_to(row, viewer) else None
-    case = PublicCase(
-        **{name: row[name] for name in names},
-        state=State(row["state"]),
-        mark=mark_of(row, today),
-        days_late=days_late(row, today),
-        photos=tuple(before),
-        answers=tuple(given),
+    """Return the part of a case that a viewer may see."""
+    names = (*_ALWAYS, *_DAYS, *(_CONTENT if is_open_to(case, viewer) else ()))
+    position = public_position(case) if is_open_to(case, viewer) else None
+    shown = PublicCase(
+        **{name: getattr(case, name) for name in names},
+        state=State(case.state),
+        mark=mark_of(case, today),
+        days_late=days_late(case, today),
+        photos=tuple(reported_photos),
+        answers=tuple(shown_answers),
         lat=position[0] if position else None,
         lon=position[1] if position else None,
-        position_rounded=bool(position) and not row["public_place"],
+        position_rounded=bool(position) and not case.public_place,
     )
-    return case if row["public_place"] or viewer == ViewerKind.REPORTER else _without_address(case)
+    may_see_address = case.public_place or viewer == ViewerKind.REPORTER
+    return shown if may_see_address else _without_address(shown)
 
 
 def _without_address(case: PublicCase) -> PublicCase:
-    """A house number, or the distance from what a photo shows, would undo the rounding."""
-    given = tuple(
+    """Mask addresses in a case's texts, and drop the distances of its photos.
+
+    A house number, or the distance from what a photo shows, would undo the rounding of the
+    position.
+    """
+    masked_answers = tuple(
         replace(
             answer,
             text=mask_addresses(answer.text),
@@ -163,13 +179,16 @@ def _without_address(case: PublicCase) -> PublicCase:
         for answer in case.answers
     )
     title, text, village = map(mask_addresses, (case.title, case.text, case.village))
-    return replace(case, title=title, text=text, village=village, answers=given)
+    return replace(case, title=title, text=text, village=village, answers=masked_answers)
 
 
-def _photos(connection: Connection, ids: list[int]) -> dict[tuple[int, int | None], list[Photo]]:
+def _approved_photos(
+    connection: Connection, ids: list[int]
+) -> dict[tuple[int, int | None], list[PublicPhoto]]:
+    """Return the approved photos by case and answer. Reporters' photos have the answer None."""
     columns = photos.c["feedback", "answer", "id", "at", "covered", "metres"]
-    passed = select(*columns).where(photos.c.feedback.in_(ids), photos.c.covered.is_not(None))
+    approved = select(*columns).where(photos.c.feedback.in_(ids), photos.c.covered.is_not(None))
     result = defaultdict(list)
-    for case, answer, *photo in connection.execute(passed.order_by(photos.c.id)).all():
-        result[case, answer].append(Photo(*photo))
+    for case_id, answer_id, *photo in connection.execute(approved.order_by(photos.c.id)).all():
+        result[case_id, answer_id].append(PublicPhoto(*photo))
     return result

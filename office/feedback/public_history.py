@@ -1,4 +1,7 @@
-"""The story of a case as it is told outside. No step's own text is public: nobody has passed it."""
+"""The history of a case as it is shown outside.
+
+No step's own text is public, because the centre has not approved it.
+"""
 
 from __future__ import annotations
 
@@ -6,24 +9,24 @@ from datetime import date
 from typing import TYPE_CHECKING
 
 from msgspec import Struct
-from sqlalchemy import select
 
 from hub.clock import localtime
+from office.feedback import store
 from office.feedback.public import ViewerKind, is_open_to
 from office.feedback.rules import Step
-from office.feedback.tables import steps
 
 if TYPE_CHECKING:
     from sqlalchemy import Connection
 
-    from office.feedback.rules import Case
+    from office.feedback.tables import FeedbackCase
 
-TOLD = (
+
+PUBLIC_STEPS = (
     *(Step.ROUTED, Step.PASSED_ON, Step.HANDED_BACK, Step.REJECTED, Step.MERGED, Step.ASKED),
     *(Step.RESUMED, Step.EXTENDED, Step.PUBLISHED, Step.CONFIRMED, Step.REOPENED, Step.DISPUTED),
     Step.RESTORED,
 )
-TOLD_TO_REPORTER = Step.ADDED, Step.PHOTO_ADDED, Step.RELAYED
+REPORTER_STEPS = Step.ADDED, Step.PHOTO_ADDED, Step.RELAYED
 
 
 class PublicEvent(Struct, frozen=True):
@@ -35,28 +38,30 @@ class PublicEvent(Struct, frozen=True):
 
 
 def public_history(
-    connection: Connection, case: Case, viewer: ViewerKind = ViewerKind.PUBLIC
+    connection: Connection, case: FeedbackCase, viewer: ViewerKind = ViewerKind.PUBLIC
 ) -> list[PublicEvent]:
-    """An imported case has no steps, and a previewed answer none yet: their days tell it."""
-    story, reason = [PublicEvent(case["received_on"], Step.RECEIVED)], ""
-    for row in connection.execute(
-        select(steps).filter_by(feedback=case["id"]).order_by(steps.c.id)
-    ):
-        reason = row.text if row.step == Step.EXTENSION_ASKED else reason
-        if row.step == Step.RECEIVED and story[-1].step in (Step.MERGED, Step.REJECTED):
-            story.append(PublicEvent(localtime(row.at).date(), Step.RESTORED))  # its former name
-        elif row.step in TOLD or (viewer == ViewerKind.REPORTER and row.step in TOLD_TO_REPORTER):
-            names = row.step in (Step.ROUTED, Step.PASSED_ON) and is_open_to(case, viewer)
-            said = (
-                {Step.ASKED: row.text, Step.EXTENDED: reason}
-                if viewer == ViewerKind.REPORTER
-                else {}
-            )
-            facts = row.body if names else "", row.day, said.get(row.step, "")
-            story.append(PublicEvent(localtime(row.at).date(), Step(row.step), *facts))
-    answered = sum(public_event.step == Step.PUBLISHED for public_event in story) > bool(
-        case["reopened_on"]
-    )
-    if case["published_on"] and not answered:
-        story.append(PublicEvent(case["published_on"], Step.PUBLISHED))
-    return story
+    """Return the events of a case that a viewer may see, oldest first.
+
+    An imported case, or an answer in preview, may lack its steps. Its dates stand in for them.
+    """
+    events = [PublicEvent(case.received_on, Step.RECEIVED)]
+    is_reporter = viewer == ViewerKind.REPORTER
+    extension_reason = ""
+    for step in store.list_steps(connection, case.id):
+        if step.step == Step.EXTENSION_ASKED:
+            extension_reason = step.text
+        if step.step == Step.RECEIVED and events[-1].step in (Step.MERGED, Step.REJECTED):
+            # Earlier releases stored a restoration as a second RECEIVED.
+            events.append(PublicEvent(localtime(step.at).date(), Step.RESTORED))
+        elif step.step in PUBLIC_STEPS or (is_reporter and step.step in REPORTER_STEPS):
+            kind = Step(step.step)
+            names_body = kind in (Step.ROUTED, Step.PASSED_ON) and is_open_to(case, viewer)
+            body = step.body if names_body else ""
+            for_reporter = {Step.ASKED: step.text, Step.EXTENDED: extension_reason}
+            text = for_reporter.get(kind, "") if is_reporter else ""
+            events.append(PublicEvent(localtime(step.at).date(), kind, body, step.day, text))
+    publications = sum(event.step == Step.PUBLISHED for event in events)
+    earlier_answers = 1 if case.reopened_on else 0
+    if case.published_on and publications <= earlier_answers:
+        events.append(PublicEvent(case.published_on, Step.PUBLISHED))
+    return events

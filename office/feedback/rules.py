@@ -6,20 +6,18 @@ import re
 from datetime import timedelta
 from enum import StrEnum, auto
 from math import cos, hypot, radians
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from hub.errors import UserError
 from hub.meeting.rules.time_limits import usual_days
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping
     from datetime import date
 
+    from office.feedback.tables import FeedbackCase
     from office.maps.shapes import Point
 
-    Case = Mapping[Any, Any]
-
-WAITS_FOR_WORD = timedelta(days=usual_days("case_confirmation"))
+VERDICT_PERIOD = timedelta(days=usual_days("case_confirmation"))
 GROUNDS = ("partly", "nothing", "again", "elsewhere")  # why a reporter says "not solved"
 RATINGS = range(1, 6)
 METRES_A_DEGREE = 111_195
@@ -61,7 +59,7 @@ class Channel(StrEnum):
 
 
 class Verdict(StrEnum):
-    """The reporter's word. Silence is stored as an empty text."""
+    """Whether the reporter finds the case solved. No verdict is stored as an empty text."""
 
     SOLVED = auto()
     UNSOLVED = auto()
@@ -108,7 +106,7 @@ class Step(StrEnum):
 
 
 class Mark(StrEnum):
-    """How a case stands, alike on every screen."""
+    """The status shown for a case, the same on every screen."""
 
     RECEIVED = auto()
     HANDLING = auto()
@@ -130,54 +128,60 @@ OPEN = (State.RECEIVED, State.HANDLING, State.ASKING, State.REVIEWING)
 UNCOUNTED = (State.REJECTED, State.DUPLICATE)
 
 
-def days_late(case: Case, today: date) -> int:
-    """Count from the original deadline to the day when it was done or its clock stopped."""
-    if case["state"] in UNCOUNTED:
+def days_late(case: FeedbackCase, today: date) -> int:
+    """Return the days from the original deadline until the case was done or its clock stopped."""
+    if case.state in UNCOUNTED:
         return 0
-    return max(0, int(((case["done_on"] or case["stopped_on"] or today) - case["first_due"]).days))
+    end = case.done_on or case.stopped_on or today
+    return max(0, (end - case.first_due).days)
 
 
-def mark_of(case: Case, today: date) -> Mark:
-    if case["state"] == State.ANSWERED:
-        return _answered(case, today)
-    if case["state"] in OPEN and days_late(case, today):
+def mark_of(case: FeedbackCase, today: date) -> Mark:
+    """Return the status to show for a case on a day."""
+    if case.state == State.ANSWERED:
+        return _mark_of_answered(case, today)
+    if case.state in OPEN and days_late(case, today):
         return Mark.OVERDUE
-    if case["state"] == State.HANDLING and case["reopened_on"]:
+    if case.state == State.HANDLING and case.reopened_on:
         return Mark.REOPENED
-    return Mark(case["state"])
+    return Mark(case.state)
 
 
-def _answered(case: Case, today: date) -> Mark:
-    if case["verdict"]:
-        return Mark.CONFIRMED if case["verdict"] == Verdict.SOLVED else Mark.DISPUTED
-    if today <= case["published_on"] + WAITS_FOR_WORD:
+def _mark_of_answered(case: FeedbackCase, today: date) -> Mark:
+    """Return the status of an answered case, by the reporter's verdict or else by its proof."""
+    if case.verdict:
+        return Mark.CONFIRMED if case.verdict == Verdict.SOLVED else Mark.DISPUTED
+    assert case.published_on  # set whenever a case is answered
+    if today <= case.published_on + VERDICT_PERIOD:
         return Mark.WAITING
-    return Mark.PROVEN if case["proven"] else Mark.UNPROVEN
+    return Mark.PROVEN if case.proven else Mark.UNPROVEN
 
 
-def check_state(case: Case, *states: State) -> None:
-    if case["state"] not in states:
+def check_state(case: FeedbackCase, *states: State) -> None:
+    """Raise UserError unless the case is in one of these states."""
+    if case.state not in states:
         raise UserError("feedback.moved_on")
 
 
 def with_check_digit(digits: str) -> str:
-    row = 0
+    interim = 0
     for digit in digits:
-        row = int(_DAMM[row][int(digit)])
-    return f"{digits}{row}"
+        interim = int(_DAMM[interim][int(digit)])
+    return f"{digits}{interim}"
 
 
 def code_in(raw_value: str) -> str:
-    """Return the code in `48 21-93 7`; nothing if it is none or a digit is wrong."""
+    """Return the look-up code in a text such as `48 21-93 7`, or "" if it has no valid one."""
     digits = re.sub(r"[^0-9]", "", raw_value[:100])
     return digits if len(digits) in (7, 8) and with_check_digit(digits[:-1]) == digits else ""
 
 
 def format_code(code: str) -> str:
+    """Return a code in pairs of digits."""
     return " ".join(re.findall("..?", code))
 
 
 def metres(first: Point, other: Point) -> float:
-    """Good for the distances within a province."""
+    """Return the distance between two points, accurate enough within a province."""
     east = (first[1] - other[1]) * cos(radians(first[0]))
     return hypot(first[0] - other[0], east) * METRES_A_DEGREE

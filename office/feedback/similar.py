@@ -1,4 +1,4 @@
-"""Ranks a commune's reports by how like a text they are.
+"""Ranks a commune's reports by their similarity to a text.
 
 No vector is stored for a report, so erasing a reporter's words leaves nothing behind.
 """
@@ -15,15 +15,18 @@ from office.petitions.likeness.terms import analyze_text
 from office.similarity.process import ModelUnavailable
 
 if TYPE_CHECKING:
-    from sqlalchemy import RowMapping
-
     from hub.settings import Settings
+    from office.feedback.tables import FeedbackCase
 
 
 def rank_reports(
     settings: Settings, text: str, others: dict[int, str], own: tuple[str, ...] = ()
 ) -> list[Match]:
-    """Rank by meaning, or by words without a model. `own` are the commune's plain names."""
+    """Return the `others` that resemble a text, the best first.
+
+    They are compared by meaning, or by words if no model is available. `own` holds the commune's
+    own names.
+    """
     if not (text.strip() and others):
         return []
     try:
@@ -38,15 +41,17 @@ def rank_reports(
         return sorted(matches, key=lambda match: -match.score)
 
 
-def screened_text(case: RowMapping) -> str:
-    """Return title and text, which are empty until the centre has passed them."""
-    title, text = str(case["title"]), str(case["text"])
+def screened_text(case: FeedbackCase) -> str:
+    """Return a case's title and text. Both are empty until the centre has screened it."""
+    title, text = case.title, case.text
     return text if title in text else f"{title}. {text}"
 
 
-def other_villages(first: str, second: str) -> bool:
+def villages_differ(first: str, second: str) -> bool:
+    """Return whether both villages are known and differ."""
     return bool(first and second) and bare_village(first) != bare_village(second)
 
 
 def bare_village(village: str) -> str:
+    """Return a village's normalized name without a prefix such as `thôn`."""
     return re.sub(r"^(?:thon|xom|ban|ap|to dan pho|tdp|to) ", "", normalize_text(village))

@@ -1,4 +1,4 @@
-"""Registers the words of feedback, and who holds it. Its pages are below and in `portal/`."""
+"""Registers feedback's catalogue and holdings. Its pages are in sub-packages and `portal/`."""
 
 from office.feedback import holdings
 from office.kit.slice import Slice

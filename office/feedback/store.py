@@ -1,4 +1,4 @@
-"""Reads and amends a case, and says in SQL what `rules.py` says of one."""
+"""Loads and changes cases and their steps, answers, photos and reporters."""
 
 from __future__ import annotations
 
@@ -11,14 +11,23 @@ from sqlalchemy import func, select
 from hub.clock import localtime
 from office.feedback.answer_links import LINKS
 from office.feedback.rules import METRES_A_DEGREE, OPEN, UNCOUNTED, Step, code_in, metres
-from office.feedback.tables import cases, steps
+from office.feedback.tables import (
+    CaseAnswer,
+    CasePhoto,
+    CaseStep,
+    FeedbackCase,
+    Reporter,
+    cases,
+    reporters,
+    steps,
+)
+from office.kit.database.records import fetch_all, fetch_first, get_or_404
 from office.kit.derived_columns import derived_values
-from office.kit.shortcuts import get_row_or_404
 
 if TYPE_CHECKING:
     from datetime import date
 
-    from sqlalchemy import ColumnElement, Connection, RowMapping, Select, Table
+    from sqlalchemy import ColumnElement, Connection, Select
 
     from office.kit.changes import Change
     from office.maps.shapes import Point
@@ -31,70 +40,107 @@ NEAR_METRES, NEAR_DAYS, MOST_NEAR = 150, timedelta(days=30), 200
 
 
 def overdue(today: date) -> ColumnElement[bool]:
+    """Return the SQL condition for open cases that have missed their original deadline."""
     return IS_OPEN & (cases.c.first_due < func.coalesce(cases.c.stopped_on, today))
 
 
-def read(connection: Connection, id: int, table: Table = cases) -> RowMapping:
-    """Return a case, or with `table` an answer, a photo or a reporter."""
-    return get_row_or_404(connection, table, id)
+def read(connection: Connection, id: int) -> FeedbackCase:
+    """Return a case, or raise NotFound. The caller checks the user's rights."""
+    return get_or_404(connection, FeedbackCase, id)
 
 
-def by_code(connection: Connection, raw_value: str) -> RowMapping | None:
-    return connection.execute(select(cases).filter_by(code=code_in(raw_value))).mappings().first()
+def get_answer(connection: Connection, id: int) -> CaseAnswer:
+    return get_or_404(connection, CaseAnswer, id)
 
 
-def with_merged(case: int) -> Select[int]:
+def get_photo(connection: Connection, id: int) -> CasePhoto:
+    return get_or_404(connection, CasePhoto, id)
+
+
+def get_reporter(connection: Connection, id: int) -> Reporter:
+    return get_or_404(connection, Reporter, id)
+
+
+def list_steps(connection: Connection, case_id: int) -> list[CaseStep]:
+    """Return a case's steps, oldest first."""
+    query = select(steps).filter_by(feedback=case_id).order_by(steps.c.id)
+    return fetch_all(connection, CaseStep, query)
+
+
+def list_reporters(
+    connection: Connection, case_id: int, limit: int | None = None
+) -> list[Reporter]:
+    """Return a case's reporters in the order in which they came."""
+    query = select(reporters).filter_by(feedback=case_id).order_by(reporters.c.id)
+    return fetch_all(connection, Reporter, query.limit(limit))
+
+
+def by_code(connection: Connection, raw_value: str) -> FeedbackCase | None:
+    """Return the case with a look-up code as somebody typed it, or None."""
+    return fetch_first(connection, FeedbackCase, select(cases).filter_by(code=code_in(raw_value)))
+
+
+def with_merged(case_id: int) -> Select[int]:
     """Select the ids of a case and of all that were merged into it, at any depth."""
-    family = select(cases.c.id).filter_by(id=case).cte(recursive=True)
+    family = select(cases.c.id).filter_by(id=case_id).cte(recursive=True)
     family = family.union(select(cases.c.id).where(cases.c.same_as == family.c.id))
     return select(family.c.id)
 
 
-def near(
+def list_nearby(
     connection: Connection, at: Point, today: date, *which: ColumnElement[bool]
-) -> list[tuple[int, RowMapping]]:
+) -> list[tuple[int, FeedbackCase]]:
     """Return recent cases around a point with their distances in metres, the nearest first."""
     north = NEAR_METRES / METRES_A_DEGREE
     east = north / max(cos(radians(at[0])), 0.01)
     query = select(cases).where(COUNTED, cases.c.received_on >= today - NEAR_DAYS, *which)
     query = query.where(cases.c.lat.between(at[0] - north, at[0] + north))
     query = query.where(cases.c.lon.between(at[1] - east, at[1] + east)).limit(MOST_NEAR)
-    rows = connection.execute(query).mappings()
-    around = ((round(metres(at, (row["lat"], row["lon"]))), row) for row in rows)
-    return sorted(
-        (entry for entry in around if entry[0] <= NEAR_METRES), key=lambda entry: entry[0]
+    nearby = []
+    for case in fetch_all(connection, FeedbackCase, query):
+        assert case.position  # the query selects by position
+        distance = round(metres(at, case.position))
+        if distance <= NEAR_METRES:
+            nearby.append((distance, case))
+    return sorted(nearby, key=lambda entry: entry[0])
+
+
+def amend(tx: Change, case_id: int, /, **values: Any) -> None:
+    """Update a case's columns and the columns derived from them.
+
+    A lead body that loses the case also loses its links to it.
+    """
+    before = read(tx.connection, case_id).as_dict()
+    after = before | values
+    tx.update(cases, case_id, **values, **derived_values(cases, after))
+    reassigned = (after["body"], after["unit"]) != (before["body"], before["unit"])
+    if reassigned or values.get("state") in UNCOUNTED:
+        LINKS.revoke_all(tx.connection, LINKS.subject == case_id, tx.now)
+
+
+def take_step(
+    tx: Change, case_id: int, step: Step, text: str = "", day: date | None = None, /, **values: Any
+) -> FeedbackCase:
+    """Update a case, add the step to its history, and return the updated case."""
+    amend(tx, case_id, **values, last_step=step, moved_on=today_of(tx))
+    case = read(tx.connection, case_id)
+    payload = {"actor": tx.by.actor, "body": case.body, "text": text, "day": day}
+    tx.insert(steps, feedback=case_id, at=tx.now, step=step, **payload)
+    return case
+
+
+def add_step(tx: Change, case_id: int, step: Step) -> None:
+    """Add a step to a case's history without changing the case or its `last_step`."""
+    payload = {"actor": tx.by.actor, "body": "", "text": ""}
+    tx.insert(steps, feedback=case_id, at=tx.now, step=step, **payload)
+
+
+def has_step(connection: Connection, case_id: int, step: Step) -> bool:
+    return bool(
+        connection.scalar(select(steps.c.id).filter_by(feedback=case_id, step=step).limit(1))
     )
 
 
-def amend(tx: Change, case: int, /, **values: Any) -> None:
-    """Set columns, and those that follow from them. A lead that loses the case loses its links."""
-    row = read(tx.connection, case)
-    tx.update(cases, case, **values, **derived_values(cases, {**row, **values}))
-    reassigned = any(values.get(name, row[name]) != row[name] for name in ("body", "unit"))
-    if reassigned or values.get("state") in UNCOUNTED:
-        LINKS.revoke_all(tx.connection, LINKS.subject == case, tx.now)
-
-
-def move(
-    tx: Change, case: int, step: Step, text: str = "", day: date | None = None, /, **values: Any
-) -> RowMapping:
-    """Amend a case, add the step to its story, and return it as it is now."""
-    amend(tx, case, **values, last_step=step, moved_on=today_of(tx))
-    row = read(tx.connection, case)
-    payload = {"actor": tx.by.actor, "body": row["body"], "text": text, "day": day}
-    tx.insert(steps, feedback=case, at=tx.now, step=step, **payload)
-    return row
-
-
-def add_step(tx: Change, case: int, step: Step) -> None:
-    """Add a step to the story that leaves the case, and what it waits for, as it is."""
-    payload = {"actor": tx.by.actor, "body": "", "text": ""}
-    tx.insert(steps, feedback=case, at=tx.now, step=step, **payload)
-
-
-def has_step(connection: Connection, case: int, step: Step) -> bool:
-    return bool(connection.scalar(select(steps.c.id).filter_by(feedback=case, step=step).limit(1)))
-
-
 def today_of(tx: Change) -> date:
+    """Return the local day on which a change is made."""
     return localtime(tx.now).date()

@@ -1,4 +1,4 @@
-"""What the centre has set. The public side takes no report until it is switched on."""
+"""The centre's settings. The portal accepts no report until they switch that on."""
 
 from __future__ import annotations
 
@@ -25,6 +25,7 @@ class Switches(Struct, frozen=True, kw_only=True):
 
 
 def read(connection: Connection) -> Switches:
+    """Return the settings, or their defaults if none were saved."""
     row = connection.execute(_ALL).mappings().first()
     return convert({str(name): entry for name, entry in (row or {}).items()}, Switches)
 

@@ -1,11 +1,10 @@
 """Cases, their steps, answers and photos, and who reported them.
 
-The change log keeps everything for ever. So what a reporter typed is in `reporters` alone, which is
-not logged, and a case holds only the words that the centre has passed.
+The change log keeps everything for ever. So what a reporter typed is only in `reporters`, which is
+not logged, and a case holds only the text that the centre has approved.
 """
 
 from datetime import date
-from typing import Any
 
 from sqlalchemy import (
     JSON,
@@ -125,6 +124,11 @@ class FeedbackCase(Record, frozen=True):
     last_step: str
     moved_on: date
 
+    @property
+    def position(self) -> tuple[float, float] | None:
+        """The exact latitude and longitude, if they are known."""
+        return None if self.lat is None or self.lon is None else (self.lat, self.lon)
+
 
 steps = Table(
     "feedback_step",
@@ -193,8 +197,8 @@ photos = Table(
     Column("at", BigInteger, nullable=False),
     Column("file", ForeignKey(files.c.digest), nullable=False, index=True),  # never public
     Column("boxes", JSON),  # what to cover: x, y, width and height as shares of the picture
-    Column("covered", ForeignKey(files.c.digest), index=True),  # once the centre has passed it
-    Column("metres", Integer),  # from the case's place, if the answering phone told its own
+    Column("covered", ForeignKey(files.c.digest), index=True),  # once the centre has approved it
+    Column("metres", Integer),  # from the case's place, if the official's phone gave a position
     sqlite_autoincrement=True,
 )
 
@@ -209,7 +213,7 @@ class CasePhoto(Record, frozen=True):
     answer: int | None
     at: int
     file: str
-    boxes: Any
+    boxes: list[list[float]] | None
     covered: str | None
     metres: int | None
 
@@ -263,7 +267,7 @@ looks = Table(
     sqlite_autoincrement=True,
 )
 
-# The days to answer. The most exact row counts: both, the body, the kind, neither.
+# The days to answer. The most specific row applies: body and kind, body, kind, or neither.
 limits = Table(
     "feedback_limit",
     office,

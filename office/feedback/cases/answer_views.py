@@ -4,8 +4,6 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from sqlalchemy import select
-
 from hub.auth import accounts
 from hub.catalogue import text
 from hub.errors import UserError
@@ -13,13 +11,13 @@ from hub.web.security import WITH_POSITION
 from office.feedback import answers as feedback_answers
 from office.feedback import dispatch, reopening, store
 from office.feedback.cases import proof
-from office.feedback.cases.drafts import CaseTexts
+from office.feedback.cases.drafts import VisibleAnswers
 from office.feedback.cases.forms import DECLINED
-from office.feedback.cases.roles import hold_of
+from office.feedback.cases.roles import get_access
 from office.feedback.photos.storage import photos_of
 from office.feedback.positions import public_position
 from office.feedback.rules import AnswerState, State, Step
-from office.feedback.tables import answers, photos, steps
+from office.feedback.tables import CaseAnswer, answers, photos
 from office.kit.acts import is_resubmission, run_idempotent
 from office.kit.changes import change, revisions
 from office.kit.formats import parse_id
@@ -27,12 +25,11 @@ from office.kit.rendering import render
 from office.kit.tables.cells import format_value as day_written
 
 if TYPE_CHECKING:
-    from sqlalchemy import RowMapping
     from starlette.responses import Response
 
     from hub.web.requests import PageRequest
     from office.feedback.cases.forms import AnswerForm
-    from office.feedback.cases.roles import Hold
+    from office.feedback.cases.roles import CaseAccess
     from office.kit.changes import Change
 
 
@@ -40,115 +37,129 @@ def page(
     request: PageRequest, form: AnswerForm | None = None, refusal: UserError | None = None
 ) -> Response:
     with request.site.office.connect() as connection:
-        hold = hold_of(request, connection)
-        written, case = CaseTexts(request, connection, hold), hold.case
-        query = select(steps).filter_by(feedback=case["id"]).order_by(steps.c.id)
-        story = () if hold.lost else connection.execute(query).mappings().all()
-        pictures = () if hold.lost else photos_of(connection, case["id"])
-        rows = proof.of(connection, written.start)
-        barred = reopening.barred(connection, case, hold.author.actor, request.now)
+        access = get_access(request, connection)
+        written, case = VisibleAnswers(request, connection, access), access.case
+        history = () if access.lost else store.list_steps(connection, case.id)
+        pictures = () if access.lost else photos_of(connection, case.id)
+        own_photos = proof.photos_of_answer(connection, written.start)
+        barred = reopening.why_cannot_answer(connection, case, access.author.actor, request.now)
     form = form or written.form()
     if "text" in request.form and not form.errors:
         form.validate()  # or what no field can read would be shown as empty
     form.team.required = True  # only "will not be done" needs none
-    values = {"hold": hold, "case": case, "written": written, "form": form, "refusal": refusal}
-    values |= {"steps": story, "pictures": pictures, "own": rows, "today": request.today}
-    values |= {"lacks_proof": not hold.lost and proof.is_missing(case)}
+    values = {"access": access, "case": case, "written": written, "form": form, "refusal": refusal}
+    values |= {"steps": history, "pictures": pictures, "own": own_photos, "today": request.today}
+    values |= {"lacks_proof": not access.lost and proof.is_missing(case)}
     values |= {
         "query": request.query,
         "sent": request.form,
-        "barred": "" if hold.on_paper else barred,
+        "barred": "" if access.on_paper else barred,
     }
-    values["assignee"] = barred and accounts.names(request.site.auth).get(case["person"])
+    values["assignee"] = barred and accounts.names(request.site.auth).get(case.person)
     # A link may be forwarded, and the exact position may be the reporter's home.
-    values["position"] = public_position(case) if hold.link else (case["lat"], case["lon"])
+    values["position"] = public_position(case) if access.link else case.position
     response = render(request, "cases/case.html", **values)
-    if not hold.on_paper:
+    if not access.on_paper:
         response.headers.update(WITH_POSITION)
     return response
 
 
 def act(request: PageRequest) -> Response:
+    """Handle the submitted page: save or send the answer, undo sending, or add proof."""
     with request.site.office.connect() as connection:
-        hold, again = hold_of(request, connection), is_resubmission(connection, request)
-    if again:
-        return request.redirect(hold.home)
-    acts = {"undo": _undo, "proof": _hand_in_proof}
+        access, is_repeated = get_access(request, connection), is_resubmission(connection, request)
+    if is_repeated:
+        return request.redirect(access.home)
+    handlers = {"undo": _undo, "proof": _hand_in_proof}
     try:
-        return acts.get(request.form.get("act", ""), _save)(request, hold)
+        return handlers.get(request.form.get("act", ""), _save)(request, access)
     except UserError as error:
         return page(request, refusal=error)
 
 
-def _save(request: PageRequest, hold: Hold) -> Response:
-    """Keep the draft with its photos first, so that no refusal costs any of it."""
-    digests, unfit = proof.keep_uploads(request, hold.case["id"])
-    with change(request.site.office, hold.author, request.now) as tx:
-        written = CaseTexts(request, tx.connection, hold := hold_of(request, tx.connection))
-        (form := written.form()).validate()
+def _save(request: PageRequest, access: CaseAccess) -> Response:
+    """Save the draft and its photos, then send it if the visitor asked for that.
+
+    Saving comes first, so that a refusal loses nothing.
+    """
+    digests, photo_error = proof.store_uploads(request, access.case.id)
+    with change(request.site.office, access.author, request.now) as tx:
+        access = get_access(request, tx.connection)
+        written = VisibleAnswers(request, tx.connection, access)
+        form = written.form()
+        form.validate()
         draft, removed = written.save(tx, form), parse_id(request.form.get("remove", ""))
-        tx.connection.execute(photos.delete().filter_by(answer=draft["id"], id=removed))
-        unfit = proof.add(tx, draft, digests, proof.distance(request, hold.case)) or unfit
-        has_photo = bool(proof.of(tx.connection, draft))
-    if unfit or any(entry.process_errors for entry in form):
-        return page(request, form, unfit)
-    if request.form.get("act") != "send" or not hold.open:
-        return request.redirect(f"{hold.home}?saved=1")
-    if not _complete(request, hold, form):
+        tx.connection.execute(photos.delete().filter_by(answer=draft.id, id=removed))
+        photo_error = (
+            proof.add(tx, draft, digests, proof.distance(request, access.case)) or photo_error
+        )
+        has_photo = bool(proof.photos_of_answer(tx.connection, draft))
+    if photo_error or any(entry.process_errors for entry in form):
+        return page(request, form, photo_error)
+    if request.form.get("act") != "send" or not access.open:
+        return request.redirect(f"{access.home}?saved=1")
+    if not _validate_for_sending(request, access, form):
         return page(request, form)
     if not (has_photo or form.claim.data == DECLINED or request.form.get("no_photo")):
         raise UserError("cases.photo_or_tick")
-    done = run_idempotent(request, lambda tx: _send(tx, request, draft, form), hold.author)
-    return request.redirect(f"{hold.home}?done={done}")
+    done = run_idempotent(request, lambda tx: _send(tx, request, draft, form), access.author)
+    return request.redirect(f"{access.home}?done={done}")
 
 
-def _complete(request: PageRequest, hold: Hold, form: AnswerForm) -> bool:
+def _validate_for_sending(request: PageRequest, access: CaseAccess, form: AnswerForm) -> bool:
+    """Return whether an answer is ready to send, and add to the form what is wrong."""
     if form.claim.data != DECLINED and not form.team.data:
         form.team.errors = [text(form.language, "parts.required")]
-    since = hold.case["reopened_on"] or hold.case["received_on"]
-    if hold.on_paper and form.day.data and not since <= form.day.data <= request.today:
+    since = access.case.reopened_on or access.case.received_on
+    if access.on_paper and form.day.data and not since <= form.day.data <= request.today:
         form.day.errors = [text(form.language, "cases.paper_day_between", day=day_written(since))]
     return not form.errors
 
 
-def _send(tx: Change, request: PageRequest, draft: RowMapping, form: AnswerForm) -> int:
-    hold, case = hold_of(request, tx.connection), draft["feedback"]
-    if request.form.get("body") != hold.body.body:
-        raise UserError("cases.other_lead", body=hold.body.body)
-    if hold.case["state"] == State.ASKING:  # it was solved without the reply
-        dispatch.resume(tx, case, "")
-    feedback_answers.send(tx, draft["id"], on_paper=hold.on_paper)
-    if hold.on_paper and form.day.data:
-        tx.update(answers, draft["id"], day=form.day.data)
-        store.amend(tx, case, stopped_on=form.day.data)
+def _send(tx: Change, request: PageRequest, draft: CaseAnswer, form: AnswerForm) -> int:
+    """Send the draft to the centre, and return the id of the change for its undo."""
+    access, case_id = get_access(request, tx.connection), draft.feedback
+    if request.form.get("body") != access.body.body:
+        raise UserError("cases.other_lead", body=access.body.body)
+    if access.case.state == State.ASKING:  # it was solved without the reply
+        dispatch.resume(tx, case_id, "")
+    feedback_answers.send(tx, draft.id, on_paper=access.on_paper)
+    if access.on_paper and form.day.data:
+        tx.update(answers, draft.id, day=form.day.data)
+        store.amend(tx, case_id, stopped_on=form.day.data)
     return tx.id
 
 
-def _undo(request: PageRequest, hold: Hold) -> Response:
-    """Take an answer back to its draft, until the centre has acted on it."""
-    asked, sent = parse_id(request.form.get("undo", "")), (hold.case["id"], AnswerState.SENT)
-    with change(request.site.office, hold.author, request.now) as tx:
-        done = (
+def _undo(request: PageRequest, access: CaseAccess) -> Response:
+    """Turn a sent answer back into a draft, unless the centre has acted on it."""
+    change_id = parse_id(request.form.get("undo", ""))
+    sent_answer = access.case.id, AnswerState.SENT
+    with change(request.site.office, access.author, request.now) as tx:
+        changed_answers = (
             revision.after
-            for revision in revisions(tx.connection, asked)
+            for revision in revisions(tx.connection, change_id)
             if revision.table == answers.name
         )
-        if not any(entry and (entry["feedback"], entry["state"]) == sent for entry in done):
+        if not any(
+            entry and (entry["feedback"], entry["state"]) == sent_answer
+            for entry in changed_answers
+        ):
             raise UserError("data.not_yours")
-        tx.undo(asked)
-    return request.redirect(hold.home)
+        tx.undo(change_id)
+    return request.redirect(access.home)
 
 
-def _hand_in_proof(request: PageRequest, hold: Hold) -> Response:
-    if hold.lost:
+def _hand_in_proof(request: PageRequest, access: CaseAccess) -> Response:
+    """Add photos to a case that was closed without proof."""
+    if access.lost:
         raise UserError("feedback.moved_on")
-    digests, unfit = proof.keep_uploads(request, hold.case["id"])
-    if unfit or not digests:
-        raise unfit or UserError("cases.choose_photo")
+    digests, photo_error = proof.store_uploads(request, access.case.id)
+    if photo_error or not digests:
+        raise photo_error or UserError("cases.choose_photo")
 
     def work(tx: Change) -> str:
-        proof.submit_proof(tx, hold.case["id"], digests, proof.distance(request, hold.case))
+        proof.submit_proof(tx, access.case.id, digests, proof.distance(request, access.case))
         return Step.PROOF_SENT
 
-    run_idempotent(request, work, hold.author)
-    return request.redirect(hold.home)
+    run_idempotent(request, work, access.author)
+    return request.redirect(access.home)

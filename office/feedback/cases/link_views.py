@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from sqlalchemy import Connection, RowMapping
+from sqlalchemy import Connection
 from starlette.responses import Response
 
 from hub.errors import NotFound, UserError
@@ -11,11 +11,11 @@ from office.assignments.link_panel import LinkPanel, LinkTarget
 from office.feedback import store
 from office.feedback.answer_links import LINKS
 from office.feedback.cases import proof
-from office.feedback.cases.roles import hold_of
+from office.feedback.cases.roles import get_access
 from office.feedback.mail import OUTBOX
 from office.feedback.notifications import code_and_day
-from office.feedback.reopening import barred, reserved_for
-from office.feedback.tables import answers, photos
+from office.feedback.reopening import allowed_answerers, why_cannot_answer
+from office.feedback.tables import FeedbackCase
 from office.kit.changes import Change
 from office.kit.files.content import send_file
 from office.kit.formats import parse_id
@@ -23,25 +23,28 @@ from office.kit.rendering import render
 
 
 def _link_target(connection: Connection, request: PageRequest) -> LinkTarget:
-    hold = hold_of(request, connection)
-    case = hold.case
+    """Return what the panel of links needs to know about the requested case."""
+    access = get_access(request, connection)
+    case = access.case
     return LinkTarget(
-        subject=case["id"],
-        body=case["body"],
-        addressee=case["body"],
+        subject=case.id,
+        body=case.body,
+        addressee=case.body,
         facts=code_and_day(case),
-        is_open=bool(case["body"]) and (hold.open or proof.is_missing(case)),
+        is_open=bool(case.body) and (access.open or proof.is_missing(case)),
     )
 
 
 def _check_holder(tx: Change, id: int, holder: str) -> None:
+    """Refuse a link for a holder who could not answer the reopened case."""
     case = store.read(tx.connection, id)
-    if not proof.is_missing(case) and barred(tx.connection, case, holder, tx.now):
+    if not proof.is_missing(case) and why_cannot_answer(tx.connection, case, holder, tx.now):
         raise UserError(_advice(tx.connection, case, tx.now))
 
 
-def _advice(connection: Connection, case: RowMapping, now: int) -> str:
-    needs_account = reserved_for(connection, case, now)
+def _advice(connection: Connection, case: FeedbackCase, now: int) -> str:
+    """Return the catalogue key that says who has to answer a reopened case."""
+    needs_account = allowed_answerers(connection, case, now)
     return "cases.link_needs_account" if needs_account else "cases.link_needs_other"
 
 
@@ -51,10 +54,10 @@ LINK_PANEL = LinkPanel(LINKS, OUTBOX, "feedback.notice_link", _link_target, _che
 def page(request: PageRequest, links: dict[str, Any] | None = None) -> Response:
     links = links or LINK_PANEL.context(request)
     with request.site.office.connect() as connection:
-        hold = hold_of(request, connection)
-        advice = _advice(connection, hold.case, request.now)
+        access = get_access(request, connection)
+        advice = _advice(connection, access.case, request.now)
     return render(
-        request, "cases/link.html", form=links["form"], hold=hold, links=links, advice=advice
+        request, "cases/link.html", form=links["form"], access=access, links=links, advice=advice
     )
 
 
@@ -62,14 +65,17 @@ def act(request: PageRequest) -> Response:
     return LINK_PANEL.handle(request, page)
 
 
-def photo(request: PageRequest) -> Response:
-    """Send a photo as the centre has passed it, or else only if the body itself took it."""
+def send_photo(request: PageRequest) -> Response:
+    """Send the version of a photo that the centre has approved.
+
+    If there is none, send the original only if the body itself took it.
+    """
     with request.site.office.connect() as connection:
-        case = hold_of(request, connection).case
-        row = store.read(connection, parse_id(request.path["photo"]), photos)
-        answer = row["answer"] and store.read(connection, row["answer"], answers)
-    is_own = answer and answer["body"] == case["body"]
-    digest = row["covered"] or (is_own and row["file"])
-    if row["feedback"] != case["id"] or not digest:
+        case = get_access(request, connection).case
+        photo = store.get_photo(connection, parse_id(request.path["photo"]))
+        answer = store.get_answer(connection, photo.answer) if photo.answer else None
+    is_own = answer is not None and answer.body == case.body
+    digest = photo.covered or (photo.file if is_own else None)
+    if photo.feedback != case.id or not digest:
         raise NotFound
-    return send_file(request, digest, f"{case['code']}-{row['id']}.jpg", inline=True)
+    return send_file(request, digest, f"{case.code}-{photo.id}.jpg", inline=True)

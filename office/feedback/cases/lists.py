@@ -13,8 +13,9 @@ from office.feedback.cases.proof import UNPROVEN
 from office.feedback.permissions import ANSWER, READ, SCREEN
 from office.feedback.rules import State, Step, code_in, format_code
 from office.feedback.store import COUNTED, PATH, WORK
-from office.feedback.tables import cases, reporters
+from office.feedback.tables import FeedbackCase, cases, reporters
 from office.kit.council.cached_sql import cached_sql
+from office.kit.database.records import fetch_all
 from office.kit.rights import actor_of, may, permitted
 from office.kit.search.index import MAX_HITS
 from office.kit.search.sources import Hit, joined
@@ -25,7 +26,7 @@ if TYPE_CHECKING:
     from collections.abc import Iterator, Sequence
     from datetime import date
 
-    from sqlalchemy import ColumnElement, Connection, RowMapping
+    from sqlalchemy import ColumnElement, Connection
 
     from hub.web.requests import PageRequest
     from office.kit.search.rules import Query
@@ -38,9 +39,11 @@ VIEWS = {
     "finished": C.state.in_((State.ANSWERED, State.DECLINED)),
 }
 _OWED = VIEWS["owed"]
-_SAID = exists().where(reporters.c.feedback == C.id, reporters.c.decides)
-_REPLIED, _OBJECTED = (_SAID.where(reporters.c[value] != "") for value in ("reply", "objection"))
-# What waits for the centre, by its words and the page that deals with it.
+_FIRST_REPORTER = exists().where(reporters.c.feedback == C.id, reporters.c.decides)
+_REPLIED, _OBJECTED = (
+    _FIRST_REPORTER.where(reporters.c[value] != "") for value in ("reply", "objection")
+)
+# What waits for the centre, by its name in the catalogue and the page that deals with it.
 AT_CENTRE = {
     ("review", "review"): C.state == State.REVIEWING,
     ("proof", "review"): (C.last_step == Step.PROOF_SENT) & (C.state == State.ANSWERED),
@@ -49,12 +52,15 @@ AT_CENTRE = {
 }
 
 
-def _theirs(request: PageRequest) -> ColumnElement[bool]:
+def _led_by_visitor(request: PageRequest) -> ColumnElement[bool]:
+    """Return the SQL condition for the cases that the visitor's body leads."""
     return permitted(actor_of(request), ANSWER, cases)
 
 
-def _load(_: PageRequest, connection: Connection, ids: Sequence[int]) -> Sequence[RowMapping]:
-    return connection.execute(select(cases).where(C.id.in_(ids))).mappings().all()
+def _load(_: PageRequest, connection: Connection, ids: Sequence[int]) -> list[dict[str, object]]:
+    """Return the worklist's entries. It reads `id` and `code`, and `row.html` draws `case`."""
+    found = fetch_all(connection, FeedbackCase, select(cases).where(C.id.in_(ids)))
+    return [{"id": case.id, "code": case.code, "case": case} for case in found]
 
 
 WORKLIST = Worklist(
@@ -81,10 +87,12 @@ def today(request: PageRequest) -> Iterator[Todo]:
 
 @cached_sql
 def _summary(which: ColumnElement[bool]) -> Select[int, int, date]:
+    """Select the number of matching cases, the first one's id and the earliest running deadline."""
     return select(func.count(), func.min(C.id), func.min(C.due).filter(_OWED)).where(which)
 
 
 def _at_centre(request: PageRequest) -> Iterator[Todo]:
+    """Yield a to-do for each kind of work that waits for the centre."""
     t = partial(text, request.user.language)
     for (name, page), which in AT_CENTRE.items():
         with request.site.office.connect() as connection:
@@ -95,15 +103,20 @@ def _at_centre(request: PageRequest) -> Iterator[Todo]:
 
 
 def find(request: PageRequest, query: Query) -> tuple[list[Hit], bool]:
-    """Search a body's own cases; who reads them all finds them in the centre's list."""
+    """Search a body's own cases, and return the hits and whether there may be more.
+
+    Whoever may read all cases finds them through the centre's list instead.
+    """
     if not (query.words and request.user.may(ANSWER.allowed)) or may(actor_of(request), READ, None):
         return [], False
     code = code_in(" ".join(query.phrases))
-    near = [C.words.contains(normalize_text(word), autoescape=True) for word in query.words]
-    result = select(*C["id", "code", "title", "village", "place", "received_on"])
-    result = result.where(_theirs(request), COUNTED, *([C.code == code] if code else near))
+    has_words = [C.words.contains(normalize_text(word), autoescape=True) for word in query.words]
+    matching = select(*C["id", "code", "title", "village", "place", "received_on"])
+    matching = matching.where(
+        _led_by_visitor(request), COUNTED, *([C.code == code] if code else has_words)
+    )
     with request.site.office.connect() as connection:
-        rows = connection.execute(result.order_by(C.id.desc()).limit(MAX_HITS)).all()
+        rows = connection.execute(matching.order_by(C.id.desc()).limit(MAX_HITS)).all()
     return [
         Hit(title or code, f"{WORK}/{id}", joined(format_code(code), village, place), day=day)
         for id, code, title, village, place, day in rows

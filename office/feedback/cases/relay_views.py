@@ -1,4 +1,4 @@
-"""The centre reads what a reporter has said since the report, and tells the lead or does not."""
+"""The centre reads what a reporter has added, and relays it to the lead or withholds it."""
 
 from __future__ import annotations
 
@@ -10,25 +10,29 @@ from office.feedback.cases.forms import RelayForm
 from office.feedback.cues import warnings_in
 from office.feedback.permissions import SCREEN
 from office.feedback.rules import Step
-from office.feedback.screening.action_views import last_step
-from office.feedback.screening.queries import Voices, get_case
+from office.feedback.screening.action_views import last_step_id
+from office.feedback.screening.queries import ReporterTexts, get_permitted_case
 from office.kit.acts import run_idempotent
 from office.kit.formats import parse_id
 from office.kit.rendering import render
 
 if TYPE_CHECKING:
-    from sqlalchemy import Connection, RowMapping
+    from sqlalchemy import Connection
     from starlette.responses import Response
 
     from hub.web.requests import PageRequest
+    from office.feedback.tables import FeedbackCase
     from office.kit.changes import Change
 
 
 def page(request: PageRequest) -> Response:
     with request.site.office.connect() as connection:
-        case = get_case(connection, request, SCREEN)
-        voices, seen = Voices(connection, request, case["id"]), last_step(connection, case)
-        proposed = {"text": _proposal(connection, case, voices)}
+        case = get_permitted_case(connection, request, SCREEN)
+        reporter_texts, seen = (
+            ReporterTexts(connection, request, case.id),
+            last_step_id(connection, case),
+        )
+        proposed = {"text": _proposal(connection, case, reporter_texts)}
     form, error = RelayForm(request.user.language, request.form or proposed), None
     if request.form and ("withhold" in request.form or form.accepted()):
         try:
@@ -36,34 +40,40 @@ def page(request: PageRequest) -> Response:
         except UserError as refused:
             error = refused
         else:
-            return request.redirect(f"{store.PATH}/{case['id']}")
-    values = {"case": case, "form": form, "voices": voices, "seen": seen}
-    is_open = case["state"] in additions.WITH_LEAD
+            return request.redirect(f"{store.PATH}/{case.id}")
+    values = {"case": case, "form": form, "voices": reporter_texts, "seen": seen}
+    is_open = case.state in additions.WITH_LEAD
     return render(request, "cases/relay.html", refusal=error, is_open=is_open, **values)
 
 
 def _decide(tx: Change, request: PageRequest, form: RelayForm) -> int:
-    """Relay or withhold. A remark that came after the page was drawn must not count as read."""
-    case = get_case(tx.connection, request, SCREEN)
-    if case["state"] not in additions.WITH_LEAD:
+    """Relay or withhold the reporter's new words.
+
+    Refuse if the case has changed since the page was drawn, so that a newer remark does not count
+    as read.
+    """
+    case = get_permitted_case(tx.connection, request, SCREEN)
+    if case.state not in additions.WITH_LEAD:
         raise UserError("cases.no_longer_open")
-    if "seen" in request.form and parse_id(request.form["seen"]) != last_step(tx.connection, case):
+    if "seen" in request.form and parse_id(request.form["seen"]) != last_step_id(
+        tx.connection, case
+    ):
         raise UserError("screening.changed")
     if "withhold" in request.form:
-        store.move(tx, case["id"], Step.WITHHELD)
+        store.take_step(tx, case.id, Step.WITHHELD)
     else:
-        row = store.move(tx, case["id"], Step.RELAYED, form.text.data)
+        row = store.take_step(tx, case.id, Step.RELAYED, form.text.data)
         notifications.notify_lead(tx, row, "cases.notice_relayed")
     return tx.id
 
 
-def _proposal(connection: Connection, case: RowMapping, voices: Voices) -> str:
+def _proposal(connection: Connection, case: FeedbackCase, reporter_texts: ReporterTexts) -> str:
     """Return the reporter's new words, masked, or nothing if they may be a denunciation."""
-    if not voices.rows:
+    if not reporter_texts.reporters:
         return ""
-    first, lines = voices.rows[0], additions.waiting(connection, case["id"])
-    if not lines or case["last_step"] in (Step.RESUMED, Step.REOPENED):
-        objects = case["reopened_on"] and case["last_step"] != Step.RESUMED
+    first, lines = reporter_texts.reporters[0], additions.list_unread_remarks(connection, case.id)
+    if not lines or case.last_step in (Step.RESUMED, Step.REOPENED):
+        objects = case.reopened_on and case.last_step != Step.RESUMED
         lines.insert(0, first.objection if objects else first.reply)
     words = "\n".join(filter(None, lines))
-    return "" if "denunciation" in warnings_in(words) else voices.masked(words)
+    return "" if "denunciation" in warnings_in(words) else reporter_texts.masked(words)

@@ -2,40 +2,45 @@
 
 from datetime import date
 
-from sqlalchemy import RowMapping, case, select
+from sqlalchemy import case, select
 
 from office.assignments.kinds import Reminders
 from office.feedback.answer_links import LINKS
 from office.feedback.mail import link_note
-from office.feedback.notifications import facts_of
+from office.feedback.notifications import DueCase, facts_of
 from office.feedback.rules import Channel, State, Step
 from office.feedback.store import PATH, WORK
 from office.feedback.tables import cases, reminded, reminder_mails, steps
 
 STEPS = (-2, 0, 1, 7)  # days after the deadline
 _ASSIGNING = (Step.ROUTED, Step.PASSED_ON)
-_JUST_TOLD = cases.c.last_step.in_((*_ASSIGNING, Step.EXTENDED, Step.RESUMED, Step.REOPENED))
+_LAST_STEP_GAVE_DEADLINE = cases.c.last_step.in_(
+    (*_ASSIGNING, Step.EXTENDED, Step.RESUMED, Step.REOPENED)
+)
 _ASSIGNERS = select(steps.c.actor).where(
     steps.c.feedback == cases.c.id, steps.c.step.in_(_ASSIGNING)
 )
 
 
-def _notice(row: RowMapping, today: date) -> str:
-    return "feedback.notice_late" if row["due"] < today else "feedback.notice_soon"
+def _notice(case: DueCase, today: date) -> str:
+    """Return the catalogue key of a case's reminder on a day."""
+    return "feedback.notice_late" if case.due < today else "feedback.notice_soon"
 
 
 REMINDERS = Reminders(
     # The clock stops only in other states. An imported case may have been open for years.
     items=select(
         *cases.c["id", "code", "title", "body", "unit", "person", "due"],
-        case((_JUST_TOLD, cases.c.moved_on), else_=cases.c.received_on).label("told_on"),
+        case((_LAST_STEP_GAVE_DEADLINE, cases.c.moved_on), else_=cases.c.received_on).label(
+            "told_on"
+        ),
         cases.c.id.label("subject"),
         _ASSIGNERS.order_by(steps.c.id.desc()).limit(1).scalar_subquery().label("assigner"),
     ).where(cases.c.state == State.HANDLING, cases.c.channel != Channel.IMPORT),
     marks=reminded.c.feedback,
     steps=lambda _: {None: STEPS},
-    notice=_notice,
-    facts=lambda rows: facts_of(rows[0]),
+    notice=lambda row, today: _notice(DueCase.from_mapping(row), today),
+    facts=lambda rows: facts_of(DueCase.from_mapping(rows[0])),
     path=WORK,
     assigner_path=PATH,
     links=LINKS,

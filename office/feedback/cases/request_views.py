@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Any
 from hub.errors import UserError
 from office.feedback import answers, dispatch, store
 from office.feedback.cases.forms import ExtensionForm, NotOursForm, QuestionForm
-from office.feedback.cases.roles import hold_of
+from office.feedback.cases.roles import get_access
 from office.feedback.rules import days_late
 from office.kit.acts import run_idempotent
 from office.kit.rendering import render
@@ -27,38 +27,47 @@ if TYPE_CHECKING:
 ACTS: dict[str, tuple[type[Form], Work]] = {
     "extension": (
         ExtensionForm,
-        lambda tx, case, entry: answers.ask_extension(tx, case, entry["until"], entry["text"]),
+        lambda tx, case, data: answers.ask_extension(tx, case, data["until"], data["text"]),
     ),
-    "question": (QuestionForm, lambda tx, case, entry: dispatch.ask(tx, case, entry["text"])),
+    "question": (QuestionForm, lambda tx, case, data: dispatch.ask(tx, case, data["text"])),
     "not_ours": (
         NotOursForm,
-        lambda tx, case, entry: dispatch.return_case(tx, case, entry["text"]),
+        lambda tx, case, data: dispatch.return_case(tx, case, data["text"]),
     ),
 }
 
 
 def page(name: str, request: PageRequest) -> Response:
+    """Show the form of the named request, or submit it."""
     with request.site.office.connect() as connection:
-        hold = hold_of(request, connection)
-    form, error = ACTS[name][0](request.user.language, request.form or None), None
+        access = get_access(request, connection)
+    form_class, _ = ACTS[name]
+    form, error = form_class(request.user.language, request.form or None), None
     if request.form and form.accepted():
         try:
-            run_idempotent(request, lambda tx: _do(tx, request, name, form), hold.author)
+            run_idempotent(request, lambda tx: _perform(tx, request, name, form), access.author)
         except UserError as refused:
             error = refused
         else:
-            if hold.link and name == "not_ours":  # which has revoked the link
-                return render(request, "cases/handed_back.html", hold=hold)
+            if access.link and name == "not_ours":  # which has revoked the link
+                return render(request, "cases/handed_back.html", access=access)
             return request.redirect(
-                f"{store.PATH}/{hold.case['id']}" if hold.on_paper else hold.home
+                f"{store.PATH}/{access.case.id}" if access.on_paper else access.home
             )
-    values = {"hold": hold, "name": name, "form": form, "late": days_late(hold.case, request.today)}
+    values = {
+        "access": access,
+        "name": name,
+        "form": form,
+        "late": days_late(access.case, request.today),
+    }
     return render(request, "cases/asking.html", refusal=error, **values)
 
 
-def _do(tx: Change, request: PageRequest, name: str, form: Form) -> str:
-    hold = hold_of(request, tx.connection)
-    if not hold.open:
+def _perform(tx: Change, request: PageRequest, name: str, form: Form) -> str:
+    """Carry out the named request, if the body can still answer the case."""
+    access = get_access(request, tx.connection)
+    if not access.open:
         raise UserError("cases.no_longer_open")
-    ACTS[name][1](tx, hold.case["id"], form.data)
+    _, perform = ACTS[name]
+    perform(tx, access.case.id, form.data)
     return name

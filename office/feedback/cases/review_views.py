@@ -1,4 +1,4 @@
-"""The centre sets an answer beside the report, and publishes or returns it."""
+"""The centre compares an answer with the report, and publishes or returns it."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from office.feedback import additions, store
 from office.feedback import answers as feedback_answers
 from office.feedback.cases import proof
 from office.feedback.cases.forms import ReviewForm
-from office.feedback.photos.storage import is_unjudged, photos_of
+from office.feedback.photos.storage import awaits_review, photos_of
 from office.feedback.previews import preview_url
 from office.feedback.rules import AnswerState, State, format_code
 from office.feedback.tables import answers, cases
@@ -37,16 +37,16 @@ class Review:
 
     def __init__(self, connection: Connection, id: int) -> None:
         self.case = store.read(connection, id)
-        self.waits = self.case["state"] == State.REVIEWING
+        self.waits = self.case.state == State.REVIEWING
         state = AnswerState.SENT if self.waits else AnswerState.PUBLISHED
         self.answer = feedback_answers.last_answer(connection, id, state)
-        self.before = [photo for photo in photos_of(connection, id) if photo["answer"] is None]
-        self.after = proof.of(connection, self.answer)
-        self.unjudged = [row for row in (*self.after, *self.before) if is_unjudged(row)]
-        self.passed = any(row["covered"] for row in self.after)
+        self.before = [photo for photo in photos_of(connection, id) if photo.answer is None]
+        self.after = proof.photos_of_answer(connection, self.answer)
+        self.unjudged = [photo for photo in (*self.after, *self.before) if awaits_review(photo)]
+        self.passed = any(photo.covered for photo in self.after)
         self.lacks_proof = proof.is_missing(self.case)
-        # What the clerk decides on: the key that they press says whether it counts as proof.
-        self.seen = fingerprint_of([self.answer and self.answer["id"], self.waits, self.passed])
+        # The decision is refused if any of this has changed since the clerk saw the page.
+        self.seen = fingerprint_of([self.answer and self.answer.id, self.waits, self.passed])
 
 
 def page(
@@ -57,19 +57,21 @@ def page(
     with request.site.office.connect() as connection:
         review = Review(connection, id)
         following = connection.scalar(others.order_by(cases.c.first_due).limit(1))
-        reused = proof.seen_before(connection, review.answer)
-        added = additions.waiting(connection, id)
+        reused = proof.reused_files(connection, review.answer)
+        added = additions.list_unread_remarks(connection, id)
     form = form or _form(request, review)
     form.why.required = True  # to return an answer, as its label says
     values = {"review": review, "case": review.case, "form": form, "following": following}
-    values |= {"code": format_code(review.case["code"]), "today": request.today, "refusal": refusal}
+    values |= {"code": format_code(review.case.code), "today": request.today, "refusal": refusal}
     values |= {"reused": reused, "added": added}
     values["preview"] = settings.portal_url and preview_url(settings, id, request.now)
     return render(request, "cases/review.html", **values)
 
 
 def _form(request: PageRequest, review: Review) -> ReviewForm:
-    form = ReviewForm(request.user.language, request.form or None, review.answer or {})
+    """Return the review form. The answer's wording can be edited only while it awaits review."""
+    stored = review.answer.as_dict() if review.answer else {}
+    form = ReviewForm(request.user.language, request.form or None, stored)
     if review.waits:
         form.beside = form.text.data, form.team.data
     else:
@@ -78,6 +80,7 @@ def _form(request: PageRequest, review: Review) -> ReviewForm:
 
 
 def decide(request: PageRequest) -> Response:
+    """Handle the submitted review, and go on to the review or to the photos."""
     with request.site.office.connect() as connection:
         review = Review(connection, parse_id(request.path["id"]))
     form = _form(request, review)
@@ -87,29 +90,31 @@ def decide(request: PageRequest) -> Response:
     if not accepted:
         return page(request, form)
     try:
-        run_idempotent(request, lambda tx: _act(tx, request, form))
+        run_idempotent(request, lambda tx: _apply_decision(tx, request, form))
     except UserError as error:
         return page(request, form, error)
     following = "photos" if request.form.get("act") == "photos" else "review"
-    return request.redirect(f"{store.PATH}/{review.case['id']}/{following}")
+    return request.redirect(f"{store.PATH}/{review.case.id}/{following}")
 
 
-def _act(tx: Change, request: PageRequest, form: ReviewForm) -> str:
-    case, action = parse_id(request.path["id"]), request.form.get("act", "")
-    review = Review(tx.connection, case)
+def _apply_decision(tx: Change, request: PageRequest, form: ReviewForm) -> str:
+    """Save the edited wording, and publish, accept or return the answer as the clerk chose."""
+    case_id, action = parse_id(request.path["id"]), request.form.get("act", "")
+    review = Review(tx.connection, case_id)
     if review.seen != request.form.get("seen"):
         raise UserError("cases.look_again")
     if action in ("publish", "accept") and review.unjudged:
         raise UserError("cases.photos_first")
-    if action == "publish" and review.waits and review.case["public"]:
+    if action == "publish" and review.waits and review.case.public:
         require_confirmation(form.texts, request.form)
     if review.waits and review.answer:
-        tx.update(answers, review.answer["id"], text=form.text.data, team=form.team.data)
+        tx.update(answers, review.answer.id, text=form.text.data, team=form.team.data)
     reason = form.why.data or text(OFFICIAL, "cases.proof_wanted")
     if action == "publish":
-        feedback_answers.publish(tx, case)
+        feedback_answers.publish(tx, case_id)
     elif action == "accept":
-        proof.accept(tx, case)
+        proof.accept(tx, case_id)
     elif action in ("return", "proof"):
-        (feedback_answers.send_back if review.waits else proof.ask_for)(tx, case, reason)
+        return_to_lead = feedback_answers.send_back if review.waits else proof.ask_for
+        return_to_lead(tx, case_id, reason)
     return action

@@ -1,4 +1,4 @@
-"""For which body somebody writes on a case, and whether the case is still that body's."""
+"""Decides for which body a visitor writes on a case, and whether that body still leads it."""
 
 from __future__ import annotations
 
@@ -11,65 +11,69 @@ from office.feedback.answer_links import LINKS
 from office.feedback.permissions import ANSWER, SCREEN
 from office.feedback.rules import UNCOUNTED, State, format_code
 from office.feedback.store import PATH, WORK
-from office.feedback.tables import cases
+from office.feedback.tables import FeedbackCase, cases
 from office.kit.changes import history
 from office.kit.formats import parse_id
 from office.kit.rights import actor_of, may, require
 from office.kit.rights.bodies import Body
 
 if TYPE_CHECKING:
-    from sqlalchemy import Connection, RowMapping
+    from sqlalchemy import Connection
 
     from hub.auth.audit import ActingUser
     from hub.web.requests import PageRequest
 
 
-class Hold(NamedTuple):
-    case: RowMapping
+class CaseAccess(NamedTuple):
+    """A visitor's access to a case: for which body they write, and by which way they came."""
+
+    case: FeedbackCase
     body: Body
     author: ActingUser
-    lost: bool = False  # then the visitor sees only the code and what they wrote themselves
+    lost: bool = False  # no longer the lead: sees only the code and their own draft
     on_paper: bool = False  # the centre writes for the body
     link: str = ""  # the path with the key, for a visitor without an account
 
     @property
     def open(self) -> bool:
-        return not self.lost and self.case["state"] in (State.HANDLING, State.ASKING)
+        """Whether the body can still answer the case."""
+        return not self.lost and self.case.state in (State.HANDLING, State.ASKING)
 
     @property
     def code(self) -> str:
-        return format_code(self.case["code"])
+        return format_code(self.case.code)
 
     @property
     def home(self) -> str:
+        """The path of the case's page for this visitor."""
         if self.link:
             return self.link
-        return f"{PATH}/{self.case['id']}/answer" if self.on_paper else f"{WORK}/{self.case['id']}"
+        return f"{PATH}/{self.case.id}/answer" if self.on_paper else f"{WORK}/{self.case.id}"
 
 
-def hold_of(request: PageRequest, connection: Connection) -> Hold:
-    """A case that a body has never led looks like one that does not exist."""
+def get_access(request: PageRequest, connection: Connection) -> CaseAccess:
+    """Return the visitor's access to the case that the request names.
+
+    Raise NotFound if their body has never led the case, as if it did not exist.
+    """
     if "key" in request.path:
         return _by_link(request, connection)
     case, actor = store.read(connection, parse_id(request.path["id"])), actor_of(request)
-    lead = Body(case["body"], case["unit"])
+    lead = Body(case.body, case.unit)
     if request.user.path.startswith(PATH):
-        return Hold(require(actor, SCREEN, case), lead, request.acting_user, on_paper=True)
+        return CaseAccess(require(actor, SCREEN, case), lead, request.acting_user, on_paper=True)
     if may(actor, ANSWER, case):
-        return Hold(case, lead, request.acting_user, lost=case["state"] in UNCOUNTED)
-    for revision in reversed(history(connection, cases, case["id"])):
+        return CaseAccess(case, lead, request.acting_user, lost=case.state in UNCOUNTED)
+    for revision in reversed(history(connection, cases, case.id)):
         if revision.before and may(actor, ANSWER, revision.before):
-            return Hold(
-                case,
-                Body(revision.before["body"], revision.before["unit"]),
-                request.acting_user,
-                lost=True,
-            )
+            former_lead = Body(revision.before["body"], revision.before["unit"])
+            return CaseAccess(case, former_lead, request.acting_user, lost=True)
     raise NotFound
 
 
-def _by_link(request: PageRequest, connection: Connection) -> Hold:
+def _by_link(request: PageRequest, connection: Connection) -> CaseAccess:
+    """Return the access of a visitor who has come by a link, without an account."""
     link = LINKS.authenticate(request, connection)
     case = store.read(connection, link.feedback)
     path = f"{LINKS.keys.path}/{request.path['key']}"
-    return Hold(case, Body(case["body"], case["unit"]), link_holder(request, link), link=path)
+    return CaseAccess(case, Body(case.body, case.unit), link_holder(request, link), link=path)

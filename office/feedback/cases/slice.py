@@ -25,20 +25,27 @@ from office.kit.live.sockets import changes_page
 from office.kit.search.sources import OwnSearch
 from office.kit.slice import Area, Entry, Page, Slice
 
-OWN = f"{WORK}/{{id}}"
-CENTRES = f"{PATH}/{{id}}"
-LINKED = f"{LINKS.keys.path}/{{key}}"
+LEAD_PATH = f"{WORK}/{{id}}"
+CENTRE_PATH = f"{PATH}/{{id}}"
+LINK_PATH = f"{LINKS.keys.path}/{{key}}"
 
 
-def _asking(home: str, allowed: Allowed, name: str, doors: tuple[Door, ...] = STAFF_DOOR) -> Page:
+def _request_page(
+    home: str, allowed: Allowed, name: str, doors: tuple[Door, ...] = STAFF_DOOR
+) -> Page:
+    """Return the page of one of the short forms in `request_views`."""
     handler = partial(request_views.page, name)
     return Page(f"{home}/{name.replace('_', '-')}", allowed, handler, handler, doors=doors)
 
 
-def _of_lead(home: str, allowed: Allowed, doors: tuple[Door, ...]) -> list[Page]:
+def _lead_pages(home: str, allowed: Allowed, doors: tuple[Door, ...]) -> list[Page]:
+    """Return the pages on which a lead works, below the path `home`."""
     return [
         Page(home, allowed, answer_views.page, answer_views.act, file=True, doors=doors),
-        *(_asking(home, allowed, name, doors) for name in ("extension", "question", "not_ours")),
+        *(
+            _request_page(home, allowed, name, doors)
+            for name in ("extension", "question", "not_ours")
+        ),
     ]
 
 
@@ -47,17 +54,23 @@ SLICE = Slice(
         [
             Page(WORK, ANSWER.allowed, partial(filtered, lists.WORKLIST)),
             changes_page(f"{WORK}/changes", ANSWER.allowed | SCREEN.allowed, tables=cases.name),
-            *_of_lead(OWN, ANSWER.allowed, STAFF_DOOR),
+            *_lead_pages(LEAD_PATH, ANSWER.allowed, STAFF_DOOR),
             LINKS.zalo_page(),
-            *LINKS.logged(_of_lead(LINKED, ANYBODY, ())),
-            *LINKS.logged([Page(f"{LINKED}/photo/{{photo}}", ANYBODY, link_views.photo, doors=())]),
-            Page(f"{CENTRES}/link", SCREEN.allowed, link_views.page, link_views.act),
-            Page(
-                f"{CENTRES}/answer", SCREEN.allowed, answer_views.page, answer_views.act, file=True
+            *LINKS.logged(_lead_pages(LINK_PATH, ANYBODY, ())),
+            *LINKS.logged(
+                [Page(f"{LINK_PATH}/photo/{{photo}}", ANYBODY, link_views.send_photo, doors=())]
             ),
-            _asking(f"{CENTRES}/answer", SCREEN.allowed, "extension"),
-            Page(f"{CENTRES}/relay", SCREEN.allowed, relay_views.page, relay_views.page),
-            Page(f"{CENTRES}/review", SCREEN.allowed, review_views.page, review_views.decide),
+            Page(f"{CENTRE_PATH}/link", SCREEN.allowed, link_views.page, link_views.act),
+            Page(
+                f"{CENTRE_PATH}/answer",
+                SCREEN.allowed,
+                answer_views.page,
+                answer_views.act,
+                file=True,
+            ),
+            _request_page(f"{CENTRE_PATH}/answer", SCREEN.allowed, "extension"),
+            Page(f"{CENTRE_PATH}/relay", SCREEN.allowed, relay_views.page, relay_views.page),
+            Page(f"{CENTRE_PATH}/review", SCREEN.allowed, review_views.page, review_views.decide),
         ]
     ),
     entries=[

@@ -1,4 +1,4 @@
-"""Turns a clerk's form into a case. Its slip may be printed already, so little is refused."""
+"""Turns a clerk's form into a case. Little is refused, because its slip may be printed already."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ from office.feedback.deadlines import Timing
 from office.feedback.intake import KINDS, Report, clean_input, receive
 from office.feedback.photos.storage import store_photo
 from office.feedback.rules import OPEN, Channel, code_in
-from office.feedback.tables import cases
+from office.feedback.tables import FeedbackCase, cases
 from office.kit.changes import change
 from office.kit.formats import parse_id
 from office.kit.forms.fields import normalize_phone
@@ -31,7 +31,7 @@ from office.places.queries import gazetteer
 from office.privacy.detection import flagged_kinds
 
 if TYPE_CHECKING:
-    from sqlalchemy import Connection, RowMapping
+    from sqlalchemy import Connection
 
     from hub.auth.keys import Key
     from hub.web.requests import PageRequest
@@ -41,64 +41,74 @@ LONGEST_LINE = 200
 _SENDING = re.compile(r"[0-9a-f]{16,40}")
 
 
-def line(request: PageRequest, name: str) -> str:
+def form_line(request: PageRequest, name: str) -> str:
+    """Return a field of the form as one cleaned line of limited length."""
     return within(tidy(clean_input(request.form.get(name, ""))), LONGEST_LINE)
 
 
-def take(request: PageRequest) -> tuple[RowMapping, UserError | None]:
-    """Return the case, and what the clerk must know. The same sending gives the same case."""
-    sending, settings = (
-        request.form.get("key") or request.form.get("ask", ""),
-        request.site.auth.settings,
-    )
-    if not _SENDING.fullmatch(sending):
+def receive_form(request: PageRequest) -> tuple[FeedbackCase, UserError | None]:
+    """Store the submitted report. Return its case, and a warning for the clerk if there is one.
+
+    Submitting the same form again gives the same case.
+    """
+    submission_key = request.form.get("key") or request.form.get("ask", "")
+    settings = request.site.auth.settings
+    if not _SENDING.fullmatch(submission_key):
         raise UserError("doors.form_expired")
-    seal, (photos, trouble) = identity.key_of(settings), _photo(request)
+    seal = identity.key_of(settings)
+    photos, warning = _store_upload(request)
     with change(request.site.office, request.acting_user, request.now) as tx:
-        earlier = tx.connection.scalar(select(codes.c.code).filter_by(sending=sending))
-        code = earlier or _use_code(tx, request, seal, sending)
+        earlier = tx.connection.scalar(select(codes.c.code).filter_by(sending=submission_key))
+        code = earlier or _use_code(tx, request, seal, submission_key)
         if not (case := store.by_code(tx.connection, code)):
-            report = structs.replace(_report(request, tx.connection), photos=photos, code=code)
+            report = structs.replace(
+                _report_from_form(request, tx.connection), photos=photos, code=code
+            )
             case = receive(tx, seal, structs.replace(report, key=slips.key_of(seal, code)))
             _date_back(tx, case, request.form.get("at", ""))
-            _join(tx, case["id"], code_in(request.form.get("same", "")))
-        case = store.read(tx.connection, case["id"])
-    other = request.form.get("code", "") not in ("", code)
-    return case, UserError("counter.other_code", code=code) if other else trouble
+            _merge_into(tx, case.id, code_in(request.form.get("same", "")))
+        case = store.read(tx.connection, case.id)
+    code_differs = request.form.get("code", "") not in ("", code)
+    return case, UserError("counter.other_code", code=code) if code_differs else warning
 
 
-def _photo(request: PageRequest) -> tuple[tuple[str, ...], UserError | None]:
+def _store_upload(request: PageRequest) -> tuple[tuple[str, ...], UserError | None]:
+    """Store the uploaded photo, if any. Return its digest, or a warning if it was refused."""
     if not (request.upload and request.upload.name):
         return (), None
+    settings = request.site.auth.settings
     try:
-        return (
-            store_photo(
-                request.site.office, request.site.auth.settings, request.upload.content, request.now
-            ),
-        ), None
+        digest = store_photo(request.site.office, settings, request.upload.content, request.now)
     except UserError:
         return (), UserError("counter.without_photo")
+    return (digest,), None
 
 
-def _use_code(tx: Change, request: PageRequest, seal: Key, sending: str) -> str:
-    """Take the slip's code if it is one of a block and unused, and else a new one."""
+def _use_code(tx: Change, request: PageRequest, seal: Key, submission_key: str) -> str:
+    """Mark the slip's code as used and return it. If it is not a reserved, unused one, draw a new
+    one.
+    """
     code = code_in(request.form.get("code", ""))
     free = tx.connection.scalar(select(codes.c.id).filter_by(code=code, sending=""))
     if not (free and slips.is_number(seal, code, request.form.get("number", ""))):
         code = slips.reserve(tx.connection, tx.by.actor, tx.now)
-    tx.connection.execute(codes.update().filter_by(code=code).values(sending=sending))
+    tx.connection.execute(codes.update().filter_by(code=code).values(sending=submission_key))
     return code
 
 
-def _report(request: PageRequest, connection: Connection) -> Report:
+def _report_from_form(request: PageRequest, connection: Connection) -> Report:
+    """Build a report from the form, without its key, code and photo."""
     text, kind = request.form.get("said", "").strip(), request.form.get("kind", "")
     commune = gazetteer(connection).by_id.get(parse_id(request.form.get("commune", "")))
     if not text:
         raise UserError("counter.no_words")
-    cue, reach = kind_in(text), line(request, "phone")
-    phone = normalize_phone(reach)
+    cue, typed_contact = kind_in(text), form_line(request, "phone")
+    phone = normalize_phone(typed_contact)
     villages = villages_of(connection, commune.id) if commune else []
-    village, landmark = village_in(line(request, "village"), villages), line(request, "landmark")
+    village, landmark = (
+        village_in(form_line(request, "village"), villages),
+        form_line(request, "landmark"),
+    )
     if village not in villages and flagged_kinds([village]):  # leaders read it before screening
         village, landmark = "", ", ".join(filter(None, (landmark, village)))
     return Report(
@@ -111,25 +121,28 @@ def _report(request: PageRequest, connection: Connection) -> Report:
         said=text,
         landmark=landmark,
         # "Through the head of the village" is sealed like a name.
-        contact=identity.Contact(phone=phone, name="" if phone else reach),
+        contact=identity.Contact(phone=phone, name="" if phone else typed_contact),
         consents=bool(request.form.get("consents")),
     )
 
 
-def _date_back(tx: Change, case: RowMapping, taken: str) -> None:
-    """The clock starts when the slip was printed, though never before its code was handed out."""
-    if not re.fullmatch(r"[0-9]{13}", taken):
+def _date_back(tx: Change, case: FeedbackCase, printed_at: str) -> None:
+    """Date a case back to when its slip was printed, given in a browser's milliseconds.
+
+    It is never dated before its code was reserved.
+    """
+    if not re.fullmatch(r"[0-9]{13}", printed_at):
         return
-    handed = tx.connection.execute(select(codes.c.at).filter_by(code=case["code"])).scalar_one()
-    earliest = max(handed, tx.now - slips.DAYS_WITHOUT_NETWORK * DAY)
-    at = min(tx.now, max(earliest, int(taken) * SECOND // 1000))
-    if (day := localtime(at).date()) != case["received_on"]:
-        due = Timing(tx.connection).due(day, case["kind"], urgent=case["urgent"]).day
-        store.amend(tx, case["id"], received_at=at, received_on=day, first_due=due, due=due)
+    reserved_at = tx.connection.execute(select(codes.c.at).filter_by(code=case.code)).scalar_one()
+    earliest = max(reserved_at, tx.now - slips.DAYS_WITHOUT_NETWORK * DAY)
+    at = min(tx.now, max(earliest, int(printed_at) * SECOND // 1000))
+    if (day := localtime(at).date()) != case.received_on:
+        due = Timing(tx.connection).due(day, case.kind, urgent=case.urgent).day
+        store.amend(tx, case.id, received_at=at, received_on=day, first_due=due, due=due)
 
 
-def _join(tx: Change, case: int, code: str) -> None:
-    """The slip's code then leads to the other case. If that has ended, this one stands alone."""
+def _merge_into(tx: Change, case_id: int, code: str) -> None:
+    """Merge the new case into the open public case with this code, if there is one."""
     query = select(cases.c.id).where(cases.c.code == code, cases.c.public, cases.c.state.in_(OPEN))
     if main := tx.connection.scalar(query):
-        dispatch.merge(tx, case, main)
+        dispatch.merge(tx, case_id, main)

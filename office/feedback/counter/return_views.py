@@ -1,4 +1,6 @@
-"""A person comes back: the clerk reads out how it stands, and takes down their reply or verdict."""
+"""A reporter returns to the counter: the clerk reads out the status, and records a reply or
+verdict.
+"""
 
 from __future__ import annotations
 
@@ -16,9 +18,10 @@ from office.feedback.counter.tables import visits
 from office.feedback.permissions import ANSWER, SCREEN
 from office.feedback.public import PublicCase, ViewerKind, main_case, public_case
 from office.feedback.rules import GROUNDS, RATINGS, State, Step, format_code
-from office.feedback.tables import reporters, steps
+from office.feedback.tables import FeedbackCase, Reporter, reporters, steps
 from office.kit.acts import run_idempotent
 from office.kit.changes import change
+from office.kit.database.records import fetch_first
 from office.kit.files.content import read_stored_file
 from office.kit.formats import parse_id
 from office.kit.forms.fields import normalize_phone
@@ -26,7 +29,7 @@ from office.kit.rendering import render
 from office.kit.rights import actor_of, may
 
 if TYPE_CHECKING:
-    from sqlalchemy import Connection, RowMapping
+    from sqlalchemy import Connection
     from starlette.responses import Response
 
     from hub.web.requests import PageRequest
@@ -37,80 +40,92 @@ SHOWN_PHOTOS = 2  # of each side
 
 
 def page(request: PageRequest) -> Response:
-    """The code alone shows what is public. The slip's number opens what its reporter sees."""
+    """Show the case with the typed code, and record what its reporter says.
+
+    The code alone shows what is public. The slip's number opens what the reporter may see.
+    """
     raw_value = request.form.get("code") or request.query.get("code", "")
     with request.site.office.connect() as connection:
-        row = store.by_code(connection, raw_value)
-    if row is None:
+        case = store.by_code(connection, raw_value)
+    if case is None:
         return _render_page(request, None, UserError("counter.no_such_code") if raw_value else None)
     if not request.form.get("number", "").strip():
-        return _render_page(request, row)
-    if error := _check(request, row):
-        return _render_page(request, row, error)
+        return _render_page(request, case)
+    if error := _verify_reporter(request, case):
+        return _render_page(request, case, error)
+    if "act" not in request.form:
+        return _render_page(request, case, known=True)
     try:
-        done = (
-            run_idempotent(request, lambda tx: _act(tx, request, row["id"]))
-            if "act" in request.form
-            else None
-        )
+        done = run_idempotent(request, lambda tx: _apply_response(tx, request, case.id))
     except UserError as refused:
-        return _render_page(request, row, refused, known=True)
-    return _render_page(request, row, known=True, done=done)
+        return _render_page(request, case, refused, known=True)
+    return _render_page(request, case, known=True, done=done)
 
 
-def _check(request: PageRequest, row: RowMapping) -> UserError | None:
-    """Every try is recorded, so the refusal is returned: raising it would undo the record."""
-    wrong = select(func.count(visits.c.id)).where(visits.c.at > request.now - DAY)
+def _verify_reporter(request: PageRequest, case: FeedbackCase) -> UserError | None:
+    """Check the typed number, and return the refusal if it is wrong or was tried too often.
+
+    Every try is recorded. The refusal is not raised, since that would roll back the record.
+    """
+    recent_visits = select(func.count(visits.c.id)).where(visits.c.at > request.now - DAY)
     with change(request.site.office, request.acting_user, request.now) as tx:
-        tries = tx.connection.execute(wrong.filter_by(feedback=row["id"], act="wrong"))
+        tries = tx.connection.execute(recent_visits.filter_by(feedback=case.id, act="wrong"))
         if tries.scalar_one() >= MOST_WRONG:
             return UserError("counter.too_many_tries")
-        known = _is_reporter(tx, request, row)
-        _record(tx, row["id"], "shown" if known else "wrong")
+        known = _is_reporter(tx, request, case)
+        _log_visit(tx, case.id, "shown" if known else "wrong")
     return None if known else UserError("counter.wrong_number")
 
 
-def _is_reporter(tx: Change, request: PageRequest, row: RowMapping) -> bool:
-    """The centre may also go by the phone that the reporter has left. That is a look at it."""
+def _is_reporter(tx: Change, request: PageRequest, case: FeedbackCase) -> bool:
+    """Return whether the typed number identifies the case's reporter.
+
+    It is the slip's number. The centre may also type the reporter's phone number, which is
+    recorded as a look at the contact.
+    """
     settings = request.site.auth.settings
     seal, raw_value = identity.key_of(settings), request.form["number"]
-    if not ((phone := normalize_phone(raw_value)) and may(actor_of(request), SCREEN, row)):
-        keys = (slips.key_of(key, row["code"]) for key in seal.with_fallbacks)
+    phone = normalize_phone(raw_value)
+    by_phone = bool(phone) and may(actor_of(request), SCREEN, case)
+    if not by_phone:
+        keys = (slips.key_of(key, case.code) for key in seal.with_fallbacks)
         has_slip = any(identity.reporter_by(tx.connection, key) for key in keys)
-        return has_slip and slips.is_number(seal, row["code"], raw_value)
-    identity.look(tx, settings, row["id"], text("vi", "counter.look_reason"))
-    first = select(reporters).filter_by(feedback=row["id"], decides=True)
-    reporter = tx.connection.execute(first).mappings().first()
+        return has_slip and slips.is_number(seal, case.code, raw_value)
+    identity.look(tx, settings, case.id, text("vi", "counter.look_reason"))
+    first = select(reporters).filter_by(feedback=case.id, decides=True)
+    reporter = fetch_first(tx.connection, Reporter, first)
     return bool(reporter and identity.contact_of(tx.connection, settings, reporter).phone == phone)
 
 
-def _act(tx: Change, request: PageRequest, case: int) -> str:
+def _apply_response(tx: Change, request: PageRequest, case_id: int) -> str:
+    """Record the reporter's confirmation, objection or reply, and return which it was."""
     action, words = request.form["act"], request.form.get("words", "").strip()
     rating, ground = parse_id(request.form.get("rating", "")), request.form.get("ground", "")
     if action == "confirm":
-        if may(actor_of(request), ANSWER, store.read(tx.connection, case)):
+        if may(actor_of(request), ANSWER, store.read(tx.connection, case_id)):
             raise UserError("counter.not_own_answer")
-        answers.confirm(tx, case, rating if rating in RATINGS else None)
+        answers.confirm(tx, case_id, rating if rating in RATINGS else None)
     elif action == "reopen":
         if ground not in GROUNDS:
             raise UserError("counter.no_ground")
-        answers.object_to(tx, case, ground, words)
+        answers.object_to(tx, case_id, ground, words)
     elif action == "reply" and words:
-        dispatch.resume(tx, case, words)
+        dispatch.resume(tx, case_id, words)
     else:
         raise UserError("counter.no_words")
-    _record(tx, case, action)
+    _log_visit(tx, case_id, action)
     return action
 
 
-def _record(tx: Change, case: int, action: str) -> None:
-    payload = {"feedback": case, "person": tx.by.actor, "act": action, "at": tx.now}
+def _log_visit(tx: Change, case_id: int, action: str) -> None:
+    """Log a visit to the counter."""
+    payload = {"feedback": case_id, "person": tx.by.actor, "act": action, "at": tx.now}
     tx.connection.execute(visits.insert().values(payload))
 
 
 def _render_page(
     request: PageRequest,
-    row: RowMapping | None,
+    case: FeedbackCase | None,
     refusal: UserError | None = None,
     *,
     known: bool = False,
@@ -118,7 +133,7 @@ def _render_page(
 ) -> Response:
     with request.site.office.connect() as connection:
         result = (
-            _case_context(request, connection, row["id"], known=known) if row else {"case": None}
+            _case_context(request, connection, case.id, known=known) if case else {"case": None}
         )
     values = {
         "typed": request.query | request.form,
@@ -134,27 +149,36 @@ def _render_page(
 def _case_context(
     request: PageRequest, connection: Connection, id: int, *, known: bool
 ) -> dict[str, object]:
+    """Return the template's values for a case. `known` says that the reporter is identified."""
     main = main_case(connection, store.read(connection, id))
-    decides = known and main["id"] == id
-    query = select(steps.c.text).filter_by(feedback=id, step=Step.ASKED)
-    judges = main["state"] in (State.ANSWERED, State.DECLINED) and not main["verdict"]
+    is_first_reporter = known and main.id == id
+    question = select(steps.c.text).filter_by(feedback=id, step=Step.ASKED)
+    awaits_verdict = main.state in (State.ANSWERED, State.DECLINED) and not main.verdict
     case = public_case(
-        connection, main, request.today, ViewerKind.REPORTER if decides else ViewerKind.PUBLIC
+        connection,
+        main,
+        request.today,
+        ViewerKind.REPORTER if is_first_reporter else ViewerKind.PUBLIC,
     )
     return {
         "case": case,
         "pictures": _pictures(request, case),
         "row": main,
-        "code": format_code(main["code"]),
-        "joined": main["id"] != id,
-        "question": decides and main["state"] == State.ASKING and connection.scalar(query),
-        "judges": decides and judges,
+        "code": format_code(main.code),
+        "joined": main.id != id,
+        "question": is_first_reporter
+        and main.state == State.ASKING
+        and connection.scalar(question),
+        "judges": is_first_reporter and awaits_verdict,
         "own_answer": may(actor_of(request), ANSWER, main),
     }
 
 
 def _pictures(request: PageRequest, case: PublicCase) -> list[tuple[str, str]]:
-    """They stand in the page, because the clerk may have no right to the case's own addresses."""
+    """Return the first photos from before and after, each with its side and as a data URL.
+
+    They are embedded because the clerk may have no right to the photos' own addresses.
+    """
     sides = {"before": case.photos, "after": case.answers[-1].photos if case.answers else ()}
     settings = request.site.auth.settings
     return [

@@ -1,4 +1,4 @@
-"""The kind and village that a person's words suggest, and how like an earlier report they are."""
+"""Guesses the kind and village from a person's words, and how like an earlier report they are."""
 
 from collections import Counter
 from collections.abc import Iterable
@@ -19,7 +19,7 @@ CUES = tuple((value, kind) for kind, words in _WORDS.items() for value in parse_
 
 
 def kind_in(words: str) -> PhraseMatch | None:
-    """Return the first cue of the kind that has the most."""
+    """Return the first matching phrase of the kind of report that has the most matches."""
     phrase_matches = TokenizedText(words).find(CUES)
     votes = Counter(phrase_match.meaning for phrase_match in phrase_matches)
     return max(phrase_matches, key=lambda phrase_match: votes[phrase_match.meaning], default=None)
@@ -32,7 +32,10 @@ def village_in(raw_value: str, names: Iterable[str]) -> str:
 
 
 def likeness(words: str, other: str, *, same_kind: bool, same_village: bool) -> int:
-    """Return 0 unless two signs agree: a kind alone is shared by too many."""
+    """Score how alike two reports are, by shared word pairs, kind and village.
+
+    The score is 0 unless at least two signs agree: too many reports share just a kind.
+    """
     shared = min(3, len(TokenizedText(words).pairs() & TokenizedText(other).pairs()))
     signs = shared + same_kind + same_village
     return signs if signs > 1 and (shared > 1 or same_kind) else 0

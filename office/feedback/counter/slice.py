@@ -2,7 +2,7 @@
 
 from office.feedback.counter import return_views, views
 from office.feedback.counter.views import COUNTER
-from office.feedback.permissions import TAKE_DOWN
+from office.feedback.permissions import COUNTER_STAFF
 from office.feedback.store import PATH
 from office.kit.navigation import is_outside
 from office.kit.responses import json_error, typing_worker
@@ -11,21 +11,26 @@ from office.kit.slice import Area, Entry, Page, Slice
 SLICE = Slice(
     pages=[
         Page(
-            COUNTER, TAKE_DOWN, views.page, views.save_without_script, file=True, citizen_files=True
+            COUNTER,
+            COUNTER_STAFF,
+            views.page,
+            views.save_without_script,
+            file=True,
+            citizen_files=True,
         ),
         Page(
             f"{COUNTER}/lines",
-            TAKE_DOWN,
-            views.greet,
+            COUNTER_STAFF,
+            views.refresh_token,
             views.save,
             file=True,
             refusing=json_error,
             citizen_files=True,
         ),
-        Page(f"{COUNTER}/block", TAKE_DOWN, post=views.block),
-        Page(f"{COUNTER}/hint", TAKE_DOWN, post=views.hint),
-        Page(f"{COUNTER}/slip", TAKE_DOWN, return_views.page, return_views.page),
-        Page(f"{PATH}/worker.js", TAKE_DOWN, typing_worker),
+        Page(f"{COUNTER}/block", COUNTER_STAFF, post=views.block),
+        Page(f"{COUNTER}/hint", COUNTER_STAFF, post=views.hint),
+        Page(f"{COUNTER}/slip", COUNTER_STAFF, return_views.page, return_views.page),
+        Page(f"{PATH}/worker.js", COUNTER_STAFF, typing_worker),
     ],
     entries=[
         Entry(Area.VOTERS, "counter.title", COUNTER, action=True),

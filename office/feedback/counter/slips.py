@@ -1,4 +1,4 @@
-"""What stands on a slip: a code from a block, the slip's own number, a deadline and a QR code.
+"""What is printed on a slip: a reserved code, the slip's own number, a deadline and a QR code.
 
 Anybody may know a code, so only the number shows that a slip is somebody's own. The reporter's key
 never leaves the hub: a clerk who has seen a slip cannot act with it on the portal.
@@ -39,25 +39,30 @@ DAYS_WITHOUT_NETWORK = 14
 
 
 def key_of(seal: Key, code: str) -> str:
+    """Return the reporter's key for a report taken at a counter, derived from its code."""
     return seal.digest("counter", code.encode()).hex()
 
 
 def number_of(seal: Key, code: str) -> str:
+    """Return the six secret digits on the slip with this code."""
     return f"{int.from_bytes(seal.digest('slip', code.encode())) % 10**6:06}"
 
 
 def is_number(seal: Key, code: str, raw_value: str) -> bool:
+    """Return whether a typed number is the one on the slip with this code."""
     digits = re.sub(r"[^0-9]", "", raw_value)
     return any(compare_digest(digits, number_of(key, code)) for key in seal.with_fallbacks)
 
 
 def reserve(connection: Connection, person: str, now: int) -> str:
+    """Reserve a new code for a clerk, and return it."""
     code = new_code(connection, codes)
     connection.execute(codes.insert().values(code=code, person=person, at=now, sending=""))
     return code
 
 
 def reserve_block(connection: Connection, person: str, now: int) -> list[str]:
+    """Reserve a block of codes for work without a network, within the clerk's daily limit."""
     unused = (
         select(func.count(codes.c.id))
         .where(codes.c.at > now - DAY)
@@ -68,22 +73,32 @@ def reserve_block(connection: Connection, person: str, now: int) -> list[str]:
 
 
 def slip_of(settings: Settings, code: str) -> dict[str, str]:
+    """Return the values to print on the slip with this code."""
     number = number_of(identity.key_of(settings), code)
     qr = qr_data_uri(f"{settings.portal_url}/feedback/{code}")
     return {"code": code, "pairs": format_code(code), "number": format_code(number), "qr": qr}
 
 
-def spoken(language: str, day: date) -> str:
+def format_spoken_day(language: str, day: date) -> str:
+    """Return a day as the clerk reads it out, with its weekday."""
     return format_weekday(language, day, 0)  # always with its year
 
 
 def deadlines(request: PageRequest, connection: Connection) -> list[tuple[int, dict[str, str]]]:
-    """Return each coming day's end, in a browser's milliseconds, its date and its deadlines."""
+    """Return the deadlines by kind for each coming day, so that a browser can print slips offline.
+
+    Each day is paired with its end, in a browser's milliseconds.
+    """
     timing, zone, results = Timing(connection), localtime(request.now).tzinfo, []
-    for day in (request.today + timedelta(value) for value in range(DAYS_WITHOUT_NETWORK)):
+    for day in (request.today + timedelta(offset) for offset in range(DAYS_WITHOUT_NETWORK)):
         ends = datetime.combine(day + timedelta(1), time(), zone).timestamp()
-        dues = {kind: spoken(request.user.language, timing.due(day, kind).day) for kind in KINDS}
-        dues["urgent"] = spoken(request.user.language, timing.due(day, "", urgent=True).day)
+        dues = {
+            kind: format_spoken_day(request.user.language, timing.due(day, kind).day)
+            for kind in KINDS
+        }
+        dues["urgent"] = format_spoken_day(
+            request.user.language, timing.due(day, "", urgent=True).day
+        )
         results.append((int(ends) * 1000, dues | {"day": format_value(day)}))
     return results
 

@@ -14,7 +14,7 @@ codes = Table(
     text_column("code"),
     text_column("person"),
     Column("at", BigInteger, nullable=False, index=True),
-    text_column("sending"),  # the report that has used it
+    text_column("sending"),  # the key of the submitted form that has used it
     sqlite_autoincrement=True,
 )
 Index("ix_counter_code", codes.c.code, unique=True)

@@ -12,7 +12,8 @@ from hub.clock import localtime
 from office.feedback import identity
 from office.feedback.public import main_case
 from office.feedback.rules import OPEN
-from office.feedback.tables import cases, reporters
+from office.feedback.tables import FeedbackCase, cases, reporters
+from office.kit.database.records import fetch_all
 from office.kit.jobs import Job, JobKind
 
 if TYPE_CHECKING:
@@ -24,27 +25,39 @@ KEPT = timedelta(days=90)
 BATCH = 200
 
 
+class _ReportedCase(FeedbackCase, frozen=True):
+    """A case with the id of one of its reporters."""
+
+    reporter: int
+
+
 def erase_contacts(job: Job) -> None:
-    """The lock is taken for a batch at a time, and each case is judged under it."""
+    """Erase the contacts whose retention has run out.
+
+    The write lock is taken for one batch at a time, and each case is checked again under it.
+    """
     last = localtime(job.now).date() - KEPT
     ended = select(reporters.c.id).join(cases).where(identity.IS_REACHABLE)
     ended = ended.where(cases.c.state.not_in(OPEN), cases.c.moved_on <= last)
     with job.office.connect() as connection:
-        results = list(connection.scalars(ended))
-    for at in range(0, len(results), BATCH):
-        job.progress(at, len(results))
+        reporter_ids = list(connection.scalars(ended))
+    for at in range(0, len(reporter_ids), BATCH):
+        job.progress(at, len(reporter_ids))
         with write(job.office) as connection:
-            _erase(connection, results[at : at + BATCH], last)
+            _erase(connection, reporter_ids[at : at + BATCH], last)
 
 
-def _erase(connection: Connection, whose: list[int], last: date) -> None:
-    """A merged case ends with the one that it follows."""
+def _erase(connection: Connection, reporter_ids: list[int], last: date) -> None:
+    """Erase the contacts of those reporters whose case ended on or before the day `last`.
+
+    A merged case ends with the case that it was merged into.
+    """
     query = select(cases, reporters.c.id.label("reporter")).join_from(cases, reporters)
-    rows = connection.execute(query.where(reporters.c.id.in_(whose))).mappings().all()
-    mains = {row["reporter"]: main_case(connection, row) for row in rows}
-    due = [
-        who for who, main in mains.items() if main["state"] not in OPEN and main["moved_on"] <= last
-    ]
+    due = []
+    for case in fetch_all(connection, _ReportedCase, query.where(reporters.c.id.in_(reporter_ids))):
+        main = main_case(connection, case)
+        if main.state not in OPEN and main.moved_on <= last:
+            due.append(case.reporter)
     identity.erase_contacts(connection, reporters.c.id.in_(due))
 
 

@@ -22,7 +22,10 @@ UNREACHABLE = "messages.gateway_unreachable"
 
 
 def send_text(settings: Settings, number: str, words: str, id: str) -> None:
-    """Send, or raise `Retry`: gateways do not agree on how to say that a number is wrong."""
+    """Send a text message, or raise `Retry`.
+
+    Every failure is retried, because gateways do not agree on how to say that a number is wrong.
+    """
     values = {"to": f"84{number[1:]}", "local": number, "text": words, "id": id}
     as_json = settings.sms_body.lstrip().startswith("{")
 
@@ -42,13 +45,16 @@ def send_text(settings: Settings, number: str, words: str, id: str) -> None:
 
 
 def _post(settings: Settings, body: bytes, kind: str) -> tuple[int, str]:
-    """Follow no redirect: the secret is for this address alone."""
+    """Post to the gateway, and return the status and text of its response.
+
+    No redirect is followed, because the secret is for this address alone.
+    """
     url = urlsplit(settings.sms_url)
     name, _, secret = settings.sms_header.partition(":")
     headers = {"Content-Type": kind} | ({name: secret.strip()} if name else {})
     secure = url.scheme == "https"
-    way = partial(HTTPSConnection, context=tls_context()) if secure else HTTPConnection
-    with closing(way(url.netloc, timeout=TIMEOUT)) as gateway:
+    connect = partial(HTTPSConnection, context=tls_context()) if secure else HTTPConnection
+    with closing(connect(url.netloc, timeout=TIMEOUT)) as gateway:
         gateway.request("POST", f"{url.path or '/'}?{url.query}".removesuffix("?"), body, headers)
         with gateway.getresponse() as answer:
             return answer.status, answer.read(LONGEST_ANSWER).decode(errors="replace")

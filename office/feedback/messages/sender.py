@@ -1,4 +1,4 @@
-"""Words and sends what waits. A message holds the code and a link, and nothing of the case."""
+"""Writes and sends the queued messages. They hold the code and a link, and nothing of the case."""
 
 from __future__ import annotations
 
@@ -18,7 +18,8 @@ from office.feedback.messages.gateway import UNREACHABLE, send_text
 from office.feedback.messages.jobs import sweep
 from office.feedback.messages.tables import mails, texts, zalo_news
 from office.feedback.rules import Reason, State, format_code
-from office.feedback.tables import reporters, steps
+from office.feedback.tables import FeedbackCase, Reporter, steps
+from office.kit.database.records import Record
 from office.kit.jobs import Job, JobKind, Retry
 from office.kit.notices.outbox import Outbox, next_mail
 from office.kit.notices.sender import deliver_mail
@@ -26,47 +27,64 @@ from office.kit.zalo.consent import mobile_number
 from office.kit.zalo.outbox import send_to_citizen
 
 if TYPE_CHECKING:
-    from sqlalchemy import Row, RowMapping
+    from sqlalchemy import Row
 
 _ENDED = State.ANSWERED, State.DECLINED
 _TRUE_IN = {"question": (State.ASKING,), "answer": _ENDED, "followed": _ENDED}
 _OUR_FAULT = ("530", "534", "535", "538")  # the mail server does not accept our sign-in
-_ENOUGH = "messages.enough_today"
+_DAILY_LIMIT_REACHED = "messages.enough_today"
 
 
-class Letter(NamedTuple):
+class QueuedMessage(Record, frozen=True):
+    """A message to a reporter in any of the three queues."""
+
+    id: int
+    link: int  # the reporter
+    key: str
+    facts: dict[str, int]  # the `step` that it reports, if any
+    at: int
+
+
+class Envelope(NamedTuple):
+    """Where a message goes, its language, and the values for its wording."""
+
     contact: identity.Contact
     language: str
     facts: dict[str, str]
 
 
-def _load(job: Job, message: Row[Any]) -> tuple[RowMapping, RowMapping]:
-    """Return reporter and case. What was undone or became untrue while it waited is not sent."""
+def _load(job: Job, message: QueuedMessage) -> tuple[Reporter, FeedbackCase]:
+    """Return a message's reporter and their case.
+
+    Raise UserError if its news was undone or became untrue while it waited.
+    """
     with job.office.connect() as connection:
-        reporter = store.read(connection, message.link, reporters)
-        row = store.read(connection, reporter["feedback"])
+        reporter = store.get_reporter(connection, message.link)
+        own_case = store.read(connection, reporter.feedback)
         about = connection.scalar(select(steps.c.feedback).filter_by(id=message.facts.get("step")))
-        case = store.read(connection, about) if about else row
-    stands = bool(about or not message.facts) and case["reason"] != Reason.SPAM
-    holds = message.key not in _TRUE_IN or case["state"] in _TRUE_IN[message.key]
-    if not (stands and holds):
+        case = store.read(connection, about) if about else own_case
+    was_undone = bool(message.facts) and not about
+    is_still_true = message.key not in _TRUE_IN or case.state in _TRUE_IN[message.key]
+    if was_undone or case.reason == Reason.SPAM or not is_still_true:
         raise UserError("messages.outdated")
-    return reporter, row
+    return reporter, own_case
 
 
-def _letter(job: Job, message: Row[Any]) -> Letter:
-    reporter, row = _load(job, message)
+def _prepare(job: Job, message: QueuedMessage) -> Envelope:
+    """Return what is needed to write a message. Raise UserError if the contact was erased."""
+    reporter, case = _load(job, message)
     with job.office.connect() as connection:
         contact = identity.contact_of(connection, job.settings, reporter)
     if contact == identity.Contact():
         raise UserError("messages.outdated")
-    language = reporter["language"] if reporter["language"] in LANGUAGES else LANGUAGES[0]
-    facts = {"code": format_code(row["code"]), "url": link_url(job.settings, row["code"], reporter)}
-    return Letter(contact, language, facts)
+    language = reporter.language if reporter.language in LANGUAGES else LANGUAGES[0]
+    facts = {"code": format_code(case.code), "url": link_url(job.settings, case.code, reporter)}
+    return Envelope(contact, language, facts)
 
 
-def _mail(job: Job, message: Row[Any]) -> None:
-    contact, language, facts = _letter(job, message)
+def _send_mail(job: Job, queued: Row[Any]) -> None:
+    message = QueuedMessage.from_row(queued)
+    contact, language, facts = _prepare(job, message)
     subject = text(language, f"messages.subject_{message.key}", **facts)
     lines = text(language, f"messages.mail_{message.key}"), facts["url"]
     body = "\n\n".join((f"{subject}.", "\n".join(lines), text(language, "messages.keep_link")))
@@ -79,46 +97,51 @@ def _mail(job: Job, message: Row[Any]) -> None:
 
 
 def _without_address(error: UserError) -> UserError:
-    """A server's answer may quote the address. What the administrator can mend is tried again."""
+    """Return a mail error without the server's answer, which may quote the address.
+
+    An error that the administrator can mend becomes a `Retry`.
+    """
     if error.reason != "notices.mail_refused":
         return Retry(error.reason)
     status = str(error.values["answer"])[:3]
     return (Retry if status in _OUR_FAULT else type(error))("messages.refused", status=status)
 
 
-def _text(job: Job, message: Row[Any]) -> None:
-    contact, language, facts = _letter(job, message)
+def _send_sms(job: Job, queued: Row[Any]) -> None:
+    message = QueuedMessage.from_row(queued)
+    contact, language, facts = _prepare(job, message)
     with job.office.connect() as connection:
         sent = connection.execute(select(func.count()).where(texts.c.sent_at > job.now - DAY))
         if sent.scalar_one() >= job.settings.sms_per_day:
-            raise Retry(_ENOUGH)
+            raise Retry(_DAILY_LIMIT_REACHED)
     words = text(language, f"messages.text_{message.key}", **facts)
     send_text(job.settings, mobile_number(contact.phone), words, str(message.id))
 
 
-def _zalo(job: Job, message: Row[Any]) -> None:
+def _send_zalo(job: Job, queued: Row[Any]) -> None:
+    message = QueuedMessage.from_row(queued)
     reporter, case = _load(job, message)
     if message.at < job.now - 7 * DAY:  # Zalo was switched off meanwhile
         raise UserError("messages.outdated")
-    recipient = identity.zalo_recipient(reporter["id"])
+    recipient = identity.zalo_recipient(reporter.id)
     with write(job.office) as connection:
-        send_to_citizen(connection, recipient, f"/feedback/{case['code']}", f"news {message.id}")
+        send_to_citizen(connection, recipient, f"/feedback/{case.code}", f"news {message.id}")
 
 
-ZALO = Outbox(zalo_news, "messages.sending", _zalo, lambda settings: settings.uses_zalo)
-MAILS = Outbox(mails, "messages.sending", _mail)
+ZALO = Outbox(zalo_news, "messages.sending", _send_zalo, lambda settings: settings.uses_zalo)
+MAILS = Outbox(mails, "messages.sending", _send_mail)
 TEXTS = Outbox(
     texts,
     "messages.sending",
-    _text,
+    _send_sms,
     lambda settings: bool(settings.sms_url),
-    halts=(UNREACHABLE, _ENOUGH),
+    halts=(UNREACHABLE, _DAILY_LIMIT_REACHED),
 )
 OUTBOXES = ZALO, MAILS, TEXTS
 
 
 def notify_reporters(job: Job) -> None:
-    """Messages wait while their way is not set up."""
+    """Queue new messages, and send those that are due and whose channel is set up."""
     sweep(job)
     for outbox in OUTBOXES:
         if outbox.is_set_up(job.settings):

@@ -11,6 +11,7 @@ from office.kit.notices.outbox import mail_table
 
 
 def _messages(name: str) -> Table:
+    """Define a queue of messages to reporters."""
     table = mail_table(name, reporters)
     table.append_column(text_column("receiver"))  # a keyed digest, to count one address's messages
     Index(f"ix_{name}_receiver", table.c.receiver, table.c.at)

@@ -10,9 +10,9 @@ from hub.auth.service import MINUTE
 from hub.catalogue import text
 from hub.clock import localtime
 from office.feedback.messages.sender import MAILS, TEXTS
-from office.feedback.rules import format_code
 from office.feedback.store import PATH
 from office.feedback.tables import cases, reporters
+from office.kit.database.records import Record, fetch_all
 from office.kit.rendering import render
 from office.kit.today import Todo
 
@@ -25,7 +25,7 @@ if TYPE_CHECKING:
     from hub.web.requests import PageRequest
 
 PAGE = f"{PATH}/messages"
-WAYS = {"mail": MAILS, "text": TEXTS}
+CHANNELS = {"mail": MAILS, "text": TEXTS}
 SHOWN, STUCK_AFTER = 50, 60 * MINUTE
 
 
@@ -38,30 +38,41 @@ def page(request: PageRequest) -> Response:
                 outbox.is_set_up(settings),
                 _newest(connection, outbox.table, only_waiting=only_waiting),
             )
-            for name, outbox in WAYS.items()
+            for name, outbox in CHANNELS.items()
         ]
     return render(request, "messages/page.html", ways=ways, only_waiting=only_waiting, shown=SHOWN)
 
 
-def _newest(connection: Connection, table: Table, *, only_waiting: bool) -> list[dict[str, object]]:
+class ListedMessage(Record, frozen=True):
+    """A queued or sent message, with the id and code of its case."""
+
+    feedback: int
+    code: str
+    key: str
+    at: int
+    next_at: int | None
+    sent_at: int | None
+    failure: str
+
+    @property
+    def time(self) -> str:
+        return f"{localtime(self.at):%d/%m/%Y %H:%M}"
+
+
+def _newest(connection: Connection, table: Table, *, only_waiting: bool) -> list[ListedMessage]:
+    """Return the latest messages of a queue."""
     query = select(table, cases.c.code, reporters.c.feedback).join_from(table, reporters)
     query = query.join(cases).where(*([table.c.next_at.is_not(None)] if only_waiting else []))
-    rows = connection.execute(query.order_by(table.c.id.desc()).limit(SHOWN)).mappings()
-    return [
-        {**row, "code": format_code(row["code"]), "time": f"{localtime(row['at']):%d/%m/%Y %H:%M}"}
-        for row in rows
-    ]
+    return fetch_all(connection, ListedMessage, query.order_by(table.c.id.desc()).limit(SHOWN))
 
 
 def today(request: PageRequest) -> Iterator[Todo]:
-    """A way that nobody has set up is a choice, and no fault."""
+    """Yield a to-do for each channel that is set up but whose messages are stuck."""
     language = request.user.language
-    for name, outbox in WAYS.items():
+    for name, outbox in CHANNELS.items():
         if outbox.is_set_up(request.site.auth.settings) and _is_stuck(request, outbox.table):
-            title, action = (
-                text(language, f"messages.stuck_{name}"),
-                text(language, "messages.look"),
-            )
+            title = text(language, f"messages.stuck_{name}")
+            action = text(language, "messages.look")
             yield Todo(title=title, path=f"{PAGE}?waiting=1", act=action)
 
 

@@ -20,7 +20,7 @@ _WRAPPERS = ("service_requests", "requests", "request", "results", "data")
 
 
 def sheet_of(content: bytes, name: str) -> Grid | None:
-    """Return nothing for a file that is no dump."""
+    """Return a dump as a sheet, or None if the file is not a dump."""
     try:
         if is_json(content):
             return _sheet(_from_json(msgspec.json.decode(unicode_text(content))), name)
@@ -33,6 +33,7 @@ def sheet_of(content: bytes, name: str) -> Grid | None:
 
 
 def _from_json(dump: Any) -> list[dict[str, Any]]:
+    """Return the list of requests in a JSON dump, inside whatever wrappers it has."""
     while isinstance(dump, dict):
         dump = next((dump[wrapper] for wrapper in _WRAPPERS if wrapper in dump), [dump])
     if not isinstance(dump, list) or not all(isinstance(entry, dict) for entry in dump):

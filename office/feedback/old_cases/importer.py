@@ -1,4 +1,4 @@
-"""The kit's import, with our reader and our way of storing."""
+"""Connects the reader and the storing of old cases to the kit's importer."""
 
 from __future__ import annotations
 
@@ -41,11 +41,13 @@ class CaseImporter(Importer):
         return CaseReader(schema(), RowForm, request.user.language, stored, naming, today)
 
     def to_store(self, request: PageRequest, draft: Draft) -> list[Record]:
-        """Seal the contacts here: the job that stores them has no key at hand."""
+        """Return the draft's records with their contacts encrypted. The job that stores them has no
+        key.
+        """
         key, ready = identity.key_of(request.site.auth.settings), []
         for record in draft.records.values():
             old = msgspec.json.decode(record.values, type=OldCase)
-            old.sealed, old.contact = identity.sealed(key, old.contact), identity.Contact()
+            old.sealed, old.contact = identity.seal_contact(key, old.contact), identity.Contact()
             old.file = draft.name if old.file in draft.name else f"{draft.name} · {old.file}"
             ready.append(Record(msgspec.json.encode(old).decode(), record.forced))
         return ready

@@ -31,13 +31,14 @@ _AS_IS = "none"
 
 
 class Naming(Struct, frozen=True):
+    """Matches the words of an imported row to our states, kinds, communes and bodies."""
+
     directory: Directory
 
     def standing(self, row: Row, *, has_end: bool) -> ImportedStatus:
-        raw_value, by_day = (
-            row.written("state"),
-            ImportedStatus.CLOSED if has_end else ImportedStatus.OPEN,
-        )
+        """Return a row's status. Without a known one, it is closed if it has a closing day."""
+        raw_value = row.written("state")
+        by_day = ImportedStatus.CLOSED if has_end else ImportedStatus.OPEN
         imported_status = rules.parse_status(raw_value)
         # Open311 knows only "closed", and says the rest in its notes.
         if imported_status is ImportedStatus.CLOSED and search_words(
@@ -58,7 +59,7 @@ class Naming(Struct, frozen=True):
         return _ask_choice(row, "kind", lambda: offered, field) or "other"
 
     def commune(self, row: Row, day: date, today: date) -> Commune | None:
-        """Return what the commune of that day has become, since figures go by today's."""
+        """Return the row's commune, or its successor: statistics use today's communes."""
         places, raw_value = self.directory.places, row.written("place")
         commune = places.in_address(raw_value or row.written("address"), day)
         if not commune and raw_value:
@@ -67,6 +68,7 @@ class Naming(Struct, frozen=True):
         return commune and places.on(commune, today)
 
     def body(self, row: Row) -> tuple[str, int | None]:
+        """Return the name of the row's lead body, and its unit if that is known."""
         raw_value = row.written("body")[:200]
         result = self.directory.body(raw_value)
         if result["unit"] or not raw_value:
@@ -94,6 +96,7 @@ class Naming(Struct, frozen=True):
 
 
 def _closest(raw_value: str, named: dict[str, str]) -> list[Choice]:
+    """Return as choices the names that are spelled most like a text. `named` maps ids to names."""
     ids = {normalize_text(name): id for id, name in named.items()}
     close = get_close_matches(normalize_text(raw_value), ids, MOST_OFFERED, 0.7)
     return [literal_choice(ids[value], named[ids[value]]) for value in close]
@@ -102,13 +105,14 @@ def _closest(raw_value: str, named: dict[str, str]) -> list[Choice]:
 def _ask_choice(
     row: Row, about: str, offered: Callable[[], Iterable[Choice]], field: str = ""
 ) -> str:
-    """Return what the clerk has chosen for this word; without a choice, name the row's fault."""
+    """Ask the clerk what an unknown word means, and return their choice.
+
+    If they have made none, report the fault on the row and return "".
+    """
     field = field or about
     raw_value, findings = row.written(field), row.findings
-    value, id = (
-        abbreviate_value(without_people(raw_value)),
-        f"{about}.{fingerprint_of(normalize_text(raw_value))}",
-    )
+    value = abbreviate_value(without_people(raw_value))
+    id = f"{about}.{fingerprint_of(normalize_text(raw_value))}"
     question = findings.questions.get(id)
     if not question and len(findings.questions) < MOST_QUESTIONS and (others := (*offered(),)):
         question = Question(

@@ -1,4 +1,4 @@
-"""Writes the rows that were read as cases: not public, not proven, and nobody is told."""
+"""Stores imported rows as cases. They are not public or proven, and nobody is notified."""
 
 from __future__ import annotations
 
@@ -28,20 +28,20 @@ if TYPE_CHECKING:
 
 
 def store(tx: Change, rows: Sequence[tuple[OldCase, bool]]) -> None:
-    """Add the rows, but for those that a colleague has brought since, unless they are forced."""
+    """Store the rows as cases. Skip those that a colleague has imported since, unless forced."""
     same = origins.c.identity.in_([old_case.identity for old_case, _ in rows])
-    there = set(tx.connection.scalars(select(origins.c.identity).where(same)))
+    already_stored = set(tx.connection.scalars(select(origins.c.identity).where(same)))
     timing = Timing(tx.connection)
     for old, forced in rows:
-        if forced or old.identity not in there:
-            row = new_case(new_code(tx.connection)) | _columns(old, timing) | _fate(old)
+        if forced or old.identity not in already_stored:
+            row = new_case(new_code(tx.connection)) | _columns(old, timing) | _state_columns(old)
             case = tx.insert(cases, **row | derived_values(cases, row))
-            _add_story(tx, case, old, row)
+            _add_history(tx, case, old, row)
             _add_origin(tx, case, old, str(row["code"]))
 
 
 def take_back(tx: Change, change: int) -> None:
-    """The reporters' rows are not in the log, and would stand in the way."""
+    """Undo an import. Its reporters are deleted first, since they are not in the change log."""
     added = [
         revision.id for revision in revisions(tx.connection, change) if revision.table == cases.name
     ]
@@ -50,6 +50,7 @@ def take_back(tx: Change, change: int) -> None:
 
 
 def _columns(old: OldCase, timing: Timing) -> dict[str, Any]:
+    """Return the column values of an imported case, except those of its state."""
     day, (lat, lon) = old.received.date(), old.at or (None, None)
     due = old.due or timing.due(day, old.kind, old.unit).day
     title = gist(old.title or old.text) or text(LANGUAGES[0], f"feedback.kind_{old.kind}")
@@ -57,11 +58,17 @@ def _columns(old: OldCase, timing: Timing) -> dict[str, Any]:
         value: getattr(old, value) for value in ("kind", "text", "commune", "place", "body", "unit")
     }
     row |= {"channel": Channel.IMPORT, "title": title, "lat": lat, "lon": lon}
-    row |= {"received_at": _at(old.received), "received_on": day, "first_due": due, "due": due}
+    row |= {
+        "received_at": _timestamp(old.received),
+        "received_on": day,
+        "first_due": due,
+        "due": due,
+    }
     return row | {"moved_on": (old.closed or old.received).date()}
 
 
-def _fate(old: OldCase) -> dict[str, Any]:
+def _state_columns(old: OldCase) -> dict[str, Any]:
+    """Return the column values for an imported case's state."""
     if old.standing is ImportedStatus.REJECTED:
         return {"state": State.REJECTED, "reason": Reason.OUT_OF_SCOPE, "last_step": Step.REJECTED}
     if old.closed:
@@ -73,29 +80,43 @@ def _fate(old: OldCase) -> dict[str, Any]:
     return {"body": "", "unit": None}  # it waits for screening
 
 
-def _add_story(tx: Change, case: int, old: OldCase, row: dict[str, Any]) -> None:
-    step = empty_text_values(steps) | {"feedback": case, "actor": tx.by.actor}
-    tx.insert(steps, **step | {"step": Step.RECEIVED}, at=_at(old.received))
+def _add_history(tx: Change, case_id: int, old: OldCase, row: dict[str, Any]) -> None:
+    """Add an imported case's steps, its answer if it was closed, and its reporter."""
+    step = empty_text_values(steps) | {"feedback": case_id, "actor": tx.by.actor}
+    tx.insert(steps, **step | {"step": Step.RECEIVED}, at=_timestamp(old.received))
     if row["last_step"] != Step.RECEIVED:
-        last = {"step": row["last_step"], "body": old.body, "at": _at(old.closed or old.received)}
+        last = {
+            "step": row["last_step"],
+            "body": old.body,
+            "at": _timestamp(old.closed or old.received),
+        }
         tx.insert(steps, **step | last, day=None if old.closed else row["due"])
     if row["last_step"] == Step.PUBLISHED:
-        said = {"body": old.body, "text": old.answer, "state": AnswerState.PUBLISHED}
+        content = {"body": old.body, "text": old.answer, "state": AnswerState.PUBLISHED}
         more = {"declines": row["state"] == State.DECLINED, "day": row["done_on"]}
-        tx.insert(answers, **empty_text_values(answers) | said | more, feedback=case, unit=old.unit)
+        tx.insert(
+            answers, **empty_text_values(answers) | content | more, feedback=case_id, unit=old.unit
+        )
     # No phone holds this key: the reporter's word can come only at the counter.
-    own = {"key": digest_of(secrets.token_hex(16)), "language": LANGUAGES[0]}
-    own |= {"said": clean_input(old.said), "landmark": clean_input(old.landmark)}
-    whose = {"feedback": case, "decides": True, "at": _at(old.received), "contact": old.sealed}
-    tx.connection.execute(reporters.insert(), empty_text_values(reporters) | own | whose)
+    words = {"key": digest_of(secrets.token_hex(16)), "language": LANGUAGES[0]}
+    words |= {"said": clean_input(old.said), "landmark": clean_input(old.landmark)}
+    owner = {
+        "feedback": case_id,
+        "decides": True,
+        "at": _timestamp(old.received),
+        "contact": old.sealed,
+    }
+    tx.connection.execute(reporters.insert(), empty_text_values(reporters) | words | owner)
 
 
-def _add_origin(tx: Change, case: int, old: OldCase, code: str) -> None:
+def _add_origin(tx: Change, case_id: int, old: OldCase, code: str) -> None:
+    """Record from which file and row a case came."""
     row = {value: getattr(old, value) for value in ("identity", "reference", "file", "line")}
     row |= {"code": code, "faults": " ".join(old.faults), "received_on": old.received.date()}
-    row |= {"feedback": case, "soundness": "faulty" if old.faults else "sound"}
+    row |= {"feedback": case_id, "soundness": "faulty" if old.faults else "sound"}
     tx.insert(origins, **row | derived_values(origins, row))
 
 
-def _at(moment: datetime) -> int:
+def _timestamp(moment: datetime) -> int:
+    """Return a time in microseconds, as it is stored."""
     return int(moment.timestamp()) * 1_000_000

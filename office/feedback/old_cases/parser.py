@@ -42,7 +42,7 @@ _EMPTY = EMPTY_INPUTS | {"", "null", "nan", "0", "0000-00-00", "0000-00-00 00:00
 
 
 class CaseReader(FormReader, frozen=True, dict=True):
-    """`stored` says of each identity that has come before whether its case is open."""
+    """Reads a file of old cases. `stored` says by identity whether an imported case is open."""
 
     stored: dict[str, bool]
     naming: Naming
@@ -75,6 +75,7 @@ class CaseReader(FormReader, frozen=True, dict=True):
         }
 
     def _case(self, row: Row) -> OldCase | None:
+        """Return a row as a case, or None if it is a duplicate, faulty or still undecided."""
         # A time of day may come with a zone, which only `parse_timestamp` converts.
         if (due := settle_deadline(row, "due")) and ":" not in row.written("due"):
             row.put("due", due)
@@ -86,7 +87,7 @@ class CaseReader(FormReader, frozen=True, dict=True):
             return None
         reference = row.written("reference")[:100]
         identity = _identity(row, reference, received)
-        if self._has_come(row, identity) or any(
+        if self._skip_duplicate(row, identity) or any(
             problem.severity is Severity.ERROR for problem in row.problems
         ):
             return None
@@ -107,6 +108,7 @@ class CaseReader(FormReader, frozen=True, dict=True):
         return case
 
     def _moment(self, row: Row, field: str) -> datetime | None:
+        """Return the time in a field. If it is unreadable or in the future, report that."""
         raw_value = row.written(field)
         if field != "received" and raw_value.lower() in _EMPTY:
             return None
@@ -126,8 +128,11 @@ class CaseReader(FormReader, frozen=True, dict=True):
             row.report("office.import.cell_invalid", field, value=content, suggestion="")
         return None
 
-    def _has_come(self, row: Row, identity: str) -> bool:
-        """Leave out a row that was there before. A code on two days is two cases."""
+    def _skip_duplicate(self, row: Row, identity: str) -> bool:
+        """Leave out a row that was imported or read before, and return whether it is left out.
+
+        The same code on two different days is two cases.
+        """
         code, raw_value = identity.partition("|")[0], abbreviate_value(row.written("reference"))
         first, same_code = self.firsts.setdefault(identity, row), self.firsts.setdefault(code, row)
         if identity in self.stored:
@@ -151,7 +156,10 @@ class CaseReader(FormReader, frozen=True, dict=True):
         return {value.partition("|")[0] for value in self.stored}
 
     def _set_place(self, row: Row, case: OldCase) -> None:
-        """A commune's name is public, so only a known one is kept in the case."""
+        """Set a case's position, commune and landmark.
+
+        A commune's name is public, so an unknown one goes into the landmark instead.
+        """
         lat, lon = row.written("lat"), row.written("lon")
         case.at, fault = rules.position_in(lat, lon)
         if fault:
@@ -162,6 +170,7 @@ class CaseReader(FormReader, frozen=True, dict=True):
         case.landmark = ", ".join(filter(None, (row.written("address"), unknown)))
 
     def _set_days(self, row: Row, case: OldCase, days: dict[str, datetime | None]) -> None:
+        """Set a case's deadline and closing time, and report days that contradict each other."""
         due, closed = days["due"], days["closed"] or days["updated"]
         if due and due.date() < case.received.date():
             row.report("old_cases.due_before", "due", value=format_value(due.date()))
@@ -180,18 +189,25 @@ class CaseReader(FormReader, frozen=True, dict=True):
 
 
 def _identity(row: Row, reference: str, received: datetime) -> str:
-    """An old code is known again although its text was edited; some systems use one every year."""
+    """Return the key by which a row is recognized when it is imported again.
+
+    With an old code it is the code and the day: the text may have been edited, and some systems
+    reuse codes every year. Without one it is a fingerprint of the content.
+    """
     if code := normalize_text(reference):
         return f"{code}|{received.date()}"
-    said = [
+    content = [
         normalize_text(row.written(value))
         for value in ("title", "text", "kind", "address", "place", "lat")
     ]
-    return f"|{received:%Y-%m-%d %H:%M}|{fingerprint_of(said)}"
+    return f"|{received:%Y-%m-%d %H:%M}|{fingerprint_of(content)}"
 
 
 def _set_words(row: Row, case: OldCase) -> None:
-    """The preview shows the texts as the bodies will read them."""
+    """Set a case's texts with personal data masked, and the contact of an open case.
+
+    The masked texts are put back into the row, so that the preview shows what the bodies will read.
+    """
     name, phone = row.written("name")[:200], row.written("phone")[:200]
     case.said = "\n".join([*row.lines("title"), *row.lines("text")])
     for field in ("title", "text", "answer"):

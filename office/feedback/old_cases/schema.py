@@ -10,7 +10,7 @@ from office.kit.tables.states import Stage, pattern_of
 
 
 class RowForm(Form):
-    """Names the columns. `reading.py` checks them, since a fault rarely holds a row back."""
+    """Names the columns. `parser.py` checks their values, since a fault rarely holds a row back."""
 
     reference = TextField("old_cases.reference")
     received = TextField("old_cases.received", required=True)

@@ -1,11 +1,10 @@
 """Registers the import of old cases, their list, and the search for an old code."""
 
 from functools import partial
-from typing import Any
 
 from office.feedback.old_cases import views
 from office.feedback.old_cases.importer import IMPORTER, PATH
-from office.feedback.old_cases.tables import origins
+from office.feedback.old_cases.tables import CaseOrigin, origins
 from office.feedback.permissions import SCREEN
 from office.feedback.rules import format_code
 from office.kit.lists import update_saved_views
@@ -14,15 +13,20 @@ from office.kit.search.sources import Hit, TableSearch
 from office.kit.slice import Area, Entry, Page, Slice
 
 
-def _hit(row: Any) -> Hit:
-    path = f"{PATH}/{row.id}"
-    return Hit(row.reference or row.file, path, place=format_code(row.code), day=row.received_on)
+def _hit(origin: CaseOrigin) -> Hit:
+    path, title = f"{PATH}/{origin.id}", origin.reference or origin.file
+    return Hit(title, path, place=format_code(origin.code), day=origin.received_on)
 
 
 SLICE = Slice(
     pages=[
-        Page(PATH, SCREEN.allowed, views.every, partial(update_saved_views, listing=views.LISTING)),
-        Page(f"{PATH}/{{origin}}", SCREEN.allowed, views.one),
+        Page(
+            PATH,
+            SCREEN.allowed,
+            views.list_page,
+            partial(update_saved_views, listing=views.LISTING),
+        ),
+        Page(f"{PATH}/{{origin}}", SCREEN.allowed, views.redirect_to_case),
         Page(f"{PATH}/acts", SCREEN.allowed, post=views.undo),
         views.EXPORTER.page,
         *IMPORTER.pages,
@@ -33,7 +37,7 @@ SLICE = Slice(
         TableSearch(
             "old_cases.reference",
             origins,
-            _hit,
+            lambda row: _hit(CaseOrigin.from_row(row)),
             lambda request: permitted(actor_of(request), SCREEN, origins),
         )
     ],

@@ -10,11 +10,12 @@ from hub.errors import UserError
 from office.feedback import store
 from office.feedback.old_cases.importer import IMPORTER, PATH
 from office.feedback.old_cases.operations import take_back
-from office.feedback.old_cases.tables import origins
+from office.feedback.old_cases.tables import CaseOrigin, origins
 from office.feedback.permissions import SCREEN
 from office.feedback.rules import format_code
 from office.kit.acts import get_action_summary, run_idempotent, submission_key, undoable_changes
 from office.kit.changes import revisions
+from office.kit.database.records import get_or_404
 from office.kit.formats import parse_id
 from office.kit.jobs.display import recent_jobs
 from office.kit.lists import Exporter, ListColumn, Listing, ListPage
@@ -53,7 +54,7 @@ LISTING = Listing(
 EXPORTER = Exporter("old_cases.exporting", "old_cases.title", LISTING, COLUMNS, SCREEN)
 
 
-def every(request: PageRequest, error: UserError | None = None) -> Response:
+def list_page(request: PageRequest, error: UserError | None = None) -> Response:
     with request.site.office.connect() as connection:
         values = {
             "jobs": recent_jobs(connection, request, [IMPORTER.job, EXPORTER.job]),
@@ -64,26 +65,28 @@ def every(request: PageRequest, error: UserError | None = None) -> Response:
     return render(request, "old_cases/list.html", importer=IMPORTER, refusal=error, **values)
 
 
-def one(request: PageRequest) -> Response:
+def redirect_to_case(request: PageRequest) -> Response:
     with request.site.office.connect() as connection:
-        origin = store.read(connection, parse_id(request.path["origin"]), origins)
-    return request.redirect(f"{store.PATH}/{origin['feedback']}")
+        origin = get_or_404(connection, CaseOrigin, parse_id(request.path["origin"]))
+    return request.redirect(f"{store.PATH}/{origin.feedback}")
 
 
 def undo(request: PageRequest) -> Response:
+    """Undo one of the visitor's own imports."""
+
     def work(tx: Change) -> bool:
-        for result in undoable_changes(
+        for change_id in undoable_changes(
             tx.connection, request.form.get("undo", ""), request.session.person
         ):
             if not any(
-                revision.table == origins.name for revision in revisions(tx.connection, result)
+                revision.table == origins.name for revision in revisions(tx.connection, change_id)
             ):
                 raise UserError("data.not_yours")
-            take_back(tx, result)
+            take_back(tx, change_id)
         return True
 
     try:
         run_idempotent(request, work)
     except UserError as error:
-        return every(request, error)
+        return list_page(request, error)
     return request.redirect(f"{PATH}?done={submission_key(request)}")

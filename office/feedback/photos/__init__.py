@@ -1,1 +1,1 @@
-"""Keeps photos without their metadata, and lets the centre cover and pass them."""
+"""Stores photos without their metadata, and lets the centre cover parts and approve them."""

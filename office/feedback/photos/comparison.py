@@ -28,6 +28,7 @@ def is_copy(photo: bytes, originals: list[bytes]) -> bool:
 
 
 def _thumbnail_bands(content: bytes) -> list[Image]:
+    """Return a JPEG's brightness and colour bands shrunk to `GRIDS`, or none if unreadable."""
     from PIL import Image
 
     try:
@@ -39,6 +40,7 @@ def _thumbnail_bands(content: bytes) -> list[Image]:
 
 
 def _match(first: list[Image], second: list[Image]) -> bool:
+    """Return whether no cell of two pictures' bands differs by more than its tolerance."""
     from PIL.ImageChops import difference
 
     return all(

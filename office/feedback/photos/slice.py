@@ -7,8 +7,8 @@ from office.kit.slice import Page, Slice
 
 SLICE = Slice(
     pages=[
-        Page(f"{PATH}/{{id}}/photos", SCREEN.allowed, views.page, views.judge),
-        Page(f"{PATH}/photo/{{photo}}", READ.allowed | ANSWER.allowed, views.picture),
+        Page(f"{PATH}/{{id}}/photos", SCREEN.allowed, views.page, views.review),
+        Page(f"{PATH}/photo/{{photo}}", READ.allowed | ANSWER.allowed, views.send_photo),
     ],
     manual="feedback",
 )

@@ -9,8 +9,9 @@ from sqlalchemy import select
 
 from hub.errors import UserError
 from office.feedback.photos.comparison import is_copy
-from office.feedback.photos.metadata import as_it_is, clean_photo
-from office.feedback.tables import photos
+from office.feedback.photos.metadata import clean_photo, strip_small_jpeg
+from office.feedback.tables import CasePhoto, photos
+from office.kit.database.records import fetch_all
 from office.kit.files.content import save_file
 from office.kit.files.quota import require_quota
 from office.kit.files.store import require_disk_space
@@ -19,7 +20,7 @@ from office.kit.processes import apart
 if TYPE_CHECKING:
     from collections.abc import Sequence
 
-    from sqlalchemy import Connection, Engine, RowMapping
+    from sqlalchemy import Connection, Engine
 
     from hub.settings import Settings
 
@@ -33,7 +34,10 @@ def store_photo(
     *,
     for_citizen: bool = False,
 ) -> str:
-    """Return the digest of the cleaned photo, refusing copies of `unlike`. Not inside a change."""
+    """Store a photo without its metadata, and return its digest.
+
+    A copy of any photo in `unlike` is refused. Do not call this inside a change.
+    """
     photo = prepare_photo(settings, content, for_citizen=for_citizen)
     if len(unlike) > 0 and apart(bool, is_copy, photo, list(unlike)):
         raise UserError("photos.same_as_report")
@@ -44,13 +48,14 @@ def prepare_photo(settings: Settings, content: bytes, *, for_citizen: bool = Fal
     """Return the cleaned photo, if the disk has room for it."""
     require_quota(settings, len(content), for_citizen=for_citizen)
     require_disk_space(settings, settings.files_dir, len(content))
-    return as_it_is(content) or apart(bytes, clean_photo, content)
+    return strip_small_jpeg(content) or apart(bytes, clean_photo, content)
 
 
-def is_unjudged(photo: RowMapping) -> bool:
-    return photo["boxes"] is None and not photo["covered"]
+def awaits_review(photo: CasePhoto) -> bool:
+    """Return whether the centre has neither approved nor held back a photo."""
+    return photo.boxes is None and not photo.covered
 
 
-def photos_of(connection: Connection, case: int) -> Sequence[RowMapping]:
-    query = select(photos).filter_by(feedback=case).order_by(photos.c.id)
-    return connection.execute(query).mappings().all()
+def photos_of(connection: Connection, case_id: int) -> Sequence[CasePhoto]:
+    query = select(photos).filter_by(feedback=case_id).order_by(photos.c.id)
+    return fetch_all(connection, CasePhoto, query)

@@ -16,5 +16,6 @@ if TYPE_CHECKING:
 
 
 def due_by(connection: Connection, received_at: int) -> datetime:
+    """Return the time by which a report must be screened, counted in office hours."""
     hours = switches.read(connection).screening_hours
     return screen_by(localtime(received_at), hours, Deadlines(connection).works)

@@ -7,23 +7,24 @@ from typing import TYPE_CHECKING, Any
 from sqlalchemy import select
 
 from hub.auth import accounts
-from office.feedback import public
+from office.feedback import public, store
 from office.feedback.permissions import READ, SCREEN
 from office.feedback.photos.storage import photos_of
 from office.feedback.rules import AnswerState
 from office.feedback.screening import action_views, actions, queue_views
 from office.feedback.screening.conditions import NEEDS
-from office.feedback.screening.duplicates import alike
-from office.feedback.screening.queries import Voices, get_case, preview_of, steps_of
+from office.feedback.screening.duplicates import find_duplicates
+from office.feedback.screening.queries import ReporterTexts, get_permitted_case, preview_of
 from office.feedback.screening.to_petition import petition_of
-from office.feedback.tables import answers, cases
+from office.feedback.tables import CaseAnswer, FeedbackCase, answers, cases
+from office.kit.database.records import fetch_all
 from office.kit.hooks import Slot
 from office.kit.registry import load_sections
 from office.kit.rendering import render
 from office.kit.rights import actor_of, may
 
 if TYPE_CHECKING:
-    from sqlalchemy import Connection, RowMapping
+    from sqlalchemy import Connection
     from starlette.responses import Response
 
     from hub.web.requests import PageRequest
@@ -31,17 +32,18 @@ if TYPE_CHECKING:
 MOST_MERGED = 50
 
 
-def one(request: PageRequest) -> Response:
+def detail_page(request: PageRequest) -> Response:
     with request.site.office.connect() as connection:
-        case = get_case(connection, request, READ)
-        given = select(answers).filter_by(feedback=case["id"]).order_by(answers.c.id)
-        merged = select(cases).filter_by(same_as=case["id"]).limit(MOST_MERGED)
+        case = get_permitted_case(connection, request, READ)
+        sent_answers = select(answers).filter_by(feedback=case.id).order_by(answers.c.id)
+        sent_answers = sent_answers.where(answers.c.state != AnswerState.DRAFT)
+        merged = select(cases).filter_by(same_as=case.id).limit(MOST_MERGED)
         values = {
-            "steps": steps_of(connection, case["id"]),
-            "photos": photos_of(connection, case["id"]),
-            "answers": connection.execute(given.where(answers.c.state != AnswerState.DRAFT)).all(),
+            "steps": store.list_steps(connection, case.id),
+            "photos": photos_of(connection, case.id),
+            "answers": fetch_all(connection, CaseAnswer, sent_answers),
             "main": public.main_case(connection, case),
-            "merged": connection.execute(merged).all(),
+            "merged": fetch_all(connection, FeedbackCase, merged),
             "staff": may(actor_of(request), SCREEN, case) and _for_staff(connection, request, case),
         }
     names = accounts.names(request.site.auth)
@@ -50,20 +52,21 @@ def one(request: PageRequest) -> Response:
     )
 
 
-def _for_staff(connection: Connection, request: PageRequest, case: RowMapping) -> dict[str, Any]:
-    needs = connection.execute(select(*NEEDS.values()).where(cases.c.id == case["id"])).one()
-    voices = Voices(connection, request, case["id"])
+def _for_staff(connection: Connection, request: PageRequest, case: FeedbackCase) -> dict[str, Any]:
+    """Return the template's values that only the centre's staff may see."""
+    needs = connection.execute(select(*NEEDS.values()).where(cases.c.id == case.id)).one()
+    reporter_texts = ReporterTexts(connection, request, case.id)
     return {
-        "voices": voices,
-        "acts": actions.fitting(connection, case),
+        "voices": reporter_texts,
+        "acts": actions.possible_actions(connection, case),
         "needs": [name for name, holds in zip(NEEDS, needs, strict=True) if holds],
-        "alike": alike(connection, request, case, voices),
+        "alike": find_duplicates(connection, request, case, reporter_texts),
         "letter": actions.letter_of(connection, case),
         "petition": petition_of(connection, case),
-        "sections": load_sections(request, Slot.CASE, f"case:{case['id']}"),
+        "sections": load_sections(request, Slot.CASE, f"case:{case.id}"),
         "preview": preview_of(request, case),
-        "done": action_views.done(connection, request),
+        "done": action_views.describe_done_action(connection, request),
         "undone": "undone" in request.query,
-        "seen": action_views.last_step(connection, case),
-        "left": queue_views.left(connection),
+        "seen": action_views.last_step_id(connection, case),
+        "left": queue_views.count_unscreened(connection),
     }

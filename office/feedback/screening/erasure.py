@@ -14,7 +14,16 @@ from office.feedback.rules import Channel, Reason, State, Step
 from office.feedback.screening.tables import moved
 from office.feedback.screening.to_petition import petition_of
 from office.feedback.store import PATH, WORK
-from office.feedback.tables import TYPED, answers, cases, photos, reporters, steps
+from office.feedback.tables import (
+    TYPED,
+    FeedbackCase,
+    Reporter,
+    answers,
+    cases,
+    photos,
+    reporters,
+    steps,
+)
 from office.kit.changes import history, revisions
 from office.kit.citizen_words import Whose, erase_rows
 from office.kit.jobs import Job, JobKind, enqueue
@@ -32,15 +41,14 @@ from office.privacy.detection import mask_flagged
 from office.privacy.reporters import extract_reporter_name, mask_personal_data, numbers_in
 
 if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from sqlalchemy import Connection, RowMapping
+    from sqlalchemy import Connection
 
     from hub.settings import Settings
     from office.kit.changes import Change
 
 
 def _finish(job: Job[FilesArgs]) -> None:
+    """Delete the erased photos' files, and overwrite what was deleted from the database."""
     discard(job.office, job.settings, job.args.files)
     overwrite_deleted(job.office)
 
@@ -48,49 +56,53 @@ def _finish(job: Job[FilesArgs]) -> None:
 FINISH = JobKind("screening.erasing", _finish, args=FilesArgs, attempts=30, quiet=True)
 
 
-def erase_secret(tx: Change, case: RowMapping) -> None:
-    _erase_words(tx, case["id"])
-    _close(tx, case["id"], Reason.SECRET, "screening.told_secret")
-    erase_subjects(tx, [f"case:{case['id']}"])
+def erase_secret(tx: Change, case: FeedbackCase) -> None:
+    """Erase and close a report that holds a state secret, and erase a petition made from it."""
+    _erase_words(tx, case.id)
+    _close(tx, case.id, Reason.SECRET, "screening.told_secret")
+    erase_subjects(tx, [f"case:{case.id}"])
     if petition := petition_of(tx.connection, case):
         erase_secret_petition(tx, petition)
 
 
 def move_to_letters(
-    tx: Change, settings: Settings, case: RowMapping, kind: str, neutral: str
+    tx: Change, settings: Settings, case: FeedbackCase, kind: str, neutral: str
 ) -> None:
-    """What stays here is the same for a complaint and a denunciation, so no page can tell which."""
+    """Enter a report in the register of letters, and erase it here.
+
+    What stays here is the same for a complaint and a denunciation, so no page can tell which it
+    was.
+    """
     identities = Identities(tx.connection, settings)
-    writer = sender_of_report(tx.connection, case["id"]) or identities.seal(
-        Writer(), protected=False
-    )
-    share_report(tx.connection, settings, case["id"], writer)
-    rows = _reporters(tx.connection, case["id"])
-    said = _words_of(rows[0]) if rows else ""
-    words = mask_personal_data(_lines(said or _lines(case["title"], case["text"]), case["place"]))
-    summary = mask_flagged(words) or text(LANGUAGES[0], f"feedback.kind_{case['kind']}")
-    source = Source.COUNTER if case["channel"] == Channel.COUNTER else Source.ONLINE
+    writer = sender_of_report(tx.connection, case.id) or identities.seal(Writer(), protected=False)
+    share_report(tx.connection, settings, case.id, writer)
+    case_reporters = store.list_reporters(tx.connection, case.id)
+    typed = _words_of(case_reporters[0]) if case_reporters else ""
+    content = typed or _lines(case.title, case.text)
+    words = mask_personal_data(_lines(content, case.place))
+    summary = mask_flagged(words) or text(LANGUAGES[0], f"feedback.kind_{case.kind}")
+    source = Source.COUNTER if case.channel == Channel.COUNTER else Source.ONLINE
     new = letters.NewLetter(
         writer=writer,
         kind=kind,
         summary=neutral if kind in PROTECTED else summary,
-        received=case["received_on"],
+        received=case.received_on,
         source=source,
         eligibility=first_eligibility(source, identities.has_name(writer)),
     )
     letter = letters.receive(tx, settings, new)
-    seal_report(tx, settings, case["id"], letter)
+    seal_report(tx, settings, case.id, letter)
     letter_entered(tx, settings, letter)
 
 
-def sender_of_report(connection: Connection, case: int) -> int | None:
+def sender_of_report(connection: Connection, case_id: int) -> int | None:
     """Return the writer whom a report shares with another register."""
-    return next((row["sender"] for row in _reporters(connection, case)), None)
+    return next((reporter.sender for reporter in store.list_reporters(connection, case_id)), None)
 
 
-def share_report(connection: Connection, settings: Settings, case: int, writer: int) -> None:
+def share_report(connection: Connection, settings: Settings, case_id: int, writer: int) -> None:
     """Make the first reporter refer to a writer, who also gets a name or number from the words."""
-    for first in _reporters(connection, case)[:1]:
+    for first in store.list_reporters(connection, case_id)[:1]:
         identity.share_contact(connection, settings, first, writer)
         words = _words_of(first)
         typed = Writer(
@@ -99,80 +111,85 @@ def share_report(connection: Connection, settings: Settings, case: int, writer: 
         Identities(connection, settings).complete(writer, typed)
 
 
-def seal_report(tx: Change, settings: Settings, case: int, letter: int) -> None:
+def seal_report(tx: Change, settings: Settings, case_id: int, letter: int) -> None:
     """Move a report's words, contacts and photos to a letter."""
-    connection, row = tx.connection, store.read(tx.connection, case)
-    done = connection.scalar(select(moved.c.id).filter_by(feedback=case))
-    if done or row["reason"] == Reason.SECRET:
+    connection = tx.connection
+    case = store.read(connection, case_id)
+    done = connection.scalar(select(moved.c.id).filter_by(feedback=case_id))
+    if done or case.reason == Reason.SECRET:
         return
-    identities, writer = (
-        Identities(connection, settings),
-        letters.read(connection, letter)["writer"],
-    )
-    for reporter in _reporters(connection, case):
-        sender = reporter["sender"]
-        if reporter["contact"]:
+    identities = Identities(connection, settings)
+    writer = letters.read(connection, letter).writer
+    for reporter in store.list_reporters(connection, case_id):
+        sender = reporter.sender
+        if reporter.contact:
             sender = identities.seal(Writer(), protected=True)
             identity.share_contact(connection, settings, reporter, sender)
-        other, words = None if sender == writer else sender, _words_of(reporter)
+        other = None if sender == writer else sender
+        words = _words_of(reporter)
         if other or words:
-            identities.keep_statement(letter, reporter["id"], other, words)
-    edited = _lines(row["title"], row["text"], row["village"], row["place"])
+            identities.keep_statement(letter, reporter.id, other, words)
+    edited = _lines(case.title, case.text, case.village, case.place)
     identities.keep_originals(writer, [edited])
-    taken = select(photos.c.file).filter_by(feedback=case).order_by(photos.c.id)
+    taken = select(photos.c.file).filter_by(feedback=case_id).order_by(photos.c.id)
     for number, digest in enumerate(connection.scalars(taken).all(), 1):
         scans.take_over(tx, settings, letter, digest, f"{number}.jpg")
-    _erase_words(tx, case)
-    if not row["same_as"]:
-        _close(tx, case, Reason.OUT_OF_SCOPE, "screening.told_letter")
-    tx.insert(moved, feedback=case, letter=letter)
+    _erase_words(tx, case_id)
+    if not case.same_as:
+        _close(tx, case_id, Reason.OUT_OF_SCOPE, "screening.told_letter")
+    tx.insert(moved, feedback=case_id, letter=letter)
 
 
-def _reporters(connection: Connection, case: int) -> Sequence[RowMapping]:
-    query = select(reporters).filter_by(feedback=case).order_by(reporters.c.id)
-    return connection.execute(query).mappings().all()
-
-
-def _words_of(reporter: RowMapping) -> str:
-    return _lines(*(reporter[part] for part in TYPED))
+def _words_of(reporter: Reporter) -> str:
+    """Return everything that a reporter has typed, as one text."""
+    return _lines(*(getattr(reporter, part) for part in TYPED))
 
 
 def _lines(*lines: str) -> str:
     return "\n".join(filter(None, lines))
 
 
-def _erase_words(tx: Change, case: int) -> None:
-    """The key stays, so that a phone that sends the report again does not bring it back."""
-    _strike_past(tx, case)
-    identity.erase_contacts(tx.connection, reporters.c.feedback == case)
-    erase_rows(tx.connection, Whose.REPORTER, select(reporters.c.id).filter_by(feedback=case))
-    taken = photos.delete().filter_by(feedback=case).returning(photos.c.file, photos.c.covered)
+def _erase_words(tx: Change, case_id: int) -> None:
+    """Erase a case's texts, contacts, photos and notices.
+
+    The reporter's key stays, so that a phone that sends the report again does not bring it back.
+    """
+    _redact_history(tx, case_id)
+    identity.erase_contacts(tx.connection, reporters.c.feedback == case_id)
+    erase_rows(tx.connection, Whose.REPORTER, select(reporters.c.id).filter_by(feedback=case_id))
+    taken = photos.delete().filter_by(feedback=case_id).returning(photos.c.file, photos.c.covered)
     files = {digest for row in tx.connection.execute(taken) for digest in row if digest}
     for register in (PATH, WORK):
-        delete_notices(tx.connection, f"{register}/{case}")
+        delete_notices(tx.connection, f"{register}/{case_id}")
     enqueue(tx.connection, FINISH, FilesArgs(tuple(sorted(files))))
 
 
-def _close(tx: Change, case: int, reason: Reason, message: str) -> None:
-    language = tx.connection.scalar(select(reporters.c.language).filter_by(feedback=case))
+def _close(tx: Change, case_id: int, reason: Reason, message: str) -> None:
+    """Reject a case and remove its lead. The reporter reads `message` in their own language."""
+    language = tx.connection.scalar(select(reporters.c.language).filter_by(feedback=case_id))
     remark = text(language if language in LANGUAGES else LANGUAGES[0], message)
     ended = {"state": State.REJECTED, "reason": reason, "remark": remark, "public": False}
-    nobody = {"body": "", "unit": None, "person": "", "urgent": False}
-    store.move(tx, case, Step.REJECTED, remark, **ended, **nobody, stopped_on=None, asked_due=None)
+    no_lead = {"body": "", "unit": None, "person": "", "urgent": False}
+    store.take_step(
+        tx, case_id, Step.REJECTED, remark, **ended, **no_lead, stopped_on=None, asked_due=None
+    )
 
 
-def _strike_past(tx: Change, case: int) -> None:
-    """Steps that were undone are found through the changes that the case has seen."""
-    seen = {revision.change for revision in history(tx.connection, cases, case)}
-    past = [revision for change in seen for revision in revisions(tx.connection, change)]
-    own = {
+def _redact_history(tx: Change, case_id: int) -> None:
+    """Blank a case's texts and position, and the texts of its steps and answers, also in the log.
+
+    Steps that were undone are found through the changes that touched the case.
+    """
+    change_ids = {revision.change for revision in history(tx.connection, cases, case_id)}
+    past = [revision for change in change_ids for revision in revisions(tx.connection, change)]
+    step_ids = {
         revision.id
         for revision in past
-        if revision.table == steps.name and revision.after and revision.after["feedback"] == case
+        if revision.table == steps.name and revision.after and revision.after["feedback"] == case_id
     }
-    given = tx.connection.scalars(select(answers.c.id).filter_by(feedback=case)).all()
-    redact_rows(tx, steps.c.id, own, text="")
-    redact_rows(tx, answers.c.id, given, text="", team="")
+    answer_ids = tx.connection.scalars(select(answers.c.id).filter_by(feedback=case_id)).all()
+    redact_rows(tx, steps.c.id, step_ids, text="")
+    redact_rows(tx, answers.c.id, answer_ids, text="", team="")
     redact_rows(
-        tx, cases.c.id, [case], title="", text="", remark="", village="", lat=None, lon=None
+        tx, cases.c.id, [case_id], title="", text="", remark="", village="", lat=None, lon=None
     )

@@ -11,7 +11,8 @@ from office.feedback import store
 from office.feedback.intake import KINDS
 from office.feedback.rules import AnswerState, Reason, State
 from office.feedback.screening.queries import Leads
-from office.feedback.tables import answers
+from office.feedback.tables import CaseAnswer, FeedbackCase, answers
+from office.kit.database.records import fetch_all
 from office.kit.derived_columns import text_key
 from office.kit.formats import parse_id
 from office.kit.forms import ChoiceField, Field, Form, Invalid, LongTextField, NameField, TextField
@@ -26,7 +27,7 @@ from office.privacy.reporters import numbers_in
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
 
-    from sqlalchemy import Connection, RowMapping
+    from sqlalchemy import Connection
 
     from hub.web.requests import PageRequest
 
@@ -44,21 +45,23 @@ POSITIONS = {REMOVE: "screening.position_remove", KEEP: "screening.position_keep
 
 
 class CaseForm(ScreenedForm):
-    """It starts with `begun`, and checks what was sent against the office's rows."""
+    """A form about a case. It can check what was submitted against the database."""
 
     unscreened: Sequence[str] = ("body", "code")  # they only choose a stored row
 
     def __init__(
-        self, connection: Connection, request: PageRequest, begun: Mapping[Any, Any] | None = None
+        self, connection: Connection, request: PageRequest, initial: Mapping[str, Any] | None = None
     ) -> None:
         super().__init__(
-            request.user.language, request.form or None, None if request.form else begun
+            request.user.language, request.form or None, None if request.form else initial
         )
-        self.connection, self.ask = connection, request
+        self.connection, self.request = connection, request
 
     def body_in(self, field: Field) -> Body:
-        """Only a unit has people who can answer."""
-        units = Leads(self.connection, self.ask.today).units
+        """Return the body that a field names. It must be a unit, since only a unit has people to
+        answer.
+        """
+        units = Leads(self.connection, self.request.today).units
         body = Body(**Directory(self.connection).body(field.data))
         if body.unit not in units:
             close = get_close_matches(field.data, [unit.name for unit in units.values()], 1)
@@ -66,42 +69,54 @@ class CaseForm(ScreenedForm):
         return body
 
 
-def _impersonal(_: Form, field: Field) -> None:
+def _refuse_personal_numbers(_: Form, field: Field) -> None:
+    """Refuse a field that contains a personal number, such as a phone number."""
     if results := numbers_in(field.data):
         raise Invalid(field, "screening.has_number", number=results[0])
 
 
 class WordsForm(CaseForm):
-    """What the lead reads, and the public if the centre says so."""
+    """Edits the text that the lead reads, and that the public reads if the centre allows it."""
 
-    title = TextField("screening.field_title", required=True, width=6, validators=[_impersonal])
-    text = LongTextField("screening.field_text", longest=6100, validators=[_impersonal])
+    title = TextField(
+        "screening.field_title", required=True, width=6, validators=[_refuse_personal_numbers]
+    )
+    text = LongTextField(
+        "screening.field_text", longest=6100, validators=[_refuse_personal_numbers]
+    )
     kind = ChoiceField("screening.kind", KIND_WORDS, required=True)
     commune = NameField("screening.commune")
     moved_lead = NameField("screening.moved_lead", required=True, width=6)
     moved_position = ChoiceField("screening.moved_position", POSITIONS, required=True, width=6)
-    village = TextField("screening.village", validators=[_impersonal])
+    village = TextField("screening.village", validators=[_refuse_personal_numbers])
     public = ChoiceField("screening.public", YES_NO, default="no")
     public_place = ChoiceField("screening.public_place", YES_NO, default="no")
 
     def screened_fields(self) -> list[Field]:
-        """Leave out a listed village, which may be named after a person, and the answers."""
+        """Return the fields to check for personal data.
+
+        The answers are left out, and so is a listed village, which may be named after a person.
+        """
         listed = villages_of(self.connection, parse_id(self.commune.data))
         return [self.title, self.text, *([] if self.village.data in listed else [self.village])]
 
-    def ask_about_move(self, leads: Leads, case: Mapping[Any, Any], lead: str) -> None:
-        """Keep the questions that a corrected commune raises about `lead` and the position."""
-        old, new = case["commune"], parse_id(self.commune.data)
+    def ask_about_move(self, leads: Leads, case: FeedbackCase, lead: str) -> None:
+        """Remove the questions about lead and position, unless a corrected commune raises them.
+
+        The first is asked if the old commune's own body leads the case, the second if the position
+        lies outside the new commune.
+        """
+        old, new = case.commune, parse_id(self.commune.data)
         is_moved = bool(new) and new != old
-        can_pass = case["state"] in (State.RECEIVED, State.HANDLING, State.ASKING)
-        heir = leads.of_commune(new)
-        if is_moved and can_pass and lead and heir != lead == leads.of_commune(old):
-            self.moved_lead.choices = ({MOVE: heir} if heir else {}) | {KEEP: lead}
+        can_pass = case.state in (State.RECEIVED, State.HANDLING, State.ASKING)
+        new_lead = leads.of_commune(new)
+        if is_moved and can_pass and lead and lead != new_lead and lead == leads.of_commune(old):
+            self.moved_lead.choices = ({MOVE: new_lead} if new_lead else {}) | {KEEP: lead}
         else:
             del self["moved_lead"]
-        has_position = is_moved and case["lat"] is not None
-        there = commune_at(self.connection, (case["lat"], case["lon"])) if has_position else None
-        if not (has_position and (there or old) not in (None, new)):
+        position = case.position if is_moved else None
+        commune_at_position = (commune_at(self.connection, position) or old) if position else None
+        if commune_at_position in (None, new):
             del self["moved_position"]
 
     def new_lead(self) -> Body | None:
@@ -110,30 +125,34 @@ class WordsForm(CaseForm):
             return None
         return Body(**Directory(self.connection).body(self.moved_lead.choices[MOVE]))
 
-    def answer_fields(self, case: Mapping[Any, Any]) -> dict[int, dict[str, str]]:
+    def answer_fields(self, case: FeedbackCase) -> dict[int, dict[str, str]]:
         """Return by id the texts of the published answers, as edited here."""
-        typed = {entry.name: entry.data for entry in self if entry.name in self.ask.form}
+        typed = {entry.name: entry.data for entry in self if entry.name in self.request.form}
         return {
-            answer["id"]: {
-                name: typed.get(f"{name}_{answer['id']}", answer[name]) for name in ("text", "team")
+            answer.id: {
+                name: typed.get(f"{name}_{answer.id}", getattr(answer, name))
+                for name in ("text", "team")
             }
             for answer in _published_answers(self.connection, case)
         }
 
-    def offer(self, leads: Leads, had: int | None) -> None:
-        """A case keeps a commune that has been merged since."""
+    def offer(self, leads: Leads, current: int | None) -> None:
+        """Fill the choice of communes: today's, and the case's own even if it has been merged
+        since.
+        """
         places = (
             commune
             for commune in leads.places.values()
-            if commune.exists(leads.today) or commune.id == had
+            if commune.exists(leads.today) or commune.id == current
         )
         ordered = sorted(places, key=lambda commune: text_key(commune.name))
         self.commune.choices = {str(commune.id): commune.title for commune in ordered}
 
-    def columns(self, case: Mapping[Any, Any]) -> dict[str, Any]:
+    def columns(self, case: FeedbackCase) -> dict[str, Any]:
+        """Return the column values that the form sets on the case."""
         commune = parse_id(self.commune.data) or None
-        same = commune == case["commune"]
-        place = case["place"] if same else self.commune.choices.get(self.commune.data, "")
+        same = commune == case.commune
+        place = case.place if same else self.commune.choices.get(self.commune.data, "")
         words = {value: self[value].data for value in ("title", "text", "kind", "village")}
         words["public_place"] = self.public_place.data == "yes"
         if self.data.get("moved_position") == REMOVE:
@@ -141,23 +160,31 @@ class WordsForm(CaseForm):
         return words | {"commune": commune, "place": place, "public": self.public.data == "yes"}
 
 
-def words_form_with_answers(connection: Connection, case: Mapping[Any, Any]) -> type[WordsForm]:
-    """Publishing a case also publishes the answers that only its reporter could read so far."""
+def words_form_with_answers(connection: Connection, case: FeedbackCase) -> type[WordsForm]:
+    """Return a `WordsForm` class with further fields for each published answer.
+
+    Making a case public also publishes the answers that only its reporter could read so far.
+    """
     fields: dict[str, Field] = {}
     for answer in _published_answers(connection, case):
-        fields[f"text_{answer['id']}"] = LongTextField("screening.answer_published")
-        fields[f"team_{answer['id']}"] = TextField("cases.team", width=6)
+        fields[f"text_{answer.id}"] = LongTextField("screening.answer_published")
+        fields[f"team_{answer.id}"] = TextField("cases.team", width=6)
     return type("WordsAndAnswersForm", (WordsForm,), fields)
 
 
-def answer_values(connection: Connection, case: Mapping[Any, Any]) -> dict[str, str]:
-    given = _published_answers(connection, case)
-    return {f"{name}_{row['id']}": row[name] for row in given for name in ("text", "team")}
+def answer_values(connection: Connection, case: FeedbackCase) -> dict[str, str]:
+    """Return the initial values of the fields that `words_form_with_answers` adds."""
+    published = _published_answers(connection, case)
+    return {
+        f"{name}_{answer.id}": getattr(answer, name)
+        for answer in published
+        for name in ("text", "team")
+    }
 
 
-def _published_answers(connection: Connection, case: Mapping[Any, Any]) -> Sequence[RowMapping]:
-    query = select(answers).filter_by(feedback=case["id"], state=AnswerState.PUBLISHED)
-    return connection.execute(query.order_by(answers.c.id)).mappings().all()
+def _published_answers(connection: Connection, case: FeedbackCase) -> Sequence[CaseAnswer]:
+    query = select(answers).filter_by(feedback=case.id, state=AnswerState.PUBLISHED)
+    return fetch_all(connection, CaseAnswer, query.order_by(answers.c.id))
 
 
 class ScreenForm(WordsForm):
@@ -171,7 +198,9 @@ class ScreenForm(WordsForm):
 
 class PassForm(CaseForm):
     body = TextField("screening.body", required=True, width=6)
-    why = LongTextField("office.reason", required=True, longest=1000, validators=[_impersonal])
+    why = LongTextField(
+        "office.reason", required=True, longest=1000, validators=[_refuse_personal_numbers]
+    )
 
     def validate_body(self, field: Field) -> None:
         self.lead = self.body_in(field)
@@ -191,9 +220,9 @@ class MergeForm(CaseForm):
     code = TextField("screening.other_code", required=True)
 
     def validate_code(self, field: Field) -> None:
-        if (row := store.by_code(self.connection, field.data)) is None:
+        if (case := store.by_code(self.connection, field.data)) is None:
             raise Invalid(field, "screening.no_such_code")
-        self.into = row
+        self.into = case
 
 
 class QuestionForm(CaseForm):

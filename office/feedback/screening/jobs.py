@@ -1,4 +1,4 @@
-"""Lets the clock go on when a reporter has not replied in time."""
+"""Restarts a case's clock when its reporter has not replied in time."""
 
 from __future__ import annotations
 
@@ -21,20 +21,21 @@ if TYPE_CHECKING:
 
 
 def end_waits(office: Engine, now: int) -> None:
+    """Resume the cases whose question has gone unanswered beyond its deadline."""
     query = select(cases.c.id, func.max(steps.c.at)).join_from(cases, steps).group_by(cases.c.id)
     query = query.where(cases.c.state == State.ASKING, steps.c.step == Step.ASKED)
     with office.connect() as connection:
         deadlines, waiting = Deadlines(connection), connection.execute(query).all()
-    for case, at in waiting:
-        if deadlines.due("case_question", localtime(at).date()).day < localtime(now).date():
-            _go_on(office, now, case)
+    for case_id, asked_at in waiting:
+        if deadlines.due("case_question", localtime(asked_at).date()).day < localtime(now).date():
+            _resume(office, now, case_id)
 
 
-def _go_on(office: Engine, now: int, case: int) -> None:
-    """The reporter may have replied meanwhile."""
+def _resume(office: Engine, now: int, case_id: int) -> None:
+    """Resume a case, unless its reporter has replied meanwhile."""
     with change(office, ActingUser("hub", ""), now) as tx:
-        if store.read(tx.connection, case)["state"] == State.ASKING:
-            dispatch.resume(tx, case, "")
+        if store.read(tx.connection, case_id).state == State.ASKING:
+            dispatch.resume(tx, case_id, "")
 
 
 def _run(job: Job) -> None:

@@ -12,7 +12,7 @@ from office.feedback.screening.conditions import UNSCREENED
 from office.feedback.screening.lists import EXPORTER, LISTING, list_row, listing_on
 from office.feedback.screening.pagination import CasePage
 from office.feedback.store import PATH
-from office.feedback.tables import cases, steps
+from office.feedback.tables import FeedbackCase, cases, steps
 from office.kit.acts import (
     Bulk,
     get_action_summary,
@@ -37,20 +37,20 @@ if TYPE_CHECKING:
 
 
 def visible(request: PageRequest) -> ColumnElement[bool]:
+    """Return the SQL condition for the cases that the visitor may read."""
     return permitted(actor_of(request), READ, cases)
 
 
-def every(request: PageRequest) -> Response:
+def list_page(request: PageRequest) -> Response:
     with request.site.office.connect() as connection:
         jobs = recent_jobs(connection, request, JOBS)
         page = CasePage(
             connection, request, listing_on(connection, request.today), visible(request)
         )
-        done, is_on = (
-            get_action_summary(connection, request, cases),
-            switches.takes_reports(connection),
-        )
-    page.rows = [list_row(row, request.today, request.user.language) for row in page.rows]
+        done = get_action_summary(connection, request, cases)
+        is_on = switches.takes_reports(connection)
+    listed = map(FeedbackCase.from_mapping, page.rows)
+    page.rows = [list_row(case, request.today, request.user.language) for case in listed]
     values = {"jobs": jobs, "list": page, "done": done, "is_on": is_on}
     return render(request, "screening/list.html", 200, unfit="unfit" in request.query, **values)
 
@@ -66,37 +66,37 @@ def export(request: PageRequest) -> Response:
 
 
 def act(request: PageRequest) -> Response:
-    """Only reports that nobody has screened go as spam, whatever else is ticked."""
+    """Reject the selected reports as spam, or undo that. Reports that were screened are skipped."""
     selection = LISTING.selection(request.form.get("query", ""))
     back = f"{PATH}?{selection.query(page=selection.page)}"
     with change(request.site.office, request.acting_user, request.now) as tx:
         if "undo" in request.form:
-            result = undoable_changes(tx.connection, request.form["undo"], request.session.person)
-            BULK.start(tx, request, "undo", result, size=1)
+            changes = undoable_changes(tx.connection, request.form["undo"], request.session.person)
+            BULK.start(tx, request, "undo", changes, size=1)
         elif not is_resubmission(tx.connection, request):
-            fit = permitted(actor_of(request), SCREEN, cases) & UNSCREENED
-            if not (
-                ids := chosen_ids(
-                    tx.connection, request, replace(LISTING, today=request.today), fit
-                )
-            ):
+            eligible = permitted(actor_of(request), SCREEN, cases) & UNSCREENED
+            ids = chosen_ids(
+                tx.connection, request, replace(LISTING, today=request.today), eligible
+            )
+            if not ids:
                 return request.redirect(f"{back}&unfit")
             BULK.start(tx, request, "spam", ids)
     return request.redirect(f"{back}&done={submission_key(request)}")
 
 
-def _spam(tx: Change, actor: Actor, ids: list[int]) -> None:
+def _reject_as_spam(tx: Change, actor: Actor, ids: list[int]) -> None:
     for id in ids:
-        if require(actor, SCREEN, store.read(tx.connection, id))["state"] == State.RECEIVED:
+        case = require(actor, SCREEN, store.read(tx.connection, id))
+        if case.state == State.RECEIVED:
             dispatch.reject(tx, id, Reason.SPAM, "")
 
 
 def _undo(tx: Change, actor: Actor, changes: list[int]) -> None:
-    """A refusal rolls back an act that did more than set reports aside as spam."""
-    for done in tx.undo(*changes):
-        spam = done.table == cases.name and (done.after or {}).get("reason") == Reason.SPAM
-        require(actor, SCREEN, done.after if spam or done.table == steps.name else None)
+    """Undo changes that rejected reports as spam. If one did anything else, the undo is refused."""
+    for revision in tx.undo(*changes):
+        spam = revision.table == cases.name and (revision.after or {}).get("reason") == Reason.SPAM
+        require(actor, SCREEN, revision.after if spam or revision.table == steps.name else None)
 
 
-BULK = Bulk("screening.bulk", PATH, {"spam": _spam, "undo": _undo})
+BULK = Bulk("screening.bulk", PATH, {"spam": _reject_as_spam, "undo": _undo})
 JOBS: list[JobKind] = [EXPORTER.job, BULK.job]

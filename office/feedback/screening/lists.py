@@ -24,7 +24,7 @@ from office.feedback.screening.conditions import NEEDS, marks
 from office.feedback.screening.forms import KIND_WORDS
 from office.feedback.screening.tables import BROAD_FILTERS
 from office.feedback.store import PATH
-from office.feedback.tables import cases
+from office.feedback.tables import FeedbackCase, cases
 from office.kit.derived_columns import text_key
 from office.kit.formats import parse_id
 from office.kit.lists import Exporter, ListColumn, Listing
@@ -34,7 +34,7 @@ from office.kit.search.sources import joined
 from office.places.queries import gazetteer
 
 if TYPE_CHECKING:
-    from collections.abc import Iterator, Mapping
+    from collections.abc import Iterator
 
     from sqlalchemy import ColumnElement, Connection, Select
 
@@ -51,7 +51,9 @@ SHAPES = {
 }
 _MARKS = {str(mark): f"feedback.mark_{mark}" for mark in Mark}
 _REASONS = (Reason.SPAM, Reason.OUT_OF_SCOPE, Reason.EMERGENCY, Reason.SECRET)
-STANDING = ListColumn("state", "screening.state", _MARKS, {str(a): b for a, b in SHAPES.items()})
+STATUS = ListColumn(
+    "state", "screening.state", _MARKS, {str(mark): shape for mark, shape in SHAPES.items()}
+)
 KIND = ListColumn("kind", "screening.kind", KIND_WORDS)
 CHANNEL = ListColumn(
     "channel", "screening.channel", {channel: f"feedback.channel_{channel}" for channel in Channel}
@@ -64,7 +66,7 @@ PLACE, BODY, RECEIVED, DUE = (
 
 @dataclass(frozen=True, kw_only=True)
 class CaseListing(Listing):
-    """Years of cases are counted and sorted by index, never in one pass over the table."""
+    """The list of cases. It counts and sorts by index: years of cases are too many to scan."""
 
     today: date = date.min
 
@@ -82,11 +84,11 @@ class CaseListing(Listing):
     def counts(
         self, connection: Connection, selections: list[Selection], visible: ColumnElement[bool]
     ) -> list[int]:
-        every, wanted = select(func.count()).select_from(cases).where(visible), {}
+        total, counts_by_query = select(func.count()).select_from(cases).where(visible), {}
         for selection in selections:
-            if (key := selection.query(sort="")) not in wanted:
-                wanted[key] = connection.scalar(every.where(self.where(selection))) or 0
-        return [wanted[entry.query(sort="")] for entry in selections]
+            if (key := selection.query(sort="")) not in counts_by_query:
+                counts_by_query[key] = connection.scalar(total.where(self.where(selection))) or 0
+        return [counts_by_query[entry.query(sort="")] for entry in selections]
 
     def rows(self, selection: Selection) -> Select[Any]:
         sort = selection.sort or self.sort
@@ -118,9 +120,9 @@ class CaseListing(Listing):
 LISTING = CaseListing(
     path=PATH,
     table=cases,
-    columns=(ListColumn("code", "screening.column_code"), PLACE, BODY, RECEIVED, DUE, STANDING),
+    columns=(ListColumn("code", "screening.column_code"), PLACE, BODY, RECEIVED, DUE, STATUS),
     filters=(
-        *(STANDING, TitledColumn("commune", "screening.commune"), KIND),
+        *(STATUS, TitledColumn("commune", "screening.commune"), KIND),
         *(TitledColumn("unit", "screening.body"), RECEIVED, DUE, CHANNEL),
         ListColumn(
             "needs", "screening.needs", {value: f"screening.needs_{value}" for value in NEEDS}
@@ -140,6 +142,7 @@ LISTING = CaseListing(
 
 
 def listing_on(connection: Connection, today: date) -> CaseListing:
+    """Return the listing with the communes and bodies of a day as its filters' options."""
     places = sorted(
         gazetteer(connection).by_id.values(), key=lambda commune: text_key(commune.name)
     )
@@ -157,23 +160,31 @@ def listing_on(connection: Connection, today: date) -> CaseListing:
     return replace(LISTING, today=today, filters=tuple(filters))
 
 
-def on_day(row: Mapping[Any, Any], today: date) -> dict[str, Any]:
-    standing = {"state": str(mark_of(row, today)), "days_late": days_late(row, today)}
-    return {**row, **standing, "code": format_code(row["code"])}
+def cells_on_day(case: FeedbackCase, today: date) -> dict[str, Any]:
+    """Return a case's cells for the list or an export, with its status on that day."""
+    status = {"state": str(mark_of(case, today)), "days_late": days_late(case, today)}
+    return {**case.as_dict(), **status, "code": format_code(case.code)}
 
 
-def list_row(row: Mapping[Any, Any], today: date, language: str) -> dict[str, Any]:
-    """A report has no title until it is screened."""
-    cells = on_day(row, today)
-    title = row["title"] or text(language, KIND_WORDS.get(row["kind"], KIND_WORDS["other"]))
-    urgent = text(language, "screening.urgent") if row["urgent"] and row["state"] in OPEN else ""
+def list_row(case: FeedbackCase, today: date, language: str) -> dict[str, Any]:
+    """Return a case's cells for the list. An unscreened one shows its kind for a title."""
+    cells = cells_on_day(case, today)
+    title = case.title or text(language, KIND_WORDS.get(case.kind, KIND_WORDS["other"]))
+    urgent = text(language, "screening.urgent") if case.urgent and case.state in OPEN else ""
     return cells | {"code": joined(urgent.upper(), cells["code"], title)}
 
 
 _MORE = ("due", "done_on", "days_late", "people", "rating")
 EXPORTED = (
     *(ListColumn("code", "screening.code"), ListColumn("title", "screening.field_title"), KIND),
-    *(PLACE, ListColumn("village", "screening.village"), CHANNEL, BODY, RECEIVED, STANDING, DUE),
+    *(PLACE, ListColumn("village", "screening.village"), CHANNEL, BODY, RECEIVED, STATUS, DUE),
     *(ListColumn(value, f"screening.column_{value}") for value in _MORE),
 )
-EXPORTER = Exporter("screening.exporting", "screening.title", LISTING, EXPORTED, READ, on_day)
+EXPORTER = Exporter(
+    "screening.exporting",
+    "screening.title",
+    LISTING,
+    EXPORTED,
+    READ,
+    lambda row, today: cells_on_day(FeedbackCase.from_mapping(row), today),
+)

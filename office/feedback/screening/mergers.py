@@ -1,4 +1,4 @@
-"""A merged body's open cases and its deadlines go to its heir. Ended cases keep the old name."""
+"""Hands a merged body's open cases and time limits to its successor."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from sqlalchemy import select
 
 from office.feedback import notifications, store
 from office.feedback.rules import AnswerState, Step
-from office.feedback.tables import answers, cases, limits, steps
+from office.feedback.tables import FeedbackCase, answers, cases, limits, steps
 from office.kit.rights.actors import people_in_units
 from office.kit.rights.tables import unit
 from office.kit.unit_merge import belongs_to_body, reassign_rows, select_rows
@@ -20,24 +20,27 @@ if TYPE_CHECKING:
 
 
 def on_unit_merged(tx: Change, old: Row[Any], heir: Row[Any]) -> dict[str, int]:
-    people, named = (
-        people_in_units(tx.connection, unit.c.id == heir.id, tx.now),
-        {"body": heir.name},
-    )
+    """Move the open cases of `old` to `heir`, and return their number. Ended cases keep the old
+    name.
+    """
+    people = people_in_units(tx.connection, unit.c.id == heir.id, tx.now)
+    named = {"body": heir.name}
     led = select_rows(tx, cases, belongs_to_body(cases, old), store.IS_OPEN)
-    unjudged = answers.c.state.in_((AnswerState.DRAFT, AnswerState.SENT))
+    unreviewed = answers.c.state.in_((AnswerState.DRAFT, AnswerState.SENT))
     step = {"step": Step.UNIT_MERGED, "text": f"{old.name} → {heir.name}", "body": heir.name}
-    for case in led:
+    for case in map(FeedbackCase.from_row, led):
         person = case.person if case.person in people else ""
         store.amend(tx, case.id, **named, unit=heir.id, person=person)
         tx.insert(steps, feedback=case.id, at=tx.now, actor=tx.by.actor, **step)
-        own = answers.c.feedback == case.id, answers.c.unit == old.id
-        reassign_rows(tx, answers, named, *own, unjudged)
-        reassign_rows(tx, answers, {"unit": heir.id}, *own)
+        old_answers = answers.c.feedback == case.id, answers.c.unit == old.id
+        reassign_rows(tx, answers, named, *old_answers, unreviewed)
+        reassign_rows(tx, answers, {"unit": heir.id}, *old_answers)
         if not people:  # the old links are revoked, so the heir needs its own
             notifications.notify_lead(
                 tx, store.read(tx.connection, case.id), "feedback.notice_given"
             )
-    has = tx.connection.scalars(select(limits.c.kind).filter_by(unit=heir.id)).all()
-    reassign_rows(tx, limits, {"unit": heir.id}, limits.c.unit == old.id, limits.c.kind.not_in(has))
+    heirs_kinds = tx.connection.scalars(select(limits.c.kind).filter_by(unit=heir.id)).all()
+    reassign_rows(
+        tx, limits, {"unit": heir.id}, limits.c.unit == old.id, limits.c.kind.not_in(heirs_kinds)
+    )
     return {"screening.handed_over": len(led)}

@@ -26,7 +26,10 @@ class CasePage(ListPage):
     def count(
         self, connection: Connection, tabs: list[Selection], visible: ColumnElement[bool]
     ) -> list[int]:
-        """No index finds words, so the pass that counts them keeps what it has found."""
+        """Return the number of matching cases, then that of each tab.
+
+        No index finds words, so a search remembers the ids that it found while counting.
+        """
         if not self.selection.words:
             return super().count(connection, tabs, visible)
         ids = self.listing.rows(self.selection).with_only_columns(cases.c.id).where(visible)
@@ -36,7 +39,7 @@ class CasePage(ListPage):
         return [len(self._found), *self.listing.counts(connection, tabs, visible)]
 
     def ids(self, connection: Connection, visible: ColumnElement[bool]) -> Sequence[int]:
-        """A late page is read from the other end."""
+        """Return the ids on this page. A page near the end is read in reverse order."""
         end = min(self.skipped + self.selection.size, self.total)
         if self.selection.words:
             return [*map(int, self._found[self.skipped : end])]
@@ -48,5 +51,7 @@ class CasePage(ListPage):
         return connection.scalars(ids.offset(self.total - end).limit(end - self.skipped)).all()
 
     def around_ids(self) -> Selection:
-        """With a filter the database would prefer its index to the ids."""
+        """Return the selection without filters, or the database would prefer their index to the
+        ids.
+        """
         return replace(self.selection, words="", filters={})

@@ -12,32 +12,37 @@ from sqlalchemy import select
 
 from hub.errors import UserError
 from office.feedback import identity, store
-from office.feedback.tables import reporters
+from office.feedback.tables import Reporter, reporters
+from office.kit.database.records import fetch_all
 from office.kit.zalo.consent import mobile_number
 
 if TYPE_CHECKING:
-    from sqlalchemy import Connection, RowMapping
+    from sqlalchemy import Connection
 
     from hub.settings import Settings
     from office.kit.changes import Change
 
 
-def recount(tx: Change, settings: Settings, case: int) -> None:
+def recount(tx: Change, settings: Settings, case_id: int) -> None:
     """Count the people behind a case and those merged into it, each contact once."""
-    query = select(reporters).where(reporters.c.feedback.in_(store.with_merged(case)))
-    rows = tx.connection.execute(query).mappings().all()
-    people = {_address(tx.connection, settings, row) or row["id"] for row in rows}
-    store.amend(tx, case, people=max(1, len(people)))
+    query = select(reporters).where(reporters.c.feedback.in_(store.with_merged(case_id)))
+    rows = fetch_all(tx.connection, Reporter, query)
+    people = {_address(tx.connection, settings, row) or row.id for row in rows}
+    store.amend(tx, case_id, people=max(1, len(people)))
 
 
 def first_contacts(connection: Connection, settings: Settings, ids: list[int]) -> dict[int, str]:
     """Return by case the number or address of its first reporter, where there is one."""
     query = select(reporters).where(reporters.c.feedback.in_(ids), reporters.c.decides)
-    rows = connection.execute(query).mappings().all()
-    return {row["feedback"]: it for row in rows if (it := _address(connection, settings, row))}
+    return {
+        reporter.feedback: address
+        for reporter in fetch_all(connection, Reporter, query)
+        if (address := _address(connection, settings, reporter))
+    }
 
 
-def _address(connection: Connection, settings: Settings, reporter: RowMapping) -> str:
+def _address(connection: Connection, settings: Settings, reporter: Reporter) -> str:
+    """Return a reporter's phone number, or else their e-mail address, or else ""."""
     try:
         contact = identity.contact_of(connection, settings, reporter)
     except UserError:  # sealed by a key that is lost

@@ -1,9 +1,9 @@
-"""What the centre reads beside a case: the reporters' words, its like, and who may lead it."""
+"""What the centre reads beside a case: the reporters' words, and the bodies that may lead it."""
 
 from __future__ import annotations
 
 from collections import Counter
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from sqlalchemy import select
 
@@ -14,10 +14,11 @@ from office.feedback.cues import cues_in, warnings_in
 from office.feedback.previews import preview_url
 from office.feedback.screening.rules import title_from, without_empty
 from office.feedback.store import COUNTED
-from office.feedback.tables import TYPED, cases, reporters, steps
+from office.feedback.tables import TYPED, FeedbackCase, Reporter, cases
+from office.kit.database.records import fetch_all
 from office.kit.formats import parse_id
 from office.kit.rights import actor_of, require
-from office.kit.rights.tables import OUTSIDE_KINDS, unit
+from office.kit.rights.tables import OUTSIDE_KINDS, Unit, unit
 from office.kit.tables.words import normalize_text
 from office.petitions.triage.phrases import TokenizedText
 from office.places.queries import gazetteer
@@ -29,92 +30,106 @@ if TYPE_CHECKING:
     from collections.abc import Sequence
     from datetime import date
 
-    from sqlalchemy import Connection, Row, RowMapping
+    from sqlalchemy import Connection
 
     from hub.settings import Settings
     from hub.web.requests import PageRequest
     from office.kit.rights import Policy
 
-MOST_VOICES, PRECEDENTS = 20, 30
+MOST_REPORTERS_SHOWN, PRECEDENTS = 20, 30
 
 
-def get_case(connection: Connection, request: PageRequest, action: Policy) -> RowMapping:
-    """Return the case of the address, if the visitor may do this to it."""
+def get_permitted_case(
+    connection: Connection, request: PageRequest, action: Policy
+) -> FeedbackCase:
+    """Return the case that the path names. Raise NotFound unless the policy admits the visitor."""
     return require(actor_of(request), action, store.read(connection, parse_id(request.path["id"])))
 
 
-def preview_of(request: PageRequest, case: RowMapping) -> str:
-    """There is no preview without a portal."""
+def preview_of(request: PageRequest, case: FeedbackCase) -> str:
+    """Return the address of a case's preview on the portal, or "" without a portal."""
     settings = request.site.auth.settings
-    return preview_url(settings, case["id"], request.now) if settings.portal_url else ""
+    return preview_url(settings, case.id, request.now) if settings.portal_url else ""
 
 
-def steps_of(connection: Connection, case: int) -> Sequence[Row[Any]]:
-    return connection.execute(select(steps).filter_by(feedback=case).order_by(steps.c.id)).all()
+def reporters_of(connection: Connection, case_id: int) -> list[Reporter]:
+    """Return as many of a case's first reporters as the centre's pages show."""
+    return store.list_reporters(connection, case_id, MOST_REPORTERS_SHOWN)
 
 
-def reporters_of(connection: Connection, case: int) -> Sequence[Row[Any]]:
-    query = select(reporters).filter_by(feedback=case).order_by(reporters.c.id)
-    return connection.execute(query.limit(MOST_VOICES)).all()
+def refuses_publication(reporters: Sequence[Reporter]) -> bool:
+    """Return whether the first reporter has refused to have their words published."""
+    return any(reporter.decides and reporter.consents is False for reporter in reporters)
 
 
-def refuses(rows: Sequence[Row[Any]]) -> bool:
-    return any(row.decides and row.consents is False for row in rows)
+def _name_of(connection: Connection, settings: Settings, reporter: Reporter) -> str:
+    """Return a reporter's name from their contact or their words.
 
-
-def _name_of(connection: Connection, settings: Settings, reporter: Row[Any]) -> str:
-    """A contact that was sealed with another key must not close the case's pages."""
+    It is "" if the contact was encrypted with another key, which must not break the case's pages.
+    """
     try:
-        contact = identity.contact_of(connection, settings, reporter._mapping)
+        contact = identity.contact_of(connection, settings, reporter)
     except UserError:
         return ""
     return contact.name or extract_reporter_name(reporter.said)
 
 
-class Voices:
+class ReporterTexts:
     """What the reporters of a case have typed, for the centre's staff alone.
 
-    A name or number in the words is a contact too, so it is shown only `whole`, after a look.
+    Names and numbers in the text are contacts too, so they are masked. Pass `whole` to see them,
+    but only after recording a look.
     """
 
     def __init__(
-        self, connection: Connection, request: PageRequest, case: int, *, whole: bool = False
+        self, connection: Connection, request: PageRequest, case_id: int, *, whole: bool = False
     ) -> None:
-        self.rows = reporters_of(connection, case)
-        self.refuses = refuses(self.rows)
-        self.has_contact = any(identity.has_contact(row._mapping) for row in self.rows)
+        self.reporters = reporters_of(connection, case_id)
+        self.refuses = refuses_publication(self.reporters)
+        self.has_contact = any(identity.has_contact(reporter) for reporter in self.reporters)
         self.marked: list[tuple[str, list[tuple[str, bool]]]] = []
         self.warnings: set[str] = set()
         settings = request.site.auth.settings
-        self._names = {row.id: _name_of(connection, settings, row) for row in self.rows}
-        self._added = additions.count(connection, case)
-        for row in self.rows:
-            for part, typed in self._parts(row):
+        self._names = {
+            reporter.id: _name_of(connection, settings, reporter) for reporter in self.reporters
+        }
+        self._added = additions.count_steps(connection, case_id)
+        for reporter in self.reporters:
+            for part, typed in self._parts(reporter):
                 tokenized_text = TokenizedText(
-                    typed if whole else mask_personal_data(typed, self._names[row.id])
+                    typed if whole else mask_personal_data(typed, self._names[reporter.id])
                 )
                 marked = list(tokenized_text.marked(cues_in(tokenized_text)))
-                self.marked.append((part if row.decides else "joined", marked))
+                self.marked.append((part if reporter.decides else "joined", marked))
                 self.warnings |= warnings_in(typed)
                 self.has_contact |= MASK in tokenized_text.text
 
-    def _parts(self, row: Row[Any]) -> list[tuple[str, str]]:
+    def _parts(self, reporter: Reporter) -> list[tuple[str, str]]:
         """Return a reporter's texts by name, with each addition apart from the report."""
-        said, added = additions.split(row.said, self._added if row.decides else 0)
-        parts = {name: row._mapping[name] for name in TYPED} | {"said": said}
-        return [it for it in (*parts.items(), *(("added", line) for line in added)) if it[1]]
+        report_text, added = additions.split_remarks(
+            reporter.said, self._added if reporter.decides else 0
+        )
+        parts = {name: getattr(reporter, name) for name in TYPED} | {"said": report_text}
+        named = (*parts.items(), *(("added", line) for line in added))
+        return [(name, words) for name, words in named if words]
 
     def masked(self, words: str) -> str:
         """Return the first reporter's words as they are proposed to anybody outside the centre."""
         return without_empty(mask_everybody(words, next(iter(self._names.values()), "")))
 
     def proposed(self) -> dict[str, str]:
-        """Nothing is proposed from what may be a denunciation: one Enter would send it on."""
-        if not self.rows or "denunciation" in self.warnings:
+        """Return the title and text to propose for the case, from the first reporter's masked
+        words.
+
+        Nothing is proposed from what may be a denunciation: one Enter would send it on.
+        """
+        if not self.reporters or "denunciation" in self.warnings:
             return {"title": "", "text": ""}
-        first = self.rows[0]
-        said, _ = additions.split(first.said, self._added)  # additions are relayed on their own
-        content, landmark, reply = map(self.masked, (said, first.landmark, first.reply))
+        first = self.reporters[0]
+        report_text, _ = additions.split_remarks(
+            first.said, self._added
+        )  # additions are relayed on their own
+        content, landmark, reply = map(self.masked, (report_text, first.landmark, first.reply))
         near = landmark and f"{text(LANGUAGES[0], 'screening.voice_landmark')}: {landmark}"
         return {
             "title": title_from(content),
@@ -123,29 +138,32 @@ class Voices:
 
 
 class Leads:
-    """The departments and communes of today."""
+    """The departments and communes that can lead a case today."""
 
     def __init__(self, connection: Connection, today: date) -> None:
         outside = select(unit).where(unit.c.kind.in_(OUTSIDE_KINDS))
         self.units = {
-            row.id: row
-            for row in connection.execute(outside.order_by(unit.c.name_order))
-            if (row.first_day or today) <= today <= (row.last_day or today)
+            body.id: body
+            for body in fetch_all(connection, Unit, outside.order_by(unit.c.name_order))
+            if (body.first_day or today) <= today <= (body.last_day or today)
         }
         self.places = gazetteer(connection).by_id
         self.today = today
         self._communes = [
-            (normalize_text(row.name), row) for row in self.units.values() if row.kind == "commune"
+            (normalize_text(body.name), body)
+            for body in self.units.values()
+            if body.kind == "commune"
         ]
 
     def of_commune(self, commune: int | None) -> str:
-        """Return the commune's own body. `Tân Phú` and `Tân Phù` differ by their marks alone."""
+        """Return the name of a commune's own body, or "".
+
+        An exact spelling wins, because `Tân Phú` and `Tân Phù` differ only by their marks.
+        """
         place = self.places.get(commune or 0)
         ending = normalize_text(place.title) if place else "?"
-        named = [row.name for key, row in self._communes if key.endswith(ending)]
-        return str(
-            max(named, key=lambda entry: bool(place and entry.endswith(place.name)), default="")
-        )
+        named = [body.name for key, body in self._communes if key.endswith(ending)]
+        return max(named, key=lambda name: bool(place and name.endswith(place.name)), default="")
 
     def usual(self, connection: Connection, kind: str) -> str:
         """Return the department that led more than half of the latest cases of this kind."""
@@ -154,4 +172,4 @@ class Leads:
         led = led.where((cases.c.unit + 0).is_not(None)).order_by(cases.c.received_on.desc())
         latest = Counter(connection.scalars(led.limit(PRECEDENTS)))
         most = (self.units.get(id) for id, count in latest.items() if 2 * count > latest.total())
-        return next((str(row.name) for row in most if row and row.kind == "department"), "")
+        return next((body.name for body in most if body and body.kind == "department"), "")

@@ -1,4 +1,4 @@
-"""One report after the other: the reporter's words, what is proposed, and the clerk's decision."""
+"""The screening queue: one report at a time, with the reporter's words and what is proposed."""
 
 from __future__ import annotations
 
@@ -16,16 +16,16 @@ from office.feedback import dispatch, store
 from office.feedback.deadlines import Timing
 from office.feedback.intake import KINDS
 from office.feedback.permissions import SCREEN
-from office.feedback.photos.storage import is_unjudged, photos_of
+from office.feedback.photos.storage import awaits_review, photos_of
 from office.feedback.rules import State, Step, check_state
 from office.feedback.screening import action_views, actions
 from office.feedback.screening.conditions import UNSCREENED
 from office.feedback.screening.deadlines import due_by
-from office.feedback.screening.duplicates import alike
+from office.feedback.screening.duplicates import find_duplicates
 from office.feedback.screening.forms import ScreenForm
-from office.feedback.screening.queries import Leads, Voices, get_case, preview_of, steps_of
+from office.feedback.screening.queries import Leads, ReporterTexts, get_permitted_case, preview_of
 from office.feedback.store import PATH
-from office.feedback.tables import cases, limits
+from office.feedback.tables import FeedbackCase, cases, limits
 from office.kit.acts import run_idempotent
 from office.kit.changes import change
 from office.kit.formats import parse_id
@@ -34,35 +34,40 @@ from office.kit.registry import load_sections
 from office.kit.rendering import render
 
 if TYPE_CHECKING:
-    from sqlalchemy import Connection, RowMapping
+    from sqlalchemy import Connection
     from starlette.responses import Response
 
     from hub.web.requests import PageRequest
     from office.kit.changes import Change
 
 
-def left(connection: Connection) -> int:
+def count_unscreened(connection: Connection) -> int:
+    """Return how many reports wait for screening."""
     return connection.scalar(select(func.count()).where(UNSCREENED)) or 0
 
 
-def next_one(request: PageRequest) -> Response:
-    """Words of an emergency come first, then the oldest report."""
+def next_report(request: PageRequest) -> Response:
+    """Show the next report to screen: urgent ones first, then the oldest."""
     waiting = select(cases.c.id).where(UNSCREENED, cases.c.id.not_in(action_views.skipped(request)))
     with request.site.office.connect() as connection:
         first = waiting.order_by(cases.c.urgent.desc(), cases.c.received_at, cases.c.id).limit(1)
         if case := connection.scalar(first):
             return _render_page(connection, request, store.read(connection, case))
-        values = {"left": left(connection), "done": action_views.done(connection, request)}
+        values = {
+            "left": count_unscreened(connection),
+            "done": action_views.describe_done_action(connection, request),
+        }
     return render(
         request,
         "screening/end.html",
         200,
-        way=action_views.skipping(*action_views.skipped(request)),
+        way=action_views.skip_query(*action_views.skipped(request)),
         **values,
     )
 
 
-def one(request: PageRequest) -> Response:
+def screen_report(request: PageRequest) -> Response:
+    """Show the screening form of one report, or submit it."""
     error = None
     try:
         if request.form.get("save") == "preview":
@@ -73,90 +78,108 @@ def one(request: PageRequest) -> Response:
     except UserError as refused:
         error = refused
     with request.site.office.connect() as connection:
-        case = get_case(connection, request, SCREEN)
-        if case["state"] == State.RECEIVED or request.form:
+        case = get_permitted_case(connection, request, SCREEN)
+        if case.state == State.RECEIVED or request.form:
             return _render_page(connection, request, case, error)
-    return request.redirect(f"{PATH}/{case['id']}{'?undone' if 'undone' in request.query else ''}")
+    return request.redirect(f"{PATH}/{case.id}{'?undone' if 'undone' in request.query else ''}")
 
 
 def _preview(request: PageRequest) -> Response | None:
-    """Save, and lead a new tab to the portal. The form stays open, so this uses up no act."""
+    """Save the form, and send a new tab to the portal's preview.
+
+    The form stays open in its own tab, so its submission key is not used up.
+    """
     with change(request.site.office, request.acting_user, request.now) as tx:
         if not _decide(request, tx):
             return None
-        address = preview_of(request, get_case(tx.connection, request, SCREEN))
+        address = preview_of(request, get_permitted_case(tx.connection, request, SCREEN))
     # A browser follows no redirect of a form to another site.
     return HTMLResponse("", headers={"Refresh": f"0; url={address}"})
 
 
 def _decide(request: PageRequest, tx: Change) -> str | None:
-    """Saving alone publishes nothing. The lead gets no photo before it is passed."""
-    case = get_case(tx.connection, request, SCREEN)
+    """Save the screening form or route the report, and return where to go next.
+
+    Return None if the form is invalid. Saving alone publishes nothing. If photos await review they
+    come next, since the lead sees none before it is approved.
+    """
+    case = get_permitted_case(tx.connection, request, SCREEN)
     check_state(case, State.RECEIVED)
-    if not (
-        form := _form(tx.connection, request, case, Leads(tx.connection, request.today))
-    ).accepted():
+    form = _form(tx.connection, request, case, Leads(tx.connection, request.today))
+    if not form.accepted():
         return None
     if "save" in request.form:
-        store.amend(tx, case["id"], **form.columns(case) | {"public": False})
-        dispatch.set_urgent(tx, case["id"], urgent=form.urgent.data == "yes")
-        way = action_views.skipping(*action_views.skipped(request))
-        return f"{PATH}/{case['id']}/screen?{way}&saved={form.lead.unit or 0}"
+        store.amend(tx, case.id, **form.columns(case) | {"public": False})
+        dispatch.set_urgent(tx, case.id, urgent=form.urgent.data == "yes")
+        way = action_views.skip_query(*action_views.skipped(request))
+        return f"{PATH}/{case.id}/screen?{way}&saved={form.lead.unit or 0}"
     actions.set_words(tx, case, form)
-    dispatch.route(tx, case["id"], form.lead, urgent=form.urgent.data == "yes")
-    waiting = any(map(is_unjudged, photos_of(tx.connection, case["id"])))
-    return action_views.onwards(
-        request, f"{PATH}/{case['id']}/photos" if waiting else action_views.PILE
+    dispatch.route(tx, case.id, form.lead, urgent=form.urgent.data == "yes")
+    waiting = any(map(awaits_review, photos_of(tx.connection, case.id)))
+    return action_views.next_url(
+        request, f"{PATH}/{case.id}/photos" if waiting else action_views.QUEUE_PATH
     )
 
 
 def _form(
     connection: Connection,
     request: PageRequest,
-    case: RowMapping,
+    case: FeedbackCase,
     leads: Leads,
-    begun: dict[str, Any] | None = None,
+    initial: dict[str, Any] | None = None,
 ) -> ScreenForm:
-    form = ScreenForm(connection, request, begun)
-    form.offer(leads, case["commune"])
+    form = ScreenForm(connection, request, initial)
+    form.offer(leads, case.commune)
     form.ask_about_move(leads, case, form.body.data)
     if "save" in request.form and not form.body.data:
         form.body.required = False
     return form
 
 
-def _begun(case: RowMapping, voices: Voices) -> dict[str, Any]:
-    words = actions.words_of(case) | {"urgent": "yes" if case["urgent"] else "no"}
-    if case["title"]:
+def _initial_values(case: FeedbackCase, reporter_texts: ReporterTexts) -> dict[str, Any]:
+    """Return the form's initial values: the saved text, or else a proposal from the reporter's
+    words.
+    """
+    words = actions.form_values(case) | {"urgent": "yes" if case.urgent else "no"}
+    if case.title:
         return words
-    words |= voices.proposed()
-    kind = text(LANGUAGES[0], f"feedback.kind_{case['kind']}")
-    plain = ", ".join(filter(None, (kind, case["village"] or case["place"])))
-    return words | {"title": words["title"] or ("" if "denunciation" in voices.warnings else plain)}
+    words |= reporter_texts.proposed()
+    kind = text(LANGUAGES[0], f"feedback.kind_{case.kind}")
+    fallback_title = ", ".join(filter(None, (kind, case.village or case.place)))
+    return words | {
+        "title": words["title"]
+        or ("" if "denunciation" in reporter_texts.warnings else fallback_title)
+    }
 
 
-def _lead(
-    connection: Connection, request: PageRequest, case: RowMapping, leads: Leads, but: set[str]
+def _propose_lead(
+    connection: Connection,
+    request: PageRequest,
+    case: FeedbackCase,
+    leads: Leads,
+    excluded: set[str],
 ) -> tuple[str, str]:
-    """Return the proposed lead and the ground for it; never one that has handed it back."""
+    """Return the proposed lead and the reason. An `excluded` body has handed the case back."""
     if chosen := leads.units.get(parse_id(request.query.get("saved", ""))):
         return chosen.name, ""
-    if (own := leads.of_commune(case["commune"])) and own not in but:
-        return own, "commune"
-    usual = leads.usual(connection, case["kind"])
-    return (usual, "usual") if usual and usual not in but else ("", "none")
+    if (commune_body := leads.of_commune(case.commune)) and commune_body not in excluded:
+        return commune_body, "commune"
+    usual = leads.usual(connection, case.kind)
+    return (usual, "usual") if usual and usual not in excluded else ("", "none")
 
 
 def _deadlines(
-    connection: Connection, request: PageRequest, case: RowMapping, leads: Leads
+    connection: Connection, request: PageRequest, case: FeedbackCase, leads: Leads
 ) -> dict[str, Any]:
-    """Word the deadline for each kind and each body with limits of its own, for the script."""
-    timing, start, language = Timing(connection), case["received_on"], request.user.language
-    own = set(connection.scalars(select(limits.c.unit))) & leads.units.keys()
-    named = {"": None} | {leads.units[entry].name: entry for entry in own}
+    """Return the deadline's wording for each kind and each body with own limits, for the script."""
+    timing, start, language = Timing(connection), case.received_on, request.user.language
+    with_own_limits = set(connection.scalars(select(limits.c.unit))) & leads.units.keys()
+    named = {"": None} | {leads.units[unit_id].name: unit_id for unit_id in with_own_limits}
     usual = {
-        name: {kind: describe_deadline(language, timing.due(start, kind, entry)) for kind in KINDS}
-        for name, entry in named.items()
+        name: {
+            kind: describe_deadline(language, timing.due(start, kind, unit_id)) for kind in KINDS
+        }
+        for name, unit_id in named.items()
     }
     return {
         "usual": usual,
@@ -165,38 +188,57 @@ def _deadlines(
 
 
 def _render_page(
-    connection: Connection, request: PageRequest, case: RowMapping, refusal: UserError | None = None
+    connection: Connection,
+    request: PageRequest,
+    case: FeedbackCase,
+    refusal: UserError | None = None,
 ) -> Response:
-    leads, voices = Leads(connection, request.today), Voices(connection, request, case["id"])
-    back = [step for step in steps_of(connection, case["id"]) if step.step == Step.HANDED_BACK]
-    body, ground = _lead(connection, request, case, leads, {row.body for row in back})
-    form = _form(connection, request, case, leads, _begun(case, voices) | {"body": body})
+    leads, reporter_texts = (
+        Leads(connection, request.today),
+        ReporterTexts(connection, request, case.id),
+    )
+    hand_backs = [
+        step for step in store.list_steps(connection, case.id) if step.step == Step.HANDED_BACK
+    ]
+    body, ground = _propose_lead(
+        connection, request, case, leads, {step.body for step in hand_backs}
+    )
+    form = _form(
+        connection, request, case, leads, _initial_values(case, reporter_texts) | {"body": body}
+    )
     if request.form:
         form.accepted()
-    values = {"case": case, "form": form, "voices": voices, "leads": leads, "ground": ground}
-    values |= {"back": back[-1] if back else None, "refusal": refusal}
-    values |= _around(connection, request, case, leads)
-    values |= {"alike": alike(connection, request, case, voices)}
+    values = {
+        "case": case,
+        "form": form,
+        "voices": reporter_texts,
+        "leads": leads,
+        "ground": ground,
+    }
+    values |= {"back": hand_backs[-1] if hand_backs else None, "refusal": refusal}
+    values |= _page_context(connection, request, case, leads)
+    values |= {"alike": find_duplicates(connection, request, case, reporter_texts)}
     return render(request, "screening/screen.html", **values)
 
 
-def _around(
-    connection: Connection, request: PageRequest, case: RowMapping, leads: Leads
+def _page_context(
+    connection: Connection, request: PageRequest, case: FeedbackCase, leads: Leads
 ) -> dict[str, Any]:
-    skipped, by = action_views.skipped(request), due_by(connection, case["received_at"])
+    """Return the template's values for everything around the form."""
+    skipped, by = action_views.skipped(request), due_by(connection, case.received_at)
     values: dict[str, Any] = {
-        "commune_leads": {id: it for id in leads.places if (it := leads.of_commune(id))},
-        "photos": photos_of(connection, case["id"]),
+        "commune_leads": {id: lead for id in leads.places if (lead := leads.of_commune(id))},
+        "photos": photos_of(connection, case.id),
         "deadlines": _deadlines(connection, request, case, leads),
         "preview": preview_of(request, case),
-        "done": action_views.done(connection, request),
-        "seen": action_views.last_step(connection, case),
-        "acts": actions.fitting(connection, case),
-        "sections": load_sections(request, Slot.CASE, f"case:{case['id']}"),
+        "done": action_views.describe_done_action(connection, request),
+        "seen": action_views.last_step_id(connection, case),
+        "acts": actions.possible_actions(connection, case),
+        "sections": load_sections(request, Slot.CASE, f"case:{case.id}"),
     }
     values |= {
-        "way": action_views.skipping(*skipped),
-        "later": action_views.skipping(*skipped, case["id"]),
+        "way": action_views.skip_query(*skipped),
+        "later": action_views.skip_query(*skipped, case.id),
     }
-    values |= {"left": left(connection), "by": by, "late": by < localtime(request.now)}
+    values |= {"left": count_unscreened(connection), "by": by, "late": by < localtime(request.now)}
     return values | {"query": request.query, "today": request.today}

@@ -41,7 +41,7 @@ def title_from(words: str) -> str:
 
 
 def screen_by(received: datetime, hours: int, works: Callable[[date], bool]) -> datetime:
-    """Count office hours alone."""
+    """Return the time that lies `hours` office hours after a report was received."""
     left, days = timedelta(hours=hours), (received.date() + timedelta(value) for value in count())
     shifts = ((day, shift) for day in days if works(day) for shift in OFFICE_HOURS)
     while True:

@@ -37,6 +37,7 @@ RULES = ("case_answer", "case_urgent", "case_again", "case_question")
 
 
 def _up_to(most: int, _: Form, field: Field) -> None:
+    """Refuse a number outside the range from 1 to `most`."""
     if not 1 <= field.data <= most:
         raise Invalid(field, "screening.out_of_range", most=most)
 
@@ -57,7 +58,7 @@ class LimitForm(CaseForm):
 
 
 def page(request: PageRequest) -> Response:
-    if save_form(request, partial(_switches, request), _save):
+    if save_form(request, partial(_switches_form, request), _save):
         return request.redirect(f"{SETTINGS}?saved")
     return _render_page(request)
 
@@ -68,8 +69,8 @@ def _render_page(request: PageRequest, *, adding: bool = False) -> Response:
     query = select(limits, unit.c.name).outerjoin_from(limits, unit)
     with request.site.office.connect() as connection:
         deadlines = Deadlines(connection)
-        switches_form = _switches(unsent if adding else request, connection)
-        limit_form = _limit(request if adding else unsent, connection)
+        switches_form = _switches_form(unsent if adding else request, connection)
+        limit_form = _limit_form(request if adding else unsent, connection)
         rows = connection.execute(query.order_by(unit.c.name_order.nulls_first(), limits.c.kind))
         values = {
             "switches_form": switches_form,
@@ -87,7 +88,7 @@ def _render_page(request: PageRequest, *, adding: bool = False) -> Response:
 def _lacking(request: PageRequest, connection: Connection) -> list[tuple[str, str]]:
     """Return what an installation lacks for reports, each with the page that mends it."""
     settings, leads = request.site.auth.settings, Leads(connection, request.today)
-    there = {
+    requirements = {
         ("communes", "/office/places"): leads.places,
         ("bodies", "/office/units"): leads.units,
         ("origin", "/office/admin/settings/portal"): settings.portal_origin,
@@ -96,43 +97,44 @@ def _lacking(request: PageRequest, connection: Connection) -> list[tuple[str, st
             outbox.is_set_up(settings) for outbox in (MAILS, TEXTS)
         ),
     }
-    return [entry for entry, has in there.items() if not has]
+    return [entry for entry, has in requirements.items() if not has]
 
 
-def _switches(request: PageRequest, connection: Connection) -> SwitchesForm:
-    now = switches.read(connection)
-    stored = structs.asdict(now) | {"takes_reports": "yes" if now.takes_reports else "no"}
+def _switches_form(request: PageRequest, connection: Connection) -> SwitchesForm:
+    current = switches.read(connection)
+    stored = structs.asdict(current) | {"takes_reports": "yes" if current.takes_reports else "no"}
     return SwitchesForm(request.user.language, request.form or None, stored)
 
 
 def _save(tx: Change, form: SwitchesForm) -> int:
-    said = form.data | {"takes_reports": form.takes_reports.data == "yes"}
-    switches.save(tx, convert(said, switches.Switches))
+    values = form.data | {"takes_reports": form.takes_reports.data == "yes"}
+    switches.save(tx, convert(values, switches.Switches))
     return 1
 
 
-def limit(request: PageRequest) -> Response:
+def edit_limit(request: PageRequest) -> Response:
     """Set the days for a body, a kind or both, or drop such a line."""
     if "drop" in request.form:
-        run_idempotent(request, partial(_drop, parse_id(request.form["drop"])))
-    elif not save_form(request, partial(_limit, request), _set):
+        run_idempotent(request, partial(_delete_limit, parse_id(request.form["drop"])))
+    elif not save_form(request, partial(_limit_form, request), _save_limit):
         return _render_page(request, adding=True)
     return request.redirect(f"{SETTINGS}?saved")
 
 
-def _limit(request: PageRequest, connection: Connection) -> LimitForm:
+def _limit_form(request: PageRequest, connection: Connection) -> LimitForm:
     form, units = LimitForm(connection, request), Leads(connection, request.today).units
     form.unit.choices = {str(id): row.name for id, row in units.items()}
     return form
 
 
-def _set(tx: Change, form: LimitForm) -> int:
-    whose = {"unit": parse_id(form.unit.data) or None, "kind": form.kind.data}
-    if there := tx.connection.scalar(select(limits.c.id).filter_by(**whose)):
-        tx.update(limits, there, days=form.days.data)
-    return int(there or tx.insert(limits, **whose, days=form.days.data))
+def _save_limit(tx: Change, form: LimitForm) -> int:
+    """Add or update the time limit for a body and kind, and return its id."""
+    scope = {"unit": parse_id(form.unit.data) or None, "kind": form.kind.data}
+    if existing := tx.connection.scalar(select(limits.c.id).filter_by(**scope)):
+        tx.update(limits, existing, days=form.days.data)
+    return int(existing or tx.insert(limits, **scope, days=form.days.data))
 
 
-def _drop(id: int, tx: Change) -> int:
+def _delete_limit(id: int, tx: Change) -> int:
     tx.delete(limits, id)
     return id

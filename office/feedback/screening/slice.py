@@ -1,7 +1,6 @@
 """Registers the centre's pages."""
 
 from functools import partial
-from typing import Any
 
 from msgspec.structs import replace
 
@@ -23,47 +22,59 @@ from office.feedback.screening.lists import EXPORTER, SHAPES
 from office.feedback.screening.mergers import on_unit_merged
 from office.feedback.screening.settings_views import SETTERS, SETTINGS
 from office.feedback.store import PATH
-from office.feedback.tables import cases
+from office.feedback.tables import FeedbackCase, cases
 from office.kit.lists.page import MAX_FORM_FIELDS
 from office.kit.live.sockets import changes_page
 from office.kit.search.sources import Hit, TableSearch, joined
 from office.kit.shortcuts import redirect_to
 from office.kit.slice import Area, Entry, Page, Slice
 
-STAFF, ONE = SCREEN.allowed, f"{PATH}/{{id}}"
-ACT_PAGES = {f"{ONE}/{name}": partial(action_views.page, name) for name in ACTS}
+STAFF, CASE_PATH = SCREEN.allowed, f"{PATH}/{{id}}"
+ACT_PAGES = {f"{CASE_PATH}/{name}": partial(action_views.page, name) for name in ACTS}
 
 
-def _hit(row: Any) -> Hit:
-    text = joined(row.code, row.text, row.village, row.place, row.body)
-    title = joined(rules.format_code(row.code), row.title)
-    return Hit(title, f"{PATH}/{row.id}", text, day=row.received_on)
+def _hit(case: FeedbackCase) -> Hit:
+    text = joined(case.code, case.text, case.village, case.place, case.body)
+    title = joined(rules.format_code(case.code), case.title)
+    return Hit(title, f"{PATH}/{case.id}", text, day=case.received_on)
 
 
 SLICE = Slice(
     pages=[
-        Page(PATH, READ.allowed, list_views.every, list_views.save_view),
+        Page(PATH, READ.allowed, list_views.list_page, list_views.save_view),
         Page(f"{PATH}/acts", STAFF, post=list_views.act, fields=MAX_FORM_FIELDS),
         replace(EXPORTER.page, post=list_views.export),
         changes_page(f"{PATH}/changes", READ.allowed, tables="feedback"),
-        Page(action_views.PILE, STAFF, queue_views.next_one),
+        Page(action_views.QUEUE_PATH, STAFF, queue_views.next_report),
         Page(f"{PATH}/undo", STAFF, post=action_views.undo),
-        Page(f"{PATH}/looks", identity_views.OVERSEERS, identity_views.every),
+        Page(f"{PATH}/looks", identity_views.OVERSEERS, identity_views.list_looks),
         Page(SETTINGS, SETTERS, settings_views.page, settings_views.page),
-        Page(f"{SETTINGS}/limit", SETTERS, redirect_to(f"{SETTINGS}#limits"), settings_views.limit),
-        Page(ONE, READ.allowed, detail_views.one),
-        Page(f"{ONE}/screen", STAFF, queue_views.one, queue_views.one),
-        Page(f"{ONE}/contact", STAFF, identity_views.contact, identity_views.contact),
+        Page(
+            f"{SETTINGS}/limit",
+            SETTERS,
+            redirect_to(f"{SETTINGS}#limits"),
+            settings_views.edit_limit,
+        ),
+        Page(CASE_PATH, READ.allowed, detail_views.detail_page),
+        Page(f"{CASE_PATH}/screen", STAFF, queue_views.screen_report, queue_views.screen_report),
+        Page(f"{CASE_PATH}/contact", STAFF, identity_views.contact, identity_views.contact),
         *(Page(path, STAFF, page, page) for path, page in ACT_PAGES.items()),
     ],
     entries=[
         Entry(Area.VOTERS, "screening.title", PATH, today.unscreened, order=6),
-        Entry(Area.VOTERS, "screening.screen", action_views.PILE, action=True),
+        Entry(Area.VOTERS, "screening.screen", action_views.QUEUE_PATH, action=True),
         Entry(Area.VOTERS, "screening.looks", f"{PATH}/looks", action=True),
         Entry(Area.VOTERS, "screening.settings", SETTINGS, action=True),
     ],
     jobs=[*list_views.JOBS, FINISH, END_WAITS],
-    search=[TableSearch("screening.title", cases, _hit, list_views.visible)],
+    search=[
+        TableSearch(
+            "screening.title",
+            cases,
+            lambda row: _hit(FeedbackCase.from_row(row)),
+            list_views.visible,
+        )
+    ],
     today=today.today,
     manual="feedback",
     for_macros={"feedback_rules": rules, "feedback_shapes": SHAPES},

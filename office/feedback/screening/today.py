@@ -9,7 +9,7 @@ from sqlalchemy import Select, func, select
 from hub.catalogue import text
 from office.feedback.permissions import SCREEN
 from office.feedback.screening import queue_views
-from office.feedback.screening.action_views import PILE
+from office.feedback.screening.action_views import QUEUE_PATH
 from office.feedback.screening.conditions import NEEDS, UNSCREENED
 from office.feedback.screening.deadlines import due_by
 from office.feedback.store import IS_OPEN, PATH
@@ -23,22 +23,28 @@ if TYPE_CHECKING:
 
     from hub.web.requests import PageRequest
 
-OURS = ("urgent", "screening", "extension", "person", "photos", "relay")  # not the answers
-DATED = ("urgent", "extension", "person", "relay")  # the case's deadline runs meanwhile
+LISTED_NEEDS = ("urgent", "screening", "extension", "person", "photos", "relay")  # not the answers
+DATED_NEEDS = ("urgent", "extension", "person", "relay")  # the case's deadline runs meanwhile
 
 
 def unscreened(request: PageRequest) -> int:
+    """Return the number of unscreened reports for the navigation; 0 for anybody but the centre."""
     if not request.user.may(SCREEN.allowed):
         return 0
     with request.site.office.connect() as connection:
-        return queue_views.left(connection)
+        return queue_views.count_unscreened(connection)
 
 
 @cached_sql
 def _waiting_for(actor: Actor) -> Select[*tuple[Any, ...]]:
+    """Select for each need how many cases have it, with the earliest deadline and the oldest
+    report.
+    """
     oldest = func.min(cases.c.received_at).filter(UNSCREENED)
-    counted = (func.count().filter(NEEDS[need]).label(need) for need in OURS)
-    earliest = (func.min(cases.c.due).filter(NEEDS[need]).label(f"{need}_due") for need in DATED)
+    counted = (func.count().filter(NEEDS[need]).label(need) for need in LISTED_NEEDS)
+    earliest = (
+        func.min(cases.c.due).filter(NEEDS[need]).label(f"{need}_due") for need in DATED_NEEDS
+    )
     waits = select(oldest.label("since"), *counted, *earliest).select_from(cases)
     return waits.where(IS_OPEN, permitted(actor, SCREEN, cases))
 
@@ -47,12 +53,12 @@ def today(request: PageRequest) -> Iterator[Todo]:
     with request.site.office.connect() as connection:
         row = connection.execute(_waiting_for(actor_of(request))).mappings().one()
         by = due_by(connection, row["since"]) if row["since"] else None
-    for need in OURS:
+    for need in LISTED_NEEDS:
         timed = by if need == "screening" else None
         if count := row[need]:
             yield Todo(
                 title=text(request.user.language, f"screening.todo_{need}", count=count),
-                path=PILE if need in OURS[:2] else f"{PATH}?needs={need}",
+                path=QUEUE_PATH if need in LISTED_NEEDS[:2] else f"{PATH}?needs={need}",
                 act=text(request.user.language, f"screening.do_{need}"),
                 due=timed.date() if timed else row.get(f"{need}_due"),
                 hour=timed.time().replace(second=0, microsecond=0) if timed else None,

@@ -38,7 +38,7 @@ class Street(Workshop):
     def reported(self, **more) -> int:
         values = {"key": secrets.token_hex(16), "kind": "road", "at": SCHOOL, "said": "Hố <b>sâu"}
         with self.change(CITIZEN.actor) as tx:
-            return receive(tx, self.seal, Report(**values | more))["id"]
+            return receive(tx, self.seal, Report(**values | more)).id
 
     def routed(self, **more) -> int:
         case = self.reported(**more)

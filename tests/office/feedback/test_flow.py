@@ -28,13 +28,13 @@ def test_a_report_sent_twice_is_one_case_and_the_log_has_nothing_of_its_reporter
     assert street.reported(**sent) == case
     with street.change() as tx:
         for _ in range(2):
-            assert join(tx, street.seal, case, Report(key="other"))["people"] == 2
+            assert join(tx, street.seal, case, Report(key="other")).people == 2
         assert identity.look(tx, street.house.doors.settings, case, "Gọi lại") == [sent["contact"]]
         logged = "".join(tx.connection.scalars(select(changed_rows.c.after)))
-        near = store.near(tx.connection, (SCHOOL[0] + 0.001, SCHOOL[1]), street.today)
-        assert store.near(tx.connection, (SCHOOL[0] + 0.002, SCHOOL[1]), street.today) == []
-    assert [(metres, it["id"]) for metres, it in near] == [(111, case)]
-    assert street.case(case)["code"] in logged
+        near = store.list_nearby(tx.connection, (SCHOOL[0] + 0.001, SCHOOL[1]), street.today)
+        assert store.list_nearby(tx.connection, (SCHOOL[0] + 0.002, SCHOOL[1]), street.today) == []
+    assert [(metres, it.id) for metres, it in near] == [(111, case)]
+    assert street.case(case).code in logged
     assert "Lụa" not in logged
     assert "0905123456" not in logged
     assert street.house.rows(looks, "person", "reason") == [(CLERK, "Gọi lại")]
@@ -43,14 +43,14 @@ def test_a_report_sent_twice_is_one_case_and_the_log_has_nothing_of_its_reporter
 def test_a_question_stops_the_clock_once_and_an_extension_never(street):
     with street.change() as tx:
         tx.insert(limits, kind="road", unit=street.health.unit, days=2)
-    case, sooner = street.routed(), street.case(street.reported())["first_due"]
-    first = street.case(case)["first_due"]
+    case, sooner = street.routed(), street.case(street.reported()).first_due
+    first = street.case(case).first_due
     assert first < sooner
     street.do(dispatch.ask, case, "Ở cột số mấy?")
     street.pass_days(21)
     assert (street.mark(case), case in overdue(street)) == (Mark.ASKING, False)
     street.do(dispatch.resume, case, "Cột 12")
-    assert street.case(case)["first_due"] > street.today
+    assert street.case(case).first_due > street.today
     with pytest.raises(UserError, match="asked_already"):
         street.do(dispatch.ask, case, "Và?")
     street.do(answers.ask_extension, case, street.today + timedelta(days=60), "Mưa")
@@ -65,15 +65,15 @@ def test_a_case_is_reopened_once_and_another_person_answers(street):
     street.do(answers.send_back, case, "Ảnh mờ")
     street.answer(case)
     street.do(answers.publish, case)
-    assert (street.mark(case), street.case(case)["proven"]) == (Mark.WAITING, True)
+    assert (street.mark(case), street.case(case).proven) == (Mark.WAITING, True)
     street.do(answers.object_to, case, "partly", "Còn hố")
-    assert (street.mark(case), street.case(case)["done_on"]) == (Mark.REOPENED, None)
+    assert (street.mark(case), street.case(case).done_on) == (Mark.REOPENED, None)
     with pytest.raises(UserError, match="another_person"):
         street.answer(case, SON)
     street.answer(case, "syt.head")
     street.do(answers.publish, case)
     street.do(answers.object_to, case, "partly", "")
-    assert (street.mark(case), street.case(case)["proven"]) == (Mark.DISPUTED, False)
+    assert (street.mark(case), street.case(case).proven) == (Mark.DISPUTED, False)
     with pytest.raises(UserError, match="moved_on"):
         street.do(answers.confirm, case)
     assert street.notices(SON) == ["given", "returned", "reopened"]
@@ -100,7 +100,7 @@ def test_what_is_merged_or_rejected_is_never_late(street):
     street.do(dispatch.reject, spam, Reason.SPAM, "")
     street.do(dispatch.pass_on, main, street.roads, "Đường tỉnh")
     street.pass_days(40)
-    assert (overdue(street), street.case(main)["people"]) == ([main], 2)
+    assert (overdue(street), street.case(main).people) == ([main], 2)
     assert rules.days_late(street.case(twin), street.today) == 0
     with pytest.raises(UserError, match="moved_on"):
         street.do(dispatch.pass_on, spam, street.roads, "")
@@ -129,7 +129,7 @@ def test_a_false_alarm_keeps_the_days_of_its_question(street):
 def test_a_case_handed_back_wins_no_time_by_losing_its_mark(street):
     case = street.reported()
     street.do(dispatch.route, case, street.health, urgent=True)
-    due = street.case(case)["due"]
+    due = street.case(case).due
     street.do(dispatch.return_case, case, "Việc của xã")
     street.do(dispatch.set_urgent, case, urgent=False)
     assert street.house.rows(cases, "urgent", "first_due", "due") == [(False, due, due)]

@@ -80,7 +80,7 @@ def test_the_centre_returns_an_answer_and_publishes_it_after_its_photos(street):
     assert "vừa thay đổi" in clerk.refusal()
     clerk.follow(clerk.fill_in(REVIEW, act="publish", text="Đã vá."))
     assert house.rows(answers, "state", "text")[-1] == ("published", "Đã vá.")
-    assert (street.mark(1), street.case(1)["proven"]) == ("waiting", True)
+    assert (street.mark(1), street.case(1).proven) == ("waiting", True)
 
 
 @pytest.mark.slow
@@ -113,10 +113,10 @@ def test_late_proof_counts_once_the_centre_accepts_it(street):
     clerk.open("/office")
     assert "vừa có thêm ảnh minh chứng" in clerk.text()
     pass_photos(street)
-    assert not street.case(1)["proven"]
+    assert not street.case(1).proven
     clerk.open(REVIEW)
     clerk.fill_in(REVIEW, act="accept")
-    assert street.case(1)["proven"]
+    assert street.case(1).proven
 
 
 @pytest.mark.slow
@@ -159,13 +159,13 @@ def test_the_centre_enters_an_answer_with_the_day_of_its_paper(street):
     clerk.open(ENTER)
     clerk.fill_in(ENTER, act="send", day=format_value(paper))
     street.do(feedback_answers.publish, 1)
-    assert (street.mark(1), street.case(1)["done_on"]) == ("declined", paper)
+    assert (street.mark(1), street.case(1).done_on) == ("declined", paper)
 
 
 @pytest.mark.slow
 def test_a_lead_asks_for_time_asks_the_reporter_and_hands_back(street):
     street.routed()
-    lead, clerk, due = street.official(), street.house.clerk, street.case(1)["due"]
+    lead, clerk, due = street.official(), street.house.clerk, street.case(1).due
 
     assert send(lead, f"{CASE}/extension", text="Chờ vốn.", until=format_value(due)) == 400
     later = due + timedelta(9)
@@ -184,9 +184,9 @@ def test_a_lead_asks_for_time_asks_the_reporter_and_hands_back(street):
     lead.open(CASE)
     assert "Cột 4." in lead.page
     assert send(lead, f"{CASE}/not-ours", text="Của Sở Xây dựng.") == 303
-    assert (street.mark(1), street.case(1)["unit"]) == ("received", None)
+    assert (street.mark(1), street.case(1).unit) == ("received", None)
     street.do(dispatch.route, 1, street.roads)
-    assert (street.case(1)["first_due"], street.case(1)["due"]) == (due, later)
+    assert (street.case(1).first_due, street.case(1).due) == (due, later)
 
 
 def test_a_draft_keeps_what_fits_and_names_what_does_not(street):
@@ -233,9 +233,9 @@ def test_a_case_is_released_when_its_named_official_leaves(street):
     street.do(store.amend, case, person=SON)
     admin.open(f"/office/people/{SON}")
     admin.fill_in(f"/office/people/{SON}/close", review="yes")
-    assert street.case(case)["person"] == SON
+    assert street.case(case).person == SON
     admin.fill_in(f"/office/people/{SON}/close")
-    assert street.case(case)["person"] == ""
+    assert street.case(case).person == ""
 
 
 def test_one_clerk_may_enter_both_papers_of_a_reopened_case(street):

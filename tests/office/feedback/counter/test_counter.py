@@ -79,13 +79,17 @@ def test_slips_printed_without_network_arrive_once_with_their_own_day(street, ho
     for _ in range(2):
         assert ask(clerk, "lines", photo, **waiting)["line"]["code"] == first["code"]
     case = street.case(1)
-    assert (case["received_on"], slips.spoken("vi", case["due"])) == (printed, promised)
-    assert (case["kind"], case["place"], case["channel"]) == ("water", "xã Ưu Lộc", "counter")
+    assert (case.received_on, slips.format_spoken_day("vi", case.due)) == (printed, promised)
+    assert (case.kind, case.place, case.channel) == ("water", "xã Ưu Lộc", "counter")
     assert len(house.rows(photos, "id")) == 1
     ((sealed, consents),) = house.rows(reporters, "contact", "consents")
     assert (identity.unsealed(street.seal, sealed).phone, consents) == ("0912345678", True)
     ask(clerk, "lines", **line(block["slips"][1], at=block["now"], said="Cháy nhà"))
-    assert slips.spoken("vi", street.case(2)["due"]) == block["days"][0][1]["urgent"] != promised
+    assert (
+        slips.format_spoken_day("vi", street.case(2).due)
+        == block["days"][0][1]["urgent"]
+        != promised
+    )
 
 
 @pytest.mark.slow
@@ -129,7 +133,7 @@ def taken_down(clerk):
 
 def test_only_the_slip_opens_the_question_and_replies(street, home):
     visit = taken_down(own := street.house.signed_in(HA, Door.DESK))
-    assert (street.case(1)["channel"], street.case(1)["commune"]) == ("telephone", 1)
+    assert (street.case(1).channel, street.case(1).commune) == ("telephone", 1)
     street.do(dispatch.ask, 1, "Giếng nhà ai?")
     assert not visit(own, number="")
     assert "Giếng nhà ai?" not in own.page
@@ -157,7 +161,7 @@ def test_the_slip_reopens_and_confirms_but_not_through_the_lead(street, home):
     street.answer(1)
     street.do(answers.publish, 1)
     visit(centre, act="confirm", rating="4")
-    assert (street.mark(1), street.case(1)["rating"]) == ("confirmed", 4)
+    assert (street.mark(1), street.case(1).rating) == ("confirmed", 4)
     acts = [it for it in house.rows(visits, "person", "act") if it[1] != "shown"]
     assert acts == [(HA, "reopen"), (CLERK, "confirm")]
 
@@ -166,7 +170,7 @@ def test_the_slip_reopens_and_confirms_but_not_through_the_lead(street, home):
 def test_only_the_centre_goes_by_a_phone_and_guessing_ends(street, home):
     street.answer(street.routed(contact=identity.Contact(phone="0912345678")))
     street.do(answers.publish, 1)
-    house, code = street.house, street.case(1)["code"]
+    house, code = street.house, street.case(1).code
     commune, centre = house.signed_in(HA, Door.DESK), house.clerk
     commune.open(f"{SLIP}?code=123")
     assert "Không có mã này" in commune.refusal()
@@ -185,5 +189,5 @@ def test_a_name_typed_as_the_village_stays_with_the_reporters_words(street, home
     clerk = street.house.signed_in(HA, Door.DESK)
     slip = ask(clerk, "block", more="1")["slips"][0]
     ask(clerk, "lines", **line(slip, commune=1, village="nhà bà Lan", landmark="cuối ngõ"))
-    assert street.case(1)["village"] == ""
+    assert street.case(1).village == ""
     assert street.house.rows(reporters, "landmark") == [("cuối ngõ, nhà bà Lan",)]

@@ -87,7 +87,7 @@ def test_mail_waits_for_its_server_and_brings_a_link_that_opens_the_case(street,
     link = re.search(r"http\S+", smtp.mails[1].get_content())[0]
     assert link == link_to_judge(street.house.site)
     with street.house.office.connect() as connection:
-        assert holder(connection, street.seal, case, link)["decides"]
+        assert holder(connection, street.seal, case, link).decides
         assert holder(connection, street.seal, case, link[:-1]) is None
     assert link.partition("#k=")[2] not in str(street.house.rows(mails, *mails.c.keys()))
 

@@ -22,7 +22,7 @@ def _check_stored(street) -> None:
     house = street.house
     assert [street.mark(it) for it in (1, 2, 3, 4)] == ["unproven", *["overdue"] * 2, "rejected"]
     assert set(house.rows(cases, "public", "proven")) == {(False, False)}
-    assert street.case(2)["unit"] == street.health.unit
+    assert street.case(2).unit == street.health.unit
     said, contact = house.rows(reporters, "said", "contact")[1]
     assert "Lê Thị Hoa" in said
     assert identity.unsealed(street.seal, contact).phone == "0912345678"

@@ -7,7 +7,7 @@ from PIL import ExifTags, Image
 
 from hub.errors import UserError
 from office.feedback import dispatch, store
-from office.feedback.photos.metadata import as_it_is, clean_photo
+from office.feedback.photos.metadata import clean_photo, strip_small_jpeg
 from office.feedback.photos.redaction import PAINT, boxes_in
 from office.feedback.photos.storage import store_photo
 from office.feedback.tables import photos
@@ -55,7 +55,7 @@ def test_only_the_picture_is_kept(content, size):
 
 @pytest.mark.parametrize("content", [b"", b"%PDF-1.4", b"\xff\xd8", shot()[:200], shot()[:-40]])
 def test_what_is_no_whole_picture_is_refused(content):
-    assert as_it_is(content) is None
+    assert strip_small_jpeg(content) is None
     with pytest.raises(UserError, match="no_picture"):
         clean_photo(content)
 

@@ -58,7 +58,7 @@ def test_one_number_counts_once_and_a_restored_report_says_so(street):
     assert street.house.clerk.open(f"{PATH}/{twin}/screen").text.count("Cùng số liên hệ") == 1
     counts = []
     for case in (twin, *others):
-        assert act(street, case, "merge", code=street.case(main)["code"]) == 303
+        assert act(street, case, "merge", code=street.case(main).code) == 303
         counts += of(street, main, "people")
     for case in (twin, *others):
         assert act(street, case, "restore") == 303
@@ -70,7 +70,7 @@ def test_one_number_counts_once_and_a_restored_report_says_so(street):
 def test_a_report_that_an_earlier_version_restored_says_so(street):
     main, twin = street.routed(), street.reported()
     street.do(dispatch.merge, twin, main)
-    street.do(store.move, twin, Step.RECEIVED, state=State.RECEIVED, same_as=None)
+    street.do(store.take_step, twin, Step.RECEIVED, state=State.RECEIVED, same_as=None)
     assert story(street, twin) == ["received", "merged", "restored"]
 
 

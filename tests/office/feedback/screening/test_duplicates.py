@@ -11,7 +11,7 @@ LAMP = "Đèn đường trước chợ bị hỏng."
 def test_an_answered_case_shows_its_answer_and_a_distant_one_is_another_case(street):
     old, far = street.routed(), street.routed()
     street.do(store.amend, old, text=LAMP)
-    street.do(store.amend, far, text=LAMP, lat=street.case(old)["lat"] + 0.01)
+    street.do(store.amend, far, text=LAMP, lat=street.case(old).lat + 0.01)
     street.answer(old)
     street.do(answers.publish, old)
     new = street.reported(said="Hệ thống chiếu sáng ở chợ hư rồi")

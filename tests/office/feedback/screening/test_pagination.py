@@ -4,9 +4,11 @@ import re
 from itertools import product
 
 import pytest
+from sqlalchemy import select
 
 from office.feedback.screening import pagination
 from office.feedback.store import PATH
+from office.feedback.tables import cases
 from office.kit.lists.listing import PAGE_SIZES
 
 pytestmark = pytest.mark.slow
@@ -15,7 +17,8 @@ pytestmark = pytest.mark.slow
 def test_a_late_page_and_a_searched_one_are_those_of_the_plain_list(street, monkeypatch):
     made = [street.routed() for _ in range(PAGE_SIZES[0] + 2)]
     monkeypatch.setattr(pagination, "NEAR_START", 0)
-    word = street.case(made[0])["words"].split()[1]
+    with street.house.office.connect() as connection:
+        word = connection.scalar(select(cases.c.words).filter_by(id=made[0])).split()[1]
     for words, sort in product(("", word), ("", "body")):
         query, last = f"q={words}&sort={sort}", made[-2:] if sort else made[1::-1]
         page = street.house.clerk.open(f"{PATH}?size={PAGE_SIZES[0]}&page=2&{query}").text

@@ -45,7 +45,7 @@ def act(street, case: int, name: str, **fields) -> int:
 
 
 def of(street, case: int, *columns: str) -> tuple:
-    return tuple(street.case(case)[it] for it in columns)
+    return tuple(getattr(street.case(case), name) for name in columns)
 
 
 @pytest.mark.both_databases
@@ -103,7 +103,7 @@ def test_a_name_in_the_words_takes_a_recorded_look(street):
     act(street, case, "contact", reason="Gọi lại cho Lê Tám")
     assert "Lê Tám, 0987654321" in clerk.page
     assert street.house.rows(looks, "reason") == [("Gọi lại cho […]",)]
-    admin, code = street.house.signed_in(ADMIN, Door.DESK), street.case(case)["code"]
+    admin, code = street.house.signed_in(ADMIN, Door.DESK), street.case(case).code
     assert "Gọi lại cho" in admin.open(f"{PATH}/looks?code={code}").text
     assert "Gọi lại cho" not in admin.open(f"{PATH}/looks?code=1").text
     [row] = csv_rows(admin.browser.get(f"{PATH}/looks?code={code}&export=csv"))
@@ -166,7 +166,7 @@ def test_the_centre_steers_a_case(street):
     assert street.mark(case) == "asking"
     end_waits(house.office, house.now + 30 * DAY)
     assert of(street, case, "state") == ("handling",)
-    until = street.case(case)["due"] + timedelta(days=9)
+    until = street.case(case).due + timedelta(days=9)
     street.do(answers.ask_extension, case, until, "Mưa.")
     act(street, case, "extension", decision="granted", why="Đồng ý.")
     act(street, case, "words", title="Mới", public="no")
@@ -208,7 +208,7 @@ def test_the_list_agrees_with_the_marks(street):
                 for id in connection.scalars(select(cases.c.id).where(holds))
             }
             assert found == {it: mark_of(street.case(it), day) for it in range(1, 5)}
-    found = clerk.open(f"{PATH}?q={street.case(case)['code']}&unit={street.health.unit}").text
+    found = clerk.open(f"{PATH}?q={street.case(case).code}&unit={street.health.unit}").text
     assert [f'href="{PATH}/{it}"' in found for it in (case, answered)] == [True, False]
     clerk.open(PATH)
     press(clerk, "/acts", row=[str(junk), str(case)])
@@ -262,5 +262,5 @@ def test_the_deadline_follows_the_urgent_mark_before_routing(street):
     for mark, dues in (("yes", urgent), ("no", usual)):
         assert act(street, hole, "screen", title="Hố", body="", save="yes", urgent=mark) == 303
         assert of(street, hole, "first_due", "due") == dues
-    assert act(street, fire, "merge", code=street.case(hole)["code"]) == 303
+    assert act(street, fire, "merge", code=street.case(hole).code) == 303
     assert of(street, hole, "first_due", "due") == urgent
