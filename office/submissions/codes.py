@@ -1,4 +1,4 @@
-"""The code on a submission's receipt. It tells nothing about the track."""
+"""The code on a submission's receipt. It reveals nothing about the kind of submission."""
 
 import re
 
@@ -14,10 +14,12 @@ TYPED_PREFIX = re.compile(r"\b[YÝV][ .]?K")  # a handwritten Y looks like a V
 
 
 def code_of(settings: Settings, submission: int, reissued: int = 0) -> str:
+    """Return a submission's code after it has been reissued so many times."""
     return make_code(key_of(settings), PREFIX, submission, reissued)
 
 
 def current_code(connection: Connection, settings: Settings, submission: int) -> str:
+    """Return the code that opens a submission now."""
     return code_of(settings, submission, count_reissues(connection, f"submission:{submission}"))
 
 

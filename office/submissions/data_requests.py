@@ -98,6 +98,7 @@ class DataRequest(Struct, frozen=True, kw_only=True):
 
 
 def from_row(row: object) -> DataRequest:
+    """Convert a row of `erasure_requests`."""
     return convert(row, DataRequest, from_attributes=True)
 
 
@@ -107,18 +108,20 @@ def get(connection: Connection, id: int) -> DataRequest:
 
 def get_waiting(connection: Connection, id: int) -> DataRequest:
     """Return a request, or refuse if it has ended."""
-    asked = get(connection, id)
-    if asked.state is not State.WAITING:
+    data_request = get(connection, id)
+    if data_request.state is not State.WAITING:
         raise UserError("submissions.decided")
-    return asked
+    return data_request
 
 
 def latest_by_kind(connection: Connection, subject: str) -> dict[Kind, DataRequest]:
     """Return a subject's latest request of each kind, the newest first."""
     query = select(erasure_requests).filter_by(subject=subject)
     latest: dict[Kind, DataRequest] = {}
-    for asked in map(from_row, connection.execute(query.order_by(erasure_requests.c.id.desc()))):
-        latest.setdefault(asked.kind, asked)
+    for data_request in map(
+        from_row, connection.execute(query.order_by(erasure_requests.c.id.desc()))
+    ):
+        latest.setdefault(data_request.kind, data_request)
     return latest
 
 
@@ -137,7 +140,7 @@ def parse_kind(typed: str) -> Kind:
 
 
 def ask(tx: Change, subject: Subject, kind: Kind = Kind.ERASURE, *, in_person: bool) -> int:
-    """Return the id of a new request, or of the one of this kind that is already waiting."""
+    """Enter a request and return its id. If one of this kind already waits, return that one's."""
     earlier = latest_by_kind(tx.connection, subject.name).get(kind)
     if earlier and earlier.state is State.WAITING:
         return earlier.id
@@ -152,7 +155,7 @@ def ask(tx: Change, subject: Subject, kind: Kind = Kind.ERASURE, *, in_person: b
 
 
 def save_note(connection: Connection, settings: Settings, id: int, note: str) -> None:
-    """Seal what the citizen wrote with a request, in place of any earlier note."""
+    """Store what the citizen wrote with a request, encrypted. It replaces any earlier note."""
     sealed = store.seal_content(store.key_of(settings), store.Content(text=note))
     connection.execute(request_notes.delete().filter_by(id=id))
     connection.execute(request_notes.insert().values(id=id, sealed=sealed))
@@ -166,46 +169,50 @@ def read_note(connection: Connection, settings: Settings, id: int) -> str:
 
 def reply(tx: Change, settings: Settings, id: int) -> None:
     """Confirm to the citizen that the office has taken up their request."""
-    asked = get_waiting(tx.connection, id)
-    if asked.awaits_reply:
-        _answer(tx, settings, asked)
+    data_request = get_waiting(tx.connection, id)
+    if data_request.awaits_reply:
+        _update_and_notify(tx, settings, data_request)
 
 
-def extended_due(connection: Connection, asked: DataRequest) -> date:
+def extended_due(connection: Connection, data_request: DataRequest) -> date:
     """Return the deadline that an extension would set."""
-    return Deadlines(connection).due(f"{LIMITS[asked.kind]}_extension", asked.due).day
+    return Deadlines(connection).due(f"{LIMITS[data_request.kind]}_extension", data_request.due).day
 
 
 def extend(tx: Change, settings: Settings, id: int, reason: str) -> None:
     """Move the deadline once, before it has passed, and tell the citizen why."""
-    asked, today = get_waiting(tx.connection, id), localtime(tx.now).date()
-    if not asked.can_extend(today):
+    data_request, today = get_waiting(tx.connection, id), localtime(tx.now).date()
+    if not data_request.can_extend(today):
         raise UserError("submissions.cannot_extend")
-    due = extended_due(tx.connection, asked)
-    _answer(tx, settings, asked, due=due, extended_on=today, extension_reason=reason)
+    due = extended_due(tx.connection, data_request)
+    _update_and_notify(
+        tx, settings, data_request, due=due, extended_on=today, extension_reason=reason
+    )
 
 
 def decide(tx: Change, settings: Settings, id: int, state: State, **outcome: object) -> None:
     """End a waiting request with its `reason` or `kept`, and tell the citizen."""
-    asked, today = get_waiting(tx.connection, id), localtime(tx.now).date()
+    data_request, today = get_waiting(tx.connection, id), localtime(tx.now).date()
     tx.connection.execute(request_notes.delete().filter_by(id=id))
-    _answer(tx, settings, asked, state=state, decided_on=today, **outcome)
+    _update_and_notify(tx, settings, data_request, state=state, decided_on=today, **outcome)
 
 
 def withdraw(tx: Change, subject: Subject, kind: Kind) -> None:
     """End a subject's waiting request of this kind, if there is one, at the citizen's wish."""
-    asked = latest_by_kind(tx.connection, subject.name).get(kind)
-    if asked and asked.state is State.WAITING:
-        tx.connection.execute(request_notes.delete().filter_by(id=asked.id))
+    data_request = latest_by_kind(tx.connection, subject.name).get(kind)
+    if data_request and data_request.state is State.WAITING:
+        tx.connection.execute(request_notes.delete().filter_by(id=data_request.id))
         today = localtime(tx.now).date()
-        tx.update(erasure_requests, asked.id, state=State.WITHDRAWN, decided_on=today)
+        tx.update(erasure_requests, data_request.id, state=State.WITHDRAWN, decided_on=today)
 
 
-def _answer(tx: Change, settings: Settings, asked: DataRequest, **values: object) -> None:
+def _update_and_notify(
+    tx: Change, settings: Settings, data_request: DataRequest, **values: object
+) -> None:
     """Save a step of the office, which also counts as its reply, and announce it to the sender."""
-    replied_on = asked.replied_on or localtime(tx.now).date()
-    tx.update(erasure_requests, asked.id, replied_on=replied_on, **values)
-    subject = subjects.load(tx.connection, asked.subject)
+    replied_on = data_request.replied_on or localtime(tx.now).date()
+    tx.update(erasure_requests, data_request.id, replied_on=replied_on, **values)
+    subject = subjects.load(tx.connection, data_request.subject)
     if subject and subject.kind == subjects.SUBMISSION:
         tell_sender(tx.connection, settings, subject.id, tx.now)
     elif subject:

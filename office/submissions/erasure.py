@@ -21,11 +21,14 @@ if TYPE_CHECKING:
 
 
 class _RollBack(Exception):
-    pass
+    """Raised to roll back the erasure that a preview has tried."""
 
 
 def preview(request: PageRequest, subject: Subject) -> list[str]:
-    """Return what would have to stay. Only the erasure itself knows, so it is run and undone."""
+    """Return the catalogue keys that say what an erasure would remove and what would stay.
+
+    Only the erasure itself knows that, so it is run and rolled back.
+    """
     kept: list[str] = []
     with suppress(_RollBack), change(request.site.office, request.acting_user, request.now) as tx:
         kept = subjects.erase(tx, request.site.auth.settings, subject)
@@ -34,9 +37,14 @@ def preview(request: PageRequest, subject: Subject) -> list[str]:
 
 
 def carry_out(tx: Change, settings: Settings, id: int) -> None:
-    asked = data_requests.get_waiting(tx.connection, id)
-    subject = subjects.load(tx.connection, asked.subject) if asked.kind is Kind.ERASURE else None
+    """Erase what a waiting request concerns, and record the outcome on the request."""
+    data_request = data_requests.get_waiting(tx.connection, id)
+    subject = (
+        subjects.load(tx.connection, data_request.subject)
+        if data_request.kind is Kind.ERASURE
+        else None
+    )
     kept = subjects.erase(tx, settings, or_404(subject))
-    theirs = select(erasure_requests.c.id).filter_by(subject=asked.subject)
-    tx.connection.execute(request_notes.delete().where(request_notes.c.id.in_(theirs)))
+    subjects_requests = select(erasure_requests.c.id).filter_by(subject=data_request.subject)
+    tx.connection.execute(request_notes.delete().where(request_notes.c.id.in_(subjects_requests)))
     data_requests.decide(tx, settings, id, State.ERASED, kept=kept)

@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 import io
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from sqlalchemy import select
 
 from hub.errors import UserError
+from office.kit.database.records import fetch_all, fetch_first
 from office.kit.download import download
 from office.kit.files import viruses
 from office.kit.files.content import read_stored_file, save_file
@@ -17,12 +18,12 @@ from office.kit.files.quota import require_quota
 from office.kit.files.store import require_disk_space
 from office.kit.shortcuts import or_404
 from office.submissions.store import SealedFile, key_of
-from office.submissions.tables import submission_files
+from office.submissions.tables import SubmissionFile, submission_files
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
 
-    from sqlalchemy import Connection, Engine, Row
+    from sqlalchemy import Connection, Engine
     from starlette.responses import Response
 
     from hub.settings import Settings
@@ -30,7 +31,7 @@ if TYPE_CHECKING:
 
 
 def save_sealed(office: Engine, settings: Settings, content: bytes, now: int) -> SealedFile:
-    """Store a file outside any transaction."""
+    """Encrypt and store a file. Call this outside any transaction."""
     require_quota(settings, len(content), for_citizen=True)
     require_disk_space(settings, settings.files_dir, len(content))
     sealed = io.BytesIO(b"".join(encrypt_file(key_of(settings), io.BytesIO(content))))
@@ -38,12 +39,13 @@ def save_sealed(office: Engine, settings: Settings, content: bytes, now: int) ->
     return SealedFile(digest, detect_type(io.BytesIO(content)), len(content))
 
 
-def files_of(connection: Connection, submission: int) -> Sequence[Row[Any]]:
+def files_of(connection: Connection, submission: int) -> Sequence[SubmissionFile]:
     query = select(submission_files).filter_by(submission=submission)
-    return connection.execute(query.order_by(submission_files.c.id)).all()
+    return fetch_all(connection, SubmissionFile, query.order_by(submission_files.c.id))
 
 
 def read_sealed(settings: Settings, digest: str) -> bytes:
+    """Return a stored file's decrypted content."""
     try:
         return b"".join(decrypt_file(key_of(settings), [read_stored_file(settings, digest)]))
     except ValueError as error:
@@ -51,16 +53,16 @@ def read_sealed(settings: Settings, digest: str) -> bytes:
 
 
 def send_sealed(request: PageRequest, submission: int, file: int) -> Response:
-    """Answer with a row of `files_of`. The caller must check the right to its submission.
+    """Send one of a submission's files. The caller must check the right to the submission.
 
     A photo is shown. A PDF is downloaded, because a stranger made it and nothing has cleaned it.
     """
     query = select(submission_files).filter_by(id=file, submission=submission)
     with request.site.office.connect() as connection:
-        row = or_404(connection.execute(query).first())
+        stored = or_404(fetch_first(connection, SubmissionFile, query))
     settings = request.site.auth.settings
-    content = viruses.scan_on_opening(settings, read_sealed(settings, row.file))
-    name = f"tep-{row.id}.{row.type or 'bin'}"
-    response = download(request, content, name, inline=row.type == "jpg")
+    content = viruses.scan_on_opening(settings, read_sealed(settings, stored.file))
+    name = f"tep-{stored.id}.{stored.type or 'bin'}"
+    response = download(request, content, name, inline=stored.type == "jpg")
     response.headers["cache-control"] = "no-store"
     return response

@@ -30,8 +30,10 @@ def tell_sender(
     connection: Connection, settings: Settings, submission: int, now: int, subject: str = NEWS
 ) -> None:
     """Queue a mail in the caller's transaction, if there is an address and no such mail waits."""
-    row = store.get(connection, submission)
-    if not (row and settings.sends_mail and store.content_of(connection, settings, row).email):
+    stored = store.get(connection, submission)
+    if not (
+        stored and settings.sends_mail and store.content_of(connection, settings, stored).email
+    ):
         return
     waiting = select(submission_mails.c.id).filter_by(link=submission, key=subject)
     if not connection.scalar(waiting.where(submission_mails.c.next_at.is_not(None))):
@@ -39,14 +41,17 @@ def tell_sender(
 
 
 def _send(job: Job, mail: Row[Any]) -> None:
+    """Send a queued mail. Refuse if the sender's address has been erased meanwhile."""
     with job.office.connect() as connection:
-        row = store.get(connection, mail.link)
-        address = store.content_of(connection, job.settings, row).email if row else ""
-    if not (row and address):
+        submission = store.get(connection, mail.link)
+        address = store.content_of(connection, job.settings, submission).email if submission else ""
+    if not (submission and address):
         raise UserError("submissions.mail_erased")
-    day, url = format_value(localtime(row.at).date()), f"{job.settings.portal_url}/look-up"
-    body = text(row.language, _TEXTS[mail.key], day=day, url=url)
-    deliver_mail(job, address, text(row.language, mail.key), body, sender=current_profile().name)
+    day, url = format_value(localtime(submission.at).date()), f"{job.settings.portal_url}/look-up"
+    body = text(submission.language, _TEXTS[mail.key], day=day, url=url)
+    deliver_mail(
+        job, address, text(submission.language, mail.key), body, sender=current_profile().name
+    )
 
 
 OUTBOX = Outbox(submission_mails, "submissions.mailing", _send)

@@ -1,15 +1,16 @@
-"""What the sender of a petition reads about it, by whichever way it came."""
+"""Writes the status that the sender of a petition reads, by whichever channel it came."""
 
 from __future__ import annotations
 
 from functools import partial
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from sqlalchemy import select
 
 from hub.catalogue import text
 from hub.clock import localtime
 from office.kit.council.profile import module_on
+from office.kit.database.records import fetch_all
 from office.kit.files.evidence import IMAGE_TYPES
 from office.kit.tables.cells import format_value
 from office.petitions import store
@@ -17,7 +18,7 @@ from office.petitions.answering.evidence import evidence_of
 from office.petitions.evaluation.places import places_of
 from office.petitions.evaluation.rules import DATED
 from office.petitions.rules import WITH_BODY, Confirmation, Result, State
-from office.petitions.tables import answers, petitions
+from office.petitions.tables import Petition, PetitionAnswer, answers, petitions
 from office.privacy.reporters import mask_personal_data
 from office.publishing.outcomes.public_texts import apply_edits, free_texts, read_edits
 from office.publishing.outcomes.tables import proofs
@@ -28,11 +29,11 @@ from office.submissions.tracks import AnswerFile, Disputable, Status, Step
 if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping, Sequence
 
-    from sqlalchemy import Connection, Row, RowMapping
+    from sqlalchemy import Connection
 
 
 def combine(parts: Sequence[Status], language: str) -> Status:
-    """Join the parts of a matter. The first gives the headline."""
+    """Join the statuses of a matter's parts into one. The first gives the headline."""
     states = (f"{number}. {part.headline}" for number, part in enumerate(parts, 1))
     split = [text(language, "citizen_inbox.split", count=len(parts)), *states] if parts[1:] else []
     notes = dict.fromkeys([*split, *(part.note for part in parts)])
@@ -46,93 +47,109 @@ def combine(parts: Sequence[Status], language: str) -> Status:
 
 
 class PetitionStatus:
+    """Follows a petition through splits and merges, and writes its status in one language."""
+
     def __init__(self, connection: Connection, language: str, now: int) -> None:
         self._connection, self._now = connection, now
         self._t = partial(text, language)
 
     def parts(self, petition: int) -> list[Status]:
         """Return a status for each petition that holds the matter now, the open ones first."""
-        own: dict[int, list[RowMapping]] = {}
+        parts_by_holder: dict[int, list[Petition]] = {}
         for part in self._split(petition):
             for holder in self._holders(part):
-                own.setdefault(holder, []).append(part)
-        rows = [store.read(self._connection, holder) for holder in own]
-        rows.sort(key=lambda row: row["state"] == State.EVALUATED)
-        return [self._status(row, own[row["id"]], petition) for row in rows]
+                parts_by_holder.setdefault(holder, []).append(part)
+        holders = [store.read(self._connection, holder) for holder in parts_by_holder]
+        holders.sort(key=lambda current: current.state == State.EVALUATED)
+        return [self._status(current, parts_by_holder[current.id], petition) for current in holders]
 
-    def _split(self, petition: int) -> list[RowMapping]:
-        row = store.read(self._connection, petition)
-        if row["state"] != State.SPLIT:
-            return [row]
+    def _split(self, petition: int) -> list[Petition]:
+        """Return the parts into which a petition was finally split, or else the petition itself."""
+        stored = store.read(self._connection, petition)
+        if stored.state != State.SPLIT:
+            return [stored]
         parts = select(petitions.c.id).filter_by(parent=petition).order_by(petitions.c.id)
         return [leaf for id in self._connection.scalars(parts).all() for leaf in self._split(id)]
 
-    def _holders(self, row: RowMapping) -> list[int]:
-        if row["state"] == State.MERGED:
-            return [id for part in self._split(row["merged_into"]) for id in self._holders(part)]
-        return [] if row["state"] == State.MOVED else [row["id"]]
+    def _holders(self, petition: Petition) -> list[int]:
+        """Return the ids of the petitions that handle this one now; none if it has left the
+        register.
+        """
+        if petition.state == State.MERGED:
+            assert petition.merged_into  # every merged petition names its target
+            return [id for part in self._split(petition.merged_into) for id in self._holders(part)]
+        return [] if petition.state == State.MOVED else [petition.id]
 
-    def _status(self, row: RowMapping, own: list[RowMapping], first: int) -> Status:
-        """Show the sender's `own` texts, not that of a petition which they were merged into."""
-        notes, disputable = list(self._notes(row, own)), []
-        if row["state"] == State.EVALUATED and row["result"] in (Result.RESOLVED, *DATED):
-            places = places_of(self._connection, row, localtime(self._now).date())
-            place_of = {raised["id"]: place for place in places for raised in place.raised}
-            place = place_of.get(own[0]["id"], places[0])
+    def _status(self, petition: Petition, own_parts: list[Petition], first: int) -> Status:
+        """Return the status of the petition that handles some of the sender's parts.
+
+        Its subject is the text of those parts, never that of a petition they were merged into.
+        `first` is the petition as which the matter was entered.
+        """
+        notes, disputable = list(self._notes(petition, own_parts)), []
+        if petition.state == State.EVALUATED and petition.result in (Result.RESOLVED, *DATED):
+            places = places_of(self._connection, petition, localtime(self._now).date())
+            place_of = {raised.id: place for place in places for raised in place.raised}
+            place = place_of.get(own_parts[0].id, places[0])
             if place.word == Confirmation.NOT_DONE:
                 day = format_value(place.day)
-                notes.append(self._t("submissions.not_done_noted", code=row["code"], day=day))
+                notes.append(self._t("submissions.not_done_noted", code=petition.code, day=day))
             elif module_on("petitions"):
-                disputable.append(Disputable(row["id"], row["code"], place.id))
-        path = path_of(row["code"])
+                disputable.append(Disputable(petition.id, petition.code, place.id))
+        path = path_of(petition.code)
         edits = read_edits(self._connection, path)[path]
         subject = "\n".join(
-            ("" if part["id"] == first else f"{part['code']}: ") + _worded(part["text"], edits)
-            for part in own
+            ("" if part.id == first else f"{part.code}: ") + _public_wording(part.text, edits)
+            for part in own_parts
         )
-        state = f"citizen_inbox.petition_state_{row['state']}"
-        headline = self._t(state, code=row["code"], body=row["body"])
-        steps = list(self._steps(row, edits))
+        state = f"citizen_inbox.petition_state_{petition.state}"
+        headline = self._t(state, code=petition.code, body=petition.body)
+        steps = list(self._steps(petition, edits))
         return Status(headline, steps, "\n".join(notes), subject, disputable)
 
-    def _notes(self, row: RowMapping, own: list[RowMapping]) -> Iterator[str]:
-        t = partial(self._t, code=row["code"])
-        for part in own:
-            if part["id"] != row["id"]:
-                yield t("submissions.petition_merged", own=part["code"])
-        if row["state"] == State.EVALUATED and row["result"]:
-            yield t("citizen_inbox.petition_result", result=t(f"petitions.result_{row['result']}"))
-            if row["result"] in DATED and row["result_due"]:
-                late = row["result_due"] < localtime(self._now).date()
+    def _notes(self, petition: Petition, own_parts: list[Petition]) -> Iterator[str]:
+        """Yield the notes on a petition: merges, and its result or its deadline."""
+        t = partial(self._t, code=petition.code)
+        for part in own_parts:
+            if part.id != petition.id:
+                yield t("submissions.petition_merged", own=part.code)
+        if petition.state == State.EVALUATED and petition.result:
+            yield t(
+                "citizen_inbox.petition_result", result=t(f"petitions.result_{petition.result}")
+            )
+            if petition.result in DATED and petition.result_due:
+                late = petition.result_due < localtime(self._now).date()
                 key = "submissions.result_late" if late else "submissions.result_due"
-                yield t(key, day=format_value(row["result_due"]))
-        elif row["state"] in WITH_BODY and (due := row["due_again"] or row["due"]):
+                yield t(key, day=format_value(petition.result_due))
+        elif petition.state in WITH_BODY and (due := petition.due_again or petition.due):
             yield t("citizen_inbox.petition_due", day=format_value(due))
 
-    def _steps(self, row: RowMapping, edits: Mapping[str, str]) -> Iterator[Step]:
-        """An answer is told once the committee has accepted it."""
-        connection, code = self._connection, row["code"]
+    def _steps(self, petition: Petition, edits: Mapping[str, str]) -> Iterator[Step]:
+        """Yield a step for the transfer to a body, and one for each answer that was accepted."""
+        connection, code = self._connection, petition.code
         public = find_by_keys(connection, [code], self._now) if module_on("petitions") else []
-        if row["sent_on"]:
-            title = self._t("citizen_inbox.step_transferred", code=code, body=row["body"])
+        if petition.sent_on:
+            title = self._t("citizen_inbox.step_transferred", code=code, body=petition.body)
             link = (public[0].path, self._t("citizen_inbox.public_page")) if public else ("", "")
-            yield Step(row["sent_on"], title, "", *link)
-        accepted = select(answers).filter_by(petition=row["id"], state="accepted")
-        for answer in connection.execute(accepted.order_by(answers.c.id)).all():
+            yield Step(petition.sent_on, title, "", *link)
+        accepted = select(answers).filter_by(petition=petition.id, state="accepted")
+        for answer in fetch_all(connection, PetitionAnswer, accepted.order_by(answers.c.id)):
             title = self._t("submissions.petition_answered", body=answer.body, code=code)
-            words = _worded(answer.text, edits)
+            words = _public_wording(answer.text, edits)
             yield Step(
-                answer.day or row["received"],
+                answer.day or petition.received,
                 f"{title} ({answer.notation})" if answer.notation else title,
                 words,
                 files=list(self._files(answer, edits)),
                 cleared=words in free_texts(tuple(public)),
             )
 
-    def _files(self, answer: Row[Any], edits: Mapping[str, str]) -> Iterator[AnswerFile]:
-        """Return what a clerk has chosen for the public, and an unmerged petition's photos.
+    def _files(self, answer: PetitionAnswer, edits: Mapping[str, str]) -> Iterator[AnswerFile]:
+        """Yield the files that a clerk has chosen for the public, and an unmerged petition's
+        photos.
 
-        A document may hold hidden content, and a photo may show another petitioner or their home.
+        Nothing else is safe: a document may hold hidden content, and a photo may show another
+        petitioner or their home.
         """
         merged = select(petitions.c.id).filter_by(merged_into=answer.petition)
         is_shared = self._connection.scalar(merged.limit(1)) is not None
@@ -145,6 +162,6 @@ class PetitionStatus:
                 yield AnswerFile(self._t("submissions.photo", number=number), file.file, is_photo)
 
 
-def _worded(source: str, edits: Mapping[str, str]) -> str:
+def _public_wording(source: str, edits: Mapping[str, str]) -> str:
     """Return a text of the register as the clerk has worded it for the public."""
     return str(apply_edits(mask_personal_data(source), edits))

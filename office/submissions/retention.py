@@ -29,9 +29,9 @@ BATCH = 500
 
 
 def erase_content(connection: Connection, ids: Sequence[int], now: int) -> list[str]:
-    """Erase what was typed and sent, and return the keys that name what was there.
+    """Erase submissions' content and files, and return the catalogue keys of what was erased.
 
-    The rows stay, so that the codes still tell what happened.
+    The rows stay, so that their codes still show what happened.
     """
     intact = submissions.update().where(
         submissions.c.id.in_(ids), submissions.c.erased_at.is_(None)
@@ -52,18 +52,20 @@ def erase_leftovers(job: Job) -> None:
 
 
 def _finish(job: Job[FilesArgs]) -> None:
+    """Delete the erased files, and overwrite what was deleted from the database."""
     discard(job.office, job.settings, job.args.files)
     overwrite_deleted(job.office)
 
 
 def _expire(job: Job) -> None:
+    """Erase the submissions whose retention period has ended."""
     for track in tracks().values():
         while _expire_batch(job, track):
             job.progress(0, 1)
 
 
 def _expire_batch(job: Job, track: Track) -> bool:
-    """Return whether anything was erased."""
+    """Erase one batch of a track's expired submissions. Return whether there were any."""
     intact = select(submissions.c.id).filter_by(track=track.name, erased_at=None)
     expired = intact.where(submissions.c.closed_at < job.now - track.kept_days * DAY)
     with write(job.office) as connection:

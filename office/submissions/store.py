@@ -1,23 +1,24 @@
-"""Stores and reads submissions. All that a citizen typed is sealed."""
+"""Stores and reads submissions. Everything that a citizen typed is sealed, that is, encrypted."""
 
 from __future__ import annotations
 
 from collections.abc import Sequence
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Protocol
 
 from msgspec import Struct, json, structs
 from sqlalchemy import select
 
 from hub.errors import UserError
+from office.kit.database.records import fetch_first
 from office.kit.files.encryption import key_for
 from office.kit.fingerprints import digest_of
 from office.letters.identity import Identities, Writer, release_writers
 from office.privacy.readers import Reader
 from office.privacy.reporters import extract_reporter_name
-from office.submissions.tables import submission_files, submissions
+from office.submissions.tables import Submission, submission_files, submissions
 
 if TYPE_CHECKING:
-    from sqlalchemy import Connection, Row
+    from sqlalchemy import Connection
 
     from hub.auth.keys import Key
     from hub.settings import Settings
@@ -44,6 +45,17 @@ class Content(Struct, frozen=True, kw_only=True):
         return Reader(own, "\n".join(filter(None, (self.text, self.details.get("place")))))
 
 
+class HasContent(Protocol):
+    """A submission, or a record of another table that is joined with one."""
+
+    @property
+    def id(self) -> int: ...
+    @property
+    def content(self) -> bytes | None: ...
+    @property
+    def sender(self) -> int | None: ...
+
+
 class SealedFile(Struct, frozen=True):
     digest: str
     type: str
@@ -60,6 +72,7 @@ class NewSubmission(Struct, frozen=True, kw_only=True):
 
 
 def key_of(settings: Settings) -> Key:
+    """Return the key that encrypts submissions and signs their codes."""
     return key_for(settings, "submissions")
 
 
@@ -88,58 +101,70 @@ def differs(
     connection: Connection, seal: Key, submission: int, content: Content, sizes: Sequence[int]
 ) -> bool:
     """Return whether a stored submission has other content, or files of other sizes."""
-    row = get(connection, submission)
-    if row is None or row.content is None:  # sending an erased form again must not bring it back
+    stored = get(connection, submission)
+    if (
+        stored is None or stored.content is None
+    ):  # sending an erased form again must not bring it back
         return False
-    if row.sender:  # a clerk may have corrected the contact since
+    if stored.sender:  # a clerk may have corrected the contact since
         content = structs.replace(content, **dict.fromkeys(CONTACT, ""))
-    kept = connection.scalars(select(submission_files.c.size).filter_by(submission=submission))
-    return sorted(kept) != sorted(sizes) or unseal(seal, row.content) != content
+    stored_sizes = connection.scalars(
+        select(submission_files.c.size).filter_by(submission=submission)
+    )
+    return sorted(stored_sizes) != sorted(sizes) or unseal(seal, stored.content) != content
 
 
-def get(connection: Connection, submission: int) -> Row[Any] | None:
-    return connection.execute(select(submissions).filter_by(id=submission)).first()
+def get(connection: Connection, submission: int) -> Submission | None:
+    return fetch_first(connection, Submission, select(submissions).filter_by(id=submission))
 
 
 def unseal(seal: Key, content: bytes | None) -> Content:
-    """Return a row's content, which is empty once it is erased."""
+    """Decrypt a submission's content. It is empty once it has been erased."""
     try:
         return json.decode(seal.unseal(content), type=Content) if content else Content()
     except ValueError as error:
         raise UserError("letters.other_key") from error
 
 
-def content_of(connection: Connection, settings: Settings, row: Row[Any]) -> Content:
-    """Return a row's content with its sender. A protected one is for the caller to guard."""
-    content = unseal(key_of(settings), row.content)
-    if not row.sender:
+def content_of(connection: Connection, settings: Settings, submission: HasContent) -> Content:
+    """Return a submission's content with its sender's contact, wherever that is stored.
+
+    The caller must guard a protected sender.
+    """
+    content = unseal(key_of(settings), submission.content)
+    if not submission.sender:
         return content
-    sender = Identities(connection, settings).contact(row.sender)
+    sender = Identities(connection, settings).contact(submission.sender)
     return structs.replace(content, **{name: getattr(sender, name) for name in CONTACT})
 
 
-def share_contact(connection: Connection, settings: Settings, row: Row[Any], writer: int) -> None:
-    """Move a submission's contact to a writer and refer to that, unless the two disagree."""
-    if row.sender == writer:
+def share_contact(
+    connection: Connection, settings: Settings, submission: HasContent, writer: int
+) -> None:
+    """Move a submission's contact to a writer in the register of letters, and refer to that.
+
+    Nothing changes if the two contacts disagree.
+    """
+    if submission.sender == writer:
         return
-    content = content_of(connection, settings, row)
+    content = content_of(connection, settings, submission)
     contact = Writer(**{name: getattr(content, name) for name in CONTACT})
     if contact != Writer() and Identities(connection, settings).absorb(writer, contact):
         rest = seal_content(
             key_of(settings), structs.replace(content, **dict.fromkeys(CONTACT, ""))
         )
-        shared = submissions.update().filter_by(id=row.id)
+        shared = submissions.update().filter_by(id=submission.id)
         connection.execute(shared.values(content=rest, sender=writer))
-        release_writers(connection, [row.sender])
+        release_writers(connection, [submission.sender])
 
 
 def replace_content(
     connection: Connection, settings: Settings, submission: int, **changes: object
 ) -> None:
     """Replace fields of what a submission itself stores, unless it is erased."""
-    row, seal = get(connection, submission), key_of(settings)
-    if row and row.content:
-        content = seal_content(seal, structs.replace(unseal(seal, row.content), **changes))
+    stored, seal = get(connection, submission), key_of(settings)
+    if stored and stored.content:
+        content = seal_content(seal, structs.replace(unseal(seal, stored.content), **changes))
         connection.execute(submissions.update().filter_by(id=submission).values(content=content))
 
 
@@ -156,10 +181,12 @@ def close(connection: Connection, submission: int, now: int) -> None:
 
 
 def reopen(connection: Connection, submission: int) -> None:
+    """Record that the work on a submission goes on, unless it has been erased."""
     intact = submissions.update().filter_by(id=submission, erased_at=None)
     connection.execute(intact.values(closed_at=None))
 
 
 def seal_content(seal: Key, content: Content) -> bytes:
+    """Encrypt content, padded to hide its length."""
     line = json.encode(content)
     return seal.seal(line + b" " * (-len(line) % BLOCK))

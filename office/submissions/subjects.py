@@ -5,10 +5,10 @@ from __future__ import annotations
 import re
 from collections import defaultdict
 from datetime import date
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from msgspec import Struct
-from sqlalchemy import Row, select
+from sqlalchemy import select
 
 from hub.clock import localtime
 from hub.errors import UserError
@@ -17,18 +17,20 @@ from office.feedback.links import holder
 from office.feedback.personal_data import erase_reporter
 from office.feedback.rules import OPEN, code_in
 from office.feedback.store import by_code
-from office.feedback.tables import cases, reporters
+from office.feedback.tables import Reporter, cases, reporters
+from office.kit.database.records import fetch_all, fetch_first
 from office.kit.registry import secrecy_slices
+from office.kit.subjects import Subject as ParsedSubject
 from office.submissions import store
 from office.submissions.codes import submission_in
 from office.submissions.retention import erase_content
-from office.submissions.tables import submissions
+from office.submissions.tables import Submission, submissions
 from office.submissions.tracks import tracks
 
 if TYPE_CHECKING:
     from collections.abc import Iterable
 
-    from sqlalchemy import Connection, RowMapping
+    from sqlalchemy import Connection
 
     from hub.settings import Settings
     from office.kit.changes import Change
@@ -38,7 +40,10 @@ _REPORT_LINK = re.compile(r"/feedback/([0-9]+)")
 
 
 class Subject(Struct, frozen=True):
-    """It holds nothing that a citizen typed, since that may be a denunciation."""
+    """The submission or the reporter that a request concerns.
+
+    It holds nothing that a citizen typed, since that may be a denunciation.
+    """
 
     kind: str
     id: int
@@ -51,28 +56,38 @@ class Subject(Struct, frozen=True):
         return name_of(self.kind, self.id)
 
 
+class _ReporterWithState(Reporter, frozen=True):
+    state: str  # of their case
+
+
 def name_of(kind: str, id: int) -> str:
+    """Return the name under which requests refer to a subject, such as `submission:12`."""
     return f"{kind}:{id}"
 
 
 def load(connection: Connection, name: str) -> Subject | None:
-    """Return None for an undone import's report, or for a track whose slice was withdrawn."""
+    """Return the subject with this name, or None if it no longer exists.
+
+    That happens when a report's import was undone, or a track's slice was withdrawn.
+    """
     return load_all(connection, [name]).get(name)
 
 
 def load_all(connection: Connection, names: Iterable[str]) -> dict[str, Subject]:
     """Return by name the subjects that still exist."""
     ids = defaultdict(list)
-    for kind, _, id in (name.partition(":") for name in names):
-        ids[kind].append(int(id))
+    for parsed in map(ParsedSubject.parse, names):
+        ids[parsed.kind].append(parsed.id)
     found = []
     if REPORTER in ids:
         query = select(reporters, cases.c.state).join_from(reporters, cases)
-        rows = connection.execute(query.where(reporters.c.id.in_(ids[REPORTER]))).mappings()
-        found += [_of_reporter(row, row["state"]) for row in rows]
+        query = query.where(reporters.c.id.in_(ids[REPORTER]))
+        reported = fetch_all(connection, _ReporterWithState, query)
+        found += [_of_reporter(reporter, reporter.state) for reporter in reported]
     if SUBMISSION in ids:
-        sent = connection.execute(select(submissions).where(submissions.c.id.in_(ids[SUBMISSION])))
-        found += [_of_submission(row) for row in sent if row.track in tracks()]
+        wanted = select(submissions).where(submissions.c.id.in_(ids[SUBMISSION]))
+        sent = fetch_all(connection, Submission, wanted)
+        found += [_of_submission(submission) for submission in sent if submission.track in tracks()]
     return {subject.name: subject for subject in found}
 
 
@@ -89,36 +104,42 @@ def find(connection: Connection, settings: Settings, typed: str, *, in_person: b
         if subject is None:
             raise UserError("submissions.unknown_code")
         return subject
-    reporter = holder(connection, identity.key_of(settings), case["id"], typed)
+    reporter = holder(connection, identity.key_of(settings), case.id, typed)
     if reporter is None and in_person:
-        first = select(reporters).filter_by(feedback=case["id"], decides=True)
-        reporter = connection.execute(first.order_by(reporters.c.id)).mappings().first()
+        first = select(reporters).filter_by(feedback=case.id, decides=True)
+        reporter = fetch_first(connection, Reporter, first.order_by(reporters.c.id))
     if reporter is None:
         raise UserError("submissions.needs_link")
-    return _of_reporter(reporter, case["state"])
+    return _of_reporter(reporter, case.state)
 
 
 def erase(tx: Change, settings: Settings, subject: Subject) -> list[str]:
-    """Erase it, and return the catalogue keys that say what was erased and what stays."""
+    """Erase a subject, and return the catalogue keys that say what was erased and what stays."""
     hooks = filter(None, (entry.erasing_sender for entry in secrecy_slices()))
     mentions = [key for masking in hooks for key in masking(tx, settings, subject.kind, subject.id)]
     if subject.kind == REPORTER:
-        kept = erase_reporter(tx, subject.id)
+        outcome = erase_reporter(tx, subject.id)
         for hook in filter(None, (entry.reporter_erased for entry in secrecy_slices())):
-            kept += hook(tx, settings, subject.id)
+            outcome += hook(tx, settings, subject.id)
     else:
-        row = store.get(tx.connection, subject.id)
-        assert row is not None
-        kept = list(tracks()[row.track].erase(tx, settings, subject.id))
-        kept += erase_content(tx.connection, [subject.id], tx.now)
-    return list(dict.fromkeys([*kept, *mentions, "submissions.kept_dates"]))
+        submission = store.get(tx.connection, subject.id)
+        assert submission is not None
+        outcome = list(tracks()[submission.track].erase(tx, settings, subject.id))
+        outcome += erase_content(tx.connection, [subject.id], tx.now)
+    return list(dict.fromkeys([*outcome, *mentions, "submissions.kept_dates"]))
 
 
-def _of_submission(row: Row[Any]) -> Subject:
-    title = f"{tracks()[row.track].words}_title"
-    return Subject(SUBMISSION, row.id, title, localtime(row.at).date(), row.closed_at is None)
+def _of_submission(submission: Submission) -> Subject:
+    title = f"{tracks()[submission.track].words}_title"
+    return Subject(
+        SUBMISSION,
+        submission.id,
+        title,
+        localtime(submission.at).date(),
+        submission.closed_at is None,
+    )
 
 
-def _of_reporter(reporter: RowMapping, state: str) -> Subject:
-    sent_on = localtime(reporter["at"]).date()
-    return Subject(REPORTER, reporter["id"], "submissions.report_title", sent_on, state in OPEN)
+def _of_reporter(reporter: Reporter, state: str) -> Subject:
+    sent_on = localtime(reporter.at).date()
+    return Subject(REPORTER, reporter.id, "submissions.report_title", sent_on, state in OPEN)

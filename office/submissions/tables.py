@@ -1,4 +1,7 @@
-"""Submissions, their files and mail, which are not logged so that they can be erased."""
+"""Submissions with their files and mail, and citizens' requests about their personal data.
+
+Submissions are not in the change log, so that they can be erased.
+"""
 
 from sqlalchemy import (
     JSON,
@@ -64,6 +67,19 @@ submission_files = Table(
     Column("size", BigInteger, nullable=False),
     sqlite_autoincrement=True,
 )
+
+
+class SubmissionFile(Record, frozen=True):
+    """An encrypted photo or PDF that came with a submission."""
+
+    stored_in = submission_files
+
+    id: int
+    submission: int
+    file: str
+    type: str
+    size: int
+
 
 submission_mails = mail_table("submission_mail", submissions)
 

@@ -56,7 +56,10 @@ class Status(Struct, frozen=True):
 
 
 class Track(Struct, frozen=True, kw_only=True):
-    """`words` starts three catalogue keys: `…_title`, `…_stored` and `…_public`."""
+    """A kind of submission, and how its status is written and its data erased.
+
+    `words` starts three catalogue keys: `…_title`, `…_stored` and `…_public`.
+    """
 
     name: str
     words: str
@@ -73,5 +76,6 @@ class Track(Struct, frozen=True, kw_only=True):
 
 @cache
 def tracks() -> dict[str, Track]:
+    """Return the tracks of all slices by name."""
     declared = (track for slice_ in slices() for track in slice_.submission_tracks)
     return {track.name: track for track in declared if isinstance(track, Track)}

@@ -51,6 +51,7 @@ def index(request: PageRequest, error: UserError | None = None) -> Response:
 
 
 def enter(request: PageRequest) -> Response:
+    """Enter a request that a citizen makes in person."""
     typed, settings = request.form.get("code", "")[:500], request.site.auth.settings
     try:
         with change(request.site.office, request.acting_user, request.now) as tx:
@@ -63,21 +64,22 @@ def enter(request: PageRequest) -> Response:
 
 
 def detail(request: PageRequest) -> Response:
+    """Show a request. For a waiting erasure, preview what would be erased and what would stay."""
     with request.site.office.connect() as connection:
-        row = data_requests.get(connection, parse_id(request.path["id"]))
-        subject = subjects.load(connection, row.subject)
-    kept, obstacle, sections = row.kept, None, []
-    if subject and row.state == State.WAITING:
+        data_request = data_requests.get(connection, parse_id(request.path["id"]))
+        subject = subjects.load(connection, data_request.subject)
+    kept, obstacle, sections = data_request.kept, None, []
+    if subject and data_request.state == State.WAITING:
         sections = load_sections(request, Slot.ERASURE, subject.name)
         try:
-            kept = erasure.preview(request, subject) if row.kind is Kind.ERASURE else []
+            kept = erasure.preview(request, subject) if data_request.kind is Kind.ERASURE else []
         except UserError as error:
             obstacle = error
     return render(
         request,
         "submissions/request.html",
         200,  # the obstacle is only announced
-        row=replace(row, kept=kept),
+        row=replace(data_request, kept=kept),
         subject=subject,
         sections=sections,
         this_day=request.today,
@@ -86,49 +88,53 @@ def detail(request: PageRequest) -> Response:
 
 
 def erase(request: PageRequest) -> Response:
-    asked, settings = get_request(request), request.site.auth.settings
-    if asked.kind is not Kind.ERASURE:
+    data_request, settings = get_request(request), request.site.auth.settings
+    if data_request.kind is not Kind.ERASURE:
         raise NotFound
     return confirm_action(
         request,
         "submissions.erase",
-        _title(request, asked),
-        lambda tx, _: erasure.carry_out(tx, settings, asked.id),
+        _title(request, data_request),
+        lambda tx, _: erasure.carry_out(tx, settings, data_request.id),
         needs_reason=False,
     )
 
 
 def refuse(request: PageRequest) -> Response:
-    asked, settings = get_request(request), request.site.auth.settings
+    data_request, settings = get_request(request), request.site.auth.settings
     return confirm_action(
         request,
         "submissions.refuse",
-        _title(request, asked),
-        lambda tx, why: data_requests.decide(tx, settings, asked.id, State.REFUSED, reason=why),
+        _title(request, data_request),
+        lambda tx, why: data_requests.decide(
+            tx, settings, data_request.id, State.REFUSED, reason=why
+        ),
     )
 
 
 def reply(request: PageRequest) -> Response:
-    asked = get_request(request)
+    data_request = get_request(request)
     with change(request.site.office, request.acting_user, request.now) as tx:
-        data_requests.reply(tx, request.site.auth.settings, asked.id)
-    return request.redirect(f"{PATH}/{asked.id}")
+        data_requests.reply(tx, request.site.auth.settings, data_request.id)
+    return request.redirect(f"{PATH}/{data_request.id}")
 
 
 def extend(request: PageRequest) -> Response:
-    asked, settings = get_request(request), request.site.auth.settings
+    data_request, settings = get_request(request), request.site.auth.settings
     with request.site.office.connect() as connection:
-        due = format_value(data_requests.extended_due(connection, asked))
-    about = _title(request, asked)
-    if asked.can_extend(request.today):
+        due = format_value(data_requests.extended_due(connection, data_request))
+    about = _title(request, data_request)
+    if data_request.can_extend(request.today):
         about = text(request.user.language, "submissions.extend_to", request=about, day=due)
     return confirm_action(
         request,
         "submissions.extend",
         about,
-        lambda tx, reason: data_requests.extend(tx, settings, asked.id, reason),
+        lambda tx, reason: data_requests.extend(tx, settings, data_request.id, reason),
     )
 
 
-def _title(request: PageRequest, asked: DataRequest) -> str:
-    return text(request.user.language, f"submissions.request_{asked.kind}", number=asked.id)
+def _title(request: PageRequest, data_request: DataRequest) -> str:
+    return text(
+        request.user.language, f"submissions.request_{data_request.kind}", number=data_request.id
+    )
