@@ -9,7 +9,7 @@ from hub.errors import NotFound
 from hub.meeting.people import Role
 from office.delegate_messages import queries
 from office.delegate_messages.rules import WITH_DELEGATE, State
-from office.delegate_messages.tables import messages
+from office.delegate_messages.tables import ReceivedMessage, messages
 from office.delegate_messages.track import history
 from office.kit.formats import parse_id
 from office.kit.paging import paginate
@@ -21,7 +21,7 @@ from office.submissions.files import files_of, send_sealed
 if TYPE_CHECKING:
     from datetime import date
 
-    from sqlalchemy import ColumnElement, Connection, Row, Select
+    from sqlalchemy import ColumnElement, Connection, Select
     from starlette.responses import Response
 
     from hub.auth.keys import Key
@@ -31,8 +31,10 @@ if TYPE_CHECKING:
 CLERKS = frozenset({Role.ADMINISTRATOR, Role.CLERK})
 
 
-class Message(NamedTuple):
-    row: Row[Any]
+class OpenedMessage(NamedTuple):
+    """A message with its decrypted content, as the pages show it."""
+
+    stored: ReceivedMessage
     content: store.Content  # empty if it is protected or erased
     received: date
     waited: int  # days
@@ -43,42 +45,52 @@ def seal_of(request: PageRequest) -> Key:
     return store.key_of(request.site.auth.settings)
 
 
-def own(request: PageRequest) -> ColumnElement[bool]:
+def readable_by_delegate(request: PageRequest) -> ColumnElement[bool]:
+    """Return the SQL condition for the messages that the signed-in delegate may read."""
     mine = messages.c.delegate == delegate_key(request.session.person)
     return mine & messages.c.state.in_(WITH_DELEGATE)
 
 
-def get_own(connection: Connection, request: PageRequest) -> Row[Any]:
-    return or_404(queries.find(connection, parse_id(request.path["id"]), own(request)))
+def get_own(connection: Connection, request: PageRequest) -> ReceivedMessage:
+    """Return the message that the path names, if the signed-in delegate may read it."""
+    return or_404(
+        queries.find(connection, parse_id(request.path["id"]), readable_by_delegate(request))
+    )
 
 
-def get_any(connection: Connection, request: PageRequest) -> Row[Any]:
+def get_any(connection: Connection, request: PageRequest) -> ReceivedMessage:
+    """Return the message that the path names, whichever delegate has it."""
     return or_404(queries.find(connection, parse_id(request.path["id"])))
 
 
-def opened(request: PageRequest, row: Row[Any]) -> Message:
-    hidden = row.state == State.PROTECTED
-    content = store.unseal(seal_of(request), None if hidden else row.content)
-    received = localtime(row.at).date()
-    overdue = row.state == State.WAITING and row.due < request.today
-    return Message(row, content, received, (request.today - received).days, overdue)
+def open_message(request: PageRequest, message: ReceivedMessage) -> OpenedMessage:
+    """Decrypt a message for a page. A protected one's content is left empty."""
+    hidden = message.state == State.PROTECTED
+    content = store.unseal(seal_of(request), None if hidden else message.content)
+    received = localtime(message.at).date()
+    overdue = message.state == State.WAITING and message.due < request.today
+    return OpenedMessage(message, content, received, (request.today - received).days, overdue)
 
 
 def page_of(connection: Connection, request: PageRequest, query: Select[Any]) -> dict[str, Any]:
     """Return the requested page of a list, as values for its template."""
     rows, paginator = paginate(connection, request, query)
-    return {"messages": [opened(request, row) for row in rows], "paginator": paginator}
+    listed = [open_message(request, message) for message in map(ReceivedMessage.from_row, rows)]
+    return {"messages": listed, "paginator": paginator}
 
 
-def details(connection: Connection, request: PageRequest, row: Row[Any]) -> dict[str, Any]:
+def details(
+    connection: Connection, request: PageRequest, message: ReceivedMessage
+) -> dict[str, Any]:
     """Return one message with its files and history, as values for its template."""
     settings, language = request.site.auth.settings, request.user.language
-    steps = history(connection, settings, row, language, request.now)
-    files = () if row.state == State.PROTECTED else files_of(connection, row.id)
-    return {"message": opened(request, row), "files": files, "steps": steps}
+    steps = history(connection, settings, message, language, request.now)
+    files = () if message.state == State.PROTECTED else files_of(connection, message.id)
+    return {"message": open_message(request, message), "files": files, "steps": steps}
 
 
-def send_file(request: PageRequest, row: Row[Any]) -> Response:
-    if row.state == State.PROTECTED:
+def send_file(request: PageRequest, message: ReceivedMessage) -> Response:
+    """Send the message's file that the path names, unless the message is protected."""
+    if message.state == State.PROTECTED:
         raise NotFound
-    return send_sealed(request, row.id, parse_id(request.path["file"]))
+    return send_sealed(request, message.id, parse_id(request.path["file"]))

@@ -24,11 +24,11 @@ if TYPE_CHECKING:
     from office.kit.changes import Change
 
 
-def every(request: PageRequest) -> Response:
-    """List what is owed first, the oldest at the top, and then the rest from the newest."""
+def list_page(request: PageRequest) -> Response:
+    """List a delegate's messages: first those owed, oldest first, then the rest, newest first."""
     owed = messages.c.state.in_(OWED)
     position = case((owed, messages.c.id), else_=-messages.c.id)
-    query = MESSAGES.where(access.own(request)).order_by(owed.desc(), position)
+    query = MESSAGES.where(access.readable_by_delegate(request)).order_by(owed.desc(), position)
     with request.site.office.connect() as connection:
         values = access.page_of(connection, request, query)
     return render(
@@ -36,44 +36,48 @@ def every(request: PageRequest) -> Response:
     )
 
 
-def one(request: PageRequest) -> Response:
+def message_page(request: PageRequest) -> Response:
+    """Show a message, or send the delegate's answer to it."""
     form = AnswerForm(request.user.language, request.form or None)
 
     def answer(tx: Change) -> int | None:
-        row = access.get_own(tx.connection, request)
-        if not may_send(form, "text", request.form, access.opened(request, row).content.reader):
+        message = access.get_own(tx.connection, request)
+        if not may_send(
+            form, "text", request.form, access.open_message(request, message).content.reader
+        ):
             return None
-        operations.answer(tx, request.site.auth.settings, row, form.data["text"])
-        return int(row.id)
+        operations.answer(tx, request.site.auth.settings, message, form.data["text"])
+        return message.id
 
     if request.form and form.accepted() and (answered := run_idempotent(request, answer)):
         return request.redirect(f"{OWN_PATH}/{answered}?saved")
     with request.site.office.connect() as connection:
-        row = access.get_own(connection, request)
-        values = access.details(connection, request, row)
-    values |= {"saved": "saved" in request.query, "can_take_up": row.state in CAN_BE_TAKEN_UP}
+        message = access.get_own(connection, request)
+        values = access.details(connection, request, message)
+    values |= {"saved": "saved" in request.query, "can_take_up": message.state in CAN_BE_TAKEN_UP}
     return render(request, "delegate_messages/own_message.html", form=form, **values)
 
 
 def petition(request: PageRequest) -> Response:
+    """Show the form that turns a message into a petition, or submit it."""
     if not module_on("petitions"):
         raise NotFound
     form, seal = PetitionForm(request.user.language, request.form or None), access.seal_of(request)
 
     def take_up(tx: Change) -> int:
-        row = access.get_own(tx.connection, request)
-        operations.take_up_as_petition(tx, request.site.auth.settings, row, **form.data)
-        return int(row.id)
+        current = access.get_own(tx.connection, request)
+        operations.take_up_as_petition(tx, request.site.auth.settings, current, **form.data)
+        return current.id
 
     if request.form and form.accepted():
         return request.redirect(f"{OWN_PATH}/{run_idempotent(request, take_up)}?saved")
     with request.site.office.connect() as connection:
-        message = access.opened(request, access.get_own(connection, request))
+        message = access.open_message(request, access.get_own(connection, request))
     if not request.form:
-        if message.row.state not in CAN_BE_TAKEN_UP:  # reached with the back key
-            return request.redirect(f"{OWN_PATH}/{message.row.id}")
+        if message.stored.state not in CAN_BE_TAKEN_UP:  # reached with the back key
+            return request.redirect(f"{OWN_PATH}/{message.stored.id}")
         proposed = {
-            "text": operations.without_sender(seal, message.row, message.content.text),
+            "text": operations.without_sender(seal, message.stored, message.content.text),
             "place": message.content.details.get("place", ""),
         }
         form = PetitionForm(request.user.language, None, proposed)
@@ -81,6 +85,8 @@ def petition(request: PageRequest) -> Response:
 
 
 def protect(request: PageRequest) -> Response:
+    """Set a message aside as a possible denunciation."""
+
     def work(tx: Change) -> bool:
         operations.protect(tx, access.get_own(tx.connection, request))
         return True
@@ -89,7 +95,7 @@ def protect(request: PageRequest) -> Response:
     return request.redirect(f"{OWN_PATH}?protected")
 
 
-def file(request: PageRequest) -> Response:
+def download(request: PageRequest) -> Response:
     with request.site.office.connect() as connection:
-        row = access.get_own(connection, request)
-    return access.send_file(request, row)
+        message = access.get_own(connection, request)
+    return access.send_file(request, message)

@@ -1,10 +1,10 @@
-"""Tells delegates of new and overdue messages, and erases answers with their messages."""
+"""Notifies delegates of new and overdue messages."""
 
 from __future__ import annotations
 
 from collections import Counter
 from datetime import timedelta
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from sqlalchemy import select
 
@@ -14,8 +14,9 @@ from hub.clock import localtime
 from office.deadlines.calculator import Deadlines
 from office.delegate_messages.queries import MESSAGES
 from office.delegate_messages.rules import OWN_PATH, State, reminder_due
-from office.delegate_messages.tables import messages, reminders
+from office.delegate_messages.tables import DelegateMessage, messages, reminders
 from office.kit.database.live import read_live
+from office.kit.database.records import fetch_all
 from office.kit.jobs import Job, JobKind
 from office.kit.notices import notify
 from office.kit.notices.rules import late_reminder_day
@@ -25,7 +26,7 @@ from office.publishing.sessions.public import delegate_key
 if TYPE_CHECKING:
     from datetime import date
 
-    from sqlalchemy import Connection, Row
+    from sqlalchemy import Connection
 
     from hub.settings import Settings
 
@@ -34,6 +35,10 @@ WAITING = (
     .outerjoin(reminders, reminders.c.id == messages.c.id)
     .where(messages.c.state == State.WAITING)
 )
+
+
+class WaitingMessage(DelegateMessage, frozen=True):
+    day: date | None  # of the last notice about it
 
 
 def send_notices(job: Job) -> None:
@@ -46,25 +51,32 @@ def send_notices(job: Job) -> None:
     with write(job.office) as connection:
         unable = list_obstacles(connection, Action.SERVE, today)
         people = {key: person for key, person in people.items() if person not in unable}
-        rows = [row for row in _due_for_notice(connection, today) if row.delegate in people]
-        counts = Counter((people[row.delegate], row.day is None) for row in rows)
+        announced = [
+            message for message in _due_for_notice(connection, today) if message.delegate in people
+        ]
+        counts = Counter((people[message.delegate], message.day is None) for message in announced)
         for (person, is_new), count in counts.items():
             key = "delegate_messages.arrived" if is_new else "delegate_messages.reminder"
             due = None if is_new else late_reminder_day(localtime(job.now))
             notify(connection, person, key, job.now, link=OWN_PATH, due=due, count=count)
-        for row in rows:
-            connection.execute(reminders.delete().filter_by(id=row.id))
-            connection.execute(reminders.insert().values(id=row.id, day=today))
+        for message in announced:
+            connection.execute(reminders.delete().filter_by(id=message.id))
+            connection.execute(reminders.insert().values(id=message.id, day=today))
 
 
-def _due_for_notice(connection: Connection, today: date) -> list[Row[Any]]:
-    rows = connection.execute(WAITING).all()
+def _due_for_notice(connection: Connection, today: date) -> list[WaitingMessage]:
+    """Return the waiting messages that are new, or whose reminder is due today."""
+    waiting = fetch_all(connection, WaitingMessage, WAITING)
     works = Deadlines(connection).works
-    return [row for row in rows if row.day is None or reminder_due(row.due, row.day, today, works)]
+    return [
+        message
+        for message in waiting
+        if message.day is None or reminder_due(message.due, message.day, today, works)
+    ]
 
 
 def _people_by_key(settings: Settings) -> dict[str, str]:
-    """The portal knows only a delegate's key. Accounts are in the live database."""
+    """Return the open accounts by their public key, which is all that a message knows of them."""
     with read_live(settings) as connection:
         people = connection.scalars(select(account.c.person).where(~account.c.closed))
         return {delegate_key(person): person for person in people}

@@ -3,10 +3,9 @@
 from __future__ import annotations
 
 from datetime import timedelta
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from msgspec import json
-from sqlalchemy import select
 
 from hub.clock import localtime
 from hub.errors import UserError
@@ -20,7 +19,8 @@ from office.delegate_messages.rules import (
     State,
     StepKind,
 )
-from office.delegate_messages.tables import messages, reminders, steps, switches
+from office.delegate_messages.tables import ReceivedMessage, messages, reminders, steps, switches
+from office.kit.database.records import fetch_all
 from office.kit.jobs import enqueue
 from office.letters.earlier_petitions import has_words
 from office.petitions import store as petitions
@@ -33,8 +33,6 @@ from office.submissions.tables import submissions
 
 if TYPE_CHECKING:
     from collections.abc import Collection
-
-    from sqlalchemy import Row
 
     from hub.auth.keys import Key
     from hub.settings import Settings
@@ -58,12 +56,12 @@ def deliver(tx: Change, submission_id: int, delegate_key: str) -> None:
 
 
 def assign(tx: Change, submission: int, delegate_key: str, name: str) -> None:
-    """Start the time that a delegate has to answer."""
+    """Assign a submission to a delegate, and start the time that they have to answer."""
     connection = tx.connection
     days = timedelta(days=queries.read_switches(connection).answer_days)
     due = localtime(tx.now).date() + days
     values = {"delegate": delegate_key, "name": name, "state": State.WAITING, "due": due}
-    earlier = connection.execute(select(messages).filter_by(id=submission)).first()
+    earlier = queries.find_on_any_track(connection, submission)
     if earlier and (earlier.petition or earlier.question):  # it must not be taken up twice
         values["state"] = State.PETITION if earlier.petition else State.QUESTION
     if earlier:
@@ -77,88 +75,93 @@ def assign(tx: Change, submission: int, delegate_key: str, name: str) -> None:
     _add_step(tx, submission, StepKind.DELIVERED, name)
 
 
-def answer(tx: Change, settings: Settings, row: Row[Any], text: str) -> None:
-    """Send the delegate's words to the voter. What was taken up stays so."""
-    _require(row, WITH_DELEGATE)
-    _add_step(tx, row.id, StepKind.ANSWERED, row.name, _sealed(settings, text))
-    if row.state == State.WAITING:
-        _finish(tx, row, State.ANSWERED)
-    tell_sender(tx.connection, settings, row.id, tx.now)
+def answer(tx: Change, settings: Settings, message: ReceivedMessage, text: str) -> None:
+    """Send the delegate's answer to the voter. A message that was taken up keeps its state."""
+    _require_state(message, WITH_DELEGATE)
+    _add_step(tx, message.id, StepKind.ANSWERED, message.name, _seal_text(settings, text))
+    if message.state == State.WAITING:
+        _finish(tx, message, State.ANSWERED)
+    tell_sender(tx.connection, settings, message.id, tx.now)
 
 
-def answer_for_office(tx: Change, settings: Settings, row: Row[Any], text: str) -> None:
-    _require(row, OWED)
-    _add_step(tx, row.id, StepKind.OFFICE_ANSWERED, row.name, _sealed(settings, text))
-    _finish(tx, row, State.CLOSED)
-    tell_sender(tx.connection, settings, row.id, tx.now)
+def answer_for_office(tx: Change, settings: Settings, message: ReceivedMessage, text: str) -> None:
+    """Send the Office's answer in place of the delegate's, and close the message."""
+    _require_state(message, OWED)
+    _add_step(tx, message.id, StepKind.OFFICE_ANSWERED, message.name, _seal_text(settings, text))
+    _finish(tx, message, State.CLOSED)
+    tell_sender(tx.connection, settings, message.id, tx.now)
 
 
-def protect(tx: Change, row: Row[Any]) -> None:
+def protect(tx: Change, message: ReceivedMessage) -> None:
     """Take what may be a denunciation away from the delegate, and keep it until a clerk decides."""
-    _require(row, CAN_BE_PROTECTED)
-    tx.update(messages, row.id, state=State.PROTECTED)
-    store.set_track(tx.connection, row.id, TRACK)  # an answered one is open again
-    _add_step(tx, row.id, StepKind.PROTECTED, row.name)
+    _require_state(message, CAN_BE_PROTECTED)
+    tx.update(messages, message.id, state=State.PROTECTED)
+    store.set_track(tx.connection, message.id, TRACK)  # an answered one is open again
+    _add_step(tx, message.id, StepKind.PROTECTED, message.name)
 
 
 def take_up_as_petition(
-    tx: Change, settings: Settings, row: Row[Any], text: str, place: str
+    tx: Change, settings: Settings, message: ReceivedMessage, text: str, place: str
 ) -> None:
-    _require(row, CAN_BE_TAKEN_UP)
+    """Enter a message in the register of petitions, with its sender masked."""
+    _require_state(message, CAN_BE_TAKEN_UP)
     seal, today = store.key_of(settings), localtime(tx.now).date()
     petition = petitions.add(
         tx,
-        text=without_sender(seal, row, text),
+        text=without_sender(seal, message, text),
         received=today,
         source=Source.ONLINE,
-        **Directory(tx.connection).place(without_sender(seal, row, place), today),
+        **Directory(tx.connection).place(without_sender(seal, message, place), today),
     )
-    _add_step(tx, row.id, StepKind.PETITION, row.name)
-    _finish(tx, row, State.PETITION, petition=petition)
-    store.reopen(tx.connection, row.id)  # until the petition is answered
-    tell_sender(tx.connection, settings, row.id, tx.now)
+    _add_step(tx, message.id, StepKind.PETITION, message.name)
+    _finish(tx, message, State.PETITION, petition=petition)
+    store.reopen(tx.connection, message.id)  # until the petition is answered
+    tell_sender(tx.connection, settings, message.id, tx.now)
 
 
-def plan_question(tx: Change, settings: Settings, row: Row[Any], topic: str, text: str) -> None:
+def plan_question(
+    tx: Change, settings: Settings, message: ReceivedMessage, topic: str, text: str
+) -> None:
     """Keep the wording of a question until a session can receive it."""
-    _require(row, CAN_BE_TAKEN_UP)
-    words = _sealed(settings, text, topic=topic)
-    if row.state == State.PLANNED:
-        planned = steps.update().filter_by(message=row.id, kind=StepKind.PLANNED)
+    _require_state(message, CAN_BE_TAKEN_UP)
+    words = _seal_text(settings, text, topic=topic)
+    if message.state == State.PLANNED:
+        planned = steps.update().filter_by(message=message.id, kind=StepKind.PLANNED)
         tx.connection.execute(planned.values(words=words))
         return
-    tx.update(messages, row.id, state=State.PLANNED)
-    store.set_track(tx.connection, row.id, TRACK)
-    _add_step(tx, row.id, StepKind.PLANNED, row.name, words)
-    tell_sender(tx.connection, settings, row.id, tx.now)
+    tx.update(messages, message.id, state=State.PLANNED)
+    store.set_track(tx.connection, message.id, TRACK)
+    _add_step(tx, message.id, StepKind.PLANNED, message.name, words)
+    tell_sender(tx.connection, settings, message.id, tx.now)
 
 
-def record_question(tx: Change, row: Row[Any], session: int, question: str) -> None:
+def record_question(tx: Change, message: ReceivedMessage, session: int, question: str) -> None:
     """Note the question form that a session has received."""
-    _require(row, CAN_BE_TAKEN_UP)
-    _add_step(tx, row.id, StepKind.QUESTION, row.name)
-    _finish(tx, row, State.QUESTION, session=session, question=question)
+    _require_state(message, CAN_BE_TAKEN_UP)
+    _add_step(tx, message.id, StepKind.QUESTION, message.name)
+    _finish(tx, message, State.QUESTION, session=session, question=question)
 
 
 def plan_again(tx: Change, session: int) -> None:
     """Give back to their delegates the questions of a session that is deleted."""
     handed_in = messages.c.state == State.QUESTION, messages.c.session == session
     intact = queries.MESSAGES.where(*handed_in).where(submissions.c.erased_at.is_(None))
-    for row in tx.connection.execute(intact).all():
-        tx.update(messages, row.id, state=State.PLANNED, session=None, question="")
-        tx.connection.execute(steps.delete().filter_by(message=row.id, kind=StepKind.QUESTION))
-        store.set_track(tx.connection, row.id, TRACK)
+    for message in fetch_all(tx.connection, ReceivedMessage, intact):
+        tx.update(messages, message.id, state=State.PLANNED, session=None, question="")
+        tx.connection.execute(steps.delete().filter_by(message=message.id, kind=StepKind.QUESTION))
+        store.set_track(tx.connection, message.id, TRACK)
 
 
-def erase(tx: Change, settings: Settings, message: int) -> list[str]:
+def erase(tx: Change, settings: Settings, message_id: int) -> list[str]:
     """Mark a message as erased, and return the keys that explain what must be kept."""
-    row = tx.connection.execute(select(messages).filter_by(id=message)).first()
-    if row is None:
+    message = queries.find_on_any_track(tx.connection, message_id)
+    if message is None:
         return []
-    tx.update(messages, message, state=State.ERASED)
+    tx.update(messages, message_id, state=State.ERASED)
     kept = {
-        "delegate_messages.kept_petition": row.petition and has_words(tx.connection, row.petition),
-        "delegate_messages.kept_question": row.question,
+        "delegate_messages.kept_petition": message.petition
+        and has_words(tx.connection, message.petition),
+        "delegate_messages.kept_question": message.question,
     }
     return [key for key, value in kept.items() if value]
 
@@ -167,23 +170,25 @@ def save_switches(tx: Change, new: queries.Switches) -> None:
     tx.update_or_insert(switches, {}, **new._asdict())
 
 
-def without_sender(seal: Key, row: Row[Any], text: str) -> str:
+def without_sender(seal: Key, message: ReceivedMessage, text: str) -> str:
     """Mask the voter in words that go to a permanent record."""
-    sender = store.unseal(seal, row.content)
+    sender = store.unseal(seal, message.content)
     return mask_personal_data(text, sender.name, sender.phone)
 
 
-def _require(row: Row[Any], states: Collection[State]) -> None:
-    if row.state not in states or row.erased_at:
+def _require_state(message: ReceivedMessage, states: Collection[State]) -> None:
+    """Raise UserError unless a message is in one of these states and not erased."""
+    if message.state not in states or message.erased_at:
         raise UserError("delegate_messages.moved_on")
 
 
-def _finish(tx: Change, row: Row[Any], state: State, **values: object) -> None:
-    tx.update(messages, row.id, state=state, **values)
-    store.close(tx.connection, row.id, tx.now)
+def _finish(tx: Change, message: ReceivedMessage, state: State, **values: object) -> None:
+    """Set a message's final state, and start its submission's retention period."""
+    tx.update(messages, message.id, state=state, **values)
+    store.close(tx.connection, message.id, tx.now)
 
 
-def _sealed(settings: Settings, text: str, **details: str) -> bytes:
+def _seal_text(settings: Settings, text: str, **details: str) -> bytes:
     return store.key_of(settings).seal(json.encode(store.Content(text=text, details=details)))
 
 

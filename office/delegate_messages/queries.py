@@ -2,25 +2,32 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import TYPE_CHECKING, NamedTuple
 
 from sqlalchemy import func, select
 
 from hub.clock import localtime
 from office.delegate_messages.rules import ANSWER_DAYS, OWED, TRACK, State
-from office.delegate_messages.tables import messages, steps, switches
+from office.delegate_messages.tables import (
+    DelegateMessage,
+    MessageStep,
+    ReceivedMessage,
+    messages,
+    steps,
+    switches,
+)
+from office.kit.database.records import fetch_all, fetch_first
 from office.kit.rights.ability import Action, list_obstacles
 from office.kit.rights.actors import covers
-from office.petitions.tables import petitions
+from office.petitions.tables import Petition, petitions
 from office.publishing.sessions import public
 from office.roster.tables import mandates
 from office.submissions.tables import submissions
 
 if TYPE_CHECKING:
-    from collections.abc import Sequence
     from datetime import date
 
-    from sqlalchemy import ColumnElement, Connection, Row, RowMapping
+    from sqlalchemy import ColumnElement, Connection
 
 # A submission that a clerk has moved to another track is no message any more.
 MESSAGES = (
@@ -73,38 +80,49 @@ def departed(connection: Connection, now: int, keys: set[str]) -> set[str]:
     return keys - (serving - unable)
 
 
-def find(connection: Connection, message: int, *where: ColumnElement[bool]) -> Row[Any] | None:
-    return connection.execute(MESSAGES.where(messages.c.id == message, *where)).first()
+def find(
+    connection: Connection, message: int, *where: ColumnElement[bool]
+) -> ReceivedMessage | None:
+    query = MESSAGES.where(messages.c.id == message, *where)
+    return fetch_first(connection, ReceivedMessage, query)
+
+
+def find_on_any_track(connection: Connection, message: int) -> DelegateMessage | None:
+    """Return a message even if a clerk has since moved its submission to another track."""
+    return fetch_first(connection, DelegateMessage, select(messages).filter_by(id=message))
 
 
 def count(connection: Connection, *where: ColumnElement[bool]) -> int:
     return connection.scalar(MESSAGES.where(*where).with_only_columns(func.count())) or 0
 
 
-def steps_of(connection: Connection, message: int) -> Sequence[Row[Any]]:
-    return connection.execute(select(steps).filter_by(message=message).order_by(steps.c.id)).all()
+def steps_of(connection: Connection, message: int) -> list[MessageStep]:
+    query = select(steps).filter_by(message=message).order_by(steps.c.id)
+    return fetch_all(connection, MessageStep, query)
 
 
 def overdue(today: date) -> ColumnElement[bool]:
+    """Return the SQL condition for the messages that wait beyond their deadline."""
     return (messages.c.state == State.WAITING) & (messages.c.due < today)
 
 
 def departed_with_messages(connection: Connection, now: int) -> set[str]:
+    """Return the keys of the delegates who still owe an answer but can no longer give it."""
     owing = MESSAGES.where(messages.c.state.in_(OWED)).with_only_columns(messages.c.delegate)
     return departed(connection, now, set(connection.scalars(owing.distinct())))
 
 
 def for_office(gone: set[str]) -> ColumnElement[bool]:
-    """Return the condition for what no delegate will deal with."""
+    """Return the SQL condition for messages that are protected, or owed by a delegate in `gone`."""
     orphaned = messages.c.state.in_(OWED) & messages.c.delegate.in_(gone)
     return orphaned | (messages.c.state == State.PROTECTED)
 
 
-def merged_into_petition(connection: Connection, message: int) -> list[RowMapping]:
+def merged_into_petition(connection: Connection, message: int) -> list[Petition]:
     """Return other people's petitions that were merged into this message's, or into its parts."""
     written = select(messages.c.petition).filter_by(id=message)
     own = select(petitions.c.id).where(petitions.c.id.in_(written)).cte(recursive=True)
     own = own.union(select(petitions.c.id).join(own, petitions.c.parent == own.c.id))
     ids = select(own.c.id)
     merged = select(petitions).where(petitions.c.merged_into.in_(ids), petitions.c.id.not_in(ids))
-    return list(connection.execute(merged.order_by(petitions.c.id)).mappings())
+    return fetch_all(connection, Petition, merged.order_by(petitions.c.id))

@@ -17,11 +17,12 @@ from office.session.access import SessionContext, get_session_by_number, run_com
 from office.submissions.store import unseal
 
 if TYPE_CHECKING:
-    from sqlalchemy import Connection, Row
+    from sqlalchemy import Connection
     from starlette.responses import Response
 
     from hub.meeting.state.meeting import Meeting
     from hub.web.requests import PageRequest
+    from office.delegate_messages.tables import ReceivedMessage
     from office.kit.changes import Change
 
 
@@ -38,20 +39,21 @@ def receiving_session(request: PageRequest) -> SessionContext | None:
 
 
 def question(request: PageRequest) -> Response:
+    """Show the form that turns a message into a question, or submit it."""
     session, refusal = receiving_session(request), None
     with request.site.office.connect() as connection:
-        row = access.get_own(connection, request)
-        proposed = None if request.form else _proposed(connection, request, row)
-    if not request.form and row.state not in CAN_BE_TAKEN_UP:  # reached with the back key
-        return request.redirect(f"{OWN_PATH}/{row.id}")
-    kind = QuestionForm if session else PlanForm
-    form = kind(request.user.language, request.form or None, proposed)
+        message = access.get_own(connection, request)
+        proposed = None if request.form else _proposed(connection, request, message)
+    if not request.form and message.state not in CAN_BE_TAKEN_UP:  # reached with the back key
+        return request.redirect(f"{OWN_PATH}/{message.id}")
+    form_class = QuestionForm if session else PlanForm
+    form = form_class(request.user.language, request.form or None, proposed)
     if session and isinstance(form, QuestionForm):
         form.to.choices = _respondents(session.meeting, request.session.person)
     if request.form and form.accepted():
         try:
-            _take_up(request, row, session, form.data)
-            return request.redirect(f"{OWN_PATH}/{row.id}?saved")
+            _take_up(request, message, session, form.data)
+            return request.redirect(f"{OWN_PATH}/{message.id}?saved")
         except UserError as error:
             refusal = error
     return render(
@@ -59,17 +61,25 @@ def question(request: PageRequest) -> Response:
         "delegate_messages/question.html",
         form=form,
         refusal=refusal,
-        message=access.opened(request, row),
+        message=access.open_message(request, message),
         receiving=session,
     )
 
 
 def _take_up(
-    request: PageRequest, row: Row[Any], session: SessionContext | None, data: dict[str, Any]
+    request: PageRequest,
+    message: ReceivedMessage,
+    session: SessionContext | None,
+    data: dict[str, Any],
 ) -> None:
-    """Keep the draft first, so that nothing is lost if the session refuses the form."""
+    """Save the question as a draft, and hand it to the session if a respondent was chosen.
+
+    The draft comes first, so that nothing is lost if the session refuses the form.
+    """
     seal = access.seal_of(request)
-    topic, text = (operations.without_sender(seal, row, data[name]) for name in ("topic", "text"))
+    topic, text = (
+        operations.without_sender(seal, message, data[name]) for name in ("topic", "text")
+    )
 
     def plan(tx: Change) -> bool:
         current = access.get_own(tx.connection, request)
@@ -77,7 +87,7 @@ def _take_up(
         return True
 
     run_idempotent(request, plan)
-    if session and data["to"] and row.state != State.QUESTION:
+    if session and data["to"] and message.state != State.QUESTION:
         form = _hand_in(
             request, session.number, AskInWriting(to=data["to"], topic=topic, text=text)
         )
@@ -88,7 +98,7 @@ def _take_up(
 
 
 def _hand_in(request: PageRequest, number: int, command: AskInWriting) -> str:
-    """Return the id of the question form. One that was handed in before is used again."""
+    """Hand a question form to the session and return its id. An identical earlier one is reused."""
     try:
         run_commands(request, get_session_by_number(request, number), command)
     except UserError as error:
@@ -102,18 +112,22 @@ def _hand_in(request: PageRequest, number: int, command: AskInWriting) -> str:
     return same[-1]
 
 
-def _proposed(connection: Connection, request: PageRequest, row: Row[Any]) -> dict[str, str]:
+def _proposed(
+    connection: Connection, request: PageRequest, message: ReceivedMessage
+) -> dict[str, str]:
+    """Return the form's initial values: the saved draft, or the message with its sender masked."""
     seal = access.seal_of(request)
-    steps = queries.steps_of(connection, row.id)
-    if row.state == State.PLANNED:
+    steps = queries.steps_of(connection, message.id)
+    if message.state == State.PLANNED:
         draft = unseal(seal, [step for step in steps if step.kind == StepKind.PLANNED][-1].words)
         return {"text": draft.text, **draft.details}
-    return {"text": operations.without_sender(seal, row, unseal(seal, row.content).text)}
+    return {"text": operations.without_sender(seal, message, unseal(seal, message.content).text)}
 
 
 def _respondents(meeting: Meeting, asker: str) -> dict[str, str]:
+    """Return the name and post of each office holder whom this delegate can question, by person."""
     holders = meeting.questioning.office_holders.values()
-    posts = {it.person: it.in_one or f"{it.office} {it.body}" for it in holders}
+    posts = {holder.person: holder.in_one or f"{holder.office} {holder.body}" for holder in holders}
     return {
         key: f"{meeting.people[key].name}, {post}" for key, post in posts.items() if key != asker
     }

@@ -43,7 +43,10 @@ CAN_BE_TAKEN_UP = (*OWED, State.ANSWERED)
 
 
 def reminder_due(due: date, last: date, today: date, works: Works) -> bool:
-    """Remind shortly before the deadline, on the working day after it, and then every week."""
+    """Return whether a reminder is due today, given the day of the `last` notice.
+
+    One is sent shortly before the deadline, on the working day after it, and then every week.
+    """
     if not works(today):
         return False
     if today <= due:

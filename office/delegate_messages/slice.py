@@ -16,14 +16,14 @@ from office.kit.slice import Area, Entry, Page, Slice
 ONE, OWN = f"{PATH}/{{id}}", f"{OWN_PATH}/{{id}}"
 
 PAGES = [
-    Page(PATH, CLERKS, views.every),
-    Page(f"{PATH}/settings", CLERKS, redirect_to(f"{PATH}#form"), views.settings),
-    Page(ONE, CLERKS, views.one, views.one),
+    Page(PATH, CLERKS, views.list_page),
+    Page(f"{PATH}/settings", CLERKS, redirect_to(f"{PATH}#form"), views.save_settings),
+    Page(ONE, CLERKS, views.message_page, views.message_page),
     Page(f"{ONE}/deliver", CLERKS, post=views.deliver),
     Page(f"{ONE}/protect", CLERKS, post=views.protect),
-    Page(f"{ONE}/files/{{file}}", CLERKS, views.file),
-    Page(OWN_PATH, DELEGATES, delegate_views.every, doors=SEAT_DOOR),
-    Page(OWN, DELEGATES, delegate_views.one, delegate_views.one, doors=SEAT_DOOR),
+    Page(f"{ONE}/files/{{file}}", CLERKS, views.download),
+    Page(OWN_PATH, DELEGATES, delegate_views.list_page, doors=SEAT_DOOR),
+    Page(OWN, DELEGATES, delegate_views.message_page, delegate_views.message_page, doors=SEAT_DOOR),
     Page(
         f"{OWN}/petition",
         DELEGATES,
@@ -33,7 +33,7 @@ PAGES = [
     ),
     Page(f"{OWN}/question", DELEGATES, question, question, doors=SEAT_DOOR),
     Page(f"{OWN}/protect", DELEGATES, post=delegate_views.protect, doors=SEAT_DOOR),
-    Page(f"{OWN}/files/{{file}}", DELEGATES, delegate_views.file, doors=SEAT_DOOR),
+    Page(f"{OWN}/files/{{file}}", DELEGATES, delegate_views.download, doors=SEAT_DOOR),
 ]
 
 SLICE = Slice(

@@ -1,5 +1,7 @@
 """Who owes an answer to which submission. All words are sealed, in tables that are not logged."""
 
+from datetime import date
+
 from sqlalchemy import (
     BigInteger,
     Boolean,
@@ -16,6 +18,7 @@ from sqlalchemy import (
 from db.tables import office
 from office.kit import citizen_words
 from office.kit.citizen_words import Part, Whose
+from office.kit.database.records import Record
 from office.kit.derived_columns import text_column
 from office.petitions.tables import petitions
 from office.submissions.tables import submissions
@@ -34,6 +37,30 @@ messages = Table(
     Index("ix_delegate_message_state", "state", "delegate"),
 )
 
+
+class DelegateMessage(Record, frozen=True):
+    """A voter's message to a delegate. Its id is that of its submission."""
+
+    stored_in = messages
+
+    id: int
+    delegate: str
+    name: str
+    state: str
+    due: date
+    petition: int | None
+    session: int | None
+    question: str
+
+
+class ReceivedMessage(DelegateMessage, frozen=True):
+    """A message with the sealed content and the dates of its submission."""
+
+    content: bytes | None
+    at: int
+    erased_at: int | None
+
+
 steps = Table(
     "delegate_message_step",
     office,
@@ -45,6 +72,20 @@ steps = Table(
     Column("at", BigInteger, nullable=False),
     sqlite_autoincrement=True,
 )
+
+
+class MessageStep(Record, frozen=True):
+    """One event in a message's history."""
+
+    stored_in = steps
+
+    id: int
+    message: int
+    kind: str
+    name: str
+    words: bytes | None
+    at: int
+
 
 # The day of the last notice about a message.
 reminders = Table(

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections import defaultdict
+from datetime import date
 from functools import partial
 from typing import TYPE_CHECKING, Any
 
@@ -11,19 +12,28 @@ from sqlalchemy.exc import SQLAlchemyError
 
 from hub.catalogue import text
 from office.delegate_messages import queries
-from office.delegate_messages.access import CLERKS, own
+from office.delegate_messages.access import CLERKS, readable_by_delegate
 from office.delegate_messages.question_views import receiving_session
 from office.delegate_messages.rules import OPEN, OWED, OWN_PATH, PATH, State
 from office.delegate_messages.tables import messages
+from office.kit.database.records import Record, fetch_all
 from office.kit.roles import DELEGATES
 from office.kit.today import Todo
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
 
-    from sqlalchemy import Connection, Row
+    from sqlalchemy import Connection
 
     from hub.web.requests import PageRequest
+
+
+class OpenMessage(Record, frozen=True):
+    """The columns of an open message that the clerk's to-dos need."""
+
+    state: str
+    delegate: str
+    due: date
 
 
 def today(request: PageRequest) -> list[Todo]:
@@ -42,7 +52,7 @@ def count_overdue(request: PageRequest) -> int:
 
 
 def count_planned(request: PageRequest, subject: str) -> int | None:
-    """Tell those who prepare the council's next session how many questions are still to come."""
+    """Return how many questions are planned, if `subject` is the council's next session."""
     if subject != f"session:{request.site.sessions.schedule().council}":
         return None
     try:
@@ -53,10 +63,13 @@ def count_planned(request: PageRequest, subject: str) -> int | None:
 
 
 def _for_delegate(connection: Connection, request: PageRequest) -> Iterator[Todo]:
-    """A to-do also shows on the tablet in the hall, so it holds none of the voter's words."""
+    """Yield a delegate's to-dos: messages to answer, and planned questions to hand in.
+
+    A to-do also shows on the tablet in the hall, so it holds none of the voter's words.
+    """
     t = partial(text, request.user.language)
     columns: tuple[Any, ...] = (messages.c.state, func.count(), func.min(messages.c.due))
-    owed = queries.MESSAGES.where(own(request), messages.c.state.in_(OWED))
+    owed = queries.MESSAGES.where(readable_by_delegate(request), messages.c.state.in_(OWED))
     query = owed.with_only_columns(*columns).group_by(messages.c.state)
     action = t("delegate_messages.read")
     for state, count, due in connection.execute(query.order_by(messages.c.state.desc())).all():
@@ -70,21 +83,25 @@ def _for_delegate(connection: Connection, request: PageRequest) -> Iterator[Todo
 
 
 def _for_clerk(connection: Connection, request: PageRequest) -> Iterator[Todo]:
+    """Yield the Office's to-dos: messages that no delegate will deal with, and overdue ones."""
     t = partial(text, request.user.language)
     query = queries.MESSAGES.where(messages.c.state.in_(OPEN))
-    rows = connection.execute(
-        query.with_only_columns(*messages.c["state", "delegate", "due"])
-    ).all()
-    departed = queries.departed(connection, request.now, {row.delegate for row in rows})
-    piles: dict[str, list[Row[Any]]] = defaultdict(list)
-    for row in rows:
-        if row.state == State.PROTECTED or row.delegate in departed:
-            piles["office"].append(row)
-        elif row.state == State.WAITING and row.due < request.today:
-            piles["overdue"].append(row)
-    for view, pile in piles.items():
-        due = min((row.due for row in pile if row.state == State.WAITING), default=None)
-        title = t(f"delegate_messages.todo_{view}", count=len(pile))
+    columns = messages.c["state", "delegate", "due"]
+    open_messages = fetch_all(connection, OpenMessage, query.with_only_columns(*columns))
+    departed = queries.departed(
+        connection, request.now, {message.delegate for message in open_messages}
+    )
+    by_view: dict[str, list[OpenMessage]] = defaultdict(list)
+    for message in open_messages:
+        if message.state == State.PROTECTED or message.delegate in departed:
+            by_view["office"].append(message)
+        elif message.state == State.WAITING and message.due < request.today:
+            by_view["overdue"].append(message)
+    for view, listed in by_view.items():
+        due = min(
+            (message.due for message in listed if message.state == State.WAITING), default=None
+        )
+        title = t(f"delegate_messages.todo_{view}", count=len(listed))
         yield Todo(
             title=title, path=f"{PATH}?view={view}", act=t("delegate_messages.read"), due=due
         )

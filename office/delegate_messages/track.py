@@ -1,4 +1,4 @@
-"""What the voter who holds a message's code learns of it."""
+"""Writes the status that the voter who holds a message's code reads."""
 
 from __future__ import annotations
 
@@ -23,63 +23,80 @@ if TYPE_CHECKING:
     from sqlalchemy import Connection, Row
 
     from hub.settings import Settings
+    from office.delegate_messages.tables import ReceivedMessage
 
 
 def status(
     connection: Connection, settings: Settings, submission: Row[Any], language: str, now: int
 ) -> Status:
-    row = or_404(queries.find(connection, submission.id))
-    if petition := _petition(connection, row, language, now):
-        return replace(petition, steps=history(connection, settings, row, language, now), note="")
+    """Return a message's status. For one that became a petition, it is that petition's."""
+    message = or_404(queries.find(connection, submission.id))
+    if petition := _petition(connection, message, language, now):
+        return replace(
+            petition, steps=history(connection, settings, message, language, now), note=""
+        )
     return Status(
-        text(language, f"delegate_messages.headline_{row.state}", name=row.name),
-        history(connection, settings, row, language, now),
-        _note(connection, row, language, now),
+        text(language, f"delegate_messages.headline_{message.state}", name=message.name),
+        history(connection, settings, message, language, now),
+        _note(connection, message, language, now),
     )
 
 
 def history(
-    connection: Connection, settings: Settings, row: Row[Any], language: str, now: int
+    connection: Connection, settings: Settings, message: ReceivedMessage, language: str, now: int
 ) -> list[Step]:
     """Return a message's steps. The draft of a question is the delegate's own, and is left out."""
     seal, result = store.key_of(settings), []
-    petition = _petition(connection, row, language, now)
-    for entry in queries.steps_of(connection, row.id):
+    petition = _petition(connection, message, language, now)
+    for entry in queries.steps_of(connection, message.id):
         title = text(language, f"delegate_messages.step_{entry.kind}", name=entry.name)
         step = Step(localtime(entry.at).date(), title, cleared=True)
         if entry.kind == StepKind.PETITION and petition:
             step = replace(step, text=f"{petition.headline}.\n{petition.note}".strip())
         elif entry.kind == StepKind.QUESTION:
-            step = _with_question(connection, step, row, language, now)
-        elif entry.kind != StepKind.PLANNED and not row.erased_at:
+            step = _with_question(connection, step, message, language, now)
+        elif entry.kind != StepKind.PLANNED and not message.erased_at:
             step = replace(step, text=store.unseal(seal, entry.words).text)
         result.append(step)
     return sorted([*result, *petition.steps], key=lambda step: step.day) if petition else result
 
 
-def _note(connection: Connection, row: Row[Any], language: str, now: int) -> str:
-    if row.state not in rules.OPEN:
+def _note(connection: Connection, message: ReceivedMessage, language: str, now: int) -> str:
+    """Return the note on an open message: when it is due, or why it has no answer yet."""
+    if message.state not in rules.OPEN:
         return ""
-    key = row.state
-    if row.state in OWED and queries.departed(connection, now, {row.delegate}):
+    key = message.state
+    if message.state in OWED and queries.departed(connection, now, {message.delegate}):
         key = "departed"
-    elif row.state == State.WAITING and row.due < localtime(now).date():
+    elif message.state == State.WAITING and message.due < localtime(now).date():
         key = "overdue"
-    return text(language, f"delegate_messages.note_{key}", day=format_value(row.due))
+    return text(language, f"delegate_messages.note_{key}", day=format_value(message.due))
 
 
-def _petition(connection: Connection, row: Row[Any], language: str, now: int) -> Status | None:
-    parts = PetitionStatus(connection, language, now).parts(row.petition) if row.petition else []
+def _petition(
+    connection: Connection, message: ReceivedMessage, language: str, now: int
+) -> Status | None:
+    """Return the status of the petition that a message became, if any."""
+    parts = (
+        PetitionStatus(connection, language, now).parts(message.petition)
+        if message.petition
+        else []
+    )
     return combine(parts, language) if parts else None
 
 
 def _with_question(
-    connection: Connection, step: Step, row: Row[Any], language: str, now: int
+    connection: Connection, step: Step, message: ReceivedMessage, language: str, now: int
 ) -> Step:
-    """Tell only what the session has published: it may have dealt with the question in private."""
+    """Return a step with what became of its question in the session.
+
+    Only what the session has published is used: it may have dealt with the question in private.
+    """
     t = partial(text, language)
-    session = public.session(connection, row.session, now)
-    asked = [entry for entry in session.questions if entry.id == row.question] if session else []
+    number = message.session
+    session = None if number is None else public.session(connection, number, now)
+    questions = session.questions if session else ()
+    asked = [question for question in questions if question.id == message.question]
     if session and asked:
         words = t("delegate_messages.question_put", session=session.cited_name)
         label = t("delegate_messages.see_question")

@@ -24,7 +24,7 @@ if TYPE_CHECKING:
     from office.kit.changes import Change
 
 
-def every(request: PageRequest) -> Response:
+def list_page(request: PageRequest) -> Response:
     with request.site.office.connect() as connection:
         departed = queries.departed_with_messages(connection, request.now)
         views = {
@@ -48,65 +48,74 @@ def every(request: PageRequest) -> Response:
     )
 
 
-def one(request: PageRequest) -> Response:
+def message_page(request: PageRequest) -> Response:
+    """Show a message, or send the Office's answer to it."""
     form = AnswerForm(request.user.language, request.form or None)
 
     def answer(tx: Change) -> int | None:
-        row = access.get_any(tx.connection, request)
-        if not may_send(form, "text", request.form, access.opened(request, row).content.reader):
+        message = access.get_any(tx.connection, request)
+        if not may_send(
+            form, "text", request.form, access.open_message(request, message).content.reader
+        ):
             return None
-        operations.answer_for_office(tx, request.site.auth.settings, row, form.data["text"])
-        return int(row.id)
+        operations.answer_for_office(tx, request.site.auth.settings, message, form.data["text"])
+        return message.id
 
     if request.form and form.accepted() and (answered := run_idempotent(request, answer)):
         return request.redirect(f"{PATH}/{answered}?saved")
     with request.site.office.connect() as connection:
-        row = access.get_any(connection, request)
-        protected = row.state == State.PROTECTED
+        message = access.get_any(connection, request)
+        protected = message.state == State.PROTECTED
         may_return = protected and has_permit(connection, request.session.person)
-        values = access.details(connection, request, row) | {
-            "departed": queries.departed(connection, request.now, {row.delegate}),
+        values = access.details(connection, request, message) | {
+            "departed": queries.departed(connection, request.now, {message.delegate}),
             "recipients": queries.recipients(connection, request.now),
-            "may_deliver": row.state in OWED or may_return,
-            "may_protect": row.state in operations.CAN_BE_PROTECTED and not row.erased_at,
-            "merged": queries.merged_into_petition(connection, row.id),
-            "owed": row.state in OWED,
+            "may_deliver": message.state in OWED or may_return,
+            "may_protect": message.state in operations.CAN_BE_PROTECTED and not message.erased_at,
+            "merged": queries.merged_into_petition(connection, message.id),
+            "owed": message.state in OWED,
             "saved": "saved" in request.query,
         }
     return render(request, "delegate_messages/message.html", form=form, **values)
 
 
 def deliver(request: PageRequest) -> Response:
+    """Give an open message to another delegate. A protected one needs the permit."""
+
     def work(tx: Change) -> int:
-        row = access.get_any(tx.connection, request)
-        if row.state not in OPEN:
+        message = access.get_any(tx.connection, request)
+        if message.state not in OPEN:
             raise UserError("delegate_messages.moved_on")
-        if row.state == State.PROTECTED and not has_permit(tx.connection, request.session.person):
+        if message.state == State.PROTECTED and not has_permit(
+            tx.connection, request.session.person
+        ):
             raise UserError("delegate_messages.needs_permit")
-        operations.deliver(tx, row.id, request.form.get("delegate", ""))
-        return int(row.id)
+        operations.deliver(tx, message.id, request.form.get("delegate", ""))
+        return message.id
 
     return request.redirect(f"{PATH}/{run_idempotent(request, work)}?saved")
 
 
 def protect(request: PageRequest) -> Response:
+    """Set a message aside as a possible denunciation."""
+
     def work(tx: Change) -> int:
-        row = access.get_any(tx.connection, request)
-        operations.protect(tx, row)
-        return int(row.id)
+        message = access.get_any(tx.connection, request)
+        operations.protect(tx, message)
+        return message.id
 
     return request.redirect(f"{PATH}/{run_idempotent(request, work)}")
 
 
-def file(request: PageRequest) -> Response:
+def download(request: PageRequest) -> Response:
     with request.site.office.connect() as connection:
-        row = access.get_any(connection, request)
-    return access.send_file(request, row)
+        message = access.get_any(connection, request)
+    return access.send_file(request, message)
 
 
-def settings(request: PageRequest) -> Response:
+def save_settings(request: PageRequest) -> Response:
     saved = save_form(request, partial(_switch_form, request), _save_switches)
-    return request.redirect(f"{PATH}?saved") if saved else every(request)
+    return request.redirect(f"{PATH}?saved") if saved else list_page(request)
 
 
 def _switch_form(request: PageRequest, connection: Connection) -> SwitchForm:
