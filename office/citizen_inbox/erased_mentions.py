@@ -1,4 +1,4 @@
-"""Masks a sender who is being erased, and then looks for what is left of them."""
+"""Masks a sender who is being erased in others' texts, and reports what could not be masked."""
 
 from __future__ import annotations
 
@@ -12,11 +12,16 @@ from hub.auth.audit import ActingUser
 from hub.errors import UserError
 from hub.meeting.base import HUB_ACTOR
 from hub.meeting.sitting.names import fold
-from office.citizen_inbox.matters import around, matter_of, own_rows, sender_of
+from office.citizen_inbox.matters import (
+    matter_around,
+    matter_of,
+    sender_of,
+    submission_and_reporter,
+)
 from office.citizen_inbox.mentions import Mask, mask_matter, texts_of
 from office.citizen_inbox.trail import Trail, follow_case, follow_submission
 from office.feedback.rules import Step
-from office.feedback.tables import cases, steps
+from office.feedback.tables import Reporter, cases, steps
 from office.kit.changes import change, history
 from office.kit.citizen_words import Fate, Part, Whose, declarations
 from office.kit.jobs import Job, JobKind
@@ -33,11 +38,12 @@ from office.submissions.tables import erasure_requests
 if TYPE_CHECKING:
     from collections.abc import Sequence
 
-    from sqlalchemy import Connection, RowMapping
+    from sqlalchemy import Connection
 
     from hub.settings import Settings
     from office.citizen_inbox.matters import Matter
     from office.kit.changes import Change
+    from office.letters.tables import Letter
 
 # Every outcome has one of these two. One that has neither was made by an earlier release.
 SEARCHED, UNKNOWN = "citizen_inbox.kept_unrecognised", "citizen_inbox.kept_unknown"
@@ -46,47 +52,52 @@ _SEARCHED_ELSEWHERE = (Whose.PETITION, Whose.CASE, Whose.TASK, Whose.ANSWER, Who
 
 
 def erasing_sender(tx: Change, settings: Settings, kind: str, id: int) -> list[str]:
-    """Mask a sender while their contact is still known. Return the keys that tell the outcome."""
+    """Mask a sender in their matter's texts, and return the catalogue keys of the outcome.
+
+    It runs before the erasure itself, while their contact is still known.
+    """
     connection = tx.connection
-    submission, reporter = own_rows(connection, kind, id)
+    submission, reporter = submission_and_reporter(connection, kind, id)
     own_letters = _trail(connection, submission, reporter).own_letters
     stored = [sender_of(connection, settings, SUBMISSION, submission)] if submission else []
-    stored += [sender_of(connection, settings, REPORTER, reporter["id"])] if reporter else []
-    sender = _joined([*stored, *(_writer_of(connection, settings, it) for it in own_letters)])
+    stored += [sender_of(connection, settings, REPORTER, reporter.id)] if reporter else []
+    sender = _merge_senders(
+        [*stored, *(_writer_of(connection, settings, letter) for letter in own_letters)]
+    )
     is_known = sender != Reader()
-    if reporter and reporter["decides"] and not sender.words:
-        sender = replace(sender, words=_retold_words(connection, reporter["feedback"]))
+    if reporter and reporter.decides and not sender.words:
+        sender = replace(sender, words=_centres_wordings(connection, reporter.feedback))
     mask, matter = Mask.of_sender(sender), _whole_matter(connection, kind, id)
-    erasable = [row["id"] for row in own_letters if not is_kept(connection, row)]
+    erasable = [letter.id for letter in own_letters if not is_kept(connection, letter)]
     mask_matter(tx, settings, matter, mask, erasable)
-    left = texts_of(connection, settings, matter, erasable)
-    told = {
+    remaining_texts = texts_of(connection, settings, matter, erasable)
+    outcome = {
         "citizen_inbox.masked_mentions": mask.changed,
         "citizen_inbox.kept_papers": matter.petitions or matter.cases or mask.changed,
-        "citizen_inbox.kept_unmatched": flagged_kinds(left),
+        "citizen_inbox.kept_unmatched": flagged_kinds(remaining_texts),
         "citizen_inbox.kept_elsewhere": _is_named_anywhere(connection, sender.own),
         SEARCHED if is_known else UNKNOWN: True,
     }
-    return [key for key, applies in told.items() if applies]
+    return [key for key, applies in outcome.items() if applies]
 
 
-def _writer_of(connection: Connection, settings: Settings, letter: RowMapping) -> Reader:
+def _writer_of(connection: Connection, settings: Settings, letter: Letter) -> Reader:
     """Return a letter's writer, who is all that is left of a report that became this letter."""
     try:
         identities = Identities(connection, settings)
-        words = identities.originals(letter["writer"])
-        return Reader(identities.contact(letter["writer"]), "\n".join(words))
+        words = identities.originals(letter.writer)
+        return Reader(identities.contact(letter.writer), "\n".join(words))
     except UserError:
         return Reader()
 
 
-def _joined(copies: Sequence[Reader]) -> Reader:
+def _merge_senders(copies: Sequence[Reader]) -> Reader:
     """Return one sender from what each register has of them."""
-    own = next((it.own for it in copies if it.own != Writer()), Writer())
-    return Reader(own, "\n".join(it.words for it in copies if it.words))
+    own = next((copy.own for copy in copies if copy.own != Writer()), Writer())
+    return Reader(own, "\n".join(copy.words for copy in copies if copy.words))
 
 
-def _retold_words(connection: Connection, case: int) -> str:
+def _centres_wordings(connection: Connection, case: int) -> str:
     """Return the centre's wordings of a report, which stand in for an original that is gone."""
     past = [revision.after for revision in history(connection, cases, case) if revision.after]
     texts = [str(row[name]) for row in past for name in ("title", "text")]
@@ -97,18 +108,20 @@ def _retold_words(connection: Connection, case: int) -> str:
 def _whole_matter(connection: Connection, kind: str, id: int) -> Matter:
     """Return a sender's matter, with the reports into which theirs was merged for a time."""
     matter = matter_of(connection, kind, id)
-    past = (it.after for case in matter.cases for it in history(connection, cases, case))
+    past = (
+        revision.after for case in matter.cases for revision in history(connection, cases, case)
+    )
     merged = {int(str(row["same_as"])) for row in past if row and row["same_as"]}
-    whole = around(connection, matter.petitions, matter.cases | merged)
+    whole = matter_around(connection, matter.petitions, matter.cases | merged)
     whole.submissions.update(matter.submissions)
     return whole
 
 
-def _trail(connection: Connection, submission: int | None, reporter: RowMapping | None) -> Trail:
+def _trail(connection: Connection, submission: int | None, reporter: Reporter | None) -> Trail:
+    """Return where a sender's own matter is now. One who only joined a report has none."""
     if submission:
         return follow_submission(connection, submission)
-    is_own = reporter and reporter["decides"]
-    return follow_case(connection, reporter["feedback"]) if reporter and is_own else Trail()
+    return follow_case(connection, reporter.feedback) if reporter and reporter.decides else Trail()
 
 
 def _is_named_anywhere(connection: Connection, sender: Writer) -> bool:
@@ -118,12 +131,16 @@ def _is_named_anywhere(connection: Connection, sender: Writer) -> bool:
     """
     names = [name for name in names_of(sender) if name.count(" ") > 1]
     # SQLite ignores the case of ASCII letters only.
-    spellings = {it for name in names for it in (name, name.title(), name.upper(), name.lower())}
+    spellings = {
+        form for name in names for form in (name, name.title(), name.upper(), name.lower())
+    }
     spellings.update(map(fold, names), filter(None, (sender.phone, sender.email)))
-    declared = [it for it in declarations(Fate.MASKED) if it.whose in _SEARCHED_ELSEWHERE]
-    columns = [editions.c.content, *(it.key.table.c[name] for it in declared for name in it.names)]
+    columns = [editions.c.content]
+    for declared in declarations(Fate.MASKED):
+        if declared.whose in _SEARCHED_ELSEWHERE:
+            columns += (declared.key.table.c[name] for name in declared.names)
     for column in columns if spellings else ():
-        named = or_(*(cast(column, Text).contains(it, autoescape=True) for it in spellings))
+        named = or_(*(cast(column, Text).contains(form, autoescape=True) for form in spellings))
         if connection.scalar(select(1).where(named).limit(1)):
             return True
     return False
@@ -131,19 +148,21 @@ def _is_named_anywhere(connection: Connection, sender: Writer) -> bool:
 
 def _mend_earlier_erasures(job: Job) -> None:
     """Mask what earlier releases left of erased senders, and correct what their pages say."""
-    told = cast(erasure_requests.c.kept, Text)
+    outcome = cast(erasure_requests.c.kept, Text)
     earlier = select(erasure_requests.c.id).filter_by(state=data_requests.State.ERASED)
-    earlier = earlier.where(~told.contains(SEARCHED), ~told.contains(UNKNOWN))
+    earlier = earlier.where(~outcome.contains(SEARCHED), ~outcome.contains(UNKNOWN))
     with job.office.connect() as connection:
         ids = connection.scalars(earlier).all()
     for done, id in enumerate(ids, 1):
         with change(job.office, ActingUser(HUB_ACTOR, ""), job.now) as tx:
-            asked = data_requests.get(tx.connection, id)
-            own = Part.SUBMISSION if asked.subject.startswith(SUBMISSION) else Part.WORDS
+            data_request = data_requests.get(tx.connection, id)
+            own = Part.SUBMISSION if data_request.subject.startswith(SUBMISSION) else Part.WORDS
             more = [UNKNOWN]
-            if subject := subjects.load(tx.connection, asked.subject):
+            if subject := subjects.load(tx.connection, data_request.subject):
                 more = erasing_sender(tx, job.settings, subject.kind, subject.id)
-            tx.update(erasure_requests, id, kept=list(dict.fromkeys([own, *asked.kept, *more])))
+            tx.update(
+                erasure_requests, id, kept=list(dict.fromkeys([own, *data_request.kept, *more]))
+            )
         job.progress(done, len(ids))
 
 

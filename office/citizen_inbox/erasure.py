@@ -31,7 +31,10 @@ if TYPE_CHECKING:
 
 
 def erase_submission(tx: Change, settings: Settings, submission: int) -> list[str]:
-    """Return the keys that explain what must stay."""
+    """Erase a submission's sender in every register that it reached.
+
+    Return the catalogue keys that say what was erased and what must stay.
+    """
     kept = _erase_earlier_tracks(tx, settings, submission)
     item = queries.find(tx.connection, submission)
     if item is None:
@@ -46,19 +49,19 @@ def erase_submission(tx: Change, settings: Settings, submission: int) -> list[st
         kept.append("petitions.kept_text")
     trail = follow(tx.connection, item)
     for letter in trail.letters:
-        if letter["id"] in trail.shared_letters:
+        if letter.id in trail.shared_letters:
             erase_files(tx, settings, letter, evidence.file_prefix(submission))
     return [*kept, *_erase_letters(tx, settings, trail)]
 
 
 def reporter_erased(tx: Change, settings: Settings, reporter: int) -> list[str]:
     """Erase the submission that a report came from, and the letters that it became."""
-    row = cases.read(tx.connection, reporter, reporters)
-    if not row["decides"]:
+    stored = cases.get_reporter(tx.connection, reporter)
+    if not stored.decides:
         return []
-    submission = tx.connection.scalar(select(items.c.id).filter_by(feedback=row["feedback"]))
+    submission = tx.connection.scalar(select(items.c.id).filter_by(feedback=stored.feedback))
     if submission is None:
-        return _erase_letters(tx, settings, follow_case(tx.connection, row["feedback"]))
+        return _erase_letters(tx, settings, follow_case(tx.connection, stored.feedback))
     kept = erase_submission(tx, settings, submission)
     return [*kept, *erase_content(tx.connection, [submission], tx.now)]
 
@@ -73,19 +76,27 @@ def erase_again(tx: Change, settings: Settings, letter: int, own: Origins) -> No
     for request in connection.scalars(granted.where(erasure_requests.c.subject.in_(names))).all():
         entered = history(connection, letters, letter)[0].change
         past = history(connection, erasure_requests, request)  # its outcome may have been mended
-        if next(it.change for it in past if it.after and it.after["decided_on"]) > entered:
+        if (
+            next(
+                revision.change
+                for revision in past
+                if revision.after and revision.after["decided_on"]
+            )
+            > entered
+        ):
             erase_unfiled(tx, settings, letter)
             return
 
 
 def _erase_letters(tx: Change, settings: Settings, trail: Trail) -> list[str]:
-    kept = [erase_unfiled(tx, settings, row["id"]) for row in trail.own_letters]
+    """Erase a trail's own letters as far as the law allows, and return the keys of the outcome."""
+    kept = [erase_unfiled(tx, settings, letter.id) for letter in trail.own_letters]
     kept += ["letters.erased_writer"] if "letters.kept_entry" in kept else []
     return [*kept, "letters.kept_shared"] if trail.shared_letters else kept
 
 
 def _erase_earlier_tracks(tx: Change, settings: Settings, submission: int) -> list[str]:
-    """It may have been a message to a delegate or a question before it came here."""
+    """Erase a submission as the delegate's message or the question that it may have been before."""
     kept = list(messages.erase(tx, settings, submission))
     if tx.connection.scalar(select(questions.c.id).filter_by(id=submission)):
         kept += voter_questions.erase(tx, settings, submission)

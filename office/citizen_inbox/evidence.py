@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from sqlalchemy import select
 
@@ -14,9 +14,8 @@ from office.submissions import store
 from office.submissions.files import files_of, read_sealed
 
 if TYPE_CHECKING:
-    from sqlalchemy import Row
-
     from hub.settings import Settings
+    from office.citizen_inbox.tables import ReceivedItem
     from office.kit.changes import Change
 
 
@@ -25,7 +24,7 @@ def file_prefix(submission: int) -> str:
     return f"ban-gui-{submission}-"
 
 
-def keep_words(tx: Change, settings: Settings, item: Row[Any], writer: int) -> None:
+def keep_words(tx: Change, settings: Settings, item: ReceivedItem, writer: int) -> None:
     """Add the text to a protected writer's originals, marked off from the staff's wordings."""
     identities = Identities(tx.connection, settings)
     if identities.one(writer).protected and (words := _words(settings, item)):
@@ -33,7 +32,7 @@ def keep_words(tx: Change, settings: Settings, item: Row[Any], writer: int) -> N
         identities.keep_originals(writer, [f"{label}\n{words}"])
 
 
-def keep_files(tx: Change, settings: Settings, item: Row[Any], letter: int) -> None:
+def keep_files(tx: Change, settings: Settings, item: ReceivedItem, letter: int) -> None:
     """Attach the text and the files, without the sender's contact."""
     prefix = file_prefix(item.id)
     if item.content is None or scans.named(tx.connection, settings, letter, prefix):
@@ -48,5 +47,6 @@ def keep_files(tx: Change, settings: Settings, item: Row[Any], letter: int) -> N
             scans.attach(tx, settings, letter, content, f"{prefix}{number}.{file.type}", file.type)
 
 
-def _words(settings: Settings, item: Row[Any]) -> str:
+def _words(settings: Settings, item: ReceivedItem) -> str:
+    """Return the text of a submission."""
     return store.unseal(store.key_of(settings), item.content).text

@@ -1,8 +1,8 @@
-"""The clerk's form for each way out of the inbox."""
+"""The clerk's form for each action that takes a submission out of the inbox."""
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from office.citizen_inbox.operations import without_sender
 from office.citizen_inbox.rules import Kind, Way
@@ -15,9 +15,10 @@ from office.letters.labels import KIND
 from office.petitions.online import OnlinePetitionForm
 
 if TYPE_CHECKING:
-    from sqlalchemy import Connection, Row
+    from sqlalchemy import Connection
 
     from hub.web.requests import PageRequest
+    from office.citizen_inbox.tables import ReceivedItem
     from office.submissions.store import Content
 
 
@@ -28,7 +29,10 @@ class LetterForm(Form):
 
 
 class SealedLetterForm(Form):
-    """A clerk without a permit cannot read the denunciation, and leaves its summary to another."""
+    """The letter form for a denunciation.
+
+    A clerk without a permit cannot read it, and leaves its summary to somebody who has one.
+    """
 
     kind = ChoiceField(KIND.label, KIND.choices, required=True, width=6)
     summary = LongTextField("letters.neutral_shown", required=True)
@@ -53,7 +57,7 @@ class DeclineForm(Form):
 
 
 def form_for(
-    way: Way, connection: Connection, request: PageRequest, item: Row[Any], content: Content
+    way: Way, connection: Connection, request: PageRequest, item: ReceivedItem, content: Content
 ) -> Form:
     """Return a way's form, filled from `content`, which is empty if the clerk may not see it."""
     language, sent = request.user.language, request.form or None
@@ -72,8 +76,11 @@ def form_for(
     return ReplyForm(language, sent) if way == Way.REPLY else DeclineForm(language, sent)
 
 
-def _letter_values(item: Row[Any], content: Content) -> dict[str, str]:
-    """A denunciation may describe its writer, so its words are not proposed as the summary."""
+def _letter_values(item: ReceivedItem, content: Content) -> dict[str, str]:
+    """Return the letter form's initial values.
+
+    A denunciation may describe its writer, so its words are not proposed as the summary.
+    """
     if item.kind == Kind.DENUNCIATION:
         return {"kind": item.kind, "summary": placeholder()}
     summary = without_sender(content, content.text)

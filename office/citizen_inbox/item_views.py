@@ -45,17 +45,19 @@ from office.voter_questions.rules import TRACK as QUESTION_TRACK
 if TYPE_CHECKING:
     from collections.abc import Callable
 
-    from sqlalchemy import Connection, Row
+    from sqlalchemy import Connection
     from starlette.responses import Response
 
     from hub.web.requests import PageRequest
+    from office.citizen_inbox.tables import ReceivedItem
     from office.kit.changes import Change
     from office.kit.forms import Form
 
 
 def page(request: PageRequest) -> Response:
+    """Show a submission, or carry out the action that the clerk has chosen for it."""
     try:
-        if request.form and "check" not in request.form and _act(request):
+        if request.form and "check" not in request.form and _perform(request):
             delivered = _chosen_way(request) == Way.DELEGATE
             return request.redirect(f"{PATH}?delivered=1" if delivered else _path(request))
     except UserError as error:
@@ -84,6 +86,7 @@ def look(request: PageRequest) -> Response:
 
 
 def download(request: PageRequest) -> Response:
+    """Send a submission's file, unless its sender is protected."""
     with request.site.office.connect() as connection:
         item = _get_item(connection, request)
         if queries.protected_writer(connection, item):
@@ -114,31 +117,34 @@ def take(request: PageRequest) -> Response:
 
 
 def _kind_when_taken(connection: Connection, submission: int) -> Kind:
-    """A message that was set aside as a possible denunciation stays protected."""
-    row = or_404(store.get(connection, submission))
+    """Return as which kind a message or question enters the inbox, or refuse if it cannot.
+
+    A message that was set aside as a possible denunciation stays protected.
+    """
+    stored = or_404(store.get(connection, submission))
     message = messages.find(connection, submission)
-    if row.content and message and message.state == message_rules.State.PROTECTED:
+    if stored.content and message and message.state == message_rules.State.PROTECTED:
         return Kind.DENUNCIATION
     open_message = message and message.state in message_rules.CAN_BE_TAKEN_UP
-    if row.content and (open_message or row.track == QUESTION_TRACK):
+    if stored.content and (open_message or stored.track == QUESTION_TRACK):
         return Kind.GENERAL
     raise UserError("citizen_inbox.moved_on")
 
 
-def _act(request: PageRequest) -> bool:
-    """Take the way of a valid form. Return False if the form has errors."""
+def _perform(request: PageRequest) -> bool:
+    """Carry out the chosen action. Return False if its form has errors."""
     way = or_404(_chosen_way(request))
     with request.site.office.connect() as connection:
         item = or_404(queries.find(connection, parse_id(request.path["id"])))
         form = form_for(way, connection, request, item, Content())
-        may_copy = way in _open_ways(connection, request, item)
+        may_copy = way in _allowed_ways(connection, request, item)
         if not (form.accepted() and _may_send(connection, request, item, form)):
             return False
     operation = _prepare(request, way, item, form) if may_copy else None
 
     def work(tx: Change) -> bool:
         current = _get_item(tx.connection, request)
-        if operation is None or way not in _open_ways(tx.connection, request, current):
+        if operation is None or way not in _allowed_ways(tx.connection, request, current):
             raise UserError("citizen_inbox.moved_on")
         operation(tx, item=current)
         if way != Way.DECLINE:
@@ -148,7 +154,7 @@ def _act(request: PageRequest) -> bool:
     return bool(run_idempotent(request, work))
 
 
-def _may_send(connection: Connection, request: PageRequest, item: Row[Any], form: Form) -> bool:
+def _may_send(connection: Connection, request: PageRequest, item: ReceivedItem, form: Form) -> bool:
     """Return whether a reply has nothing flagged, or is confirmed.
 
     A denouncer's name is flagged like any other, or the warning would confirm a guess.
@@ -161,8 +167,8 @@ def _may_send(connection: Connection, request: PageRequest, item: Row[Any], form
     return may_send(form, "reply", request.form, reader)
 
 
-def _prepare(request: PageRequest, way: Way, item: Row[Any], form: Any) -> Callable[..., None]:
-    """Copy the files that a way needs, before the write lock is taken, and return its operation."""
+def _prepare(request: PageRequest, way: Way, item: ReceivedItem, form: Any) -> Callable[..., None]:
+    """Return an action's operation. Files that it needs are copied now, before the write lock."""
     office, settings, typed = request.site.office, request.site.auth.settings, form.data
     match way:
         case Way.PETITION:
@@ -183,15 +189,18 @@ def _prepare(request: PageRequest, way: Way, item: Row[Any], form: Any) -> Calla
 def _render(
     request: PageRequest, error: UserError | None = None, reason: str | None = None
 ) -> Response:
-    """`reason` is given only after a look has been logged."""
+    """Render a submission's page.
+
+    A protected one is readable only with `reason`, which is given after a look has been logged.
+    """
     settings = request.site.auth.settings
     with request.site.office.connect() as connection:
         item = _get_item(connection, request)
         protected = queries.protected_writer(connection, item) is not None
         readable = not protected or reason is not None
         content = store.content_of(connection, settings, item) if readable else Content()
-        ways = _open_ways(connection, request, item)
-        chosen = _chosen_way(request) or USUAL_WAY.get(item.kind)
+        ways = _allowed_ways(connection, request, item)
+        chosen = _chosen_way(request) or USUAL_WAY.get(Kind(item.kind))
         # A form that a colleague has overtaken comes back too, so that its text is not lost.
         way = chosen if chosen in ways or request.form else None
         form = form_for(way, connection, request, item, content) if way else None
@@ -221,7 +230,8 @@ def _render(
     return render(request, "citizen_inbox/item.html", **values)
 
 
-def _open_ways(connection: Connection, request: PageRequest, item: Row[Any]) -> list[Way]:
+def _allowed_ways(connection: Connection, request: PageRequest, item: ReceivedItem) -> list[Way]:
+    """Return the actions that this clerk may take on an item now."""
     if item.state != State.WAITING:
         return []
     permitted = has_permit(connection, request.session.person)
@@ -235,8 +245,12 @@ def _chosen_way(request: PageRequest) -> Way | None:
     return next((way for way in Way if way == request.query.get("way")), None)
 
 
-def _get_item(connection: Connection, request: PageRequest) -> Row[Any]:
-    """What a delegate has now is read on the delegates' pages, under their rules."""
+def _get_item(connection: Connection, request: PageRequest) -> ReceivedItem:
+    """Return the item that the path names.
+
+    One that a delegate has now is not found here: it is read on the delegates' pages, under their
+    rules.
+    """
     item = or_404(queries.find(connection, parse_id(request.path["id"])))
     if item.state == State.DELIVERED:
         raise NotFound

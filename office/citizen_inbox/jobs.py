@@ -25,10 +25,10 @@ def close_ended(job: Job) -> None:
     intact = select(*submissions.c["id", "closed_at"]).filter_by(erased_at=None)
     with job.office.connect() as connection:
         rows = connection.execute(intact.where(entered | taken_up)).all()
-        over = {row.id for row in rows if follow_submission(connection, row.id).ended}
-    ended = [row.id for row in rows if row.id in over and not row.closed_at]
+        ended_ids = {row.id for row in rows if follow_submission(connection, row.id).ended}
+    ended = [row.id for row in rows if row.id in ended_ids and not row.closed_at]
     # A returned answer or an annulled paper opens a matter again.
-    resumed = [row.id for row in rows if row.id not in over and row.closed_at]
+    resumed = [row.id for row in rows if row.id not in ended_ids and row.closed_at]
     share_copied_reports(job.office, job.settings)
     for piece in pieces(resumed):
         with write(job.office) as connection:

@@ -7,14 +7,15 @@ from typing import TYPE_CHECKING, NamedTuple
 from sqlalchemy import select
 
 from hub.errors import UserError
-from office.citizen_inbox.tables import items
+from office.citizen_inbox.tables import InboxItem, items
 from office.consultations.tables import comments
 from office.delegate_messages.tables import messages
 from office.feedback import identity
 from office.feedback import store as case_store
 from office.feedback.screening.tables import moved_to_petitions
-from office.feedback.tables import TYPED, cases, reporters
+from office.feedback.tables import TYPED, Reporter, cases, reporters
 from office.kit.changes import history
+from office.kit.database.records import fetch_first
 from office.letters.identity import Identities
 from office.petitions.likeness.rules import Verdict
 from office.petitions.likeness.tables import verdicts
@@ -29,13 +30,16 @@ from office.voter_questions.tables import questions
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterable
 
-    from sqlalchemy import Connection, RowMapping
+    from sqlalchemy import Connection
 
     from hub.settings import Settings
 
 
 class Matter(NamedTuple):
-    """The ids of what was merged, split, repeated or moved, also if a merge was taken back."""
+    """The ids of everything that belongs to one matter.
+
+    That is whatever was merged, split, repeated or moved, even if a merge was undone.
+    """
 
     petitions: set[int]
     cases: set[int]
@@ -46,16 +50,18 @@ class Matter(NamedTuple):
 def matter_of(connection: Connection, kind: str, id: int) -> Matter:
     """Return the matter of a submission or a reporter."""
     if kind == REPORTER:
-        return around(connection, (), [case_store.read(connection, id, reporters)["feedback"]])
-    item = connection.execute(select(items).filter_by(id=id)).first()
+        return matter_around(connection, (), [case_store.get_reporter(connection, id).feedback])
+    item = fetch_first(connection, InboxItem, select(items).filter_by(id=id))
     taken_up = connection.scalar(select(messages.c.petition).filter_by(id=id))
     entered = filter(None, (taken_up, item.petition if item else None))
-    matter = around(connection, entered, [item.feedback] if item and item.feedback else [])
+    matter = matter_around(connection, entered, [item.feedback] if item and item.feedback else [])
     matter.submissions.update((id, *_answered_with(connection, id)))
     return matter
 
 
-def around(connection: Connection, petition_ids: Iterable[int], case_ids: Iterable[int]) -> Matter:
+def matter_around(
+    connection: Connection, petition_ids: Iterable[int], case_ids: Iterable[int]
+) -> Matter:
     """Return the matter of some petitions and reports."""
     found, size = Matter(set(petition_ids), set(case_ids), set(), set()), 0
     while size < len(found.petitions) + len(found.cases):
@@ -78,25 +84,30 @@ def around(connection: Connection, petition_ids: Iterable[int], case_ids: Iterab
     return found
 
 
-def own_rows(connection: Connection, kind: str, id: int) -> tuple[int | None, RowMapping | None]:
-    """Return the submission and the reporter that are one sender."""
+def submission_and_reporter(
+    connection: Connection, kind: str, id: int
+) -> tuple[int | None, Reporter | None]:
+    """Return the submission's id and the reporter that stand for one sender. Either may be None."""
     if kind == SUBMISSION:
         case = select(items.c.feedback).filter_by(id=id).scalar_subquery()
         first = select(reporters).where(reporters.c.feedback == case, reporters.c.decides)
-        return id, connection.execute(first.order_by(reporters.c.id)).mappings().first()
-    reporter = case_store.read(connection, id, reporters)
-    made_from = select(items.c.id).filter_by(feedback=reporter["feedback"])
-    return connection.scalar(made_from) if reporter["decides"] else None, reporter
+        return id, fetch_first(connection, Reporter, first.order_by(reporters.c.id))
+    reporter = case_store.get_reporter(connection, id)
+    made_from = select(items.c.id).filter_by(feedback=reporter.feedback)
+    return connection.scalar(made_from) if reporter.decides else None, reporter
 
 
 def reader_of(connection: Connection, settings: Settings, kind: str, id: int) -> Reader:
     """Return the sender of a submission or a reporter, with the others of their matter."""
     own = sender_of(connection, settings, kind, id)
     everybody = senders_in(connection, settings, matter_of(connection, kind, id))
-    return Reader(own.own, own.words, [it for it in everybody if not _is_same(it, own.own)])
+    return Reader(
+        own.own, own.words, [writer for writer in everybody if not _is_same(writer, own.own)]
+    )
 
 
 def senders_in(connection: Connection, settings: Settings, matter: Matter) -> list[Writer]:
+    """Return the distinct senders of a matter who have not been erased."""
     subjects = [(SUBMISSION, id) for id in sorted(matter.submissions)]
     subjects += [(REPORTER, id) for id in sorted(matter.reporters)]
     found = (sender_of(connection, settings, kind, id).own for kind, id in subjects)
@@ -104,38 +115,43 @@ def senders_in(connection: Connection, settings: Settings, matter: Matter) -> li
 
 
 def sender_of(connection: Connection, settings: Settings, kind: str, id: int) -> Reader:
-    """Return a sender to mask them, even a protected one. Nothing of it may be shown.
+    """Return a sender, even a protected one, so that they can be masked. Never show the result.
 
-    It is empty once they are erased, and if this installation's key does not open them.
+    It is empty if they were erased, or if this installation's key cannot decrypt them.
     """
     try:
         if kind == SUBMISSION:
-            row = store.get(connection, id)
-            return store.content_of(connection, settings, row).reader if row else Reader()
-        return _reporter(connection, settings, id)
+            submission = store.get(connection, id)
+            return (
+                store.content_of(connection, settings, submission).reader
+                if submission
+                else Reader()
+            )
+        return _reporter_as_sender(connection, settings, id)
     except UserError:
         return Reader()
 
 
-def _reporter(connection: Connection, settings: Settings, id: int) -> Reader:
-    row = case_store.read(connection, id, reporters)
-    words = "\n".join(filter(None, (row[part] for part in TYPED)))
-    if row["sender"]:
-        return Reader(Identities(connection, settings).contact(row["sender"]), words)
-    given = identity.contact_of(connection, settings, row)
-    name = given.name or extract_reporter_name(words)
-    return Reader(Writer(name=name, phone=given.phone, email=given.email), words)
+def _reporter_as_sender(connection: Connection, settings: Settings, id: int) -> Reader:
+    reporter = case_store.get_reporter(connection, id)
+    words = "\n".join(filter(None, (getattr(reporter, part) for part in TYPED)))
+    if reporter.sender:
+        return Reader(Identities(connection, settings).contact(reporter.sender), words)
+    contact = identity.contact_of(connection, settings, reporter)
+    name = contact.name or extract_reporter_name(words)
+    return Reader(Writer(name=name, phone=contact.phone, email=contact.email), words)
 
 
-def _is_same(one: Writer, other: Writer) -> bool:
+def _is_same(first: Writer, other: Writer) -> bool:
     """Return whether two writers have the same name and contacts.
 
     A name alone is not enough: anybody can send something under another's name.
     """
-    return (one.name, one.phone, one.email) == (other.name, other.phone, other.email)
+    return (first.name, first.phone, first.email) == (other.name, other.phone, other.email)
 
 
 def _related_petitions(connection: Connection, ids: Collection[int]) -> set[int]:
+    """Return the petitions one link away from these, including merges that were undone."""
     links = petitions.c["id", "parent", "merged_into", "repeat_of"]
     found: set[int] = set()
     for link in links:

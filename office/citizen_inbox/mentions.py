@@ -91,16 +91,17 @@ class Mask:
 
     @property
     def changed(self) -> dict[str, str]:
-        return {original: left for original, left in self.results.items() if left != original}
+        """The texts that masking has changed, each with its masked form."""
+        return {original: masked for original, masked in self.results.items() if masked != original}
 
     def __call__(self, original: str) -> str:
         if original not in self.results:
-            left = original
+            masked = original
             for person in self._people:
-                left = without_person(person, left)
-            if self._details and self._details.search(composed := normalize("NFC", left)):
-                left = self._details.sub(MASK, composed)
-            self.results[original] = left
+                masked = without_person(person, masked)
+            if self._details and self._details.search(composed := normalize("NFC", masked)):
+                masked = self._details.sub(MASK, composed)
+            self.results[original] = masked
         return self.results[original]
 
 
@@ -112,18 +113,25 @@ def mask_matter(
     scope = _scope_of(connection, matter, letter_ids)
     rewrite_quotes(connection, matter.petitions, mask)  # while their old wording is still known
     declared = declarations(Fate.MASKED, Fate.PLACE)
-    for it in (it for it in declared if it.whose in scope):
-        rewrite = partial(_masked_place if it.fate is Fate.PLACE else _masked_value, seal, mask)
-        for id in _rows_ever(connection, it, scope[it.whose]):
-            redact_texts(tx, it.key.table, id, it.names, rewrite)
+    for declaration in declared:
+        if declaration.whose not in scope:
+            continue
+        rewrite = partial(
+            _masked_place if declaration.fate is Fate.PLACE else _masked_value, seal, mask
+        )
+        for id in _rows_ever(connection, declaration, scope[declaration.whose]):
+            redact_texts(tx, declaration.key.table, id, declaration.names, rewrite)
     codes = _codes_of(connection, scope)
     for code in codes[Whose.PETITION]:
         mask_published(tx, code, mask, mask.changed)
-    for it in (it for it in declared if it.whose is Whose.CODE):
-        _mask_notices(tx, it, [code for some in codes.values() for code in some], mask)
+    all_codes = [code for of_kind in codes.values() for code in of_kind]
+    for declaration in declared:
+        if declaration.whose is Whose.CODE:
+            _mask_notices(tx, declaration, all_codes, mask)
     if changed := mask.changed:
-        for it in (it for it in declared if it.whose is Whose.ANYBODY):
-            _mask_copies(tx, it, changed)
+        for declaration in declared:
+            if declaration.whose is Whose.ANYBODY:
+                _mask_copies(tx, declaration, changed)
         erase_rows(connection, Whose.PETITION, matter.petitions)  # what was computed from them
         enqueue(connection, OVERWRITE)
 
@@ -134,10 +142,12 @@ def texts_of(
     """Return what others have written about a matter, as it reads now."""
     scope, seal = _scope_of(connection, matter, letter_ids), store.key_of(settings)
     reader = Mask(())
-    for it in declarations(Fate.MASKED):
-        columns = (it.key.table.c[name] for name in it.names)
-        ids = scope.get(it.whose)
-        for row in connection.execute(select(*columns).where(it.key.in_(ids))) if ids else ():
+    for declaration in declarations(Fate.MASKED):
+        columns = (declaration.key.table.c[name] for name in declaration.names)
+        ids = scope.get(declaration.whose)
+        for row in (
+            connection.execute(select(*columns).where(declaration.key.in_(ids))) if ids else ()
+        ):
             for value in filter(None, row):
                 _masked_value(seal, reader, value)
     return set(reader.results)
@@ -167,6 +177,7 @@ def _scope_of(connection: Connection, matter: Matter, letter_ids: Collection[int
 
 
 def _codes_of(connection: Connection, scope: _Scope) -> dict[Whose, list[str]]:
+    """Return the codes of a matter's petitions, tasks and cases, as notices quote them."""
     tables = {Whose.PETITION: petitions, Whose.TASK: tasks, Whose.CASE: cases}
     codes = {
         whose: list(connection.scalars(select(table.c.code).where(table.c.id.in_(scope[whose]))))
@@ -201,14 +212,14 @@ def _masked_value(seal: Key, mask: Mask, value: Any) -> Any:
 
 
 def _masked_place(_seal: Key, mask: Mask, place: str) -> str:
-    """Leave the bare name of a place, which often reads like a person's."""
+    """Mask a place, unless it is a bare place name, which often reads like a person's."""
     return mask(place) if flagged_kinds([f"xã {place}"]) else place
 
 
 def _mask_notices(tx: Change, declared: Declaration, codes: Collection[str], mask: Mask) -> None:
     """Mask the texts that notices or queued mails quote beside one of these codes."""
     # The gist of a long text may end in the middle of a name.
-    gists = {gist(original): gist(left) for original, left in mask.changed.items()}
+    gists = {gist(original): gist(masked_text) for original, masked_text in mask.changed.items()}
 
     def masked(facts: Any) -> Any:
         quoted = {name: str(facts[name]) for name in _QUOTED_FACTS if name in facts}
@@ -222,7 +233,7 @@ def _mask_notices(tx: Change, declared: Declaration, codes: Collection[str], mas
 
 def _mask_copies(tx: Change, declared: Declaration, changed: Mapping[str, str]) -> None:
     """Replace the exact copies of the texts that were masked."""
-    pairs = [it for it in changed.items() if len(it[0].split()) >= _SHORTEST_COPY]
+    pairs = [pair for pair in changed.items() if len(pair[0].split()) >= _SHORTEST_COPY]
     pairs.sort(key=lambda pair: -len(pair[0]))
 
     def replaced(text: str) -> str:
@@ -238,6 +249,7 @@ def _mask_copies(tx: Change, declared: Declaration, changed: Mapping[str, str]) 
 def _rows_changed_by(
     connection: Connection, declared: Declaration, rewrite: Callable[[Any], Any]
 ) -> Iterator[int]:
+    """Yield the ids of the rows whose declared columns `rewrite` would change."""
     columns = (declared.key.table.c[name] for name in declared.names)
     for id, *values in connection.execute(select(declared.key, *columns)):
         if rewrite(values) != values:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import secrets
 from io import BytesIO
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from sqlalchemy import select
 
@@ -12,11 +12,12 @@ from hub.clock import localtime
 from hub.errors import UserError
 from office.citizen_inbox import evidence, queries
 from office.citizen_inbox.rules import CAN_REOPEN, MAX_WAITING, TRACK_OF, Kind, State, TrackName
-from office.citizen_inbox.tables import items, switches
+from office.citizen_inbox.tables import ReceivedItem, items, switches
 from office.delegate_messages import operations as messages
 from office.delegate_messages.tables import messages as message_table
 from office.feedback import identity, intake
 from office.kit.files.content import save_file
+from office.kit.subjects import Subject
 from office.letters import store as letters
 from office.letters.earlier_petitions import recall_to_letter
 from office.letters.identity import Identities, Writer, mask_writer
@@ -33,7 +34,7 @@ from office.submissions.tables import submissions
 if TYPE_CHECKING:
     from collections.abc import Collection, Mapping, Sequence
 
-    from sqlalchemy import Connection, Engine, Row
+    from sqlalchemy import Connection, Engine
 
     from hub.settings import Settings
     from office.kit.changes import Change
@@ -59,12 +60,14 @@ def receive(tx: Change, settings: Settings, submission: int, kind: Kind) -> None
 
 
 def without_sender(content: Content, words: str, *, protected: bool = False) -> str:
+    """Return a text with the submission's sender, and any numbers, masked."""
     return mask_personal_data(mask_writer(content.reader.own, words, protected=protected))
 
 
 def enter_petition(
-    tx: Change, settings: Settings, item: Row[Any], form: online.OnlinePetitionForm
+    tx: Change, settings: Settings, item: ReceivedItem, form: online.OnlinePetitionForm
 ) -> None:
+    """Enter an item in the register of petitions, with its sender masked."""
     form.text.data = without_sender(store.content_of(tx.connection, settings, item), form.text.data)
     petition = online.enter(tx, form, localtime(item.at).date())
     store.set_track(tx.connection, item.id, TrackName.PETITION)
@@ -72,7 +75,7 @@ def enter_petition(
 
 
 def share_submission(
-    connection: Connection, settings: Settings, item: Row[Any], writer: int
+    connection: Connection, settings: Settings, item: store.HasContent, writer: int
 ) -> None:
     """Make a submission refer to a writer, who also gets a name that was only in the words."""
     store.share_contact(connection, settings, item, writer)
@@ -83,12 +86,12 @@ def share_submission(
 def enter_letter(
     tx: Change,
     settings: Settings,
-    item: Row[Any],
+    item: ReceivedItem,
     kind: str,
     summary: str,
     neutral: str = "",
 ) -> None:
-    """The letter's deadline counts from the day on which it was sent."""
+    """Enter an item in the register of letters. Its deadline counts from the day it was sent."""
     identities = Identities(tx.connection, settings)
     writer = item.writer or identities.seal(Writer(), protected=False)
     share_submission(tx.connection, settings, item, writer)
@@ -111,8 +114,10 @@ def enter_letter(
         letter_entered(tx, settings, letter)
 
 
-def copy_photos(office: Engine, settings: Settings, item: Row[Any], now: int) -> tuple[str, ...]:
-    """Store as many photos as a report takes, outside a change."""
+def copy_photos(
+    office: Engine, settings: Settings, item: ReceivedItem, now: int
+) -> tuple[str, ...]:
+    """Store decrypted copies of as many photos as a report takes. Call this outside any change."""
     with office.connect() as connection:
         photos = [file.file for file in files_of(connection, item.id) if file.type == "jpg"]
     contents = (read_sealed(settings, digest) for digest in photos[: intake.MOST_PHOTOS])
@@ -120,7 +125,11 @@ def copy_photos(office: Engine, settings: Settings, item: Row[Any], now: int) ->
 
 
 def enter_report(
-    tx: Change, settings: Settings, item: Row[Any], typed: Mapping[str, str], photos: Sequence[str]
+    tx: Change,
+    settings: Settings,
+    item: ReceivedItem,
+    typed: Mapping[str, str],
+    photos: Sequence[str],
 ) -> None:
     """Open a case, which is then screened like any other. Only a listed commune is kept in it."""
     sender = Identities(tx.connection, settings).seal(Writer(), protected=False)
@@ -140,28 +149,31 @@ def enter_report(
     case = intake.receive(tx, identity.key_of(settings), report)
     store.set_track(tx.connection, item.id, TrackName.REPORT)
     reporter_key = store.key_of(settings).seal(report.key.encode())
-    _finish(tx, item, State.ENTERED, feedback=case["id"], reporter_key=reporter_key)
+    _finish(tx, item, State.ENTERED, feedback=case.id, reporter_key=reporter_key)
 
 
-def deliver(tx: Change, item: Row[Any], delegate: str) -> None:
+def deliver(tx: Change, item: ReceivedItem, delegate: str) -> None:
     messages.deliver(tx, item.id, delegate)
     _finish(tx, item, State.DELIVERED)
 
 
-def reply(tx: Change, settings: Settings, item: Row[Any], words: str) -> None:
+def reply(tx: Change, settings: Settings, item: ReceivedItem, words: str) -> None:
+    """Answer the sender directly, and close the item."""
     _finish(tx, item, State.REPLIED, reply=store.key_of(settings).seal(words.encode()))
     store.close(tx.connection, item.id, tx.now)
 
 
-def reply_of(settings: Settings, item: Row[Any]) -> str:
+def reply_of(settings: Settings, item: ReceivedItem) -> str:
     return _unsealed(settings, item, item.reply)
 
 
-def reporter_key_of(settings: Settings, item: Row[Any]) -> str:
+def reporter_key_of(settings: Settings, item: ReceivedItem) -> str:
+    """Return the key with which the sender opens the case that their submission became."""
     return _unsealed(settings, item, item.reporter_key)
 
 
-def decline(tx: Change, item: Row[Any], *, erase: bool) -> None:
+def decline(tx: Change, item: ReceivedItem, *, erase: bool) -> None:
+    """Close an item without handling it. With `erase`, its content is erased at once."""
     _finish(tx, item, State.DECLINED)
     store.close(tx.connection, item.id, tx.now)
     if erase:
@@ -170,36 +182,39 @@ def decline(tx: Change, item: Row[Any], *, erase: bool) -> None:
 
 def erase_secrets(tx: Change, subjects: Collection[str]) -> None:
     """Erase the originals of reports that were erased as state secrets."""
-    cases = [int(name.removeprefix("case:")) for name in subjects if name.startswith("case:")]
+    cases = [subject.id for subject in map(Subject.parse, subjects) if subject.kind == "case"]
     if ids := tx.connection.scalars(select(items.c.id).where(items.c.feedback.in_(cases))).all():
         erase_content(tx.connection, ids, tx.now)
 
 
-def reopen(tx: Change, item: Row[Any]) -> None:
+def reopen(tx: Change, item: ReceivedItem) -> None:
+    """Put an answered or declined item back among those that wait."""
     if item.state not in CAN_REOPEN or item.content is None:
         raise UserError("citizen_inbox.moved_on")
     update(tx, item, state=State.WAITING, reply=None, handled_by=None, handled_at=None)
-    store.set_track(tx.connection, item.id, TRACK_OF[item.kind])
+    store.set_track(tx.connection, item.id, TRACK_OF[Kind(item.kind)])
 
 
-def end_protection(tx: Change, settings: Settings, item: Row[Any], reason: str) -> None:
+def end_protection(tx: Change, settings: Settings, item: ReceivedItem, reason: str) -> None:
     """Treat a mistaken denunciation as ordinary. This needs a permit and is logged."""
     if item.state != State.WAITING or item.kind != Kind.DENUNCIATION:
         raise UserError("citizen_inbox.moved_on")
+    assert item.writer is not None  # `receive` gives every denunciation one
     Identities(tx.connection, settings).lift(tx, item.writer, reason)
     update(tx, item, kind=Kind.GENERAL)
     store.set_track(tx.connection, item.id, TrackName.GENERAL)
 
 
-def update(tx: Change, item: Row[Any], **values: object) -> None:
+def update(tx: Change, item: ReceivedItem, **values: object) -> None:
     tx.connection.execute(items.update().filter_by(id=item.id).values(values))
 
 
-def _finish(tx: Change, item: Row[Any], state: State, **values: object) -> None:
+def _finish(tx: Change, item: ReceivedItem, state: State, **values: object) -> None:
+    """Take an item out of the waiting ones, and record who did so and when."""
     update(tx, item, state=state, handled_by=tx.by.actor, handled_at=tx.now, **values)
 
 
-def _unsealed(settings: Settings, item: Row[Any], sealed: bytes | None) -> str:
-    """What was sealed beside a submission ends with its content."""
+def _unsealed(settings: Settings, item: ReceivedItem, sealed: bytes | None) -> str:
+    """Decrypt a value stored beside a submission. It reads as "" once the submission is erased."""
     key = store.key_of(settings)
     return key.unseal(sealed).decode() if item.content and sealed and key.can_unseal(sealed) else ""

@@ -42,6 +42,7 @@ def of_letter(connection: Connection, letter: int, *, merged: bool) -> Origins:
 def _collect(
     connection: Connection, petitions: Collection[int], letter: int, *, merged: bool
 ) -> Origins:
+    """Return the submissions and reports behind some petitions and a letter, which may be 0."""
     direct = select(moved.c.feedback).join(cases).where(cases.c.same_as.is_(None))
     indirect = select(moved_to_petitions.c.feedback)
     reports = {

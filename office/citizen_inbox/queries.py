@@ -2,24 +2,25 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from sqlalchemy import func, select
 
 from hub.clock import localtime
 from office.citizen_inbox.rules import Kind, State
-from office.citizen_inbox.tables import items, switches
+from office.citizen_inbox.tables import ReceivedItem, items, switches
 from office.citizen_inbox.trail import follow
 from office.deadlines.calculator import Deadlines
 from office.delegate_messages import queries as messages
 from office.delegate_messages.rules import State as MessageState
+from office.kit.database.records import fetch_first
 from office.letters.tables import writers
 from office.submissions.tables import submissions
 
 if TYPE_CHECKING:
     from datetime import date
 
-    from sqlalchemy import Connection, Row
+    from sqlalchemy import Connection
 
 ITEMS = select(items, *submissions.c["content", "sender", "at", "language"]).join_from(
     items, submissions
@@ -31,8 +32,8 @@ def takes_submissions(connection: Connection) -> bool:
     return bool(connection.scalar(select(switches.c.takes_submissions)))
 
 
-def find(connection: Connection, submission: int) -> Row[Any] | None:
-    return connection.execute(ITEMS.where(items.c.id == submission)).first()
+def find(connection: Connection, submission: int) -> ReceivedItem | None:
+    return fetch_first(connection, ReceivedItem, ITEMS.where(items.c.id == submission))
 
 
 def count_waiting(connection: Connection) -> int:
@@ -40,7 +41,10 @@ def count_waiting(connection: Connection) -> int:
 
 
 def earliest_deadline(connection: Connection) -> date | None:
-    """A complaint's or denunciation's time limit runs from the day on which it was sent."""
+    """Return the earliest deadline of the waiting complaints and denunciations.
+
+    Their time limit runs from the day on which they were sent.
+    """
     oldest = ITEMS.with_only_columns(items.c.kind, func.min(submissions.c.at)).where(WAITING)
     deadlines = Deadlines(connection)
     days = (
@@ -56,10 +60,10 @@ def oldest_waiting(connection: Connection) -> int | None:
     return oldest
 
 
-def protected_writer(connection: Connection, item: Row[Any]) -> int | None:
+def protected_writer(connection: Connection, item: ReceivedItem) -> int | None:
     """Return the writer whose protection covers an item, even if it began in another register."""
     found = [item.writer, item.sender]
-    found += (letter["writer"] for letter in follow(connection, item).letters)
+    found += (letter.writer for letter in follow(connection, item).letters)
     ids = [writer for writer in found if writer]
     protected = select(writers.c.id).where(writers.c.protected, writers.c.id.in_(ids))
     return connection.scalar(protected.order_by(writers.c.id).limit(1))

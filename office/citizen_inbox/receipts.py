@@ -1,51 +1,57 @@
-"""The one way to what a sender reads. Every text passes `Reader.checked` here."""
+"""Masks other people in everything that a sender reads, by passing it to `Reader.checked`."""
 
 from __future__ import annotations
 
 from functools import partial
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
+from sqlalchemy import result_tuple
 
 from office.citizen_inbox.matters import reader_of
 from office.kit.shortcuts import or_404
 from office.privacy.readers import Reader
 from office.submissions.subjects import REPORTER, SUBMISSION
+from office.submissions.tables import Submission
 from office.submissions.tracks import tracks
 
 if TYPE_CHECKING:
     from collections.abc import Iterable
 
-    from sqlalchemy import Connection, Row, RowMapping
+    from sqlalchemy import Connection
 
     from hub.settings import Settings
     from office.feedback.public import PublicCase
     from office.feedback.public_history import PublicEvent
+    from office.feedback.tables import Reporter
     from office.submissions.tracks import Status, Step
 
 
 def status_of(
-    connection: Connection, settings: Settings, submission: Row[Any], language: str, now: int
+    connection: Connection, settings: Settings, submission: Submission, language: str, now: int
 ) -> Status:
     """Return what the holder of a submission's code reads."""
     track = or_404(tracks().get(submission.track))
-    status = track.status(connection, settings, submission, language, now)
+    fields = Submission.__struct_fields__  # `Track.status` is a released hook, and takes a row
+    row = result_tuple(fields)([getattr(submission, field) for field in fields])
+    status = track.status(connection, settings, row, language, now)
     return checked_status(reader_of(connection, settings, SUBMISSION, submission.id), status)
 
 
 def reader_of_report(
-    connection: Connection, settings: Settings, reporter: RowMapping | None
+    connection: Connection, settings: Settings, reporter: Reporter | None
 ) -> Reader:
     """Return a report's first reporter, or a reader who knows no sender.
 
     Anybody can join a public report, and a mask in its public text would tell them who reported.
     """
-    if reporter is None or not reporter["decides"]:
+    if reporter is None or not reporter.decides:
         return Reader()
-    return reader_of(connection, settings, REPORTER, reporter["id"])
+    return reader_of(connection, settings, REPORTER, reporter.id)
 
 
 def checked_status(reader: Reader, status: Status) -> Status:
+    """Return a status with its texts masked for this reader."""
     return replace(
         status,
         steps=[_checked_step(reader, step) for step in status.steps],
@@ -60,11 +66,15 @@ def checked_case(reader: Reader, case: PublicCase) -> PublicCase:
     The centre has confirmed the texts of a public case, but not those of a private one.
     """
     checked = partial(reader.checked, cleared=case.public)
-    given = (replace(it, text=checked(it.text), team=checked(it.team)) for it in case.answers)
-    return replace(case, title=checked(case.title), text=checked(case.text), answers=tuple(given))
+    answers = (
+        replace(answer, text=checked(answer.text), team=checked(answer.team))
+        for answer in case.answers
+    )
+    return replace(case, title=checked(case.title), text=checked(case.text), answers=tuple(answers))
 
 
 def checked_events(reader: Reader, events: Iterable[PublicEvent]) -> list[PublicEvent]:
+    """Return a case's events with their texts masked for this reader."""
     return [replace(event, text=reader.checked(event.text)) for event in events]
 
 

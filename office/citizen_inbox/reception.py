@@ -17,7 +17,7 @@ MAX_DAYS = 3
 
 
 class Reception(NamedTuple):
-    """Its texts are in the reader's language."""
+    """The address and the next days for visits in person, in the reader's language."""
 
     address: str
     days: list[str]

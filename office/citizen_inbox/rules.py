@@ -1,4 +1,4 @@
-"""As what a submission came, where it stands, and where a clerk may send it."""
+"""The kinds and states of the inbox's items, and where a clerk may send each."""
 
 from enum import StrEnum, auto
 
@@ -23,6 +23,8 @@ class State(StrEnum):
 
 
 class Way(StrEnum):
+    """Where a clerk can send an item, or how they can close it."""
+
     PETITION = auto()
     LETTER = auto()
     REPORT = auto()
@@ -50,7 +52,11 @@ CAN_REOPEN = (State.REPLIED, State.DECLINED)
 
 
 def ways_for(*, protected: bool, permitted: bool) -> tuple[Way, ...]:
-    """A denunciation goes only to the letters, and nobody may dismiss one who cannot read it."""
+    """Return the ways out of the inbox for an item.
+
+    A protected one goes only to the letters. Only a clerk with the permit, who can read it, may
+    also answer or decline it.
+    """
     if not protected:
         return tuple(Way)
     return (Way.LETTER, Way.REPLY, Way.DECLINE) if permitted else (Way.LETTER,)

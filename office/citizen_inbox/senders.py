@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from sqlalchemy import select
 
@@ -12,11 +12,12 @@ from office.citizen_inbox.erasure import erase_again
 from office.citizen_inbox.mentions import Mask, mask_matter
 from office.citizen_inbox.operations import share_submission, update
 from office.citizen_inbox.rules import Kind, State, TrackName
-from office.citizen_inbox.tables import items
+from office.citizen_inbox.tables import ReceivedItem, items
 from office.citizen_inbox.trail import follow_case, follow_submission
 from office.delegate_messages.tables import messages
 from office.feedback.screening.erasure import seal_report, sender_of_report, share_report
 from office.feedback.tables import reporters
+from office.kit.database.records import fetch_first
 from office.kit.pieces import pieces
 from office.kit.shortcuts import or_404
 from office.letters import store as letters
@@ -29,10 +30,11 @@ from office.submissions.mail import tell_sender
 from office.submissions.tables import submissions
 
 if TYPE_CHECKING:
-    from sqlalchemy import Connection, Engine, Row, RowMapping
+    from sqlalchemy import Connection, Engine
 
     from hub.settings import Settings
     from office.kit.changes import Change
+    from office.letters.tables import Letter
 
 
 def petition_writer(tx: Change, settings: Settings, petition: int) -> int | None:
@@ -41,7 +43,7 @@ def petition_writer(tx: Change, settings: Settings, petition: int) -> int | None
     if not (own.submissions or own.cases):
         return None
     if earlier := _letters_of(tx.connection, own):
-        return int(earlier[0]["writer"])
+        return earlier[0].writer
     identities = Identities(tx.connection, settings)
     writer = _shared_sender(tx.connection, own) or identities.seal(Writer(), protected=False)
     _share(tx.connection, settings, own, writer)
@@ -53,55 +55,59 @@ def petition_writer(tx: Change, settings: Settings, petition: int) -> int | None
 def letter_entered(tx: Change, settings: Settings, letter: int) -> None:
     """Make the receipts follow a letter, and put its origins under its writer's protection."""
     connection = tx.connection
-    row, identities = letters.read(connection, letter), Identities(connection, settings)
+    entered, identities = letters.read(connection, letter), Identities(connection, settings)
     own = origins.of_letter(connection, letter, merged=False)
-    every = origins.of_letter(connection, letter, merged=True)
-    was_anonymous = not identities.has_name(row["writer"])
-    _share(connection, settings, own, row["writer"])
-    if was_anonymous and identities.has_name(row["writer"]):
-        _end_anonymity(tx, row)
-    protected = identities.one(row["writer"]).protected
-    for submission in every.submissions:
-        _follow_letter(tx, settings, submission, row, protected=protected)
+    with_merged = origins.of_letter(connection, letter, merged=True)
+    was_anonymous = not identities.has_name(entered.writer)
+    _share(connection, settings, own, entered.writer)
+    if was_anonymous and identities.has_name(entered.writer):
+        _end_anonymity(tx, entered)
+    protected = identities.one(entered.writer).protected
+    for submission in with_merged.submissions:
+        _follow_letter(tx, settings, submission, entered, protected=protected)
     if protected:
-        for case in every.cases:
+        for case in with_merged.cases:
             seal_report(tx, settings, case, letter)
-        _mask_denouncers(tx, settings, row, every)
-        for other in _letters_of(connection, every):
-            identities.protect(other["writer"])
-    for submission in every.submissions if protected else own.submissions:
+        _mask_denouncers(tx, settings, entered, with_merged)
+        for other in _letters_of(connection, with_merged):
+            identities.protect(other.writer)
+    for submission in with_merged.submissions if protected else own.submissions:
         item = or_404(queries.find(connection, submission))
         if submission in own.submissions:
-            evidence.keep_words(tx, settings, item, row["writer"])
-        # A letter made in the inbox has the files. An ordinary one must not open protected ones.
-        if item.letter != letter and (protected or not queries.protected_writer(connection, item)):
+            evidence.keep_words(tx, settings, item, entered.writer)
+        if item.letter == letter:  # a letter made in the inbox has the files already
+            continue
+        # An ordinary letter must not open a protected sender's files.
+        if protected or not queries.protected_writer(connection, item):
             evidence.keep_files(tx, settings, item, letter)
     erase_again(tx, settings, letter, own)
 
 
-def _mask_denouncers(
-    tx: Change, settings: Settings, letter: RowMapping, sent: origins.Origins
-) -> None:
+def _mask_denouncers(tx: Change, settings: Settings, letter: Letter, sent: origins.Origins) -> None:
     """Mask a letter's senders in the related matters.
 
     The petitions that were merged with theirs or repeat it go on, and may name them.
     """
     connection = tx.connection
-    matter = matters.around(connection, petitions_behind(connection, letter["id"]), sent.cases)
+    matter = matters.matter_around(connection, petitions_behind(connection, letter.id), sent.cases)
     theirs = matters.Matter(set(), set(), set(sent.submissions), set())
     people = matters.senders_in(connection, settings, theirs)
-    people.append(Identities(connection, settings).contact(letter["writer"]))
+    people.append(Identities(connection, settings).contact(letter.writer))
     mask_matter(tx, settings, matter, Mask(people))
 
 
-def _letters_of(connection: Connection, sent: origins.Origins) -> list[RowMapping]:
+def _letters_of(connection: Connection, sent: origins.Origins) -> list[Letter]:
+    """Return the letters that these submissions and reports have themselves become."""
     trails = [follow_submission(connection, id) for id in sent.submissions]
     trails += [follow_case(connection, id) for id in sent.cases]
-    return [row for trail in trails for row in trail.own_letters]
+    return [letter for trail in trails for letter in trail.own_letters]
 
 
 def share_copied_reports(office: Engine, settings: Settings) -> None:
-    """Earlier releases copied the contact of a submission into the report that it became."""
+    """Make a submission and the report that it became refer to one shared writer.
+
+    Earlier releases copied the contact into the report instead.
+    """
     copied = select(reporters.c.feedback).where(
         reporters.c.decides, reporters.c.contact.is_not(None)
     )
@@ -112,12 +118,17 @@ def share_copied_reports(office: Engine, settings: Settings) -> None:
     for piece in pieces(ids):
         with write(office) as connection:
             for id in piece:
-                item = connection.execute(unshared.where(items.c.id == id)).first()
+                item = fetch_first(connection, ReceivedItem, unshared.where(items.c.id == id))
                 _share_copy(connection, settings, item)
 
 
-def _share_copy(connection: Connection, settings: Settings, item: Row[Any] | None) -> None:
-    if item and store.key_of(settings).can_unseal(item.content):
+def _share_copy(connection: Connection, settings: Settings, item: ReceivedItem | None) -> None:
+    """Move an item's contact and that of its report to a new writer, unless the item is gone."""
+    if item is None:
+        return
+    assert item.content is not None  # the query selects by content and report
+    assert item.feedback is not None
+    if store.key_of(settings).can_unseal(item.content):
         writer = Identities(connection, settings).seal(Writer(), protected=False)
         _share(connection, settings, origins.Origins([item.id], [item.feedback]), writer)
 
@@ -130,28 +141,37 @@ def _shared_sender(connection: Connection, own: origins.Origins) -> int | None:
 
 
 def _share(connection: Connection, settings: Settings, own: origins.Origins, writer: int) -> None:
+    """Make these submissions and reports refer to a writer."""
     for submission in own.submissions:
         share_submission(connection, settings, or_404(store.get(connection, submission)), writer)
     for case in own.cases:
         share_report(connection, settings, case, writer)
 
 
-def _end_anonymity(tx: Change, letter: RowMapping) -> None:
-    """Earlier releases lost the sender of a petition. What was decided since then stands."""
-    if (letter["state"], letter["eligibility"]) == (LetterState.RECEIVED, Eligibility.ANONYMOUS):
-        letters.amend(tx, letter["id"], eligibility=first_eligibility(letter["source"], True))
+def _end_anonymity(tx: Change, letter: Letter) -> None:
+    """Let an anonymous letter count as named, now that its writer's name is known.
+
+    Earlier releases lost the sender of a petition. A letter on which something has been decided
+    since stays as it is.
+    """
+    if (letter.state, letter.eligibility) == (LetterState.RECEIVED, Eligibility.ANONYMOUS):
+        letters.amend(tx, letter.id, eligibility=first_eligibility(letter.source, True))
 
 
 def _follow_letter(
-    tx: Change, settings: Settings, submission: int, letter: RowMapping, *, protected: bool
+    tx: Change, settings: Settings, submission: int, letter: Letter, *, protected: bool
 ) -> None:
-    """A message leaves its delegate for a complaint too, so that its leaving tells nothing."""
+    """Put a submission on the complaints' track, because its matter has become this letter.
+
+    A message leaves its delegate for a complaint too, so that its leaving does not reveal a
+    denunciation.
+    """
     connection = tx.connection
     item = queries.find(connection, submission)
     if item is None or item.state != State.ENTERED:
         petition = connection.scalar(select(messages.c.petition).filter_by(id=submission))
         entered = {"kind": Kind.GENERAL, "state": State.ENTERED, "petition": petition}
-        handled = {"handled_by": letter["owner"], "handled_at": tx.now}
+        handled = {"handled_by": letter.owner, "handled_at": tx.now}
         if not protected and queries.is_protected(connection, submission):
             # It was set aside, and being merged into an ordinary letter must not end that.
             entered["writer"] = Identities(connection, settings).seal(Writer(), protected=True)
@@ -159,12 +179,12 @@ def _follow_letter(
         connection.execute(items.insert().values(id=submission, **entered, **handled))
         item = or_404(queries.find(connection, submission))
     if protected and not item.letter:  # so that undoing a merge does not end the protection
-        update(tx, item, writer=letter["writer"])
-    row = or_404(store.get(connection, submission))
-    if row.track == TrackName.COMPLAINT:
+        update(tx, item, writer=letter.writer)
+    stored = or_404(store.get(connection, submission))
+    if stored.track == TrackName.COMPLAINT:
         return
     store.set_track(connection, submission, TrackName.COMPLAINT)
-    if row.closed_at and (row.erased_at or letter["state"] == LetterState.CLOSED):
-        store.close(connection, submission, row.closed_at)
+    if stored.closed_at and (stored.erased_at or letter.state == LetterState.CLOSED):
+        store.close(connection, submission, stored.closed_at)
     else:
         tell_sender(connection, settings, submission, tx.now)

@@ -1,4 +1,4 @@
-"""What a sender reads under their code. It follows the register that holds the matter."""
+"""Writes the status that a sender reads under their code, from the register that has the matter."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ from office.kit.shortcuts import or_404
 from office.letters.progress import progress_for_writer
 from office.letters.rules import Eligibility, Source, awaits_signature
 from office.letters.rules import State as LetterState
-from office.letters.tables import letters
+from office.letters.tables import Letter, letters
 from office.petitions import store as petitions
 from office.petitions.tables import petitions as petition_table
 from office.submissions.petition_status import PetitionStatus, combine
@@ -32,14 +32,17 @@ from office.submissions.tracks import Status, Step
 if TYPE_CHECKING:
     from datetime import date
 
-    from sqlalchemy import Connection, Row, RowMapping, Table
+    from sqlalchemy import Connection, Row, Table
 
     from hub.settings import Settings
+    from office.citizen_inbox.tables import ReceivedItem
+    from office.feedback.tables import FeedbackCase
 
 
 def status(
     connection: Connection, settings: Settings, submission: Row[Any], language: str, now: int
 ) -> Status:
+    """Return the status of a submission in the inbox, or of what it has become."""
     item = or_404(queries.find(connection, submission.id))
     writer = StatusWriter(connection, language, now)
     steps = [Step(localtime(item.at).date(), writer.t("citizen_inbox.step_sent"))]
@@ -57,14 +60,16 @@ def status(
     trail = follow(connection, item)
     steps += writer.moves(item, trail, day)
     if trail.case:
+        assert item.feedback  # only a report's trail ends in a case
         current = writer.case(item.feedback, trail.case, reporter_key_of(settings, item))
     elif item.feedback:
         current = writer.moved_case(item.feedback, trail, erased=item.content is None)
     else:
         current = writer.registers(trail, item.petition, erased=item.content is None)
-    came_as = TRACK_OF[item.kind]
-    moved = trail.case or (trail.letters and came_as != TrackName.COMPLAINT)
-    moved = moved or (trail.petitions and came_as != TrackName.PETITION)
+    came_as = TRACK_OF[Kind(item.kind)]
+    became_letter = trail.letters and came_as != TrackName.COMPLAINT
+    became_petition = trail.petitions and came_as != TrackName.PETITION
+    moved = trail.case or became_letter or became_petition
     # "You need not send it again" is untrue of what was erased.
     note = _lines(writer.t("citizen_inbox.moved") if moved and item.content else "", current.note)
     return replace(current, steps=[*steps, *current.steps], note=note)
@@ -83,7 +88,7 @@ def status_of_moved_case(
         petition = petition_of_case(connection, case)
         if petition is None:
             return None
-        code = petitions.read(connection, petition)["code"]
+        code = petitions.read(connection, petition).code
         return Status(writer.t("citizen_inbox.headline_became_petition", code=code), note=note)
     trail = follow_case(connection, case)
     if trail.case:
@@ -93,7 +98,7 @@ def status_of_moved_case(
 
 
 class StatusWriter:
-    """Words the state of each register in one language."""
+    """Writes the status of a matter in each register, in one language."""
 
     def __init__(self, connection: Connection, language: str, now: int) -> None:
         self.connection = connection
@@ -104,6 +109,7 @@ class StatusWriter:
         return text(self.language, key, **values)
 
     def in_person(self) -> str:
+        """Return where and when the citizen can come in person."""
         place = reception(self.connection, self.language, self.now)
         days = [self.t("citizen_inbox.reception_days"), *place.days] if place.days else []
         return _lines(place.address, *days)
@@ -113,19 +119,19 @@ class StatusWriter:
             return Status(self.t("citizen_inbox.headline_unfiled"), steps, self._must_sign())
         return Status(self.t("citizen_inbox.headline_waiting"), steps, self.t("citizen_inbox.next"))
 
-    def moves(self, item: Row[Any], trail: Trail, first_day: date) -> list[Step]:
+    def moves(self, item: ReceivedItem, trail: Trail, first_day: date) -> list[Step]:
         """Return a step for each register that a submission has entered."""
         days = {}
         if item.feedback:
             days[TrackName.REPORT] = first_day
             main = main_case(self.connection, cases.read(self.connection, item.feedback))
-            petition = petition_of_case(self.connection, main["id"])
+            petition = petition_of_case(self.connection, main.id)
         else:
             petition = item.petition
         if petition:
             days[TrackName.PETITION] = self._entered_on(petition_table, petition)
         for letter in trail.own_letters[:1]:
-            days[TrackName.COMPLAINT] = self._entered_on(letters, letter["id"])
+            days[TrackName.COMPLAINT] = self._entered_on(letters, letter.id)
         return [
             Step(day, self.t(f"citizen_inbox.step_entered_{track}")) for track, day in days.items()
         ]
@@ -134,8 +140,11 @@ class StatusWriter:
         return localtime(created_at(self.connection, table, id)).date()
 
     def registers(self, trail: Trail, petition: int | None, *, erased: bool = False) -> Status:
-        """`petition` is the one as which the matter was entered, if any."""
-        parts = [self.letter(row, erased=erased) for row in trail.own_letters]
+        """Return the combined status of a trail's letters and petitions.
+
+        `petition` is the one as which the matter was entered, if any.
+        """
+        parts = [self.letter(letter, erased=erased) for letter in trail.own_letters]
         if trail.shared_letters:
             note = _lines(self.t("citizen_inbox.shared_letter"), self.in_person())
             parts.append(Status(self.t("citizen_inbox.headline_shared"), note=note))
@@ -146,42 +155,51 @@ class StatusWriter:
         return replace(whole, subject="") if trail.letters else whole
 
     def moved_case(self, case: int, trail: Trail, *, erased: bool = False) -> Status:
-        """The text of a report that this one was merged into is somebody else's."""
-        main = main_case(self.connection, cases.read(self.connection, case))["id"]
+        """Return the status of a report that has moved to the petitions or the letters.
+
+        If it was merged first, the subject is left out: that text is somebody else's.
+        """
+        main = main_case(self.connection, cases.read(self.connection, case)).id
         whole = self.registers(trail, petition_of_case(self.connection, main), erased=erased)
         return whole if main == case else replace(whole, subject="")
 
-    def letter(self, row: RowMapping, *, erased: bool) -> Status:
-        """Like the code on a letter's slip, this opens neither its class, its words nor a body."""
-        state, taken = progress_for_writer(self.connection, row["id"], row["state"])
+    def letter(self, letter: Letter, *, erased: bool) -> Status:
+        """Return a letter's status.
+
+        Like the code on a letter's slip, it reveals neither its class, nor its text, nor a body.
+        """
+        state, taken = progress_for_writer(self.connection, letter.id, letter.state)
         steps = [Step(day, self.t(f"citizen_inbox.letter_act_{act}")) for day, act in taken]
         headline = self.t(f"citizen_inbox.letter_state_{state}")
-        if awaits_signature(row):
-            if erased and row["eligibility"] == Eligibility.ANONYMOUS and not row["body"]:
+        if awaits_signature(letter):
+            if erased and letter.eligibility == Eligibility.ANONYMOUS and not letter.body:
                 note = _lines(self.t("citizen_inbox.send_anew"), self.in_person())
                 return Status(self.t("citizen_inbox.erased_unfiled"), steps, note)
-            closed = row["state"] == LetterState.CLOSED
+            closed = letter.state == LetterState.CLOSED
             key = "citizen_inbox.closed_unfiled" if closed else "citizen_inbox.headline_unfiled"
             return Status(self.t(key), steps, self._must_sign())
-        signed = (row["source"], row["eligibility"]) == (Source.ONLINE, Eligibility.ELIGIBLE)
+        signed = (letter.source, letter.eligibility) == (Source.ONLINE, Eligibility.ELIGIBLE)
         note = _lines(
             self.t("citizen_inbox.signed") if signed else "", self.t("citizen_inbox.letter_private")
         )
         return Status(headline, steps, note)
 
-    def case(self, own: int, main: RowMapping, key: str) -> Status:
-        """Of a case that the report was merged into, the sender reads what is public."""
-        viewer = ViewerKind.REPORTER if main["id"] == own else ViewerKind.PUBLIC
+    def case(self, own_id: int, main: FeedbackCase, key: str) -> Status:
+        """Return the status of the sender's report, which the case `main` handles.
+
+        Of a case that the report was merged into, the sender reads only what is public.
+        """
+        viewer = ViewerKind.REPORTER if main.id == own_id else ViewerKind.PUBLIC
         case = public_case(self.connection, main, localtime(self.now).date(), viewer)
-        row = cases.read(self.connection, own)
-        code, path = format_code(row["code"]), f"/feedback/{row['code']}"
+        own_case = cases.read(self.connection, own_id)
+        code, path = format_code(own_case.code), f"/feedback/{own_case.code}"
         title = self.t("citizen_inbox.step_case", code=code)
         link = (path, self.t("citizen_inbox.case_page")) if module_on("feedback") else ("", "")
-        steps = [Step(row["received_on"], title, "", *link, key=key)]
+        steps = [Step(own_case.received_on, title, "", *link, key=key)]
         for answer in case.answers:
             title = self.t("citizen_inbox.step_answered", body=answer.body)
             steps.append(Step(answer.day, title, answer.text, cleared=case.public))
-        note = row["remark"] if row["state"] == CaseState.REJECTED else ""
+        note = own_case.remark if own_case.state == CaseState.REJECTED else ""
         state = self.t(f"feedback.mark_{case.mark}")
         headline = self.t("citizen_inbox.headline_case", code=code, state=state)
         subject = case.title or self.t(f"feedback.kind_{case.kind}")

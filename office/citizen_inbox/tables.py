@@ -49,6 +49,15 @@ class InboxItem(Record, frozen=True):
     reply: bytes | None
 
 
+class ReceivedItem(InboxItem, frozen=True):
+    """An item with the sealed content, sender, time and language of its submission."""
+
+    content: bytes | None
+    sender: int | None
+    at: int
+    language: str
+
+
 # It has one row, or none until the switch is first set.
 switches = Table(
     "inbox_switch",

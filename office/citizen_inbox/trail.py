@@ -2,51 +2,56 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from msgspec import Struct
-from sqlalchemy import RowMapping, select
+from sqlalchemy import select
 
 from office.citizen_inbox.rules import State
-from office.citizen_inbox.tables import items
+from office.citizen_inbox.tables import InboxItem, items
 from office.delegate_messages.tables import messages
 from office.feedback import store as cases
 from office.feedback.public import main_case
 from office.feedback.rules import OPEN
 from office.feedback.screening.tables import moved, moved_to_petitions
+from office.feedback.tables import FeedbackCase
+from office.kit.database.records import fetch_first
 from office.letters import store as letters
 from office.letters.rules import State as LetterState
-from office.letters.tables import from_petitions
+from office.letters.tables import Letter, from_petitions
 from office.petitions import store as petitions
 from office.petitions.rules import State as PetitionState
+from office.petitions.tables import Petition
 from office.petitions.tables import petitions as petition_table
 
 if TYPE_CHECKING:
-    from sqlalchemy import Connection, Row
+    from sqlalchemy import Connection
 
 
 class Trail(Struct):
-    """The rows that hold a matter now. A petition that was split may be in several."""
+    """The case, petitions and letters that hold a matter now. A split one may be in several."""
 
-    case: RowMapping | None = None
-    petitions: list[RowMapping] = []
-    letters: list[RowMapping] = []
+    case: FeedbackCase | None = None
+    petitions: list[Petition] = []
+    letters: list[Letter] = []
     shared_letters: set[int] = set()  # reached through a merge, so written by somebody else
 
     @property
-    def own_letters(self) -> list[RowMapping]:
-        return [row for row in self.letters if row["id"] not in self.shared_letters]
+    def own_letters(self) -> list[Letter]:
+        return [letter for letter in self.letters if letter.id not in self.shared_letters]
 
     @property
     def ended(self) -> bool:
+        """Whether the work on the matter has ended in every register."""
         return (
-            (self.case is None or self.case["state"] not in OPEN)
-            and all(row["state"] == PetitionState.EVALUATED for row in self.petitions)
-            and all(row["state"] == LetterState.CLOSED for row in self.letters)
+            (self.case is None or self.case.state not in OPEN)
+            and all(petition.state == PetitionState.EVALUATED for petition in self.petitions)
+            and all(letter.state == LetterState.CLOSED for letter in self.letters)
         )
 
 
-def follow(connection: Connection, item: Row[Any]) -> Trail:
+def follow(connection: Connection, item: InboxItem) -> Trail:
+    """Return where an item's matter is now."""
     if item.feedback:
         return follow_case(connection, item.feedback)
     trail = Trail()
@@ -60,7 +65,7 @@ def follow(connection: Connection, item: Row[Any]) -> Trail:
 def follow_submission(connection: Connection, submission: int) -> Trail:
     """Return where a submission is now. The trail is empty while no register has it."""
     entered = select(items).filter_by(id=submission, state=State.ENTERED)
-    if item := connection.execute(entered).first():
+    if item := fetch_first(connection, InboxItem, entered):
         return follow(connection, item)
     petition = connection.scalar(select(messages.c.petition).filter_by(id=submission))
     return follow_petition(connection, petition) if petition else Trail()
@@ -73,12 +78,13 @@ def follow_petition(connection: Connection, petition: int) -> Trail:
 
 
 def follow_case(connection: Connection, case: int) -> Trail:
+    """Return where a report's matter is now, after merges and moves to other registers."""
     trail = Trail()
     main = main_case(connection, cases.read(connection, case))
-    merged = main["id"] != case
-    if petition := petition_of_case(connection, main["id"]):
+    merged = main.id != case
+    if petition := petition_of_case(connection, main.id):
         _add_petition(connection, trail, petition, merged=merged)
-    elif letter := connection.scalar(select(moved.c.letter).filter_by(feedback=main["id"])):
+    elif letter := connection.scalar(select(moved.c.letter).filter_by(feedback=main.id)):
         _add_letter(connection, trail, letter, merged=merged)
     else:
         trail.case = main
@@ -90,22 +96,27 @@ def petition_of_case(connection: Connection, case: int) -> int | None:
 
 
 def _add_petition(connection: Connection, trail: Trail, id: int, *, merged: bool = False) -> None:
-    row = petitions.read(connection, id)
-    if row["state"] == PetitionState.MERGED:
-        _add_petition(connection, trail, row["merged_into"], merged=True)
-    elif row["state"] == PetitionState.SPLIT:
+    """Add a petition to the trail, or else what it was merged into, split into or moved to."""
+    petition = petitions.read(connection, id)
+    if petition.state == PetitionState.MERGED:
+        assert petition.merged_into  # every merged petition names its target
+        _add_petition(connection, trail, petition.merged_into, merged=True)
+    elif petition.state == PetitionState.SPLIT:
         parts = select(petition_table.c.id).filter_by(parent=id).order_by(petition_table.c.id)
         for part in connection.scalars(parts).all():
             _add_petition(connection, trail, part, merged=merged)
     elif letter := connection.scalar(select(from_petitions.c.letter).filter_by(petition=id)):
         _add_letter(connection, trail, letter, merged=merged)
-    elif row not in trail.petitions:
-        trail.petitions.append(row)
+    elif petition not in trail.petitions:
+        trail.petitions.append(petition)
 
 
 def _add_letter(connection: Connection, trail: Trail, id: int, *, merged: bool) -> None:
-    """Two parts of a split petition may reach the same letter."""
-    if all(row["id"] != id for row in trail.letters):
+    """Add a letter to the trail, once: two parts of a split petition may reach the same one.
+
+    It counts as shared unless some way to it involves no merge.
+    """
+    if all(letter.id != id for letter in trail.letters):
         trail.letters.append(letters.read(connection, id))
         trail.shared_letters.add(id)
     if not merged:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from sqlalchemy import func, select
 
@@ -11,7 +11,7 @@ from hub.catalogue import text
 from hub.errors import UserError
 from office.citizen_inbox import operations, origins, queries
 from office.citizen_inbox.rules import PATH, Kind, State
-from office.citizen_inbox.tables import items
+from office.citizen_inbox.tables import ReceivedItem, items
 from office.citizen_inbox.trail import follow_case, follow_submission
 from office.feedback import store as cases
 from office.feedback.rules import code_in
@@ -21,6 +21,7 @@ from office.kit.paging import paginate
 from office.kit.rendering import render
 from office.kit.rights import actor_of, may
 from office.kit.rights.groups import OFFICE_ONLY
+from office.kit.subjects import Subject
 from office.kit.today import Todo
 from office.letters import store as letters
 from office.petitions import store as petitions
@@ -31,14 +32,14 @@ from office.submissions.codes import submission_in
 if TYPE_CHECKING:
     from collections.abc import Iterator
 
-    from sqlalchemy import Connection, Row
+    from sqlalchemy import Connection
     from starlette.responses import Response
 
     from hub.web.requests import PageRequest
 
 
 def index(request: PageRequest, error: UserError | None = None) -> Response:
-    """What waits comes oldest first, and what is done newest first."""
+    """List the waiting items, oldest first, or the finished ones, newest first."""
     done = request.query.get("view") == "done"
     query = queries.ITEMS.where(~queries.WAITING if done else queries.WAITING)
     query = query.order_by(items.c.id.desc() if done else items.c.id)
@@ -49,7 +50,7 @@ def index(request: PageRequest, error: UserError | None = None) -> Response:
             "switched_on": queries.takes_submissions(connection),
             "lacking": list(_lacking(connection)),
         }
-    listed = [(row, _excerpt(request, row)) for row in rows]
+    listed = [(item, _excerpt(request, item)) for item in map(ReceivedItem.from_row, rows)]
     values["delivered"] = "delivered" in request.query
     shown = {"rows": listed, "refusal": error, "code": request.form.get("code", "")}
     return render(
@@ -67,7 +68,7 @@ def _lacking(connection: Connection) -> Iterator[tuple[str, str, str]]:
 
 
 def find(request: PageRequest) -> Response:
-    """The code is posted, so that it stays out of the browser's history."""
+    """Go to the matter behind a code. It is posted, to keep it out of the browser's history."""
     digits = re.sub("[^0-9]", "", request.form.get("code", ""))
     with request.site.office.connect() as connection:
         path = _path_of_code(connection, request, digits)
@@ -79,7 +80,7 @@ def find(request: PageRequest) -> Response:
 def _path_of_code(connection: Connection, request: PageRequest, digits: str) -> str | None:
     """Return the page of the matter behind a submission's or a report's code."""
     if case := cases.by_code(connection, code_in(digits)):
-        trail = follow_case(connection, case["id"])
+        trail = follow_case(connection, case.id)
     else:
         submission = submission_in(connection, request.site.auth.settings, digits)
         item = queries.find(connection, submission)
@@ -87,20 +88,24 @@ def _path_of_code(connection: Connection, request: PageRequest, digits: str) -> 
             return f"{PATH}/{item.id}"
         trail = follow_submission(connection, submission)
     if trail.letters:
-        return f"{letters.PATH}/{trail.letters[0]['id']}"
+        return f"{letters.PATH}/{trail.letters[0].id}"
     if trail.petitions:
-        return f"{petitions.PATH}/{trail.petitions[0]['id']}"
-    return f"{cases.PATH}/{trail.case['id']}" if trail.case else None
+        return f"{petitions.PATH}/{trail.petitions[0].id}"
+    return f"{cases.PATH}/{trail.case.id}" if trail.case else None
 
 
-def _excerpt(request: PageRequest, item: Row[Any]) -> str:
-    """What has left the inbox may have become a denunciation since."""
+def _excerpt(request: PageRequest, item: ReceivedItem) -> str:
+    """Return a waiting item's text for the list, or "" for a denunciation.
+
+    An item that has left the inbox gets none either, since it may have become a denunciation.
+    """
     if item.state != State.WAITING or item.kind == Kind.DENUNCIATION:
         return ""
     return store.unseal(store.key_of(request.site.auth.settings), item.content).text
 
 
 def switch(request: PageRequest) -> Response:
+    """Turn the receiving of submissions on or off."""
     with change(request.site.office, request.acting_user, request.now) as tx:
         operations.set_switch(tx, on=request.form.get("switch") == "on")
     return request.redirect(PATH)
@@ -124,8 +129,8 @@ def origin_of(request: PageRequest, subject: str) -> int | None:
     """Return the submission from which a petition, letter or case was made."""
     if not may(actor_of(request), OFFICE_ONLY, None):
         return None
-    kind, _, number = subject.partition(":")
-    id = int(number)
+    parsed = Subject.parse(subject)
+    kind, id = parsed.kind, parsed.id
     with request.site.office.connect() as connection:
         if kind == "case":
             made = items.c.feedback == id

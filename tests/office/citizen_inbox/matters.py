@@ -77,7 +77,7 @@ class Matters:
             report = intake.Report(key=sender.key, kind="road", at=(16.41, 107.3), **sent)
             with council.change() as tx:
                 case = intake.receive(tx, identity.key_of(council.settings), report)
-            sender.code, matter.id = case["code"], case["id"]
+            sender.code, matter.id = case.code, case.id
             return matter
         if way == "message":
             sender.code = council.write(matter.text, **contact)

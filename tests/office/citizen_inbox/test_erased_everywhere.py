@@ -103,7 +103,7 @@ def handle_case(street, case: int) -> None:
         link = {"feedback": case, "body": street.health.body, "address": ADDRESS}
         tx.connection.execute(links.insert().values(link))
         notify_lead(tx, cases.read(tx.connection, case), "feedback.notice_given")
-        cases.move(tx, case, Step.RELAYED, "Người báo đang chạy thận.")
+        cases.take_step(tx, case, Step.RELAYED, "Người báo đang chạy thận.")
 
 
 def answer_petition(public, id: int = 1) -> None:
@@ -119,7 +119,7 @@ def report(citizen, public, channel=Channel.PHONE, contact=HER) -> str:
     case = street.reported(key=KEY, said=SAID, channel=channel, contact=Contact(**contact))
     handle_case(street, case)
     give(public, f"case:{case}", TITLE)
-    return f"/feedback/{street.case(case)['code']}#k={KEY}"
+    return f"/feedback/{street.case(case).code}#k={KEY}"
 
 
 def answered_report(citizen, public) -> str:
@@ -141,8 +141,8 @@ def joined_report(citizen, public) -> str:
     with street.change() as tx:
         joining = intake.Report(key=KEY, said=SAID, contact=Contact(**HER))
         intake.join(tx, street.seal, case, joining)
-        cases.move(tx, case, Step.RELAYED, DETAILS)
-    return f"/feedback/{street.case(case)['code']}#k={KEY}"
+        cases.take_step(tx, case, Step.RELAYED, DETAILS)
+    return f"/feedback/{street.case(case).code}#k={KEY}"
 
 
 def report_to_petition(citizen, public) -> str:
@@ -277,8 +277,8 @@ def test_the_rest_of_a_text_stays_and_so_does_another_matter(citizen, public, ho
     with street.change() as tx:
         tx.connection.execute(jobs.update().values(outcome={"rows": [f"Dòng 3: {TITLE}"]}))
     told = grant(citizen, link)
-    assert street.case(1)["title"] == "Quán cơm của tôi, […], bị ngập"
-    assert street.case(other)["title"] == "Bà Phạm Thị Khuyên đổ rác"
+    assert street.case(1).title == "Quán cơm của tôi, […], bị ngập"
+    assert street.case(other).title == "Bà Phạm Thị Khuyên đổ rác"
     assert "job" not in tables_with(house)
     assert "citizen_inbox.kept_elsewhere" in told
 
@@ -294,13 +294,13 @@ def test_a_subscriber_who_leaves_is_gone(readers, house):
 
 def test_the_outcome_names_only_what_was_there(citizen, public, street):
     case = street.reported(key=KEY)
-    told = grant(citizen, f"/feedback/{street.case(case)['code']}#k={KEY}")
+    told = grant(citizen, f"/feedback/{street.case(case).code}#k={KEY}")
     assert [key for key in told if "kept_" not in key] == ["submissions.erased_words"]
 
 
 def test_a_name_that_was_not_recognised_is_admitted(citizen, public, house, street):
     link = report(citizen, public)
-    street.do(cases.move, 1, Step.RELAYED, "Chị Hai Cơm bị ung thư.")
+    street.do(cases.take_step, 1, Step.RELAYED, "Chị Hai Cơm bị ung thư.")
     assert "citizen_inbox.kept_unmatched" in grant(citizen, link)
     assert "feedback_step" in tables_with(house, re.compile("hai com"))
 

@@ -3,6 +3,7 @@
 import re
 
 import pytest
+from msgspec import structs
 from sqlalchemy import select
 
 from db.tables import office as metadata
@@ -15,7 +16,6 @@ from office.feedback import dispatch
 from office.feedback import store as cases
 from office.feedback.identity import Contact
 from office.feedback.tables import answers as case_answer_table
-from office.feedback.tables import reporters
 from office.kit.database.verify import verify_tables
 from office.kit.fingerprints import fingerprint_of
 from office.petitions import store as register
@@ -230,7 +230,7 @@ def test_a_merged_report_is_checked_corrected_and_erased(citizen, house, street)
     street.do(case_answers.publish, case)
     clerk, edit = house.clerk, f"/office/feedback/{case}/words?skip="
     clerk.follow(fill(clerk, edit, text_1="Đã vá, theo lê zzten."))
-    link = f"/feedback/{street.case(case)['code']}#k={KEY}"
+    link = f"/feedback/{street.case(case).code}#k={KEY}"
     assert "Đã vá, theo […]." in look_up(citizen.guest, link)
     with street.change() as tx:
         subjects.erase(tx, house.doors.settings, subjects.load(tx.connection, "reporter:2"))
@@ -246,10 +246,10 @@ def test_joining_a_report_does_not_tell_who_reported_it(house, street):
     case = street.routed(contact=Contact(name="Lê Zzten"))
     street.do(dispatch.merge, street.reported(), case)
     with street.change() as tx:
-        second = cases.read(tx.connection, 2, reporters)
+        second = cases.get_reporter(tx.connection, 2)
         first, joined = (
             reader_of_report(tx.connection, house.doors.settings, row)
-            for row in (second, {**second, "decides": False})
+            for row in (second, structs.replace(second, decides=False))
         )
     assert first.checked("Theo lê zzten.", cleared=True) == "Theo […]."
     assert joined.checked("Theo lê zzten.", cleared=True) == "Theo lê zzten."
@@ -260,9 +260,9 @@ def test_where_to_go_needs_a_tick_and_then_keeps_its_number(citizen, house, stre
     case, where = street.reported(key=KEY), "Gọi anh Tuấn, điện lực, 0905111222."
     path = f"/office/feedback/{case}/elsewhere?skip="
     held = fill(house.clerk, path, where_to=where)
-    assert street.case(case)["state"] == "received"
+    assert street.case(case).state == "received"
     house.clerk.follow(fill(house.clerk, path, where_to=where, confirmed=tick_on(held.text)))
-    assert where in look_up(citizen.guest, f"/feedback/{street.case(case)['code']}#k={KEY}")
+    assert where in look_up(citizen.guest, f"/feedback/{street.case(case).code}#k={KEY}")
 
 
 @pytest.mark.slow

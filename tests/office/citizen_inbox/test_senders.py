@@ -62,7 +62,7 @@ def test_a_house_is_masked_however_its_street_is_written(address):
 @pytest.mark.both_databases
 def test_a_report_that_moves_twice_is_sealed_found_and_erased(citizen, house, street):
     street.reported(key=KEY, said=SAID, contact=Contact(**SENDER), photos=(street.photo(),))
-    clerk, code = house.clerk, street.case(1)["code"]
+    clerk, code = house.clerk, street.case(1).code
 
     def on_phone():
         return code in citizen.guest.browser.post("/sent", data={"reports": f"{code}:{KEY}"}).text

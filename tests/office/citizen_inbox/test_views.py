@@ -182,7 +182,7 @@ def test_an_unsure_message_becomes_a_report_whose_answer_the_code_shows(citizen,
     street.do(answers.publish, 1)
     status = citizen.status()
     assert (MOVED in status, "Đã vá." in status) == (True, True)
-    own = citizen.guest.send(f"/feedback/{street.case(1)['code']}")  # a form needs no script
+    own = citizen.guest.send(f"/feedback/{street.case(1).code}")  # a form needs no script
     assert 'action="/privacy"' in own.text
 
     close_ended(house)
@@ -222,7 +222,7 @@ def test_a_report_moves_to_the_petitions_and_its_code_says_so(citizen, house, st
     clerk.follow(fill(clerk, f"/office/feedback/{case}/petition?skip="))
     assert house.rows(petitions, "text") == [("Đề nghị xây chợ.",)]
     assert clerk.open(f"/office/feedback/{case}/restore").status_code == 400
-    path = f"/feedback/{street.case(case)['code']}"
+    path = f"/feedback/{street.case(case).code}"
     assert "Đã chuyển sang kiến nghị cử tri, số KN-0001" in citizen.guest.open(path).text
     assert "KN-0001 đang được phân loại" in citizen.guest.browser.post(path, data={"key": KEY}).text
 
@@ -231,7 +231,7 @@ def test_a_report_moves_to_the_petitions_and_its_code_says_so(citizen, house, st
 def test_only_its_reporter_learns_that_a_report_became_a_letter(citizen, house, street):
     case, clerk = street.reported(key=KEY, said="Tôi là Lê Thị Hoa, tôi khiếu nại."), house.clerk
     clerk.follow(fill(clerk, f"/office/feedback/{case}/letter?skip=", kind="complaint"))
-    path = f"/feedback/{street.case(case)['code']}"
+    path = f"/feedback/{street.case(case).code}"
     assert MOVED not in citizen.guest.open(path).text
     assert UNFILED in citizen.guest.browser.post(path, data={"key": KEY}).text
 
