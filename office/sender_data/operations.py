@@ -30,6 +30,7 @@ if TYPE_CHECKING:
 
 
 def _look_reason() -> str:
+    """Return the reason that is logged for a look at a sender's data."""
     return text(LANGUAGES[0], "sender_data.look_reason")
 
 
@@ -40,7 +41,7 @@ def log_look(tx: Change, settings: Settings, sender: Sender) -> None:
     for writer in sender.protected_writers:
         Identities(tx.connection, settings).open(tx, writer, "submission", _look_reason())
     if sender.reporter and not sender.protected_writers:
-        identity.look(tx, settings, sender.reporter["feedback"], _look_reason())
+        identity.look(tx, settings, sender.reporter.feedback, _look_reason())
 
 
 def correct(tx: Change, settings: Settings, sender: Sender, changes: dict[str, str]) -> None:
@@ -56,11 +57,11 @@ def correct(tx: Change, settings: Settings, sender: Sender, changes: dict[str, s
         store.replace_content(connection, settings, sender.submission, **changes)
     else:
         reporter = or_404(sender.reporter)
-        if not reporter["contact"]:
+        if not reporter.contact:
             raise UserError("sender_data.nothing_stored")
         contact = structs.replace(identity.contact_of(connection, settings, reporter), **changes)
-        sealed = identity.sealed(identity.key_of(settings), contact)
-        connection.execute(reporters.update().filter_by(id=reporter["id"]).values(contact=sealed))
+        sealed = identity.seal_contact(identity.key_of(settings), contact)
+        connection.execute(reporters.update().filter_by(id=reporter.id).values(contact=sealed))
     if sender.submission and "name" in changes:
         named = comments.update().filter_by(submission=sender.submission)
         connection.execute(named.where(comments.c.author != "").values(author=changes["name"]))
@@ -72,12 +73,12 @@ def stop_messages(tx: Change, settings: Settings, sender: Sender) -> None:
     if contact.phone or contact.email:
         correct(tx, settings, sender, {"phone": "", "email": ""})
     if sender.reporter:
-        stop(tx.connection, [identity.zalo_recipient(sender.reporter["id"])])
+        stop(tx.connection, [identity.zalo_recipient(sender.reporter.id)])
 
 
 def can_stop_publishing(connection: Connection, sender: Sender) -> bool:
     """Return whether the sender has a report or a comment of their own."""
-    if sender.reporter and sender.reporter["decides"]:
+    if sender.reporter and sender.reporter.decides:
         return True
     own = select(comments.c.submission).filter_by(submission=sender.submission)
     return bool(sender.submission and connection.scalar(own.limit(1)))
@@ -86,11 +87,11 @@ def can_stop_publishing(connection: Connection, sender: Sender) -> bool:
 def stop_publishing(tx: Change, settings: Settings, sender: Sender) -> None:
     """Take a sender's report off the portal, and their name off their comment on a draft."""
     connection = tx.connection
-    if (reporter := sender.reporter) and reporter["decides"]:
-        connection.execute(reporters.update().filter_by(id=reporter["id"]).values(consents=False))
-        cases.amend(tx, reporter["feedback"], public=False)
+    if (reporter := sender.reporter) and reporter.decides:
+        connection.execute(reporters.update().filter_by(id=reporter.id).values(consents=False))
+        cases.amend(tx, reporter.feedback, public=False)
     if submission := sender.submission:
-        sent = store.content_of(connection, settings, or_404(store.get(connection, submission)))
-        details = {name: value for name, value in sent.details.items() if name != NAMED}
+        content = store.content_of(connection, settings, or_404(store.get(connection, submission)))
+        details = {name: value for name, value in content.details.items() if name != NAMED}
         store.replace_content(connection, settings, submission, details=details)
         connection.execute(comments.update().filter_by(submission=submission).values(author=""))

@@ -6,15 +6,16 @@ from datetime import timedelta
 from typing import TYPE_CHECKING, NamedTuple
 
 from msgspec import Struct
-from sqlalchemy import RowMapping, select
+from sqlalchemy import select
 
 from office.citizen_inbox import queries as inbox
-from office.citizen_inbox.matters import own_rows
+from office.citizen_inbox.matters import submission_and_reporter
 from office.citizen_inbox.trail import Trail, follow_case, follow_submission
 from office.feedback import identity
 from office.feedback import store as cases
 from office.feedback.personal_data import own_photos
-from office.feedback.tables import TYPED, photos
+from office.feedback.tables import TYPED, CasePhoto, Reporter, photos
+from office.kit.database.records import fetch_all
 from office.kit.files.content import read_stored_file
 from office.kit.shortcuts import or_404
 from office.letters.identity import Identities, Writer
@@ -37,10 +38,10 @@ COPY_DAYS = 30  # for which a receipt's code opens a released copy
 
 
 class Sender(Struct, frozen=True, kw_only=True):
-    """Where one sender's data lies. A submission that became a report has both rows."""
+    """Where one sender's data is stored. A submission that became a report has both rows."""
 
     submission: int | None
-    reporter: RowMapping | None
+    reporter: Reporter | None
     writer: int | None  # holds the contact, once another register shares it
     protected_writers: tuple[int, ...]  # whose protection covers this sender
     is_set_aside: bool  # as a possible denunciation, which has no writer yet
@@ -56,7 +57,7 @@ class SentFile(NamedTuple):
         return (read_sealed if self.is_sealed else read_stored_file)(settings, self.digest)
 
 
-class Copy(Struct, frozen=True):
+class DataCopy(Struct, frozen=True):
     """A sender's own data. Each of `facts` is a catalogue key and its value."""
 
     contact: Writer
@@ -68,18 +69,19 @@ class Copy(Struct, frozen=True):
 
 
 def find_sender(connection: Connection, settings: Settings, subject: Subject) -> Sender:
-    submission, reporter = own_rows(connection, subject.kind, subject.id)
-    row = store.get(connection, submission) if submission else None
+    """Return where the data of a request's subject is stored, and whether it is protected."""
+    submission, reporter = submission_and_reporter(connection, subject.kind, subject.id)
+    stored = store.get(connection, submission) if submission else None
     trail = follow_submission(connection, submission) if submission else Trail()
     if reporter and not submission:
-        trail = follow_case(connection, reporter["feedback"])
-    writer = (row.sender if row else None) or (reporter["sender"] if reporter else None)
+        trail = follow_case(connection, reporter.feedback)
+    writer = (stored.sender if stored else None) or (reporter.sender if reporter else None)
     item = inbox.find(connection, submission) if submission else None
-    related = [writer, item.writer if item else None, *(it["writer"] for it in trail.letters)]
+    related = [writer, item.writer if item else None, *(letter.writer for letter in trail.letters)]
     views = Identities(connection, settings).shown(filter(None, related)).values()
     protected = tuple(view.id for view in views if view.protected)
     is_protected = bool(protected or (submission and inbox.is_protected(connection, submission)))
-    track = tracks().get(row.track) if row else None
+    track = tracks().get(stored.track) if stored else None
     return Sender(
         submission=submission,
         reporter=reporter,
@@ -95,14 +97,14 @@ def contact_of(connection: Connection, settings: Settings, sender: Sender) -> Wr
     if sender.writer:
         return Identities(connection, settings).contact(sender.writer)
     if sender.submission:
-        row = or_404(store.get(connection, sender.submission))
-        sent = store.content_of(connection, settings, row)
+        submission = or_404(store.get(connection, sender.submission))
+        sent = store.content_of(connection, settings, submission)
         return Writer(**{name: getattr(sent, name) for name in store.CONTACT})
     given = identity.contact_of(connection, settings, or_404(sender.reporter))
     return Writer(name=given.name, phone=given.phone, email=given.email)
 
 
-def copy_of(connection: Connection, settings: Settings, sender: Sender) -> Copy:
+def copy_of(connection: Connection, settings: Settings, sender: Sender) -> DataCopy:
     """Return a sender's data. The caller must guard a protected sender's."""
     contact = contact_of(connection, settings, sender)
     facts = [
@@ -110,25 +112,28 @@ def copy_of(connection: Connection, settings: Settings, sender: Sender) -> Copy:
     ]
     files: list[SentFile] = []
     if sender.submission:
-        row = or_404(store.get(connection, sender.submission))
-        sent = store.content_of(connection, settings, row)
+        submission = or_404(store.get(connection, sender.submission))
+        sent = store.content_of(connection, settings, submission)
         facts += ("sender_data.text", sent.text), ("sender_data.place", sent.details.get("place"))
         own = files_of(connection, sender.submission)
-        files += (SentFile(f"tep-{it.id}.{it.type or 'bin'}", it.file, True) for it in own)
+        files += (SentFile(f"tep-{file.id}.{file.type or 'bin'}", file.file, True) for file in own)
     if sender.reporter:
-        facts += _reported(connection, sender.reporter)
+        facts += _reporter_facts(connection, sender.reporter)
         taken = select(photos).where(own_photos(sender.reporter)).order_by(photos.c.id)
-        files += (SentFile(f"anh-{it.id}.jpg", it.file, False) for it in connection.execute(taken))
-    return Copy(contact, [fact for fact in dict.fromkeys(facts) if fact[1]], files)
+        for photo in fetch_all(connection, CasePhoto, taken):
+            files.append(SentFile(f"anh-{photo.id}.jpg", photo.file, False))
+    return DataCopy(contact, [fact for fact in dict.fromkeys(facts) if fact[1]], files)
 
 
-def _reported(connection: Connection, reporter: RowMapping) -> Iterator[tuple[str, str]]:
+def _reporter_facts(connection: Connection, reporter: Reporter) -> Iterator[tuple[str, str]]:
     """Yield a reporter's words. A case's position is that of its first reporter alone."""
     labels = {"said": "text", "landmark": "place"}
-    yield from ((f"sender_data.{labels.get(name, name)}", reporter[name]) for name in TYPED)
-    case = cases.read(connection, reporter["feedback"])
-    if reporter["decides"] and case["lat"] is not None:
-        yield "sender_data.position", f"{case['lat']:.6f}, {case['lon']:.6f}"
+    yield from (
+        (f"sender_data.{labels.get(name, name)}", getattr(reporter, name)) for name in TYPED
+    )
+    case = cases.read(connection, reporter.feedback)
+    if reporter.decides and case.lat is not None:
+        yield "sender_data.position", f"{case.lat:.6f}, {case.lon:.6f}"
 
 
 def copy_open_until(asked: DataRequest) -> date | None:

@@ -59,13 +59,16 @@ def grant(request: PageRequest) -> Response:
 
 def _load(request: PageRequest, connection: Connection) -> tuple[DataRequest, Sender]:
     """Return a waiting request with its sender. No other request opens their data."""
-    asked = data_requests.get_waiting(connection, parse_id(request.path["id"]))
-    subject = or_404(subjects.load(connection, asked.subject) if asked.kind in FIELDS else None)
-    return asked, queries.find_sender(connection, request.site.auth.settings, subject)
+    data_request = data_requests.get_waiting(connection, parse_id(request.path["id"]))
+    subject = or_404(
+        subjects.load(connection, data_request.subject) if data_request.kind in FIELDS else None
+    )
+    return data_request, queries.find_sender(connection, request.site.auth.settings, subject)
 
 
 def _form(request: PageRequest, connection: Connection, *, is_sent: bool) -> GrantForm:
-    asked, sender = _load(request, connection)
+    """Return the form with the fields that this kind of request has."""
+    data_request, sender = _load(request, connection)
     contact = queries.contact_of(connection, request.site.auth.settings, sender)
     sent = with_ticks(request, "measures") if is_sent else None
     form = GrantForm(request.user.language, sent, structs.asdict(contact))
@@ -73,7 +76,7 @@ def _form(request: PageRequest, connection: Connection, *, is_sent: bool) -> Gra
     form.measures.choices = {
         name: text(form.language, f"sender_data.stop_{name}") for name in stops
     }
-    shown = {*FIELDS[asked.kind], "answer"}
+    shown = {*FIELDS[data_request.kind], "answer"}
     if not (sender.writer or sender.submission):
         shown.discard("address")  # a report has none
     for name in form.fields.keys() - shown:
@@ -82,15 +85,16 @@ def _form(request: PageRequest, connection: Connection, *, is_sent: bool) -> Gra
 
 
 def _show(request: PageRequest, *, is_sent: bool, error: UserError | None = None) -> Response:
+    """Log the look, then show the sender's data or send one of their files."""
     settings = request.site.auth.settings
     with change(request.site.office, request.acting_user, request.now) as tx:
-        asked, sender = _load(request, tx.connection)
+        data_request, sender = _load(request, tx.connection)
         operations.log_look(tx, settings, sender)
     with request.site.office.connect() as connection:
         copy = queries.copy_of(connection, settings, sender)
-        note = data_requests.read_note(connection, settings, asked.id)
+        note = data_requests.read_note(connection, settings, data_request.id)
         form = _form(request, connection, is_sent=is_sent)
-        subject = subjects.load(connection, asked.subject)
+        subject = subjects.load(connection, data_request.subject)
     if name := request.form.get("file"):
         content = viruses.scan_on_opening(settings, copy.file(name).read(settings))
         response = download(request, content, name)
@@ -98,7 +102,13 @@ def _show(request: PageRequest, *, is_sent: bool, error: UserError | None = None
         if is_sent:
             form.accepted()
         status = 400 if (error or form.errors) and "check" not in request.form else 200
-        values = {"row": asked, "subject": subject, "sender": sender, "copy": copy, "said": note}
+        values = {
+            "row": data_request,
+            "subject": subject,
+            "sender": sender,
+            "copy": copy,
+            "said": note,
+        }
         response = render(
             request, "sender_data/page.html", status, form=form, refusal=error, **values
         )
@@ -107,8 +117,9 @@ def _show(request: PageRequest, *, is_sent: bool, error: UserError | None = None
 
 
 def _grant(request: PageRequest, tx: Change, form: GrantForm) -> int:
+    """Apply the form's corrections and measures, and grant the request. Return its id."""
     settings = request.site.auth.settings
-    asked, sender = _load(request, tx.connection)
+    data_request, sender = _load(request, tx.connection)
     operations.log_look(tx, settings, sender)
     before = queries.contact_of(tx.connection, settings, sender)
     typed = {name: form.data[name] for name in store.CONTACT if name in form}
@@ -120,9 +131,9 @@ def _grant(request: PageRequest, tx: Change, form: GrantForm) -> int:
         STOPS[name](tx, settings, sender)
         done.append(f"sender_data.stopped_{name}")
     answer = form.data["answer"]
-    if asked.kind is not Kind.COPY and not (done or answer):
+    if data_request.kind is not Kind.COPY and not (done or answer):
         raise UserError("sender_data.nothing_done")
     for writer in (before, structs.replace(before, **changes)):  # the log keeps the answer for good
         answer = mask_writer(writer, answer, protected=bool(sender.protected_writers))
-    data_requests.decide(tx, settings, asked.id, State.GRANTED, reason=answer, kept=done)
-    return asked.id
+    data_requests.decide(tx, settings, data_request.id, State.GRANTED, reason=answer, kept=done)
+    return data_request.id

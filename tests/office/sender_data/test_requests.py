@@ -54,7 +54,7 @@ def report(citizen, street) -> None:
     """Make a public report, and hold its link."""
     sent = {"contact": Contact(**SENDER), "photos": (street.photo(),)}
     street.routed(key=KEY, said="Hố trước nhà hoẵng", **sent)
-    citizen.code = f"/feedback/{street.case(1)['code']}#k={KEY}"
+    citizen.code = f"/feedback/{street.case(1).code}#k={KEY}"
 
 
 @pytest.mark.both_databases
