@@ -7,6 +7,7 @@ from sqlalchemy import select
 from hub.auth import accounts
 from hub.web.requests import PageRequest
 from office.feedback.tables import reporters
+from office.kit.subjects import Subject
 from office.privacy.tables import reissues
 from office.submissions import subjects
 
@@ -19,11 +20,11 @@ class Reissue(NamedTuple):
 
 def reissues_of(request: PageRequest, subject: str) -> list[Reissue] | None:
     """Return the reissues, oldest first. A report has those of all its reporters."""
-    kind, _, id = subject.partition(":")
+    parsed = Subject.parse(subject)
     with request.site.office.connect() as connection:
         wanted = [subject]
-        if kind == "case":
-            ids = connection.scalars(select(reporters.c.id).filter_by(feedback=int(id)))
+        if parsed.kind == "case":
+            ids = connection.scalars(select(reporters.c.id).filter_by(feedback=parsed.id))
             wanted = [subjects.name_of(subjects.REPORTER, reporter) for reporter in ids]
         query = select(reissues).where(reissues.c.subject.in_(wanted)).order_by(reissues.c.id)
         rows = connection.execute(query).all()

@@ -5,8 +5,6 @@ from __future__ import annotations
 import secrets
 from typing import TYPE_CHECKING
 
-from sqlalchemy import select
-
 from hub.catalogue import LANGUAGES, text
 from hub.errors import UserError
 from office.citizen_inbox import operations as inbox
@@ -31,6 +29,7 @@ if TYPE_CHECKING:
     from office.lost_codes.search import Match
     from office.submissions.subjects import Subject
 
+# The contact field that must have matched for each way of checking an identity.
 PROVES = {
     IdentityCheck.ID_CARD: "name",
     IdentityCheck.CALL_BACK: "phone",
@@ -39,7 +38,7 @@ PROVES = {
 
 
 def log_look(tx: Change, settings: Settings, match: Match) -> None:
-    """A match tells the clerk who sent a denunciation or a report."""
+    """Record a look at a denouncer or a reporter, since a match tells the clerk who they are."""
     reason = text(LANGUAGES[0], "lost_codes.look_reason")
     if match.protected_writer:
         Identities(tx.connection, settings).open(tx, match.protected_writer, "submission", reason)
@@ -48,6 +47,7 @@ def log_look(tx: Change, settings: Settings, match: Match) -> None:
 
 
 def reissue(tx: Change, settings: Settings, match: Match, check: IdentityCheck) -> None:
+    """Replace a match's code or link, and notify its sender. The old one stops working."""
     if PROVES[check] not in match.fields:
         raise UserError("lost_codes.not_proven")
     subject = match.subject
@@ -64,14 +64,18 @@ def reissue(tx: Change, settings: Settings, match: Match, check: IdentityCheck) 
 
 
 def code_or_link(connection: Connection, settings: Settings, subject: Subject) -> str:
+    """Return a submission's current code, or a reporter's current link."""
     if subject.kind == subjects.SUBMISSION:
         return current_code(connection, settings, subject.id)
-    reporter = connection.execute(select(reporters).filter_by(id=subject.id)).mappings().one()
-    return link_url(settings, cases.read(connection, reporter["feedback"])["code"], reporter)
+    reporter = cases.get_reporter(connection, subject.id)
+    return link_url(settings, cases.read(connection, reporter.feedback).code, reporter)
 
 
 def _replace_key(tx: Change, **reporter: object) -> str:
-    """The phone's key, the link and a counter's slip all depend on it."""
+    """Give the matching reporter a new key, and return it.
+
+    The phone's key, the link and a counter's slip all depend on it, so they stop working.
+    """
     key = secrets.token_hex(16)
     update = reporters.update().filter_by(**reporter)
     tx.connection.execute(update.values(key=digest_of(key)))

@@ -6,11 +6,11 @@ from typing import TYPE_CHECKING
 
 from office.citizen_inbox import queries
 from office.citizen_inbox.matters import sender_of
-from office.citizen_inbox.tables import items
+from office.citizen_inbox.tables import ReceivedItem, items
 from office.citizen_inbox.trail import follow_case
 from office.feedback import store as cases
 from office.feedback.identity import Contact
-from office.feedback.tables import reporters
+from office.kit.database.records import fetch_all
 from office.lost_codes import search
 from office.submissions import subjects
 
@@ -36,13 +36,15 @@ def others_of(request: PageRequest, name: str) -> list[Match] | None:
         wanted = Contact(name=sender.name, phone=sender.phone, email=sender.email)
         matches = search.by_sender(connection, settings, wanted) if wanted != Contact() else []
         same = {name, *_submitted_as(connection, subject)}
-    return [it for it in matches if it.subject.name not in same and not it.protected_writer] or None
+    others = (match for match in matches if match.subject.name not in same)
+    return [match for match in others if not match.protected_writer] or None
 
 
 def _may_be_protected(connection: Connection, subject: Subject) -> bool:
+    """Return whether a subject is protected, or is a report that has become a letter."""
     if subject.kind == subjects.SUBMISSION:
         return queries.is_protected(connection, subject.id)
-    case = cases.read(connection, subject.id, reporters)["feedback"]
+    case = cases.get_reporter(connection, subject.id).feedback
     return bool(follow_case(connection, case).letters)
 
 
@@ -53,7 +55,7 @@ def _submitted_as(connection: Connection, subject: Subject) -> list[str]:
     """
     if subject.kind == subjects.SUBMISSION:
         return []
-    row = cases.read(connection, subject.id, reporters)
-    made = queries.ITEMS.where(items.c.feedback == row["feedback"])
-    found = connection.execute(made).all() if row["decides"] else []
+    reporter = cases.get_reporter(connection, subject.id)
+    made = queries.ITEMS.where(items.c.feedback == reporter.feedback)
+    found = fetch_all(connection, ReceivedItem, made) if reporter.decides else []
     return [subjects.name_of(subjects.SUBMISSION, item.id) for item in found]

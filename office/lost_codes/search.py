@@ -12,12 +12,13 @@ from office.citizen_inbox.trail import follow_case
 from office.feedback import identity
 from office.feedback.identity import Contact
 from office.feedback.screening.tables import moved
-from office.feedback.tables import reporters
+from office.feedback.tables import Reporter, reporters
+from office.kit.database.records import fetch_all
 from office.kit.forms.fields import normalize_phone
 from office.kit.tables.words import normalize_text
 from office.letters.identity import Identities, Writer
 from office.submissions import store, subjects
-from office.submissions.tables import submissions
+from office.submissions.tables import Submission, submissions
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -29,6 +30,8 @@ if TYPE_CHECKING:
 
 
 class Match(NamedTuple):
+    """A submission or a reporter whose contact agrees with the one searched for."""
+
     subject: Subject
     at: int
     fields: list[str]  # those that agree
@@ -37,7 +40,7 @@ class Match(NamedTuple):
 
 
 def by_sender(connection: Connection, settings: Settings, wanted: Contact) -> list[Match]:
-    """Return protected matches too, the latest first. The caller must guard those."""
+    """Return what a contact has sent, the latest first. The caller must guard protected matches."""
     found = [*_submissions(connection, settings, wanted), *_reports(connection, settings, wanted)]
     return sorted(found, key=lambda match: match.at, reverse=True)
 
@@ -45,23 +48,24 @@ def by_sender(connection: Connection, settings: Settings, wanted: Contact) -> li
 def _submissions(connection: Connection, settings: Settings, wanted: Contact) -> Iterator[Match]:
     seal = store.key_of(settings)
     intact = select(submissions).where(submissions.c.content.is_not(None))
-    for row in connection.execute(intact).all():
-        if not seal.can_unseal(row.content):
+    for submission in fetch_all(connection, Submission, intact):
+        assert submission.content is not None  # the query selects by it
+        if not seal.can_unseal(submission.content):
             continue
-        sent = store.content_of(connection, settings, row)
+        sent = store.content_of(connection, settings, submission)
         fields = _agreeing(wanted, Contact(name=sent.name, phone=sent.phone, email=sent.email))
-        name = subjects.name_of(subjects.SUBMISSION, row.id)
+        name = subjects.name_of(subjects.SUBMISSION, submission.id)
         if not (fields and (subject := subjects.load(connection, name))):
             continue
-        item = queries.find(connection, row.id)
+        item = queries.find(connection, submission.id)
         writer = queries.protected_writer(connection, item) if item else None
         # A message that is only set aside has no writer yet for whom to log a look.
-        if writer or not queries.is_protected(connection, row.id):
-            yield Match(subject, row.at, fields, writer)
+        if writer or not queries.is_protected(connection, submission.id):
+            yield Match(subject, submission.at, fields, writer)
 
 
 def _reports(connection: Connection, settings: Settings, wanted: Contact) -> Iterator[Match]:
-    """A report that was made from a submission is found as that."""
+    """Yield the matching reporters. A report that was made from a submission is found as that."""
     seal, identities = identity.key_of(settings), Identities(connection, settings)
     submitted = select(items.c.id).where(items.c.feedback == reporters.c.feedback).exists()
     query = select(reporters).where(~(submitted & reporters.c.decides))
@@ -71,23 +75,23 @@ def _reports(connection: Connection, settings: Settings, wanted: Contact) -> Ite
         email = writer.email or (writer.address if "@" in writer.address else "")
         return _agreeing(wanted, Contact(name=writer.name, phone=writer.phone, email=email))
 
-    for row in connection.execute(query.where(identity.HAS_CONTACT | in_letter)).all():
-        if row.contact and not seal.can_unseal(row.contact):
+    for reporter in fetch_all(connection, Reporter, query.where(identity.HAS_CONTACT | in_letter)):
+        if reporter.contact and not seal.can_unseal(reporter.contact):
             continue
-        contact = identity.contact_of(connection, settings, row._mapping)
-        fields, name = _agreeing(wanted, contact), subjects.name_of(subjects.REPORTER, row.id)
+        contact = identity.contact_of(connection, settings, reporter)
+        fields, name = _agreeing(wanted, contact), subjects.name_of(subjects.REPORTER, reporter.id)
         if contact == Contact():  # it has moved to the letter, or is protected there
-            for letter in follow_case(connection, row.feedback).own_letters:
-                fields = fields or identities.compare(letter["writer"], as_writer)
+            for letter in follow_case(connection, reporter.feedback).own_letters:
+                fields = fields or identities.compare(letter.writer, as_writer)
         if fields and (subject := subjects.load(connection, name)):
-            letters = follow_case(connection, row.feedback).letters
-            writers = identities.shown(letter["writer"] for letter in letters).values()
+            letters = follow_case(connection, reporter.feedback).letters
+            writers = identities.shown(letter.writer for letter in letters).values()
             protected = next((writer.id for writer in writers if writer.protected), None)
-            yield Match(subject, row.at, fields, protected, row.feedback)
+            yield Match(subject, reporter.at, fields, protected, reporter.feedback)
 
 
 def _agreeing(wanted: Contact, given: Contact) -> list[str]:
-    """Return the fields that both have, or none if one of them differs, as for a namesake."""
+    """Return the fields that both contacts have, or none if one differs, as for a namesake."""
     ours, theirs = _comparable(wanted), _comparable(given)
     shared = [name for name in ours if ours[name] and theirs[name]]
     return shared if all(ours[name] == theirs[name] for name in shared) else []

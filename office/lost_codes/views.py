@@ -59,7 +59,10 @@ def page(request: PageRequest) -> Response:
 
 
 def _search(request: PageRequest) -> list[Match]:
-    """Without a permit, a denouncer looks like somebody who has sent nothing."""
+    """Return the matches for the typed contact, and log the looks at them.
+
+    Without a permit, a denouncer looks like somebody who has sent nothing.
+    """
     settings = request.site.auth.settings
     wanted = Contact(**{name: request.form.get(name, "").strip() for name in FIELDS})
     if wanted == Contact():
@@ -75,8 +78,11 @@ def _search(request: PageRequest) -> list[Match]:
 
 
 def _reissue(request: PageRequest, matches: list[Match]) -> dict[str, str]:
+    """Replace the code of the chosen match, and return the new one with any QR code."""
     settings, check = request.site.auth.settings, request.form.get("identity_check", "")
-    match = next((it for it in matches if it.subject.name == request.form["subject"]), None)
+    match = next(
+        (found for found in matches if found.subject.name == request.form["subject"]), None
+    )
     if match is None or check not in operations.PROVES:
         raise UserError("lost_codes.not_proven")
     subject = match.subject

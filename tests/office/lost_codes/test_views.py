@@ -57,7 +57,7 @@ def test_a_reissued_code_is_logged_and_ends_the_old_one(citizen, house):
 def test_a_report_gets_a_new_link(citizen, house, street):
     case = street.reported(key=KEY, contact=Contact(phone=SENDER["phone"]))
     reissue(house.clerk, "reporter:1")
-    path, link = f"/feedback/{street.case(case)['code']}", receipt_code(house.clerk)
+    path, link = f"/feedback/{street.case(case).code}", receipt_code(house.clerk)
     assert "Mã đã được cấp lại" in house.clerk.open(f"/office/feedback/{case}").text
     pages = [citizen.guest.browser.post(path, data={"key": key}) for key in (KEY, link)]
     assert ['action="/privacy"' in page.text for page in pages] == [False, True]
@@ -99,7 +99,7 @@ def test_the_sender_is_told_that_the_code_was_replaced(citizen, house, street, m
         enqueue(tx.connection, SEND)
     run_jobs(house, OUTBOX.job, SEND)
     told = [mail["Subject"] for mail in mails if "không yêu cầu" in mail.get_content()]
-    code = format_code(street.case(1)["code"])
+    code = format_code(street.case(1).code)
     assert sorted(told) == [
         "Mã tra cứu của ông/bà đã được thay",
         f"Đường dẫn của phản ánh {code} đã được thay",
