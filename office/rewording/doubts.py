@@ -30,7 +30,7 @@ UNREAD = select(writers.c.id).filter_by(protected=True, doubts_listed=False)
 
 
 def list_doubts(connection: Connection, settings: Settings, id: int) -> None:
-    """Read the texts of a writer in `UNREAD`."""
+    """List a protected writer's texts that may hold their name, and take them out of `UNREAD`."""
     identities = Identities(connection, settings)
     writer = identities.contact(id)
     identities.note_doubts_listed(id)
@@ -54,16 +54,18 @@ def find_outdated(connection: Connection) -> list[int]:
     return sorted(ids)
 
 
-def _has_gap(entry: store.Entry, words: str) -> bool:
+def _has_gap(entry: store.RewordingEntry, words: str) -> bool:
+    """Return whether a text still has its mask, or the notice of its withheld sentence."""
     return (store.notice() if entry.withheld else MASK) in words
 
 
 def _places(
     connection: Connection, id: int
 ) -> Iterator[tuple[Matter | None, tuple[str, int, str]]]:
-    for source, row in rows_of_writer(connection, id):
-        matter = source.matter_of(connection, row)
-        yield from ((matter, (source.table.name, row["id"], name)) for name in source.fields)
+    """Yield the matter and the table, row and column of each of a writer's texts and drafts."""
+    for row in rows_of_writer(connection, id):
+        matter = row.source.find(connection, row.owner)
+        yield from ((matter, (row.source.table.name, row.id, name)) for name in row.texts)
     drafts = select(steps).join(letters).join_from(steps, outgoing).where(letters.c.writer == id)
     for step in connection.execute(drafts.where(outgoing.c.notation == "")).all():
         yield letter_matter(connection, step.letter), (outgoing.name, step.paper, "")

@@ -18,6 +18,7 @@ from office.rewording.tables import entries, searches
 
 
 def _review(job: Job) -> None:
+    """Drop outdated entries, mend the stored texts if not yet done, and list new doubts."""
     with job.office.connect() as connection:
         is_searched = connection.scalar(select(searches.c.id))
         outdated, unread = find_outdated(connection), connection.scalars(UNREAD).all()
@@ -34,7 +35,7 @@ def _review(job: Job) -> None:
 
 
 def _mend(job: Job) -> None:
-    """Mend all that can be opened. The search counts as done only if everything could."""
+    """Mend every text that can be decrypted. The search counts as done only if all could."""
     with job.office.connect() as connection:
         repairs = list(find_repairs(connection))
     is_complete, has_changed = True, False

@@ -1,7 +1,8 @@
 """Mends the masks that an earlier release put into ordinary words.
 
-A gap is filled from the sealed original or a body's name. A sentence that still has a telling one
-leaves the text, its history and the portal, and waits sealed on the list.
+A gap is filled from the sealed original or from a body's name. A gap that remains is "telling" if
+its neighbours reveal the masked name. Its sentence is then taken out of the text, its history and
+the portal, and waits encrypted on the list.
 """
 
 from __future__ import annotations
@@ -41,7 +42,7 @@ from office.rewording.sources import (
 from office.rewording.tables import Kind, entries
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Iterator, Mapping
+    from collections.abc import Callable, Iterator
 
     from sqlalchemy import Connection
 
@@ -62,14 +63,17 @@ class Mender:
         self._names = names_of(self._senders[0].own) if matter.writer else []
         # A gap tells nothing to those who read the writer's name beside it.
         shown = Identities(connection, settings).one(matter.writer) if matter.writer else None
-        self._withholds = not (shown and self._names and not shown.protected)
+        is_name_shown = shown and self._names and not shown.protected
+        self._withholds = not is_name_shown
         self.changed: dict[str, str] = {}
         self.withheld: dict[str, list[str]] = {}  # by text, if it still has a telling gap
 
     def is_telling(self, words: str) -> bool:
+        """Return whether a text has a gap whose neighbours reveal a name."""
         return bool(telling_spans(words, self._names))
 
     def __call__(self, words: str) -> str:
+        """Return a text with its gaps filled, less the sentences that still reveal a name."""
         if MASK not in words:
             return words
         left = restore_bodies(restore_words(words, self._senders), self._bodies)
@@ -80,40 +84,44 @@ class Mender:
         return left
 
     def sentences(self) -> list[str]:
-        return list(dict.fromkeys(one for some in self.withheld.values() for one in some))
+        """Return the distinct sentences that were withheld."""
+        withheld = (sentence for of_text in self.withheld.values() for sentence in of_text)
+        return list(dict.fromkeys(withheld))
 
 
 def find_repairs(connection: Connection) -> Iterator[Callable[[Change, Settings], None]]:
-    """Yield the work, each piece for a change of its own. Papers go before what they quote."""
+    """Yield the repairs, each to run in a change of its own. Papers come before what they quote."""
     for step in connection.scalars(select(steps.c.id).where(steps.c.paper.is_not(None))).all():
         yield partial(_mend_letters_paper, step)
     kinds = (outgoing.c.subject.startswith(f"{kind}:") for kind in (LETTER_PAPER, REPORT_PAPER))
     for paper in connection.scalars(select(outgoing.c.id).where(or_(*kinds), _NUMBERED)).all():
         yield partial(_list_petitions_paper, paper)
     for source in SOURCES.values():
-        for row in _masked_rows(connection, source):
-            yield partial(_mend_row, source, row)
+        for id, owner in _masked_rows(connection, source).items():
+            yield partial(_mend_row, source, id, owner)
     masked = select(editions.c.key).filter_by(kind=PETITIONS)
     published = petitions.c.code.in_(masked.where(editions.c.content.contains(MASK)))
     for petition in connection.scalars(select(petitions.c.id).where(published)).all():
         yield partial(_mend_editions, petition)
 
 
-def _masked_rows(connection: Connection, source: Source) -> list[Mapping[Any, Any]]:
-    """Return the rows that have or ever had a mask, deleted ones too."""
+def _masked_rows(connection: Connection, source: Source) -> dict[int, int | str | None]:
+    """Return by id the `owner` of each row that has or ever had a mask, deleted ones too."""
     table, sides = source.table, (changed_rows.c.before, changed_rows.c.after)
     logged = select(*sides).filter_by(table_name=table.name)
     past = connection.execute(logged.where(or_(*(side.contains(MASK) for side in sides))))
     rows = {row["id"]: row for row in (json.decode(after or before) for before, after in past)}
     current = select(table).where(or_(*(table.c[name].contains(MASK) for name in source.fields)))
-    return list(
-        (rows | {row["id"]: row for row in connection.execute(current).mappings()}).values()
-    )
+    rows |= {row["id"]: row for row in connection.execute(current).mappings()}
+    return {id: row[source.owner] for id, row in rows.items()}
 
 
-def _mend_row(source: Source, row: Mapping[Any, Any], tx: Change, settings: Settings) -> None:
-    connection, name, id = tx.connection, source.table.name, row["id"]
-    if not (matter := source.matter_of(connection, row)):
+def _mend_row(
+    source: Source, id: int, owner: int | str | None, tx: Change, settings: Settings
+) -> None:
+    """Mend a row's texts with their history and published copies, and list what was withheld."""
+    connection, name = tx.connection, source.table.name
+    if not (matter := source.find(connection, owner)):
         return
     mend = Mender(connection, settings, matter)
     texts = {field: read_text(connection, name, id, field) for field in source.fields}
@@ -139,6 +147,7 @@ def _mend_editions(petition: int, tx: Change, settings: Settings) -> None:
 
 
 def _mend_letters_paper(id: int, tx: Change, settings: Settings) -> None:
+    """Mend the draft paper of a letter's step. One that was issued cannot change, and is listed."""
     connection = tx.connection
     query = select(steps.c.letter, outgoing).join_from(steps, outgoing).where(steps.c.id == id)
     paper = connection.execute(query).first()
@@ -166,6 +175,7 @@ def _mend_letters_paper(id: int, tx: Change, settings: Settings) -> None:
 
 
 def _list_petitions_paper(id: int, tx: Change, _settings: Settings) -> None:
+    """List an issued paper on petitions if it, or a petition sent with it, has a telling gap."""
     connection, place = tx.connection, (outgoing.name, id, "")
     sent = connection.scalars(select(petitions.c.text).filter_by(transfer=id)).all()
     if any(map(telling_spans, (read_text(connection, *place), *sent))):

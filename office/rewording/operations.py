@@ -21,16 +21,16 @@ from office.rewording.tables import Kind, entries
 if TYPE_CHECKING:
     from hub.settings import Settings
     from office.kit.changes import Change
-    from office.rewording.store import Entry
+    from office.rewording.store import RewordingEntry
 
 
-def settle(tx: Change, entry: Entry) -> None:
+def settle(tx: Change, entry: RewordingEntry) -> None:
     """Take an entry off the list, and forget its sentences."""
     settled = entries.update().filter_by(id=entry.id)
     tx.connection.execute(settled.values(settled=True, withheld=None))
 
 
-def reword(tx: Change, settings: Settings, entry: Entry, typed: str) -> None:
+def reword(tx: Change, settings: Settings, entry: RewordingEntry, typed: str) -> None:
     """Replace a text, in its history too: a comparison of both wordings would tell the name."""
     if not typed or store.notice() in typed:
         raise UserError("rewording.unfinished", notice=store.notice())
@@ -44,9 +44,12 @@ def reword(tx: Change, settings: Settings, entry: Entry, typed: str) -> None:
 
 
 def _reword_writers(
-    tx: Change, settings: Settings, entry: Entry, id: int, old: str, typed: str
+    tx: Change, settings: Settings, entry: RewordingEntry, id: int, old: str, typed: str
 ) -> None:
-    """Reword a doubtful text's copies too, such as a summary's in the register of visits."""
+    """Reword a text about a letter's writer.
+
+    A doubtful text's copies are reworded too, such as a summary's in the register of visits.
+    """
     identities = Identities(tx.connection, settings)
     writer, new = identities.contact(id), identities.scrub(tx, id, typed)
     if telling_spans(new, names_of(writer)):
@@ -64,21 +67,28 @@ def _reword_writers(
             words = words.replace(sentence, store.notice())
         return words
 
-    for source, row in list(rows_of_writer(tx.connection, id)):
-        own = (source.table.name, row["id"]) == (entry.source, entry.row_id)
+    for row in list(rows_of_writer(tx.connection, id)):
+        is_entrys_row = (row.source.table.name, row.id) == (entry.source, entry.row_id)
         fields = [
-            name for name in source.fields if row[name] == old or (own and name == entry.field)
+            name
+            for name, words in row.texts.items()
+            if words == old or (is_entrys_row and name == entry.field)
         ]
-        redact_texts(tx, source.table, row["id"], fields, replace)
+        redact_texts(tx, row.source.table, row.id, fields, replace)
     if new != old:
         identities.keep_originals(id, [old])
 
 
-def _reword_public(tx: Change, settings: Settings, entry: Entry, old: str, typed: str) -> None:
-    """A report or comment is public at once, so it may gain no personal data here."""
+def _reword_public(
+    tx: Change, settings: Settings, entry: RewordingEntry, old: str, typed: str
+) -> None:
+    """Reword a text of a petition, report or comment.
+
+    It may be public at once, so it must not gain any personal data here.
+    """
     source = SOURCES[entry.source]
-    row = tx.connection.execute(select(source.table).filter_by(id=entry.row_id)).mappings().one()
-    matter = source.matter_of(tx.connection, row)
+    owner = select(source.table.c[source.owner]).filter_by(id=entry.row_id)
+    matter = source.find(tx.connection, tx.connection.execute(owner).scalar_one())
     for sender in senders_of(tx.connection, settings, matter) if matter else ():
         typed = mask_writer(sender.own, typed)
     if telling_spans(typed):
@@ -89,7 +99,8 @@ def _reword_public(tx: Change, settings: Settings, entry: Entry, old: str, typed
     _replace(tx, entry, old, typed)
 
 
-def _replace(tx: Change, entry: Entry, old: str, new: str) -> None:
+def _replace(tx: Change, entry: RewordingEntry, old: str, new: str) -> None:
+    """Replace an entry's text, and every earlier version in the log that equals it."""
     table = SOURCES[entry.source].table
     redact_texts(
         tx, table, entry.row_id, [entry.field], lambda words: new if words == old else words

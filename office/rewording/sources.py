@@ -8,11 +8,12 @@ from msgspec import structs
 from sqlalchemy import select
 
 from hub.errors import UserError
-from office.citizen_inbox.matters import around, sender_of
+from office.citizen_inbox.matters import matter_around, sender_of
 from office.consultations.tables import comments
 from office.feedback import tables as feedback
 from office.feedback.rules import format_code
 from office.kit.council.workspace import COUNCIL_WORK
+from office.kit.subjects import Subject
 from office.letters import papers
 from office.letters.identity import Identities
 from office.letters.reception import tables as reception
@@ -29,7 +30,7 @@ from office.submissions.subjects import REPORTER, SUBMISSION
 from office.tasks.tables import reports, tasks
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Iterator, Mapping
+    from collections.abc import Callable, Iterator
 
     from sqlalchemy import Connection, Table
 
@@ -49,21 +50,28 @@ class Matter(NamedTuple):
 
     @property
     def subject(self) -> str:
+        """The matter as `petition:12` or `case:12`, or "" for any other kind."""
         if self.petition:
             return f"petition:{self.petition}"
         return f"case:{self.case}" if self.case else ""
 
 
 class Source(NamedTuple):
-    """A table's free texts. `find` takes the value of its column `owner`."""
+    """A table with free texts in `fields`. `find` returns the matter for a value of `owner`."""
 
     table: Table
     fields: tuple[str, ...]
     owner: str
     find: Callable[[Connection, Any], Matter | None]
 
-    def matter_of(self, connection: Connection, row: Mapping[Any, Any]) -> Matter | None:
-        return self.find(connection, row[self.owner])
+
+class SourceRow(NamedTuple):
+    """The free texts of one row of a source."""
+
+    source: Source
+    id: int
+    owner: int  # the value of the source's column `owner`
+    texts: dict[str, str]
 
 
 def letter_matter(connection: Connection, id: int) -> Matter | None:
@@ -87,10 +95,13 @@ def _case_matter(connection: Connection, id: int) -> Matter | None:
 
 
 def _subject_matter(connection: Connection, subject: str | None) -> Matter | None:
-    """In a task on anything else, `[…]` only shortens a quotation."""
-    kind, _, id = (subject or "").partition(":")
-    find = {"petition": petition_matter, "case": _case_matter}.get(kind)
-    return find(connection, int(id)) if find and id.isdecimal() else None
+    """Return the petition or case that a task is about.
+
+    A task on anything else has no matter: there, `[…]` only shortens a quotation.
+    """
+    parsed = Subject.parse(subject or "")
+    find = {"petition": petition_matter, "case": _case_matter}.get(parsed.kind)
+    return find(connection, parsed.id) if find and parsed.id else None
 
 
 def _task_matter(connection: Connection, id: int) -> Matter | None:
@@ -126,14 +137,15 @@ SOURCES = {
 }
 
 
-def rows_of_writer(connection: Connection, id: int) -> Iterator[tuple[Source, Mapping[Any, Any]]]:
+def rows_of_writer(connection: Connection, id: int) -> Iterator[SourceRow]:
     """Yield a writer's letters, their steps, and the writer's visits."""
     theirs = select(letters.c.id).filter_by(writer=id)
     for source in WRITERS_SOURCES:
         table = source.table
         own = table.c.letter.in_(theirs) if table is steps else table.c.writer == id
-        rows = connection.execute(select(table).where(own)).mappings().all()
-        yield from ((source, row) for row in rows)
+        for row in connection.execute(select(table).where(own)).mappings().all():
+            texts = {name: row[name] for name in source.fields}
+            yield SourceRow(source, row["id"], row[source.owner], texts)
 
 
 def senders_of(connection: Connection, settings: Settings, matter: Matter) -> list[Reader]:
@@ -145,7 +157,7 @@ def senders_of(connection: Connection, settings: Settings, matter: Matter) -> li
             return [Reader(writer, "\n".join(identities.originals(matter.writer)))]
         except UserError:  # sealed under another key
             return [Reader()]
-    found = around(connection, filter(None, [matter.petition]), filter(None, [matter.case]))
+    found = matter_around(connection, filter(None, [matter.petition]), filter(None, [matter.case]))
     sent = [(SUBMISSION, id) for id in (*found.submissions, matter.submission) if id]
     sent += [(REPORTER, id) for id in found.reporters]
     return [sender_of(connection, settings, kind, id) for kind, id in sent]

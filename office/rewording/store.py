@@ -25,8 +25,8 @@ PATH = "/office/rewording"
 OPEN = ~entries.c.settled
 
 
-class Entry(Struct, frozen=True):
-    """A row of `entries`."""
+class RewordingEntry(Struct, frozen=True):
+    """A text on the list: where it is stored, and why it may give a name away."""
 
     id: int
     kind: Kind
@@ -42,9 +42,9 @@ class Entry(Struct, frozen=True):
     settled: bool
 
 
-def load(connection: Connection, *where: ColumnElement[bool]) -> list[Entry]:
+def load(connection: Connection, *where: ColumnElement[bool]) -> list[RewordingEntry]:
     rows = connection.execute(select(entries).where(*where).order_by(entries.c.id))
-    return msgspec.convert([row._mapping for row in rows], list[Entry])
+    return msgspec.convert([row._mapping for row in rows], list[RewordingEntry])
 
 
 def add(
@@ -72,7 +72,7 @@ def seal_sentences(settings: Settings, sentences: Sequence[str]) -> bytes | None
     return seal_content(key_of(settings), content) if sentences else None
 
 
-def withheld_sentences(settings: Settings, entry: Entry) -> list[str]:
+def withheld_sentences(settings: Settings, entry: RewordingEntry) -> list[str]:
     return unseal(key_of(settings), entry.withheld).text.splitlines()
 
 

@@ -36,7 +36,7 @@ if TYPE_CHECKING:
 
     from hub.web.requests import PageRequest
     from office.kit.changes import Change
-    from office.rewording.store import Entry
+    from office.rewording.store import RewordingEntry
 
 LONGEST_TEXT = 20_000
 
@@ -86,19 +86,23 @@ def page(request: PageRequest) -> Response:
 
 
 def _visible(request: PageRequest) -> ColumnElement[bool]:
+    """Return the SQL condition for the open entries of the visitor's workspaces."""
     own = entries.c.owner_workspace == COUNCIL_WORK
     return OPEN if serves_delegation(request) else OPEN & own
 
 
-def _get_entry(connection: Connection, request: PageRequest) -> Entry:
-    """Check the permit first, so that nobody else learns which entries exist."""
+def _get_entry(connection: Connection, request: PageRequest) -> RewordingEntry:
+    """Return the entry that the path names.
+
+    The permit is checked first, so that nobody else learns which entries exist.
+    """
     if not has_permit(connection, request.session.person):
         raise UserError("letters.no_permit")
     found = store.load(connection, _visible(request), entries.c.id == parse_id(request.path["id"]))
     return or_404(next(iter(found), None))
 
 
-def _look(request: PageRequest, entry: Entry) -> str:
+def _look(request: PageRequest, entry: RewordingEntry) -> str:
     """Log a look, and return its reason without the writer."""
     reason = request.form.get("reason", "")
     with change(request.site.office, request.acting_user, request.now) as tx:
@@ -107,7 +111,8 @@ def _look(request: PageRequest, entry: Entry) -> str:
     return mask_writer(writer, reason, protected=True)
 
 
-def _act(request: PageRequest, tx: Change, entry: Entry) -> None:
+def _act(request: PageRequest, tx: Change, entry: RewordingEntry) -> None:
+    """Keep or reword an entry's text as the form says, unless the text has changed meanwhile."""
     words = read_text(tx.connection, entry.source, entry.row_id, entry.field)
     if request.form.get("seen") != fingerprint_of(words):
         raise UserError("data.stale")
@@ -122,7 +127,7 @@ def _act(request: PageRequest, tx: Change, entry: Entry) -> None:
 
 
 def _show(
-    request: PageRequest, entry: Entry, reason: str, refusal: UserError | None = None
+    request: PageRequest, entry: RewordingEntry, reason: str, refusal: UserError | None = None
 ) -> Response:
     settings = request.site.auth.settings
     with request.site.office.connect() as connection:

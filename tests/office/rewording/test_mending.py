@@ -3,7 +3,7 @@
 import pytest
 from sqlalchemy import select
 
-from office.citizen_inbox.matters import around
+from office.citizen_inbox.matters import matter_around
 from office.citizen_inbox.mentions import Mask, mask_matter
 from office.kit.changes import change, history
 from office.letters import store
@@ -42,6 +42,6 @@ def test_an_erasure_masks_a_sentence_that_is_withheld(backoffice):
         for id in (1, 2):
             matter = Matter(f"/office/petitions/{id}", str(id), petition=id)
             listed.add(tx.connection, Kind.GAP, matter, ("petition", id, "text"), withheld=sealed)
-        mask_matter(tx, settings, around(tx.connection, [1], []), Mask([sender]))
+        mask_matter(tx, settings, matter_around(tx.connection, [1], []), Mask([sender]))
         left = [listed.withheld_sentences(settings, it) for it in listed.load(tx.connection)]
     assert left == [["Đã gặp ông […] ở […] ty."], ["Đã gặp ông Phan Minh Khôi ở […] ty."]]
