@@ -45,6 +45,7 @@ def street_length(text: str) -> int:
 
 
 def address_spans(text: str) -> Iterator[tuple[int, int]]:
+    """Yield the start and end of everything in a text that points at one house."""
     if re.search(r"\d|maps", text):  # whole datasets pass through here
         yield from (match.span() for pattern in _PATTERNS for match in pattern.finditer(text))
         yield from (match.span() for match in _BEFORE_STREET.finditer(text) if match[1].istitle())

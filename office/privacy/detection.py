@@ -54,6 +54,7 @@ def segments(text: str) -> list[Segment]:
 
 
 def flagged_kinds(texts: Iterable[str]) -> list[str]:
+    """Return the distinct kinds of personal data that some texts have."""
     return list(
         dict.fromkeys(segment.kind for text in texts for segment in segments(text) if segment.kind)
     )
@@ -66,11 +67,12 @@ def confirmation_token(texts: Iterable[str]) -> str:
 
 
 def is_confirmed(texts: Iterable[str], form: Mapping[str, str]) -> bool:
-    """Say whether nothing is flagged, or the form has the tick for just these flagged parts."""
+    """Return whether nothing is flagged, or the form confirms exactly these flagged parts."""
     return confirmation_token(texts) in ("", form.get("confirmed"))
 
 
 def require_confirmation(texts: Iterable[str], form: Mapping[str, str]) -> None:
+    """Raise UserError if the texts have flagged parts that the form does not confirm."""
     if not is_confirmed(texts, form):
         raise UserError("privacy.unconfirmed")
 
@@ -94,6 +96,7 @@ def _masked(parts: Iterable[Segment]) -> str:
 
 
 def _phrases(parsed: Iterable[Clause], name: str) -> Iterator[tuple[int, int]]:
+    """Yield the spans of the named word list's phrases, except where they describe a group."""
     for clause in parsed:
         for at in range(len(clause.words)):
             if (length := clause.phrase_length(name, at)) and not clause.has("groups", at - 1, 2):
@@ -113,15 +116,16 @@ def _hardships(text: str, parsed: Iterable[Clause]) -> Iterator[tuple[int, int]]
 
 
 def _hardship_length(clause: Clause, at: int) -> int:
+    """Return the length in words of the hardship that starts here, or 0."""
     accented = clause.phrase_length("accented_hardships", at)
     is_bare = "".join(clause.words[at : at + accented]).isascii()
     return clause.phrase_length("hardships", at) or (0 if is_bare else accented)
 
 
-def _split(text: str, result: Iterable[tuple[int, int, str]]) -> list[Segment]:
-    """Spans that overlap become one."""
+def _split(text: str, spans: Iterable[tuple[int, int, str]]) -> list[Segment]:
+    """Split a text into segments at the flagged spans. Spans that overlap become one."""
     parts, done = list[Segment](), 0
-    for start, end, kind in sorted(result):
+    for start, end, kind in sorted(spans):
         if start < done:
             parts[-1] = Segment(parts[-1].text + text[done:end], parts[-1].kind)
         else:

@@ -26,11 +26,14 @@ class ScreenedForm(Form):
     beside: Sequence[str] = ()  # other texts that the same tick confirms
 
     def screened_fields(self) -> list[Field]:
-        typed = (it for it in self.fields.values() if isinstance(it, TextField | LongTextField))
+        typed = (
+            field for field in self.fields.values() if isinstance(field, TextField | LongTextField)
+        )
         return [field for field in typed if field.name not in self.unscreened]
 
     @property
     def texts(self) -> list[str]:
+        """All the texts that the tick confirms."""
         return [*(field.data or "" for field in self.screened_fields()), *self.beside]
 
     def validate(self, extra_validators: Any = None) -> bool:
@@ -45,9 +48,10 @@ class ScreenedForm(Form):
 
 
 def may_send(form: Form, name: str, sent: Mapping[str, str], reader: Reader | None = None) -> bool:
-    """Say whether a field of an accepted form needs no tick or has it. Otherwise give it an error.
+    """Return whether a valid form's field may be sent. If not, add an error to the field.
 
-    What a `reader` has given themselves needs none. The macro `before_sending` draws the tick.
+    It may if nothing in it is flagged, if the flagged parts are confirmed, or if the `reader` gave
+    them themselves. The macro `before_sending` draws the tick.
     """
     typed = form[name].data
     if is_confirmed([typed], sent) or (reader and reader.checked(typed) == typed):

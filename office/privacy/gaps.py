@@ -25,7 +25,11 @@ _NEUTRAL_BEFORE = ("before_person", "before_place", "before_detail")
 
 
 def telling_spans(text: str, names: Collection[str] = ()) -> list[tuple[int, int]]:
-    """Return the masks whose neighbours spell a word of these names, or of any common name."""
+    """Return the masks that give away what they hide.
+
+    That is so if a word of these names, or else of any common name, would form a known compound
+    with a neighbouring word.
+    """
     fillers = {spelling(word) for name in names for word in name.split()} or _common_names()
     filled, found = text.replace(MASK, _STAND_IN), []
     for start, end in sentence_spans(filled) if MASK in text else ():
@@ -53,7 +57,7 @@ def restore_words(text: str, senders: Iterable[Reader]) -> str:
 
 
 def restore_bodies(text: str, bodies: Iterable[str]) -> str:
-    """Fill `Sở […] chính`, if the words on both sides fit only one way into the bodies' names."""
+    """Fill gaps such as `Sở […] chính` from the bodies' names, where only one word fits."""
     fills: dict[tuple[str, str], set[str]] = {}
     for words in map(str.split, bodies):
         for before, word, after in zip(words, words[1:], words[2:], strict=False):
@@ -67,7 +71,7 @@ def restore_bodies(text: str, bodies: Iterable[str]) -> str:
 
 
 def _fills(sender: Reader, before: str, after: str) -> Iterator[str]:
-    """Yield what the original has between the same words; `MASK` where that must stay hidden."""
+    """Yield what a sender's original has between the same words, or `MASK` if it is their name."""
     left = re.split(r"[.!?]\s|\n", before)[-1][-CONTEXT:]
     right = re.split(r"[.!?]\s|\n|[.!?]$", after)[0][:CONTEXT]
     if not re.search(r"\w", left + right):
@@ -79,15 +83,17 @@ def _fills(sender: Reader, before: str, after: str) -> Iterator[str]:
     pattern = rf"{re.escape(left)}\b({word}(?: {word})*)\b{re.escape(right)}"
     for match in re.finditer(pattern, sender.words):
         start, end = match.span(1)
-        is_hidden = any(one.start < end and start < one.end for one in mentions)
+        is_hidden = any(mention.start < end and start < mention.end for mention in mentions)
         yield MASK if is_hidden or not match[1].strip() else match[1]
 
 
 def _typed_forms(text: str, letters: Collection[str]) -> set[str]:
+    """Return the words of a text that have one of these spellings without accents."""
     return {word for word in re.findall(r"\w+", text) if spelling(word)[0] in letters}
 
 
 def _is_telling(sentence: Sentence, at: int, fillers: Iterable[tuple[str, str]]) -> bool:
+    """Return whether one of the fillers, put into this gap, forms a known pair with a neighbour."""
     is_titled = has_title(sentence, at)
     if not is_titled and follows_place(sentence, at) and not sentence.follows("before_person", at):
         return True

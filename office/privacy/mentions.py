@@ -15,6 +15,8 @@ if TYPE_CHECKING:
 
 
 class Mention(NamedTuple):
+    """Where a text has or may have a name, and how sure that is."""
+
     start: int
     end: int
     reading: Reading
@@ -34,11 +36,15 @@ def find_mentions(names: Iterable[str], text: str, *, protected: bool = False) -
         if likely:
             found += _mentions_in(Sentence(text, start, end), likely, protected)
     if any(mention.reading is Reading.NAME for mention in found):
-        found = [it._replace(reading=Reading.NAME) if it.is_likely else it for it in found]
+        found = [
+            mention._replace(reading=Reading.NAME) if mention.is_likely else mention
+            for mention in found
+        ]
     return sorted(found)
 
 
 def _may_occur(name: Sentence, letters: str, protected: bool) -> bool:
+    """Return whether a sentence's letters include the given name, or a protected family name."""
     return name.spellings[-1][0] in letters or (protected and name.spellings[0][0] in letters)
 
 
@@ -69,7 +75,7 @@ def _matches(sentence: Sentence, name: Sentence, protected: bool) -> Iterator[Me
 
 
 def _places_in_name(sentence: Sentence, at: int, end: int, own: list[str]) -> list[int]:
-    """Return which word of the name each word or initial is. Nothing, if one of them is none."""
+    """Return the position in the name of each word or initial; nothing if one of them has none."""
     places: list[int] = []
     for index in range(at, end):
         letters = sentence.spellings[index][0]
@@ -96,7 +102,7 @@ def _is_form(
         for index, place in enumerate(places, at)
         if sentence.spellings[index][0] == name.spellings[place][0]
     }
-    is_in_order = all(one < other for one, other in pairwise(places))
+    is_in_order = all(place_before < place_after for place_before, place_after in pairwise(places))
     if given in spelled_out:
         is_alike = len(set(map(sentence.is_capitalised, range(at, end)))) == 1
         return is_in_order or (0 in spelled_out and is_alike)
@@ -109,9 +115,14 @@ def _is_form(
 
 
 def _read_as(sentence: Sentence, at: int, places: list[int], name: Sentence) -> Reading:
-    """Read words that have the name's letters. With other accents, `Hóa` is not `Hòa`."""
+    """Return how to read words that have the name's letters.
+
+    Accents count: `Hóa` is not `Hòa`.
+    """
     end = at + len(places)
-    pairs = zip(sentence.spellings[at:end], (name.spellings[it] for it in places), strict=True)
+    pairs = zip(
+        sentence.spellings[at:end], (name.spellings[place] for place in places), strict=True
+    )
     other = [typed for typed, own in pairs if typed != own and typed[0] == own[0]]
     if not (other and name.is_accented):
         return read(sentence, at, end)

@@ -20,6 +20,7 @@ _PLACE_LIST = re.compile(rf"\b[Cc]ác {_UNIT}(?:, {_UNIT}){{0,3}}:? ([\w, ]+)")
 
 
 def name_spans(clause: Clause) -> Iterator[tuple[int, int]]:
+    """Yield the start and end of each person's name in a clause."""
     for at in range(len(clause.words)):
         if length := max(
             find(clause, at) for find in (_full_name, _name_after_title, _highland_name)
@@ -28,7 +29,10 @@ def name_spans(clause: Clause) -> Iterator[tuple[int, int]]:
 
 
 def without_listed_places(text: str, spans: list[tuple[int, int]]) -> list[tuple[int, int]]:
-    """In `các phường: Tương Mai, Hoàng Mai, …`, the only item like a name is a place."""
+    """Return the spans without those that are places in a list of places.
+
+    In `các phường: Tương Mai, Hoàng Mai, …`, the only item that looks like a name is a place.
+    """
     places = set()
     for match in _PLACE_LIST.finditer(text):
         items = list(takewhile(str.istitle, match[1].split(", ")))
@@ -53,7 +57,10 @@ def _full_name(clause: Clause, at: int) -> int:
 
 
 def _highland_name(clause: Clause, at: int) -> int:
-    """`Y Blơm Niê` and `H'Hen Niê` begin with a mark of gender, and not with the family."""
+    """Return the number of words in a highland name that starts here, or 0.
+
+    `Y Blơm Niê` and `H'Hen Niê` begin with a mark of gender, and not with the family.
+    """
     word, capitals = clause.word(at), _capitals(clause, at)
     if _follows_place(clause, at) or clause.word(at + 1) in ("Tế", "Te", "Dược", "Khoa", "Học"):
         return 0
@@ -62,6 +69,7 @@ def _highland_name(clause: Clause, at: int) -> int:
 
 
 def _is_rare_family(clause: Clause, at: int) -> bool:
+    """Return whether a word must be a family name, because `Thị` or `Văn` follows it."""
     middle = clause.word(at + 1)
     if middle.lower() not in _GENDER_MIDDLES or _is_ordinary(clause, at + 1):
         return False
@@ -70,6 +78,7 @@ def _is_rare_family(clause: Clause, at: int) -> bool:
 
 
 def _is_capitalised_name(clause: Clause, at: int, length: int) -> bool:
+    """Return whether these capitalised words, which start with a family name, name a person."""
     if clause.has("ordinary", at, 2) and clause.word(at + 1) != "Thi":
         return False
     if length > 2 and clause.word(at + 1).lower() in _GENDER_MIDDLES:
@@ -84,6 +93,7 @@ def _is_capitalised_name(clause: Clause, at: int, length: int) -> bool:
 
 
 def _is_lowercase_name(clause: Clause, at: int) -> bool:
+    """Return whether words without capitals read as a family, a middle and a given name."""
     if not clause.word(at + 2).isalpha() or _is_ordinary(clause, at):
         return False
     unaccented = "".join(clause.words[at : at + 3]).isascii()
@@ -100,6 +110,7 @@ def _is_lowercase_name(clause: Clause, at: int) -> bool:
 
 
 def _name_length(clause: Clause, at: int) -> int:
+    """Return the number of words in the name that starts here, by the word lists; 0 if only one."""
     end = at + (3 if clause.word(at + 1).lower() in (*_GENDER_MIDDLES, "a") else 1)
     while end - at < LONGEST_NAME and (clause.has("given", end) or clause.has("middles", end)):
         end += 1
@@ -108,6 +119,7 @@ def _name_length(clause: Clause, at: int) -> int:
 
 
 def _name_after_title(clause: Clause, at: int) -> int:
+    """Return the number of words in a name that follows a title or an introduction here, or 0."""
     if clause.follows("introductions", at) and clause.word(at).lower() not in ("là", "la"):
         return _capitals(clause, at) or _name_length(clause, at) or 1
     if not clause.follows("titles", at):
@@ -124,6 +136,7 @@ def _name_after_title(clause: Clause, at: int) -> int:
 
 
 def _has_title(clause: Clause, at: int) -> bool:
+    """Return whether the word before this one is clearly a person's title, such as `ông`."""
     title = clause.word(at - 1)
     if not clause.follows("titles", at) or _is_ordinary(clause, at - 1):
         return False
@@ -138,14 +151,20 @@ def _has_title(clause: Clause, at: int) -> bool:
 
 
 def _follows_place(clause: Clause, at: int) -> bool:
-    """`cho` and `den` are far more often "for" and "to" than an unaccented market and temple."""
+    """Return whether a word follows one for a kind of place.
+
+    `cho` and `den` do not count: they are far more often "for" and "to" than an unaccented market
+    and temple.
+    """
     return clause.follows("places", at) and clause.word(at - 1).lower() not in ("cho", "den")
 
 
 def _is_ordinary(clause: Clause, at: int) -> bool:
+    """Return whether a word forms an ordinary compound with one of its neighbours."""
     return clause.has("ordinary", at - 1, 2) or clause.has("ordinary", at, 2)
 
 
 def _capitals(clause: Clause, at: int) -> int:
-    lowercase = (value for value in range(LONGEST_NAME) if not clause.is_capitalised(at + value))
+    """Return how many capitalised words follow each other from here, up to `LONGEST_NAME`."""
+    lowercase = (offset for offset in range(LONGEST_NAME) if not clause.is_capitalised(at + offset))
     return next(lowercase, LONGEST_NAME)

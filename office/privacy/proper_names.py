@@ -18,6 +18,9 @@ def proper_names() -> frozenset[Phrase]:
 
 
 def _read_names(connection: Connection) -> frozenset[Phrase]:
-    """A hamlet named `Đông` is left out: nobody writes that without `thôn`."""
+    """Load the names of provinces, bodies and places.
+
+    Names of one word are left out: nobody writes the hamlet `Đông` without `thôn`.
+    """
     names = [*connection.scalars(_NAMES), current_profile().short_name]
     return phrases("provinces") | spelled(name for name in names if " " in name)

@@ -28,19 +28,21 @@ class Reader(Struct, frozen=True):
         return "Reader(…)"  # no traceback or log gets the values
 
     def checked(self, text: str, *, cleared: bool = False) -> str:
-        """Mask the other senders, and what the publishing page flags unless it is the reader's.
+        """Return a text as this reader may see it.
 
-        A text is `cleared` if a person has published it, or has written it to this reader alone.
+        The other senders are masked, and so is flagged personal data that is not the reader's own.
+        A text is `cleared` if a person has published it, or has written it to this reader alone: it
+        then stays whole unless it names another sender.
         """
-        left = text
+        masked = text
         for other in self.others:
-            if is_named(other, left):
-                left = mask_writer(other, left)
-        if cleared and left == text:
+            if is_named(other, masked):
+                masked = mask_writer(other, masked)
+        if cleared and masked == text:
             return text
-        parts = segments(left)
+        parts = segments(masked)
         foreign = {at for at, part in enumerate(parts) if part.kind and not self._owns(parts, at)}
-        if MASK not in left and all(parts[at].kind in ("health", "number") for at in foreign):
+        if MASK not in masked and all(parts[at].kind in ("health", "number") for at in foreign):
             foreign = {at for at in foreign if not self._is_own_illness(parts, at)}
         return _masked(parts, foreign)
 
@@ -55,7 +57,7 @@ class Reader(Struct, frozen=True):
         return parts[at].kind == "health" and (is_alone or is_named(self.own, sentence))
 
     def _owns(self, parts: Sequence[Segment], at: int) -> bool:
-        """Say whether the reader has given a flagged part, as their contact or in their words."""
+        """Return whether the reader gave a flagged part, as their contact or in their words."""
         own, (found, kind) = self.own, parts[at]
         if kind == "name":
             is_own = any(f" {fold(name)}".endswith(f" {fold(found)}") for name in names_of(own))
@@ -70,13 +72,15 @@ class Reader(Struct, frozen=True):
 
 
 def is_named(writer: Writer, text: str) -> bool:
-    """Say whether a text has a writer's name, address, number or e-mail address."""
+    """Return whether a text has a writer's name, address, number or e-mail address."""
     if writer.email and writer.email.lower() in text.lower():
         return True
     # A report may have hundreds of senders, so the slow masks run only on a likely text.
     phrases = [*names_of(writer), writer.address.partition(",")[0]]
     ends = [word for phrase in phrases for word in _spaced(phrase).split()[-1:]]
-    ends += filter(None, (re.sub(r"\D", "", it)[-4:] for it in (writer.phone, writer.id_number)))
+    ends += filter(
+        None, (re.sub(r"\D", "", number)[-4:] for number in (writer.phone, writer.id_number))
+    )
     bare = _spaced(text).replace(" ", "")
     if not any(end in bare for end in ends):
         return False
@@ -101,9 +105,11 @@ def _masked(parts: Sequence[Segment], hidden: Collection[int]) -> str:
 
 
 def _figures(phone: str) -> str:
+    """Return a phone number's digits without the country code or the leading zero."""
     return re.sub(r"\D", "", phone).removeprefix("84").removeprefix("0")
 
 
 def _spaced(text: str) -> str:
+    """Return a text's words without accents, each with a space on both sides."""
     words = re.findall(r"\w+", fold(text))
     return f" {' '.join(words)} "

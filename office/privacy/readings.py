@@ -74,6 +74,7 @@ def follows_place(sentence: Sentence, at: int) -> bool:
 
 
 def _read_full(sentence: Sentence, at: int, end: int) -> Reading:
+    """Return the reading of three or more words, which may be a full name."""
     if _ends_longer_name(sentence, at):
         return Reading.DOUBTFUL if sentence.has("families", at) else Reading.WORD
     if _has_capital_after(sentence, end) and sentence.has("given", end):
@@ -90,6 +91,7 @@ def _read_full(sentence: Sentence, at: int, end: int) -> Reading:
 
 
 def _read_short(sentence: Sentence, at: int, end: int) -> Reading:
+    """Return the reading of one or two words."""
     if has_title(sentence, at):
         return _read_after_title(sentence, at, end)
     if follows_place(sentence, at):
@@ -103,6 +105,7 @@ def _read_short(sentence: Sentence, at: int, end: int) -> Reading:
 
 
 def _read_after_title(sentence: Sentence, at: int, end: int) -> Reading:
+    """Return the reading of one or two words that follow a title such as `ông`."""
     if size := sentence.phrase_length("offices", at):  # `anh Công an`, but `ông Công an ủi`
         return Reading.DOUBTFUL if sentence.begins_compound(at + size - 1) else Reading.WORD
     if _has_capital_after(sentence, end):
@@ -121,6 +124,7 @@ def _read_after_title(sentence: Sentence, at: int, end: int) -> Reading:
 
 
 def _read_capitalised(sentence: Sentence, at: int, end: int) -> Reading:
+    """Return the reading of one or two capitalised words without a title."""
     is_pair = end - at > 1
     if is_pair and sentence.begins_compound(at):
         return Reading.DOUBTFUL
@@ -209,6 +213,7 @@ def _is_family(sentence: Sentence, at: int, end: int) -> bool:
 
 
 def _follows_capital(sentence: Sentence, at: int) -> bool:
+    """Return whether the previous word has a capital that does not just open the sentence."""
     is_capital = sentence.is_adjacent(at) and sentence.word(at - 1).istitle()
     return is_capital and not sentence.is_opening(at - 1)
 
@@ -228,6 +233,7 @@ def _is_in_compound(sentence: Sentence, at: int) -> bool:
 
 
 def _is_plain_compound(sentence: Sentence, at: int) -> bool:
+    """Return whether a compound starts here whose second word has no capital."""
     return sentence.begins_compound(at) and sentence.word(at + 1).islower()
 
 
@@ -240,6 +246,7 @@ def _may_have_title(sentence: Sentence, at: int) -> bool:
 
 
 def _is_introduced(sentence: Sentence, at: int) -> bool:
+    """Return whether the word before this one usually introduces a person, or may be a title."""
     return sentence.follows("before_person", at) or _may_have_title(sentence, at)
 
 

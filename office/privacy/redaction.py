@@ -1,4 +1,4 @@
-"""A writer's personal details, and how they are taken out of a text that is kept in the open."""
+"""A writer's personal details, and how they are masked in a text that is stored unencrypted."""
 
 import re
 import unicodedata
@@ -20,7 +20,7 @@ _NUMBER = re.compile(r"[0-9](?:[ .-]?[0-9]){8,}")
 
 
 class Writer(Struct, frozen=True, kw_only=True):
-    """Who wrote or came. `representatives` are those of a group, one a line."""
+    """The person who wrote or came. `representatives` are those of a group, one a line."""
 
     name: str = ""
     address: str = ""
@@ -76,16 +76,17 @@ def names_of(writer: Writer) -> list[str]:
     parts = re.split(r"[\n;,(:]| [-–] | và | tức (?:là )?|<[^<>]*>", names)
     bare = (re.sub(rf"^[\W\d]*(?:{_TITLES} )?|[\W\d]*$", "", part) for part in parts)
     # After a comma may stand a place, such as "xã Tân Phú": it begins with a small letter.
-    return [value for at, value in enumerate(bare) if value and (at == 0 or value[0].isupper())]
+    return [name for at, name in enumerate(bare) if name and (at == 0 or name[0].isupper())]
 
 
 def _patterns(writer: Writer) -> Iterator[str]:
+    """Yield regular expressions that match a writer's address and numbers in a folded text."""
     street = writer.address.partition(",")[0]
     # A commune or hamlet alone is what most letters are about, and names nobody.
     is_exact = "," in writer.address and not _COMMUNE.match(_folded(street).strip())
     places = [writer.address] if is_exact else []
     places += [street] if re.search(r"\d.* .* ", street) else []
-    places += [it for place in places if (it := _HOUSE.sub("", place)) != place]
+    places += [shorter for place in places if (shorter := _HOUSE.sub("", place)) != place]
     for phrase in places:
         if len(words := re.findall(r"[^\W_]+", _folded(phrase))) > 1:
             yield r"(?<![^\W_])" + r"[\W_]*".join(words) + r"(?![^\W_])"
@@ -97,7 +98,7 @@ def _patterns(writer: Writer) -> Iterator[str]:
 
 
 def _house_pattern(address: str) -> Iterator[str]:
-    """Match `7 Lê Lợi` and `7, đường Lê Lợi`, whichever of them was registered."""
+    """Yield a pattern for both `7 Lê Lợi` and `7, đường Lê Lợi`, if the address has a house."""
     house = rf"(?:(?:so|nha|sn)\W+)*(\d[\w/]*)\W+(?:{_STREET}\W+)?(\w[^,;]*)"
     if match := re.match(house, _folded(address)):
         street = r"[\W_]*".join(re.findall(r"[^\W_]+", match[2]))
@@ -105,7 +106,7 @@ def _house_pattern(address: str) -> Iterator[str]:
 
 
 def _without_mail(writer: Writer, text: str) -> str:
-    """Mask e-mail addresses, but no link, and no authority's unless it has the writer's name."""
+    """Mask e-mail addresses, except links and official ones without the writer's name."""
     mailboxes = {box for name in names_of(writer) for box in _mailboxes(name)}
 
     def replace(match: re.Match[str]) -> str:
@@ -120,15 +121,17 @@ def _without_mail(writer: Writer, text: str) -> str:
 
 
 def _mailboxes(name: str) -> set[str]:
-    """Return `hoant`, `nthoa`, `hoanguyen` and the like. `congan` is not the mailbox of Công."""
+    """Return the mailbox names that a person may have, such as `hoant`, `nthoa` or `hoanguyen`.
+
+    `congan` is not the mailbox of Công.
+    """
     *others, given = _folded(name).split()
     parts = {"".join(others), "".join(others[:1]), "".join(word[0] for word in others)}
     return {box for part in parts for box in (given + part, part + given)}
 
 
 def _folded(text: str) -> str:
-    """Return small letters without marks, one for each of the text's, so that places agree."""
+    """Return a text in lower case without accents, letter for letter, so that offsets agree."""
     composed = unicodedata.normalize("NFC", text)
-    return "".join(unicodedata.normalize("NFD", value)[0].lower()[0] for value in composed).replace(
-        "đ", "d"
-    )
+    letters = (unicodedata.normalize("NFD", letter)[0].lower()[0] for letter in composed)
+    return "".join(letters).replace("đ", "d")

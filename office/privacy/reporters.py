@@ -1,4 +1,4 @@
-"""Takes the reporter out of a report's words."""
+"""Finds and masks a reporter's name and numbers in their own words."""
 
 import re
 
@@ -15,6 +15,7 @@ _SELF = re.compile(r"(?i)\b(?:t[ôo]i|em|ch[áa]u|t[êe]n)(?: t[êe]n| t[ôo]i)?
 
 
 def numbers_in(words: str) -> list[str]:
+    """Return the telephone and identity numbers in a text."""
     return NUMBER.findall(words)
 
 
@@ -30,7 +31,7 @@ def mask_personal_data(words: str, name: str = "", phone: str = "") -> str:
 
 
 def name_at(words: str, start: int) -> str:
-    """Return the words with capitals that begin there."""
+    """Return the run of capitalised words that begins at `start`."""
     following = re.split(r"[^\w ]", words[start : start + 80])[0].split(" ")[:5]
     end = next((at for at, entry in enumerate(following) if not entry.istitle()), None)
     return " ".join(following[:end])

@@ -30,7 +30,8 @@ class Sentence:
         self.spellings = tuple(map(spelling, self.words))
         self.is_accented = not "".join(self.words).isascii()
         edges = [(start, start), *self.spans, (end, end)]
-        self.gaps = [text[one[1] : other[0]] for one, other in pairwise(edges)]  # before each word
+        # What stands before each word, and after the last.
+        self.gaps = [text[left[1] : right[0]] for left, right in pairwise(edges)]
 
     def word(self, at: int) -> str:
         return self.words[at] if 0 <= at < len(self.words) else ""
@@ -65,7 +66,10 @@ class Sentence:
         return self.spellings[at : at + length] if is_whole else ()
 
     def has(self, name: str, at: int, length: int = 1) -> bool:
-        """Look words up in a list. Beside accented words, `cho` is not taken for `chợ`."""
+        """Return whether the words from `at` are a phrase of the named word list.
+
+        In a sentence with accents they must match exactly: `cho` is not taken for `chợ`.
+        """
         return self.phrase(at, length) in phrases(name, exact=self.is_accented)
 
     def phrase_length(self, name: str, at: int) -> int:
@@ -95,5 +99,5 @@ def _parts(word: re.Match[str]) -> Iterator[tuple[int, int]]:
     """Yield a word's span, or two for `QuangBay`."""
     letters = "" if word[0][1:].islower() else word[0]
     pairs = enumerate(pairwise(letters), word.start() + 1)
-    cuts = [at for at, (one, other) in pairs if one.islower() and other.isupper()]
+    cuts = [at for at, (letter, following) in pairs if letter.islower() and following.isupper()]
     return pairwise([word.start(), *cuts, word.end()])

@@ -17,7 +17,7 @@ HOUSE = re.compile(
 
 
 def without_people(words: str, name: str = "", phone: str = "") -> str:
-    """Take out plates, house numbers and the names that follow a title too."""
+    """Mask the reporter, and also number plates, house numbers and names that follow a title."""
     words = HOUSE.sub(rf"\1{MASK}", PLATE.sub(MASK, mask_personal_data(words, name, phone)))
     for title in reversed(list(_TITLE.finditer(words))):
         start = title.end()

@@ -57,22 +57,24 @@ class Clause:
         return self.word(at).istitle()
 
     def has(self, name: str, at: int, length: int = 1) -> bool:
+        """Return whether the words from `at` are a phrase of the named word list."""
         inside = 0 <= at <= len(self.words) - length
         return inside and self._spellings[at : at + length] in phrases(name)
 
     def phrase_length(self, name: str, at: int) -> int:
         """Return the length of the list's longest phrase that starts here, or 0."""
-        return next(
-            (value for value in range(LONGEST_PHRASE, 0, -1) if self.has(name, at, value)), 0
-        )
+        return next((size for size in range(LONGEST_PHRASE, 0, -1) if self.has(name, at, size)), 0)
 
     def follows(self, name: str, at: int) -> bool:
-        return any(self.has(name, at - value, value) for value in range(1, LONGEST_PHRASE + 1))
+        """Return whether a phrase of the named word list ends just before this word."""
+        return any(self.has(name, at - size, size) for size in range(1, LONGEST_PHRASE + 1))
 
     def span(self, at: int, length: int) -> tuple[int, int]:
+        """Return the start and end in the text of `length` words from `at`."""
         return self._matches[at].start(), self._matches[at + length - 1].end()
 
 
 def clauses(text: str) -> list[Clause]:
+    """Split a text into clauses at its punctuation."""
     parts = re.finditer(r"(?:M(?:rs?|s)\.|[\w\s'’:])+", text)
     return [Clause(list(_WORD.finditer(text, *match.span()))) for match in parts]
