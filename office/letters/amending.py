@@ -3,30 +3,36 @@
 from __future__ import annotations
 
 from datetime import date
-from types import SimpleNamespace
 from typing import TYPE_CHECKING, Any
 
+from msgspec import structs
 from sqlalchemy import select
 
 from hub.errors import UserError
+from office.kit.database.records import fetch_first
 from office.kit.tables.cells import format_value
 from office.letters import papers, store
 from office.letters.rules import Act
-from office.letters.tables import steps
+from office.letters.tables import LetterStep, steps
 from office.paperwork.answers import take_requests
 from office.paperwork.drafts import RecordField
 from office.petitions.directory import Directory
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
+    from typing import Any
 
     from sqlalchemy import Connection, Row
 
     from office.kit.changes import Change
+    from office.letters.papers import StepWithPaper
 
 
-def fields_of(course: Sequence[SimpleNamespace], first: SimpleNamespace) -> tuple[RecordField, ...]:
-    """Return what may change with a step's paper: a transfer, until another step follows it."""
+def fields_of(course: Sequence[StepWithPaper], first: StepWithPaper) -> tuple[RecordField, ...]:
+    """Return the fields of the record that an edit of a step's paper may change.
+
+    Only a transfer has any: its body and deadline. They are locked once another step follows.
+    """
     if first.act != Act.TRANSFER:
         return ()
     allowed = _is_last(course, first)
@@ -37,35 +43,38 @@ def fields_of(course: Sequence[SimpleNamespace], first: SimpleNamespace) -> tupl
     return tuple(fields)
 
 
-def _is_last(course: Sequence[SimpleNamespace], step: SimpleNamespace) -> bool:
+def _is_last(course: Sequence[StepWithPaper], step: StepWithPaper) -> bool:
+    """Return whether nothing but corrections follows a step."""
     return all(later.act == Act.CORRECT for later in course if later.id > step.id)
 
 
 def amended(
-    connection: Connection, first: SimpleNamespace, values: Mapping[str, str]
-) -> SimpleNamespace:
-    """Return a transfer with other values of its fields, or refuse them."""
-    step = SimpleNamespace(**vars(first))
+    connection: Connection, first: StepWithPaper, values: Mapping[str, str]
+) -> StepWithPaper:
+    """Return a transfer with a new body or deadline. Refuse a deadline that is too early."""
+    step = first
     if "body" in values:
-        step.body = Directory(connection).body(values["body"])["body"]
+        step = structs.replace(step, body=Directory(connection).body(values["body"])["body"])
     if "due" in values:
-        step.due = date.fromisoformat(values["due"])
-        if step.due <= step.day:
+        due = date.fromisoformat(values["due"])
+        if due <= step.day:
             raise UserError("letters.due_before_transfer", day=format_value(step.day))
+        step = structs.replace(step, due=due)
     return step
 
 
 def issued(tx: Change, paper: Row[Any]) -> None:
-    own = tx.connection.execute(select(*steps.c["id", "letter"]).filter_by(paper=paper.id)).first()
-    if not (own and (requests := take_requests(tx.connection, papers.subject_of(own.id)))):
+    """Apply the changes of body or deadline that were requested in a newly issued paper."""
+    stored = fetch_first(tx.connection, LetterStep, select(steps).filter_by(paper=paper.id))
+    if not (stored and (requests := take_requests(tx.connection, papers.subject_of(stored.id)))):
         return
-    course = papers.load_course(tx.connection, store.read(tx.connection, own.letter))
-    first = papers.first_of(course, next(step for step in course if step.id == own.id))
+    course = papers.load_course(tx.connection, store.read(tx.connection, stored.letter))
+    first = papers.first_of(course, next(step for step in course if step.id == stored.id))
     if not _is_last(course, first):
         raise UserError("paperwork.request_overtaken")
     for name, request in requests.items():
         request.require_unchanged(str(getattr(first, name)))
     step = amended(tx.connection, first, {name: asked.value for name, asked in requests.items()})
-    tx.update(steps, own.id, body=step.body, due=step.due)
-    limit = store.stated_limit(step.day, step.due) if "due" in requests else {}
-    store.amend(tx, own.letter, body=step.body, **limit)
+    tx.update(steps, stored.id, body=step.body, due=step.due)
+    limit = store.stated_limit(step.day, step.due) if "due" in requests and step.due else {}
+    store.amend(tx, stored.letter, body=step.body, **limit)

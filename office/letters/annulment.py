@@ -15,6 +15,7 @@ from hub.meeting.base import HUB_ACTOR
 from office.kit.changes import change
 from office.kit.hooks import Dependent
 from office.kit.jobs import Job, JobKind
+from office.kit.subjects import Subject
 from office.letters import store
 from office.letters.operations import Step
 from office.letters.progress import STATE_WITHOUT, VOID, deciding_step, steps_of
@@ -34,6 +35,7 @@ if TYPE_CHECKING:
 
 
 def paper_voided(tx: Change, paper: Row[Any]) -> None:
+    """Withdraw the waiting corrections of a void paper, and return its letter to the clerk."""
     if letter := tx.connection.scalar(select(steps.c.letter).filter_by(paper=paper.id)):
         subject = f"{CORRECTION}:{paper.id}"
         waiting = select(outgoing.c.id).filter_by(subject=subject, state=PaperState.ENTERED)
@@ -43,11 +45,12 @@ def paper_voided(tx: Change, paper: Row[Any]) -> None:
 
 
 def dependents(request: PageRequest, subjects: Collection[str]) -> Iterator[Dependent]:
+    """Yield the letters that would go back to the clerk if these papers were annulled."""
     language = request.user.language
-    for paper in (int(name.partition(":")[2]) for name in subjects if name.startswith("paper:")):
+    papers = (subject.id for subject in map(Subject.parse, subjects) if subject.kind == "paper")
+    for paper in papers:
         with request.site.office.connect() as connection:
-            query = select(letters).join(steps).where(steps.c.paper == paper)
-            letter = connection.execute(query).first()
+            letter = store.find_by_step(connection, steps.c.paper == paper)
             last = deciding_step(steps_of(connection, letter.id)) if letter else None
         if letter and last and last.paper == paper:
             title = text(language, "letters.annul_title", code=letter.code)
@@ -56,24 +59,27 @@ def dependents(request: PageRequest, subjects: Collection[str]) -> Iterator[Depe
 
 
 def _return_to_clerk(tx: Change, letter: int) -> None:
-    """An answer that has come since stays. The Office's own limit does not start anew."""
+    """Put a letter back into its earlier state if the paper that moved it on is void.
+
+    An answer that has come since stays. The Office's own deadline does not start anew.
+    """
     taken = steps_of(tx.connection, letter)
     last = deciding_step(taken)
     if last is None or last.paper_state not in VOID:
         return
-    row, state = store.read(tx.connection, letter), STATE_WITHOUT[last.act]
-    start = max([row["received"], *(step.day for step in taken if step.act == Act.ANSWER)])
-    values = store.limit(tx.connection, row["kind"], state, start)
+    stored, state = store.read(tx.connection, letter), STATE_WITHOUT[last.act]
+    start = max([stored.received, *(step.day for step in taken if step.act == Act.ANSWER)])
+    values = store.limit(tx.connection, stored.kind, state, start)
     if state == State.RECEIVED:
         values |= {"outcome": "", "body": ""}
     store.amend(tx, letter, state=state, **values)
-    why = text(LANGUAGES[0], f"letters.void_{last.paper_state}")
-    step = structs.asdict(Step(act=Act.REOPEN, day=localtime(tx.now).date(), text=why))
+    reason = text(LANGUAGES[0], f"letters.void_{last.paper_state}")
+    step = structs.asdict(Step(act=Act.REOPEN, day=localtime(tx.now).date(), text=reason))
     tx.insert(steps, **step, letter=letter, owner=tx.by.actor, due=values["due"])
 
 
 def _return_missed(job: Job) -> None:
-    """Catch papers that were annulled by an earlier release, or while this module was off."""
+    """Return letters whose papers were annulled by an earlier release, or with this module off."""
     query = select(steps.c.letter).join(outgoing).join(letters, letters.c.id == steps.c.letter)
     query = query.where(letters.c.state == State.MONITORING, outgoing.c.state.in_(VOID))
     with job.office.connect() as connection:

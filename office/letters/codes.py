@@ -1,4 +1,4 @@
-"""The code on a letter's slip."""
+"""Makes and reads the lookup code on a letter's slip."""
 
 from sqlalchemy import Connection
 
@@ -9,6 +9,7 @@ from office.privacy.reissues import count_reissues
 
 
 def code_of(settings: Settings, letter: int, reissued: int = 0) -> str:
+    """Return a letter's lookup code after it has been reissued so many times."""
     return make_code(key_of(settings), "ĐT", letter, reissued)
 
 

@@ -11,6 +11,7 @@ from hub.clock import localtime
 from office.deadlines.calculator import describe_deadline
 from office.kit.acts import get_action_summary
 from office.kit.council.workspace_sql import in_workspace
+from office.kit.database.records import fetch_all
 from office.kit.hooks import Slot
 from office.kit.register.history import IMPORTED, format_history
 from office.kit.registry import load_sections
@@ -31,13 +32,13 @@ from office.letters.rules import (
     suggest_next_action,
 )
 from office.letters.scans import scans_of
-from office.letters.tables import letters, looks, steps
+from office.letters.tables import Letter, letters, looks, steps
 from office.outgoing.operations import State as PaperState
 from office.outgoing.tables import outgoing
 from office.signing.issuing import chosen_path, load_chosen
 
 if TYPE_CHECKING:
-    from sqlalchemy import Connection, Row, RowMapping
+    from sqlalchemy import Connection, Row
     from starlette.responses import Response
 
     from hub.web.requests import PageRequest
@@ -51,31 +52,31 @@ OFFERED = 5
 def page(request: PageRequest) -> Response:
     today = localtime(request.now).date()
     with request.site.office.connect() as connection:
-        row = store.get_letter(connection, request, READ)
+        letter = store.get_requested_letter(connection, request, READ)
         identities = Identities(connection, request.site.auth.settings)
-        values = _about_writer(connection, request, row) | {
-            "unsigned": awaits_signature(row) and identities.has_name(row["writer"]),
+        values = _about_writer(connection, request, letter) | {
+            "unsigned": awaits_signature(letter) and identities.has_name(letter.writer),
             "done": get_action_summary(connection, request, steps),
             "story": format_history(
                 connection,
                 request,
                 letters,
-                row["id"],
+                letter.id,
                 (*labels.EDITED, labels.STATE),
                 _history_verb,
             ),
         }
-        unnumbered = _unnumbered(connection, row)
-    due, own_papers = store.due_of(row), select(steps.c.paper).filter_by(letter=row["id"])
+        unnumbered = _unnumbered(connection, letter)
+    due, its_papers = store.due_of(letter), select(steps.c.paper).filter_by(letter=letter.id)
     values |= {
-        "lacks_summary": row["summary"] == placeholder(),
-        "keeps": may(actor_of(request), KEEP, row),
-        "sections": load_sections(request, Slot.LETTER, f"letter:{row['id']}"),
-        "issuing": load_chosen(request, outgoing.c.id.in_(own_papers), unnumbered),
+        "lacks_summary": letter.summary == placeholder(),
+        "keeps": may(actor_of(request), KEEP, letter),
+        "sections": load_sections(request, Slot.LETTER, f"letter:{letter.id}"),
+        "issuing": load_chosen(request, outgoing.c.id.in_(its_papers), unnumbered),
         "unnumbered": unnumbered,
-        "acts": open_steps(row),
-        "suspended": is_suspended(row),
-        "proposed": suggest_next_action(row, today),
+        "acts": open_steps(letter),
+        "suspended": is_suspended(letter),
+        "proposed": suggest_next_action(letter, today),
         "limit": due and describe_deadline(request.user.language, due),
         "days_left": due and (due.day - today).days,
         "names": accounts.names(request.site.auth),
@@ -85,62 +86,67 @@ def page(request: PageRequest) -> Response:
 
 
 def paper_page(request: PageRequest, paper: Row[Any]) -> str | None:
-    own = select(letters).where(letters.c.id.in_(select(steps.c.letter).filter_by(paper=paper.id)))
+    """Return the URL of a letter's outgoing paper, if the user may read that letter."""
     with request.site.office.connect() as connection:
-        letter = connection.execute(own).mappings().first()
+        letter = store.find_by_step(connection, steps.c.paper == paper.id)
     return chosen_path(paper) if letter and may(actor_of(request), READ, letter) else None
 
 
 def _history_verb(revision: Revision) -> str:
-    """Return the verb of an import. Only a letter from a file has an identity."""
+    """Return the history's verb for an import, else "". Only imported letters have an identity."""
     is_new = not (revision.before or revision.undoes)
     return IMPORTED if is_new and (revision.after or {}).get("identity") else ""
 
 
-def _unnumbered(connection: Connection, letter: RowMapping) -> int | None:
-    """Return the first paper that waits for a number. An answer makes reminders needless."""
-    needless = () if letter["state"] == State.MONITORING else (Act.URGE, Act.OBJECT)
-    waiting = select(steps.c.paper).filter_by(letter=letter["id"]).join(outgoing)
+def _unnumbered(connection: Connection, letter: Letter) -> int | None:
+    """Return the first paper that waits for a number.
+
+    Reminders and objections count only while the body's answer is awaited.
+    """
+    needless = () if letter.state == State.MONITORING else (Act.URGE, Act.OBJECT)
+    waiting = select(steps.c.paper).filter_by(letter=letter.id).join(outgoing)
     waiting = waiting.where(outgoing.c.state == PaperState.ENTERED, steps.c.act.not_in(needless))
     return connection.scalar(waiting.order_by(steps.c.id).limit(1))
 
 
 def _about_writer(
-    connection: Connection, request: PageRequest, row: RowMapping
+    connection: Connection, request: PageRequest, letter: Letter
 ) -> dict[str, object]:
+    """Return the template values that depend on whether the writer is protected."""
     identities = Identities(connection, request.site.auth.settings)
-    shown, linked = identities.one(row["writer"]), store.family(connection, row["id"])
-    same = _by_the_same(connection, identities, shown.writer) if shown.writer else []
-    course = papers.load_course(connection, row, identities)
+    shown, linked = identities.one(letter.writer), store.family(connection, letter.id)
+    same_writer = _by_same_writer(connection, identities, shown.writer) if shown.writer else []
+    course = papers.load_course(connection, letter, identities)
+    linked_ids = {each.id for each in linked}
     return {
         "steps": course,
         "sent": [step.id for step in course if papers.first_of(course, step).act in TO_WRITER],
-        "letter": identities.masked([row])[0],
+        "letter": identities.masked([letter])[0],
         "shown": shown,
         "originals": identities.originals(shown.id) if shown.writer else [],
         "permitted": has_permit(connection, request.session.person),
         "looks": connection.scalar(select(func.count()).where(looks.c.writer == shown.id)),
-        "scans": scans_of(connection, row["id"], None if shown.protected else identities.key),
-        "linked": identities.masked(entry for entry in linked if entry["id"] != row["id"]),
-        "same": [
-            entry for entry in same if entry["id"] not in {element["id"] for element in linked}
-        ][:OFFERED],
+        "scans": scans_of(connection, letter.id, None if shown.protected else identities.key),
+        "linked": identities.masked(entry for entry in linked if entry.id != letter.id),
+        "same": [entry for entry in same_writer if entry.id not in linked_ids][:OFFERED],
     }
 
 
-def _by_the_same(
-    connection: Connection, identities: Identities, writer: Writer
-) -> list[RowMapping]:
+def _by_same_writer(connection: Connection, identities: Identities, writer: Writer) -> list[Letter]:
     """Return the ordinary letters under this name that share an address or a number with it."""
     query = select(letters).where(
         letters.c.writer.in_(identities.named(writer.name)), in_workspace(letters)
     )
-    rows = connection.execute(query.order_by(letters.c.id.desc()).limit(NAMESAKES)).mappings().all()
-    others = identities.shown(row["writer"] for row in rows)
-    return [row for row in rows if _details(others[row["writer"]].writer) & _details(writer)]
+    namesakes = fetch_all(connection, Letter, query.order_by(letters.c.id.desc()).limit(NAMESAKES))
+    others = identities.shown(letter.writer for letter in namesakes)
+    return [
+        letter
+        for letter in namesakes
+        if _contact_details(others[letter.writer].writer) & _contact_details(writer)
+    ]
 
 
-def _details(writer: Writer | None) -> set[str]:
+def _contact_details(writer: Writer | None) -> set[str]:
     return (
         {normalize_text(writer.address), writer.phone, writer.id_number} - {""} if writer else set()
     )

@@ -1,4 +1,7 @@
-"""The petitions behind a letter. Every delegate reads them, so a denunciation's words leave."""
+"""Handles the petitions that became a letter.
+
+Every delegate reads the petitions, so the words of a denunciation must be erased from them.
+"""
 
 from __future__ import annotations
 
@@ -40,7 +43,7 @@ RECALLED = (
 
 def with_parents(connection: Connection, petition: int) -> set[int]:
     """Return a petition and those that it was split from."""
-    parent = store.read(connection, petition)["parent"]
+    parent = store.read(connection, petition).parent
     return {petition, *(with_parents(connection, parent) if parent else ())}
 
 
@@ -52,6 +55,7 @@ def petitions_behind(connection: Connection, letter: int) -> set[int]:
 
 
 def close_as_moved(tx: Change, petition: int, letter: int | None) -> None:
+    """Mark a petition as moved, erase what was derived from it, and link it to its letter."""
     erase_subjects(tx, [f"petition:{petition}"])
     store.move(tx, petition, State.MOVED)
     if letter:
@@ -63,24 +67,24 @@ def recall_to_letter(tx: Change, petition: int, letter: int | None) -> None:
 
     `letter` is the denouncer's letter that it becomes, or None if it is only erased.
     """
-    row = store.read(tx.connection, petition)
-    if row["state"] == State.SPLIT:
+    stored = store.read(tx.connection, petition)
+    if stored.state == State.SPLIT:
         for part in lineage.family(tx.connection, petition).parts:
-            recall_to_letter(tx, part["id"], letter)
+            recall_to_letter(tx, part.id, letter)
         return
-    head = store.read(tx.connection, row["merged_into"] or petition)
-    if head["state"] == State.MOVED:
+    head = store.read(tx.connection, stored.merged_into or petition)
+    if head.state == State.MOVED:
         return
-    if row["merged_into"]:
+    if stored.merged_into:
         lineage.unmerge(tx, petition)  # the other petition is somebody else's, and goes on
-    elif not lineage.is_free(row):
+    elif not lineage.is_free(stored):
         store.amend(tx, petition, state=State.RECEIVED, **RECALLED)
     close_as_moved(tx, petition, letter)
 
 
 def has_words(connection: Connection, petition: int) -> bool:
     """Return whether the register still has the text of a petition, or of a part of it."""
-    if store.read(connection, petition)["text"] != text(LANGUAGES[0], "triage.struck"):
+    if store.read(connection, petition).text != text(LANGUAGES[0], "triage.struck"):
         return True
     parts = connection.scalars(select(petitions.c.id).filter_by(parent=petition)).all()
     return any(has_words(connection, part) for part in parts)
@@ -92,13 +96,13 @@ def seal_petitions(tx: Change, settings: Settings, letter: int) -> set[str]:
     The mark of an imported line stays, so that the same file does not bring it back.
     """
     connection, struck = tx.connection, text(LANGUAGES[0], "triage.struck")
-    rows = [store.read(connection, id) for id in petitions_behind(connection, letter)]
-    if not rows:
+    behind = [store.read(connection, id) for id in petitions_behind(connection, letter)]
+    if not behind:
         return set()
-    ids = _with_rejoined_parts(connection, {row["id"] for row in rows})
+    ids = _with_rejoined_parts(connection, {petition.id for petition in behind})
     # A place that is no listed commune may be the sender's address.
-    unlisted = [row for row in rows if not row["commune"]]
-    texts = {row["text"] for row in rows} | {row["place"] for row in unlisted}
+    unlisted = [petition for petition in behind if not petition.commune]
+    texts = {petition.text for petition in behind} | {petition.place for petition in unlisted}
     texts |= set(connection.scalars(select(answers.c.text).where(answers.c.petition.in_(ids))))
     _move_files(tx, settings, ids, letter)
     _erase_words(tx, ids, struck)
@@ -116,11 +120,13 @@ def erase_secret_petition(tx: Change, petition: int) -> None:
 
 
 def _with_parts(connection: Connection, petition: int) -> set[int]:
+    """Return a petition and all parts that were split from it, at any depth."""
     parts = connection.scalars(select(petitions.c.id).filter_by(parent=petition)).all()
     return {petition}.union(*(_with_parts(connection, part) for part in parts))
 
 
 def _erase_words(tx: Change, ids: set[int], placeholder: str) -> None:
+    """Erase the texts, files, notices and search data of petitions, also in the change log."""
     connection = tx.connection
     places = select(petitions.c.id, petitions.c.commune).where(petitions.c.id.in_(ids))
     unlisted = [row.id for row in connection.execute(places) if not row.commune]
@@ -138,18 +144,23 @@ def _erase_words(tx: Change, ids: set[int], placeholder: str) -> None:
 
 
 def _files_of(ids: set[int]) -> Select[Any]:
+    """Select the attachments of these petitions."""
     query = select(attachments).filter_by(table_name=petitions.name).order_by(attachments.c.id)
     return query.where(attachments.c.row_id.in_([*map(str, ids)]))
 
 
 def _move_files(tx: Change, settings: Settings, ids: set[int], letter: int) -> None:
+    """Seal the petitions' attachments as scans of the letter."""
     for file in tx.connection.execute(_files_of(ids)).all():
         if not file.removed_at:
             scans.take_over(tx, settings, letter, file.file, file.name)
 
 
 def _with_rejoined_parts(connection: Connection, ids: set[int]) -> set[int]:
-    """Such parts are deleted, but the change log still has their words."""
+    """Add the ids of parts that were split off and later joined again.
+
+    Such parts are deleted, but the change log still has their words.
+    """
     logged = select(changed_rows.c.before).filter_by(table_name=petitions.name, after=None)
     deleted = [json.decode(entry) for entry in connection.scalars(logged)]
     for part in sorted(deleted, key=lambda entry: entry["id"]):

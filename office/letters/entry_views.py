@@ -1,4 +1,4 @@
-"""Types a letter into the register, and changes its class and its other facts."""
+"""The forms that register a letter and edit its class and other facts."""
 
 from __future__ import annotations
 
@@ -24,14 +24,16 @@ from office.letters.rules import PROTECTED, Eligibility, State, awaits_signature
 from office.letters.store import PATH, NewLetter
 
 if TYPE_CHECKING:
-    from sqlalchemy import Connection, RowMapping
+    from sqlalchemy import Connection
     from starlette.responses import Response
 
     from hub.web.requests import PageRequest
     from office.kit.changes import Change
+    from office.letters.tables import Letter
 
 
 def new(request: PageRequest) -> Response:
+    """Show the form for a new letter, or register the letter."""
     if letter := save_form(request, partial(_new_form, request), partial(_receive, request)):
         return request.redirect(f"{PATH}/{letter}")
     with request.site.office.connect() as connection:
@@ -46,10 +48,8 @@ def new(request: PageRequest) -> Response:
 
 
 def _new_form(request: PageRequest, connection: Connection) -> NewLetterForm:
-    form, today = (
-        NewLetterForm(request.user.language, form_with_withheld_fields(request)),
-        localtime(request.now).date(),
-    )
+    form = NewLetterForm(request.user.language, form_with_withheld_fields(request))
+    today = localtime(request.now).date()
     form.connection, form.first, form.today = connection, date(today.year - 1, 1, 1), today
     if not request.form:
         form.received.data = today
@@ -57,6 +57,7 @@ def _new_form(request: PageRequest, connection: Connection) -> NewLetterForm:
 
 
 def _receive(request: PageRequest, tx: Change, form: NewLetterForm) -> int:
+    """Register the letter of a valid form, and return its id."""
     values = form.data | {"earlier": form.earlier_id}
     writer = Writer(**{field: values.pop(field) for field in FIELDS})
     letter = store.receive(tx, request.site.auth.settings, NewLetter(writer=writer, **values))
@@ -65,64 +66,71 @@ def _receive(request: PageRequest, tx: Change, form: NewLetterForm) -> int:
 
 
 def edit(request: PageRequest) -> Response:
-    if letter := save_form(request, partial(_edit_form, request), partial(_amend, request)):
-        return request.redirect(f"{PATH}/{letter}")
+    if saved_id := save_form(request, partial(_edit_form, request), partial(_amend, request)):
+        return request.redirect(f"{PATH}/{saved_id}")
     with request.site.office.connect() as connection:
-        row, form = store.get_letter(connection, request, KEEP), _edit_form(request, connection)
+        letter = store.get_requested_letter(connection, request, KEEP)
+        form = _edit_form(request, connection)
         if request.form:
             form.accepted()
         elif "earlier" in request.query:
             form.earlier.data = request.query["earlier"][:30]
-    scrub_form(request, form, row["writer"], ("summary", "neutral", "earlier"))
-    return show_filled(request, form, "edit", f"{PATH}/{row['id']}", letter=row)
+    scrub_form(request, form, letter.writer, ("summary", "neutral", "earlier"))
+    return show_filled(request, form, "edit", f"{PATH}/{letter.id}", letter=letter)
 
 
 def _edit_form(request: PageRequest, connection: Connection) -> LetterForm:
-    row = store.get_letter(connection, request, KEEP)
-    earlier = store.read(connection, row["earlier"])["code"] if row["earlier"] else ""
-    form = LetterForm(request.user.language, request.form or None, {**row, "earlier": earlier})
+    letter = store.get_requested_letter(connection, request, KEEP)
+    earlier = store.read(connection, letter.earlier).code if letter.earlier else ""
+    form = LetterForm(
+        request.user.language, request.form or None, letter.as_dict() | {"earlier": earlier}
+    )
     # Its number belongs to its year.
-    form.first = date(row["year"], 1, 1)
-    form.today = min(localtime(request.now).date(), date(row["year"], 12, 31))
-    form.connection, form.own = connection, row["id"]
-    if Identities(connection, request.site.auth.settings).one(row["writer"]).protected:
+    form.first = date(letter.year, 1, 1)
+    form.today = min(localtime(request.now).date(), date(letter.year, 12, 31))
+    form.connection, form.letter_id = connection, letter.id
+    if Identities(connection, request.site.auth.settings).one(letter.writer).protected:
         del form["neutral"]  # its summary is the neutral one already
         form.summary.label.text = text(form.language, "letters.neutral_shown")
     return form
 
 
 def _amend(request: PageRequest, tx: Change, form: LetterForm) -> int:
-    row = store.get_letter(tx.connection, request, KEEP)
+    """Save a valid edit form, seal what its new class requires, and return the letter's id."""
+    letter = store.get_requested_letter(tx.connection, request, KEEP)
     identities = Identities(tx.connection, request.site.auth.settings)
     values = form.data | {"earlier": form.earlier_id}
     neutral = values.pop("neutral", "")
     if neutral and values["kind"] in PROTECTED:
-        identities.keep_originals(row["writer"], [values["summary"]])
+        identities.keep_originals(letter.writer, [values["summary"]])
         values["summary"] = neutral
-    values["summary"] = identities.scrub(tx, row["writer"], values["summary"])
-    if start := _new_start(row, values["kind"], values["received"]):
-        values |= store.limit(tx.connection, values["kind"], row["state"], start)
-    store.amend(tx, row["id"], **values)
-    store.protect_alike(tx.connection, identities, row["id"])
+    values["summary"] = identities.scrub(tx, letter.writer, values["summary"])
+    if start := _new_start(letter, values["kind"], values["received"]):
+        values |= store.limit(tx.connection, values["kind"], letter.state, start)
+    store.amend(tx, letter.id, **values)
+    store.protect_family(tx.connection, identities, letter.id)
     if neutral:
-        sealing.letter_entered(tx, request.site.auth.settings, row["id"])
+        sealing.letter_entered(tx, request.site.auth.settings, letter.id)
     else:
         sealing.seal_queued(tx, request.site.auth.settings)
-    return int(row["id"])
+    return letter.id
 
 
 def record_signature(request: PageRequest) -> Response:
     """Note that the writer of an online letter has signed it and shown who they are."""
     with change(request.site.office, request.acting_user, request.now) as tx:
-        row = store.get_letter(tx.connection, request, KEEP)
-        named = Identities(tx.connection, request.site.auth.settings).has_name(row["writer"])
-        if awaits_signature(row) and named:
-            store.amend(tx, row["id"], eligibility=Eligibility.ELIGIBLE)
-    return request.redirect(f"{PATH}/{row['id']}")
+        letter = store.get_requested_letter(tx.connection, request, KEEP)
+        named = Identities(tx.connection, request.site.auth.settings).has_name(letter.writer)
+        if awaits_signature(letter) and named:
+            store.amend(tx, letter.id, eligibility=Eligibility.ELIGIBLE)
+    return request.redirect(f"{PATH}/{letter.id}")
 
 
-def _new_start(row: RowMapping, kind: str, received: date) -> date | None:
-    """Return from when the limit is counted again, if the class or its first day has changed."""
-    if row["state"] == State.RECEIVED and received != row["received"]:
+def _new_start(letter: Letter, kind: str, received: date) -> date | None:
+    """Return the day from which the deadline is counted anew, or None if it stays.
+
+    It changes with the letter's class, and with the day of receipt until the first step.
+    """
+    if letter.state == State.RECEIVED and received != letter.received:
         return received
-    return row["due_from"] if kind != row["kind"] else None
+    return letter.due_from if kind != letter.kind else None

@@ -1,4 +1,4 @@
-"""A year's letters by class and outcome. Each number opens its list."""
+"""Counts a year's letters by class and outcome. Each number links to its list."""
 
 from __future__ import annotations
 
@@ -32,10 +32,8 @@ def count_letters(request: PageRequest, flags: dict[str, ColumnElement[bool]]) -
     counted = counted.where(permitted(actor_of(request), READ, letters))
     with request.site.office.connect() as connection:
         years = sorted({today.year, *connection.scalars(select(letters.c.year).distinct())})
-        year = next(
-            (entry for entry in years if entry == parse_id(request.query.get("year", ""))),
-            today.year,
-        )
+        requested = parse_id(request.query.get("year", ""))
+        year = requested if requested in years else today.year
         rows = connection.execute(counted.filter_by(year=year).group_by("kind", "outcome")).all()
     counts: Counter[tuple[str, str]] = Counter()
     for kind, outcome, count, *of_flags in rows:
@@ -50,6 +48,7 @@ def count_letters(request: PageRequest, flags: dict[str, ColumnElement[bool]]) -
 
 
 def _link(year: int, kind: str, name: str, value: str) -> str:
+    """Return the URL that lists a year's letters of one class, with one more filter."""
     days = format_value(date(year, 1, 1)), format_value(date(year, 12, 31))
     filters = {"kind": (kind,), name: (value,), "received": days}
     return f"{PATH}?{Selection(filters=filters).query()}"

@@ -25,7 +25,7 @@ HELD = "held"
 
 
 def form_with_withheld_fields(request: PageRequest) -> dict[str, str] | None:
-    """Return what was sent, with the writer's fields that an earlier answer has held back."""
+    """Return the submitted form, completed with the writer's fields that `hold_back` sealed."""
     held: dict[str, str] = {}
     with suppress(ValueError):  # none, or somebody else's: the form asks again
         held = json.decode(_key(request).unseal(bytes.fromhex(request.form.get(HELD, ""))))
@@ -36,18 +36,21 @@ def form_with_withheld_fields(request: PageRequest) -> dict[str, str] | None:
 def hold_back(request: PageRequest, form: Form) -> str:
     """Empty the writer's fields, mask them in the others, and return them sealed for the page."""
     writer = Writer(**{field: form.fields[field].typed for field in FIELDS})
-    good = {field: getattr(writer, field) for field in FIELDS if not form.fields[field].errors}
+    valid = {field: getattr(writer, field) for field in FIELDS if not form.fields[field].errors}
     _rewrite(form, form.fields, lambda content: mask_writer(writer, content, protected=True))
     _rewrite(form, FIELDS, lambda _: "")
-    for name in (name for name, value in good.items() if value):
+    for name in (name for name, value in valid.items() if value):
         label = form.fields[name].label
         label.text = f"{label.text} ({text(form.language, 'letters.held')})"
-    line = json.encode(good)
+    line = json.encode(valid)
     return _key(request).seal(line + b" " * (-len(line) % 512)).hex()
 
 
 def scrub_form(request: PageRequest, form: Form, writer: int, names: Iterable[str]) -> None:
-    """Mask a sealed writer in what was typed. A field's check needs only the verdicts."""
+    """Mask a sealed writer's details in the named fields of a submitted form.
+
+    A request that only checks a field needs no texts, so for it they are emptied.
+    """
     if "check" in request.form:
         _rewrite(form, names, lambda _: "")
     elif request.form:
@@ -63,11 +66,13 @@ def show_filled(
     return render(request, "letters/form.html", form=form, what=what, origin=origin, **values)
 
 
-def _rewrite(form: Form, names: Iterable[str], how: Callable[[str], str]) -> None:
+def _rewrite(form: Form, names: Iterable[str], rewrite: Callable[[str], str]) -> None:
+    """Replace what was typed into the named fields with the result of `rewrite`."""
     for field in (form.fields[name] for name in names if name in form):
-        if (left := how(field.typed)) != field.typed:
-            field.data, field.raw_data, field.suggestion = left, [left], ""
+        if (rewritten := rewrite(field.typed)) != field.typed:
+            field.data, field.raw_data, field.suggestion = rewritten, [rewritten], ""
 
 
 def _key(request: PageRequest) -> Key:
+    """Return the key that seals withheld fields for this user alone."""
     return Key(key_of(request.site.auth.settings).digest(HELD, request.session.person.encode()))

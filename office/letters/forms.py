@@ -48,7 +48,10 @@ def placeholder() -> str:
 
 
 class NeutralSummaryField(LongTextField):
-    """Required if the form's `kind` is protected. It never starts with the citizen's words."""
+    """The summary that is shown in place of a denunciation's own words.
+
+    It is required if the form's `kind` is protected, and never prefilled with the citizen's words.
+    """
 
     def __init__(self, **kwargs: Any) -> None:
         super().__init__("letters.neutral", **kwargs)
@@ -61,7 +64,9 @@ class NeutralSummaryField(LongTextField):
         super().pre_validate(form)
 
 
-class _Dated(Form):
+class _DatedForm(Form):
+    """A form whose days must lie between `first` and `today`."""
+
     first = today = date.min
 
     def check_day(self, field: Field) -> None:
@@ -70,7 +75,9 @@ class _Dated(Form):
             raise Invalid(field, "letters.day_outside", **span)
 
 
-class _Start(Form):
+class _ReceiptForm(Form):
+    """The fields with which every form of a letter begins."""
+
     kind = _choice(labels.KIND, required=True)
     received = DateField("letters.received", required=True, width=2)
     source = _choice(labels.SOURCE, default=Source.POST)
@@ -88,8 +95,8 @@ class CorrectionForm(WriterForm):
     reason = TextField("letters.reason", required=True, width=6, longest=300)
 
 
-class LetterForm(_Start, _Dated):
-    """Without the writer, who is never put into a form that may become a denunciation's."""
+class LetterForm(_ReceiptForm, _DatedForm):
+    """A letter's facts without its writer, since any letter may turn out to be a denunciation."""
 
     summary = LongTextField("letters.summary", required=True, longest=LONGEST_TEXT)
     neutral = NeutralSummaryField()
@@ -100,7 +107,7 @@ class LetterForm(_Start, _Dated):
     relation = _choice(labels.RELATION)
 
     connection: Connection
-    own = 0
+    letter_id = 0  # of the letter that is being edited
     earlier_id: int | None = None
 
     def validate_received(self, field: Field) -> None:
@@ -116,7 +123,7 @@ class LetterForm(_Start, _Dated):
         query = (
             select(letters.c.id)
             .filter_by(code=code)
-            .where(letters.c.id != self.own, in_workspace(letters))
+            .where(letters.c.id != self.letter_id, in_workspace(letters))
         )
         self.earlier_id = self.connection.scalar(query)
         if self.earlier_id is None:
@@ -144,8 +151,8 @@ class NewLetterForm(LetterForm, WriterForm):
             raise Invalid(field, "letters.name_needed")
 
 
-class StepForm(_Dated):
-    """Each act keeps the fields that it needs."""
+class StepForm(_DatedForm):
+    """The fields of all steps. The view deletes those that the chosen act does not need."""
 
     body = TextField("letters.body", required=True, width=6)
     day = DateField("letters.day", required=True)

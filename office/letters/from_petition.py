@@ -1,4 +1,4 @@
-"""Moves what is no petition to the register of letters."""
+"""Moves a petition that is really a citizen's letter to the register of letters."""
 
 from __future__ import annotations
 
@@ -25,12 +25,14 @@ from office.petitions.rules import Source as PetitionSource
 from office.petitions.triage import queue
 
 if TYPE_CHECKING:
-    from sqlalchemy import RowMapping
+    from typing import Any
+
     from starlette.responses import Response
 
     from hub.settings import Settings
     from hub.web.requests import PageRequest
     from office.kit.changes import Change
+    from office.petitions.tables import Petition
 
 
 class MoveForm(Form):
@@ -45,56 +47,62 @@ class MoveForm(Form):
 
 
 def to_letters(request: PageRequest) -> Response:
+    """Show the form that moves a petition to the letters, or move it."""
     language = request.user.language
     form = MoveForm(language, request.form or None)
     if request.form and form.accepted():
         letter = run_idempotent(request, partial(_move, request, form.data))
         return request.redirect(f"{letters.PATH}/{letter}")
     with request.site.office.connect() as connection:
-        row = queue.open_row(connection, request)
-        merged = family(connection, row["id"]).merged
-        sent = connection.scalar(select(declined.c.body).filter_by(petition=row["id"]).limit(1))
+        petition = queue.open_row(connection, request)
+        merged = family(connection, petition.id).merged
+        sent = connection.scalar(select(declined.c.body).filter_by(petition=petition.id).limit(1))
     if not request.form:  # no kind is proposed, so that a second Enter moves nothing
-        summary = "\n".join(entry["text"] for entry in (row, *merged))
+        summary = "\n".join(entry.text for entry in (petition, *merged))
         form = MoveForm(language, None, {"summary": summary})
-    values = {"form": form, "row": row, "merged": merged, "sent": sent}
+    values = {"form": form, "row": petition, "merged": merged, "sent": sent}
     return render(request, "letters/from_petition.html", **values)
 
 
 def _move(request: PageRequest, data: dict[str, Any], tx: Change) -> int:
-    row, settings = queue.open_row(tx.connection, request), request.site.auth.settings
+    """Register a petition as a letter, close the petition, and return the letter's id."""
+    petition, settings = queue.open_row(tx.connection, request), request.site.auth.settings
     identities = Identities(tx.connection, settings)
     typed = Writer(name=data["name"], address=data["address"], phone=data["phone"])
-    sender = _known_sender(tx, settings, row["id"])
+    sender = _known_sender(tx, settings, petition.id)
     if sender:
         _add_details(tx, identities, sender, typed)
-    source = _source_of(row)
+    source = _source_of(petition)
     new = letters.NewLetter(
         writer=sender or typed,
         kind=data["kind"],
         summary=data["summary"],
         neutral=data["neutral"],
-        received=row["received"],
+        received=petition.received,
         source=source,
         eligibility=first_eligibility(
             source, identities.has_name(sender) if sender else typed.name
         ),
     )
     letter = letters.receive(tx, settings, new)
-    close_as_moved(tx, row["id"], letter)
+    close_as_moved(tx, petition.id, letter)
     if data["kind"] not in PROTECTED:
-        store.amend(tx, row["id"], text=mask_writer(typed, row["text"]))
+        store.amend(tx, petition.id, text=mask_writer(typed, petition.text))
     letter_entered(tx, settings, letter)
     return letter
 
 
 def _known_sender(tx: Change, settings: Settings, petition: int) -> int | None:
+    """Return the id of the sealed writer that another module keeps for this petition, if any."""
     hooks = (entry.petition_writer for entry in secrecy_slices() if entry.petition_writer)
     return next(filter(None, (hook(tx, settings, petition) for hook in hooks)), None)
 
 
 def _add_details(tx: Change, identities: Identities, sender: int, typed: Writer) -> None:
-    """Correcting a protected writer needs a permit and a reason, which this form does not ask."""
+    """Add the typed details to a known sender. Of a protected one, fill only the empty fields.
+
+    Correcting a protected writer needs a permit and a reason, which this form does not ask.
+    """
     if identities.one(sender).protected:
         identities.complete(sender, typed)
     else:
@@ -102,7 +110,7 @@ def _add_details(tx: Change, identities: Identities, sender: int, typed: Writer)
         identities.correct(tx, sender, changes, "")
 
 
-def _source_of(petition: RowMapping) -> Source:
-    if petition["source"] == PetitionSource.ONLINE:
+def _source_of(petition: Petition) -> Source:
+    if petition.source == PetitionSource.ONLINE:
         return Source.ONLINE
-    return Source.FORWARDED if petition["meeting"] else Source.COUNTER
+    return Source.FORWARDED if petition.meeting else Source.COUNTER

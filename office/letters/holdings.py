@@ -13,14 +13,15 @@ from office.letters.tables import permits
 
 
 def _find(connection: Connection, departure: Departure) -> Iterator[Held]:
+    """Yield the leaver's permit, if they have one, and say whether they lose it."""
     if not is_granted(connection, departure.person):
         return
     has_moved = departure.left_units & permit_units(connection)
-    stands = departure.keeps(READ.allowed | DELEGATION_POSTS) and not has_moved
+    keeps_access = departure.keeps(READ.allowed | DELEGATION_POSTS) and not has_moved
     yield Held(
         id=departure.person,
         title=text(departure.request.user.language, "letters.held_permit"),
-        lost=not (stands and has_permit(connection, departure.person, departure.day)),
+        lost=not (keeps_access and has_permit(connection, departure.person, departure.day)),
         otherwise="end",
     )
 

@@ -1,7 +1,7 @@
-"""The one way to a writer's or visitor's personal details.
+"""Seals and opens the personal details of writers and visitors. No other module reads them.
 
-Every writer is sealed, protected or not. Keep only the id that `seal` returns, and pass every
-text that a person types about them through `scrub` before it is stored or shown again.
+Every writer is sealed, protected or not. Keep only the id that `seal` returns, and pass every text
+that a person types about them through `scrub` before it is stored or shown again.
 """
 
 from __future__ import annotations
@@ -9,25 +9,34 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Any
 
 from msgspec import Struct, json, structs
-from sqlalchemy import exists, or_, select
+from sqlalchemy import ColumnElement, exists, or_, select
 
 from hub.auth.keys import Key, is_lost, load_key
 from hub.errors import UserError
 from office.kit.database.migrate import load_metadata
-from office.kit.shortcuts import or_404
+from office.kit.database.records import RecordT, fetch_all, get_or_404
 from office.kit.tables.cells import tidy
 from office.kit.tables.words import normalize_text
 from office.letters.permissions import has_permit
-from office.letters.tables import letters, looks, statements, to_seal, writers
+from office.letters.tables import (
+    LetterWriter,
+    Statement,
+    letters,
+    looks,
+    statements,
+    to_seal,
+    writers,
+)
 from office.privacy.redaction import FIELDS, Writer, mask_writer, names_of
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Iterable, Mapping
+    from collections.abc import Callable, Iterable
 
-    from sqlalchemy import Connection, Row, Select
+    from sqlalchemy import Connection, Select
 
     from hub.settings import Settings
     from office.kit.changes import Change
+    from office.kit.database.rows import Values
 
 __all__ = ["FIELDS", "Identities", "Writer", "WriterView", "mask_writer"]
 
@@ -39,7 +48,7 @@ UNMASKED = select(writers.c.id).filter_by(protected=True, texts_masked=False)
 
 
 class WriterView(Struct, frozen=True):
-    """What any reader of the register gets, for the macros of `letters/identity.html`.
+    """A writer as any reader of the register may see them, for `letters/identity.html`.
 
     `writer` is None if it is `protected`, or if this installation's key does not open it.
     """
@@ -65,22 +74,22 @@ class Identities:
         """Replace some fields, and return the writer as they are now."""
         reason = mask_writer(Writer(**changes), reason, protected=True)
         writer = structs.replace(self.open(tx, id, "corrected", reason), **changes)
-        self._write(id, self._values(writer, self._row(id).protected))
+        self._write(id, self._values(writer, self._get(id).protected))
         return writer
 
     def fill(self, id: int, writer: Writer) -> None:
-        """Complete a writer who was sealed empty, only so that looks could be logged."""
-        self._write(id, self._values(writer, self._row(id).protected))
+        """Store the details of a writer who was sealed empty so that looks could be logged."""
+        self._write(id, self._values(writer, self._get(id).protected))
 
     def complete(self, id: int, more: Writer) -> None:
         """Fill a writer's empty fields. Changing the others is for `correct`."""
-        known = structs.asdict(self._opened(self._row(id)))
+        known = structs.asdict(self._opened(self._get(id)))
         merged = {name: value or getattr(more, name) for name, value in known.items()}
         if merged != known:
             self.fill(id, Writer(**merged))
 
     def absorb(self, id: int, copy: Writer) -> bool:
-        """Complete a writer from a copy. Return whether the copy now says nothing of its own."""
+        """Fill a writer's empty fields from a copy. Return whether the copy then adds nothing."""
         self.complete(id, copy)
         known = self.contact(id)
         return all(
@@ -88,29 +97,32 @@ class Identities:
         )
 
     def contact(self, id: int) -> Writer:
-        """Return a writer to send them a message, or to a caller that has logged the look."""
-        return self._opened(self._row(id))
+        """Return a writer's details without logging a look.
+
+        Use it only to send them a message, or after the caller has logged the look.
+        """
+        return self._opened(self._get(id))
 
     def erase(self, id: int) -> None:
         """Forget a writer's details. The looks at them stay."""
-        self._write(id, self._values(Writer(), self._row(id).protected) | {"originals": None})
+        self._write(id, self._values(Writer(), self._get(id).protected) | {"originals": None})
 
     def has_name(self, id: int) -> bool:
-        writer = self._unsealed(self._row(id))
+        writer = self._unsealed(self._get(id))
         return bool(writer and writer.name)
 
     def has_email(self, id: int) -> bool:
-        writer = self._unsealed(self._row(id))
+        writer = self._unsealed(self._get(id))
         return bool(writer and writer.email)
 
     def compare(self, id: int, agreeing: Callable[[Writer], list[str]]) -> list[str]:
         """Return the fields that agree with a search. Showing a match needs `open` first."""
-        writer = self._unsealed(self._row(id))
+        writer = self._unsealed(self._get(id))
         return agreeing(writer) if writer else []
 
     def protect(self, id: int) -> None:
         """Hide a writer wherever the id is kept. No undo takes this back: only `lift` does."""
-        if not self._row(id).protected:
+        if not self._get(id).protected:
             theirs = select(letters.c.id).filter_by(writer=id)
             unqueued = theirs.where(letters.c.id.not_in(select(to_seal.c.id)))
             for letter in self._connection.scalars(unqueued).all():
@@ -118,11 +130,12 @@ class Identities:
         self._write(id, {"protected": True, "marks": ""})
 
     def lift(self, tx: Change, id: int, reason: str) -> None:
+        """End a writer's protection. It needs a permit and a reason, and is logged as a look."""
         self._write(id, self._values(self.open(tx, id, "lifted", reason), False))
 
     def shown(self, ids: Iterable[int]) -> dict[int, WriterView]:
-        """Return the writers of a page of rows."""
-        rows = self._connection.execute(select(writers).where(writers.c.id.in_(set(ids))))
+        """Return writers by id as any reader may see them: protected ones without details."""
+        rows = self._list(writers.c.id.in_(set(ids)))
         return {
             row.id: WriterView(
                 row.id, row.protected, None if row.protected else self._unsealed(row)
@@ -131,21 +144,22 @@ class Identities:
         }
 
     def one(self, id: int) -> WriterView:
-        return self.shown([self._row(id).id])[id]
+        """Return one writer as any reader may see them, or raise NotFound."""
+        return self.shown([self._get(id).id])[id]
 
     def open(self, tx: Change, id: int, field: str, reason: str) -> Writer:
-        """Return a writer; a protected one to a permit alone, with the look at `field` recorded.
+        """Return a writer's details. For a protected one, require a permit and log the look.
 
-        Show nothing before the change has committed, and nothing but that field.
+        Show nothing before the change has committed, and nothing but `field`.
         """
-        row = self._row(id)
+        row = self._get(id)
         if row.protected and not has_permit(self._connection, tx.by.actor):
             raise UserError("letters.no_permit")
         writer = self._opened(row)
         if row.protected:
             if len(reason := tidy(reason)) not in REASON:
                 raise UserError("letters.reason_needed", least=REASON[0], most=REASON[-1])
-            _record(tx, id, field, mask_writer(writer, reason, protected=True))
+            _log_look(tx, id, field, mask_writer(writer, reason, protected=True))
         return writer
 
     def scrub(self, tx: Change, id: int, text: str) -> str:
@@ -153,32 +167,35 @@ class Identities:
 
         The mask tells whoever typed a denouncer's name that it was right, so that counts as a look.
         """
-        row = self._row(id)
-        left = mask_writer(self._opened(row), text, protected=row.protected)
-        if row.protected and left != mask_writer(Writer(), text):
-            _record(tx, id, "typed", "")
+        row = self._get(id)
+        masked = mask_writer(self._opened(row), text, protected=row.protected)
+        if row.protected and masked != mask_writer(Writer(), text):
+            _log_look(tx, id, "typed", "")
         if row.doubts_listed:
             self._write(id, {"doubts_listed": False})
-        return left
+        return masked
 
-    def masked(self, rows: Iterable[Mapping[Any, Any]]) -> list[dict[str, Any]]:
-        """Return rows without their protected `writer` in the texts.
+    def masked(self, records: Iterable[RecordT]) -> list[RecordT]:
+        """Return records that have a field `writer`, with protected writers masked in the texts.
 
         This covers the time until the job `MASK_NAMES` has rewritten the stored texts.
         """
-        result = [dict(row) for row in rows]
-        ids = {row["writer"] for row in result}
-        query = select(writers).where(writers.c.protected, writers.c.id.in_(ids))
-        hidden = {row.id: self._unsealed(row) for row in self._connection.execute(query)}
-        for row in result:
-            if writer := hidden.get(row["writer"]):
-                names = filter(row.get, TEXTS)
-                row.update({name: mask_writer(writer, row[name], protected=True) for name in names})
-        return result
+        with_fields = [(record, record.as_dict()) for record in records]
+        ids = {fields["writer"] for _, fields in with_fields}
+        protected = self._list(writers.c.protected, writers.c.id.in_(ids))
+        hidden = {stored.id: self._unsealed(stored) for stored in protected}
+        return [
+            structs.replace(record, **_masked_texts(fields, hidden.get(fields["writer"])))
+            for record, fields in with_fields
+        ]
 
     def begin_masking(self, id: int) -> Writer | None:
-        """Return a writer in `UNMASKED`, whose stored texts this transaction must then mask."""
-        row = self._row(id)
+        """Mark a protected writer's texts as masked, and return the writer to mask them with.
+
+        The caller must mask them in this transaction. Return None if there is nothing to do, or if
+        the key does not open the writer.
+        """
+        row = self._get(id)
         writer = self._unsealed(row) if row.protected and not row.texts_masked else None
         if writer:
             self._write(id, {"texts_masked": True, "doubts_listed": False})
@@ -189,32 +206,34 @@ class Identities:
 
     def keep_originals(self, id: int, texts: Iterable[str]) -> None:
         """Seal texts that were masked or replaced by a neutral summary."""
-        self._opened(self._row(id))  # refuses under another key
+        self._opened(self._get(id))  # refuses under another key
         if originals := sorted({*self._kept_texts(id), *filter(None, texts)}):
             self._write(id, {"originals": self.key.seal(json.encode(originals))})
 
     def keep_statement(self, letter: int, reporter: int, sender: int | None, words: str) -> None:
+        """Seal the words of one reporter whose report became this letter."""
         row = {"letter": letter, "reporter": reporter, "sender": sender}
         sealed = self.key.seal(words.encode())
         self._connection.execute(statements.insert().values(**row, sealed=sealed))
 
     def originals(self, id: int) -> list[str]:
         """Return the sealed texts. For a protected writer, `open` must come first."""
-        said = map(self._statement_text, self._statements(id))
-        return list(dict.fromkeys([*said, *self._kept_texts(id)]))
+        reported = map(self._statement_text, self._statements(id))
+        return list(dict.fromkeys([*reported, *self._kept_texts(id)]))
 
     def has_originals(self, id: int) -> bool:
-        return self._row(id).originals is not None or bool(self._statements(id))
+        return self._get(id).originals is not None or bool(self._statements(id))
 
     def _kept_texts(self, id: int) -> list[str]:
-        sealed = self._row(id).originals
+        """Return the texts that `keep_originals` has sealed."""
+        sealed = self._get(id).originals
         return json.decode(self.key.unseal(sealed), type=list[str]) if sealed else []
 
-    def _statements(self, id: int) -> list[Row[Any]]:
+    def _statements(self, id: int) -> list[Statement]:
         query = select(statements).join(letters).where(letters.c.writer == id)
-        return list(self._connection.execute(query.order_by(statements.c.id)))
+        return fetch_all(self._connection, Statement, query.order_by(statements.c.id))
 
-    def _statement_text(self, statement: Row[Any]) -> str:
+    def _statement_text(self, statement: Statement) -> str:
         sender = self.contact(statement.sender) if statement.sender else Writer()
         words = self.key.unseal(statement.sealed).decode()
         return "\n".join(filter(None, (sender.name, sender.phone, sender.email, words)))
@@ -230,6 +249,7 @@ class Identities:
         return select(writers.c.id).where(or_(*marked))
 
     def _values(self, writer: Writer, protected: bool) -> dict[str, object]:
+        """Return the columns that store a writer. Only an unprotected one gets search marks."""
         line = json.encode(writer)
         sealed = self.key.seal(line + b" " * (-len(line) % BLOCK))
         names = [normalize_text(name).split() for name in names_of(writer)]
@@ -239,30 +259,36 @@ class Identities:
         return {"sealed": sealed, "protected": protected, "marks": marks, "texts_masked": False}
 
     def _mark(self, words: str, key: Key) -> str:
-        bare = (
-            normalize_text(words).replace(" ", "").lstrip("0")
-        )  # the office's search drops leading zeros
+        """Return the keyed digest under which a name or number is found."""
+        # The office's search drops leading zeros.
+        bare = normalize_text(words).replace(" ", "").lstrip("0")
         return key.digest("mark", bare.encode()).hex()[:16]
 
-    def _row(self, id: int) -> Any:
-        return or_404(self._connection.execute(select(writers).filter_by(id=id)).first())
+    def _get(self, id: int) -> LetterWriter:
+        return get_or_404(self._connection, LetterWriter, id)
+
+    def _list(self, *conditions: ColumnElement[bool]) -> list[LetterWriter]:
+        return fetch_all(self._connection, LetterWriter, select(writers).where(*conditions))
 
     def _write(self, id: int, values: dict[str, object]) -> None:
         self._connection.execute(writers.update().filter_by(id=id).values(values))
 
-    def _unsealed(self, row: Any) -> Writer | None:
+    def _unsealed(self, row: LetterWriter) -> Writer | None:
+        """Return a writer's details, or None if this installation's key does not open them."""
         try:
             return json.decode(self.key.unseal(row.sealed), type=Writer) if row.sealed else Writer()
         except ValueError:
             return None
 
-    def _opened(self, row: Any) -> Writer:
+    def _opened(self, row: LetterWriter) -> Writer:
+        """Return a writer's details, or refuse if this installation's key does not open them."""
         if (writer := self._unsealed(row)) is None:
             raise UserError("letters.other_key")
         return writer
 
 
 def mask_again(connection: Connection, id: int) -> None:
+    """Have the job `MASK_NAMES` go through a writer's stored texts once more."""
     connection.execute(writers.update().filter_by(id=id).values(texts_masked=False))
 
 
@@ -281,11 +307,20 @@ def release_writers(connection: Connection, ids: Iterable[int | None]) -> None:
 
 
 def key_of(settings: Settings) -> Key:
+    """Return the key that seals writers. Refuse if the installation's key is lost."""
     if is_lost(settings.keys_dir):  # loading would make another
         raise UserError("letters.other_key")
     return load_key(settings.keys_dir).derive(PURPOSE)
 
 
-def _record(tx: Change, writer: int, field: str, reason: str) -> None:
+def _masked_texts(fields: Values, writer: Writer | None) -> dict[str, str]:
+    """Return the filled text fields with a protected writer masked; none without a writer."""
+    if not writer:
+        return {}
+    filled = filter(fields.get, TEXTS)
+    return {name: mask_writer(writer, fields[name], protected=True) for name in filled}
+
+
+def _log_look(tx: Change, writer: int, field: str, reason: str) -> None:
     look = {"writer": writer, "person": tx.by.actor, "at": tx.now, "field": field, "reason": reason}
     tx.connection.execute(looks.insert().values(look))

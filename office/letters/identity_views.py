@@ -30,7 +30,7 @@ from office.letters.traces import is_denouncer, strike_writer
 if TYPE_CHECKING:
     from collections.abc import Callable
 
-    from sqlalchemy import Connection, RowMapping
+    from sqlalchemy import Connection
     from starlette.responses import Response
 
     from hub.web.requests import PageRequest
@@ -38,19 +38,20 @@ if TYPE_CHECKING:
 
 
 def after_look(
-    request: PageRequest, letter: RowMapping, what: str, answer: Callable[[Writer], Response]
+    request: PageRequest, writer_id: int, what: str, answer: Callable[[Writer], Response]
 ) -> Response:
-    """Ask for a reason; once the look is recorded, give the `answer`."""
+    """Ask for the reason to see a protected writer, log the look, and then return `answer`."""
     if not request.form:
-        return _page(request, letter["writer"], what)
+        return _page(request, writer_id, what)
     try:
-        writer = _open(request, letter["writer"], what)
+        writer = _open(request, writer_id, what)
     except UserError as error:
-        return _page(request, letter["writer"], what, error)
+        return _page(request, writer_id, what, error)
     return answer(writer)
 
 
 def look(request: PageRequest) -> Response:
+    """Show a writer's page. On POST, reveal one field or end the protection."""
     id, field = parse_id(request.path["id"]), request.form.get("field", "")
     try:
         if field == "lifted":
@@ -70,6 +71,7 @@ def look(request: PageRequest) -> Response:
 
 
 def _open(request: PageRequest, id: int, what: str) -> Writer:
+    """Return a writer's details after logging the look with the submitted reason."""
     with change(request.site.office, request.acting_user, request.now) as tx:
         return _identities(request, tx.connection).open(
             tx, id, what, request.form.get("reason", "")
@@ -77,6 +79,7 @@ def _open(request: PageRequest, id: int, what: str) -> Writer:
 
 
 def _lift(request: PageRequest, id: int) -> Response:
+    """End a writer's protection, unless one of their matters is still a denunciation."""
     require(actor_of(request), KEEP, id)
     with change(request.site.office, request.acting_user, request.now) as tx:
         if is_denouncer(tx.connection, id):
@@ -88,6 +91,7 @@ def _lift(request: PageRequest, id: int) -> Response:
 def _page(
     request: PageRequest, id: int, what: str, error: UserError | None = None, **seen: str
 ) -> Response:
+    """Render a writer's page. `what` names the file that is asked for, `seen` a revealed field."""
     with request.site.office.connect() as connection:
         identities = _identities(request, connection)
         shown = identities.one(id)
@@ -103,6 +107,7 @@ def _page(
 
 
 def correct(request: PageRequest) -> Response:
+    """Show the form that corrects a writer's details, or save it."""
     id, error = parse_id(request.path["id"]), None
     with request.site.office.connect() as connection:
         origin, form = _origin(connection, id), _form(request, connection)
@@ -121,6 +126,7 @@ def correct(request: PageRequest) -> Response:
 
 
 def _form(request: PageRequest, connection: Connection) -> CorrectionForm:
+    """Return the correction form. A protected writer's needs a permit and starts empty."""
     shown = _identities(request, connection).one(parse_id(request.path["id"]))
     if not shown.protected:
         stored = structs.asdict(shown.writer or Writer())
@@ -146,5 +152,6 @@ def _identities(request: PageRequest, connection: Connection) -> Identities:
 
 
 def _origin(connection: Connection, writer: int) -> str:
+    """Return the URL of one of the writer's letters, or of the list if they have none."""
     letter = connection.scalar(select(letters.c.id).filter_by(writer=writer).limit(1))
     return f"{PATH}/{letter}" if letter else PATH

@@ -19,7 +19,10 @@ from office.letters.traces import mask_stored_texts
 
 
 def _protect_stored(job: Job) -> None:
-    """A letter whose key or file is missing stays queued, and must not hold up the others."""
+    """Seal the queued letters and the visitors' notes, then mask protected names.
+
+    A letter whose key or file is missing stays queued, and must not hold up the others.
+    """
     with job.office.connect() as connection:
         queued = connection.scalars(select(to_seal.c.id).order_by(to_seal.c.id)).all()
     failure = None
@@ -46,6 +49,7 @@ def _seal_notes(job: Job) -> None:
 
 
 def _mask_names(job: Job) -> None:
+    """Mask every protected writer in their stored texts, if that has not been done yet."""
     with job.office.connect() as connection:
         ids = connection.scalars(UNMASKED).all()
     redacted = False

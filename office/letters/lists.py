@@ -1,4 +1,4 @@
-"""The register as a list and as a file. Names are opened a page at a time, and never exported."""
+"""Lists and exports the letters. Names are opened a page at a time, and never exported."""
 
 from __future__ import annotations
 
@@ -12,6 +12,7 @@ from sqlalchemy import and_, select, true
 from hub.clock import localtime
 from office.kit.acts import get_action_summary
 from office.kit.council.workspace_sql import in_workspace
+from office.kit.database.records import fetch_first
 from office.kit.jobs.display import recent_jobs
 from office.kit.lists import Exporter, ListColumn, Listing, ListPage, update_saved_views
 from office.kit.lists.listing import all_of
@@ -22,9 +23,9 @@ from office.letters.figures import count_letters
 from office.letters.identity import Identities
 from office.letters.importing.importer import IMPORTER
 from office.letters.permissions import READ
-from office.letters.rules import OURS, Eligibility, Originals, Relation
+from office.letters.rules import WITH_OFFICE, Eligibility, Originals, Relation
 from office.letters.store import PATH
-from office.letters.tables import letters
+from office.letters.tables import Letter, letters
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping, Sequence
@@ -57,7 +58,10 @@ def flag_condition(flag: str, today: date) -> ColumnElement[bool]:
 
 @dataclass(frozen=True, kw_only=True)
 class Letters(Listing):
-    """Its search also finds an ordinary writer; all ticked flags must hold."""
+    """The list of letters.
+
+    Its search also finds unprotected writers. All ticked flags must hold.
+    """
 
     today: date = date.min
     identities: Identities | None = None
@@ -77,7 +81,7 @@ class Letters(Listing):
         return all_of(condition, super().where(replace(selection, words="")))
 
     def _key(self, name: str) -> ColumnElement[Any]:
-        """No code is empty, so the usual order can follow its index."""
+        """Return the sort key of a column. No code is empty, so that order can use its index."""
         return letters.c.code_order if name == "code" else super()._key(name)
 
 
@@ -110,10 +114,11 @@ class _Exporter(Exporter):
     def _prepare(
         self, job: Job, connection: Connection, rows: Sequence[Mapping[Any, Any]]
     ) -> Sequence[Mapping[Any, Any]]:
-        return Identities(connection, job.settings).masked(rows)
+        masked = Identities(connection, job.settings).masked(map(Letter.from_mapping, rows))
+        return [letter.as_dict() for letter in masked]
 
     def _notes(self, request: PageRequest, selection: Selection) -> Iterator[str]:
-        """The words of a search may be a name, and a job's arguments are kept."""
+        """Describe the export without the search words: they may be a name, and jobs are stored."""
         return super()._notes(request, replace(selection, words="…" if selection.words else ""))
 
 
@@ -121,22 +126,23 @@ _EXPORTED = (labels.CODE, *labels.EDITED, labels.OUTCOME, labels.BODY, labels.DU
 EXPORTER = _Exporter("letters.exporting", "letters.book", LISTING, _EXPORTED, READ)
 
 
-def every(request: PageRequest) -> Response:
+def list_page(request: PageRequest) -> Response:
     with request.site.office.connect() as connection:
-        jobs, listing = (
-            recent_jobs(connection, request, [EXPORTER.job, IMPORTER.job]),
-            listing_for(connection, request),
-        )
+        jobs = recent_jobs(connection, request, [EXPORTER.job, IMPORTER.job])
+        listing = listing_for(connection, request)
         page = ListPage(connection, request, listing, permitted(actor_of(request), READ, letters))
         identities = Identities(connection, request.site.auth.settings)
-        shown = identities.shown(row["writer"] for row in page.rows)
-        ours = select(letters).where(
-            letters.c.state.in_(OURS), in_workspace(letters), listing.where(page.selection)
+        listed = [Letter.from_mapping(row) for row in page.rows]
+        shown = identities.shown(letter.writer for letter in listed)
+        waiting = select(letters).where(
+            letters.c.state.in_(WITH_OFFICE), in_workspace(letters), listing.where(page.selection)
         )
-        first = connection.execute(ours.order_by(letters.c.due.nulls_last()).limit(1)).mappings()
-        summaries = {row["id"]: row["summary"] for row in identities.masked(page.rows)}
+        first = fetch_first(
+            connection, Letter, waiting.order_by(letters.c.due.nulls_last()).limit(1)
+        )
+        summaries = {letter.id: letter.summary for letter in identities.masked(listed)}
         values: dict[str, Any] = {"writers": shown, "summaries": summaries, "jobs": jobs}
-        values["first"] = first.first()
+        values["first"] = first
         values["done"] = get_action_summary(connection, request, letters)
         values |= {"importer": IMPORTER, "drafts": IMPORTER.waiting(connection, request)}
     if request.query.get("show") == "figures":  # they read a whole year, so only on request

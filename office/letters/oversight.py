@@ -1,4 +1,4 @@
-"""Who may see denouncers, and every look that they took."""
+"""The log of looks at protected writers, and the permits to take them."""
 
 from __future__ import annotations
 
@@ -12,6 +12,7 @@ from hub.catalogue import text
 from hub.errors import UserError
 from hub.web.rendering import format_timestamp
 from office.kit.changes import change
+from office.kit.database.records import fetch_all
 from office.kit.formats import parse_id
 from office.kit.log_export import export_log
 from office.kit.notices import notify
@@ -22,8 +23,8 @@ from office.kit.rights.ability import Action, find_unable, require_able
 from office.kit.rights.departures import notices_of
 from office.kit.tables.cells import tidy
 from office.letters.permissions import has_permit, is_granted
-from office.letters.store import PATH
-from office.letters.tables import letters, looks, permits
+from office.letters.store import PATH, list_letters
+from office.letters.tables import Look, Permit, letters, looks, permits
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Mapping
@@ -42,9 +43,10 @@ HEADINGS = (
 
 
 def review(request: PageRequest) -> Response:
-    narrowed = look_filters(request, FILTERS)
+    """Show or export the log of looks, with the permits that hold today."""
+    filters = look_filters(request, FILTERS)
     try:
-        query, error = _filtered(narrowed), None
+        query, error = _filtered(filters), None
     except UserError as unreadable_day:
         query, error = select(looks).where(false()), unreadable_day
     if "export" in request.query and not error:
@@ -53,15 +55,16 @@ def review(request: PageRequest) -> Response:
         query = query.where(looks.c.id < before)
     with request.site.office.connect() as connection:
         rows, paginator = paginate(connection, request, query)
-        theirs = select(letters).where(letters.c.writer.in_({row.writer for row in rows}))
-        granted = connection.execute(select(permits).order_by(permits.c.at)).all()
+        listed = [Look.from_row(row) for row in rows]
+        theirs = list_letters(connection, letters.c.writer.in_({look.writer for look in listed}))
+        granted = fetch_all(connection, Permit, select(permits).order_by(permits.c.at))
         values = {
             "unable": find_unable(connection, request.site, Action.WORK, request.today),
-            "letters": {row.writer: row for row in connection.execute(theirs)},
+            "letters": {letter.writer: letter for letter in theirs},
             "permits": [row for row in granted if has_permit(connection, row.id, request.today)],
         }
     people = {account.person: account for account in accounts.list_accounts(request.site.auth)}
-    shown = {"looks": rows, "paginator": paginator, "narrowed": narrowed, "refusal": error}
+    shown = {"looks": listed, "paginator": paginator, "narrowed": filters, "refusal": error}
     shown["names"] = {person: account.name for person, account in people.items()}
     return render(request, "letters/looks.html", 200, people=people, **values, **shown)
 
@@ -71,14 +74,15 @@ def look_filters(request: PageRequest, names: Iterable[str]) -> dict[str, str]:
     return {name: typed for name in names if (typed := tidy(request.query.get(name, "")))}
 
 
-def _filtered(narrowed: Mapping[str, str]) -> Select[*tuple[Any, ...]]:
-    query = select(looks).where(*Period.parse(narrowed).conditions(looks.c.at))
-    if "writer" in narrowed:
-        query = query.filter_by(writer=parse_id(narrowed["writer"]))
-    if "person" in narrowed:
-        query = query.filter_by(person=narrowed["person"])
-    if "letter" in narrowed:
-        coded = letters.c.code == narrowed["letter"].replace(" ", "")
+def _filtered(filters: Mapping[str, str]) -> Select[*tuple[Any, ...]]:
+    """Select the looks that match the filters, newest first."""
+    query = select(looks).where(*Period.parse(filters).conditions(looks.c.at))
+    if "writer" in filters:
+        query = query.filter_by(writer=parse_id(filters["writer"]))
+    if "person" in filters:
+        query = query.filter_by(person=filters["person"])
+    if "letter" in filters:
+        coded = letters.c.code == filters["letter"].replace(" ", "")
         query = query.where(looks.c.writer.in_(select(letters.c.writer).where(coded)))
     return query.order_by(looks.c.id.desc())
 
@@ -88,7 +92,7 @@ def _export_rows(request: PageRequest, query: Select[*tuple[Any, ...]]) -> list[
     looked_at = letters.c.writer.in_(select(looks.c.writer))
     codes = defaultdict(list)
     with request.site.office.connect() as connection:
-        rows = connection.execute(query).all()
+        rows = fetch_all(connection, Look, query)
         for writer, code in connection.execute(
             select(letters.c.writer, letters.c.code).where(looked_at).order_by(letters.c.id)
         ):
@@ -97,10 +101,8 @@ def _export_rows(request: PageRequest, query: Select[*tuple[Any, ...]]) -> list[
     for look in rows:
         without_letter = "letters.sender" if look.field == "submission" else "letters.visitor"
         which = ", ".join(codes[look.writer]) or text(language, without_letter, number=look.writer)
-        who, what = (
-            names.get(look.person, look.person),
-            text(language, f"letters.field_{look.field}"),
-        )
+        who = names.get(look.person, look.person)
+        what = text(language, f"letters.field_{look.field}")
         exported.append([format_timestamp(look.at), who, which, what, look.reason])
     return exported
 
@@ -109,10 +111,10 @@ def grant(request: PageRequest) -> Response:
     """Give a permit or take it away; either stays in the change log."""
     person = accounts.find(request.site.auth, request.form.get("person", "")).person
     with change(request.site.office, request.acting_user, request.now) as tx:
-        has, wanted = has_permit(tx.connection, person), "revoke" not in request.form
-        if is_granted(tx.connection, person) and not (has and wanted):
+        is_valid, wanted = has_permit(tx.connection, person), "revoke" not in request.form
+        if is_granted(tx.connection, person) and not (is_valid and wanted):
             tx.delete(permits, person)
-        if wanted and not has:
+        if wanted and not is_valid:
             if person in find_unable(tx.connection, request.site, Action.WORK, request.today):
                 require_able(tx.connection, Action.WORK, person, request.today)
             tx.insert(permits, id=person, granted_by=request.session.person, at=request.now)

@@ -11,17 +11,18 @@ from sqlalchemy import select
 
 from hub.errors import UserError
 from office.kit.council.workspace import call_in_workspace
+from office.kit.database.records import fetch_one
 from office.kit.jobs import enqueue
 from office.letters import amending, papers, store
 from office.letters.identity import Identities, mask_again
 from office.letters.rules import TO_WRITER
 from office.letters.sealing import OVERWRITE
-from office.letters.tables import letters, steps, writers
+from office.letters.tables import Letter, letters, steps, writers
 from office.letters.traces import mask_stored_texts, proposed_lines
 from office.official.document import Paragraph, Picture, ReturnedBody
 from office.official.prose import blocks_of, words_of
 from office.outgoing.operations import amend
-from office.outgoing.tables import deliveries, outgoing
+from office.outgoing.tables import OutgoingPaper, deliveries, outgoing
 from office.paperwork.answers import decode_answers
 from office.paperwork.store import rewritten, store_text, stored_text
 from office.petitions.directory import Directory
@@ -36,8 +37,8 @@ if TYPE_CHECKING:
     from office.official.document import Block
 
 
-def called(code: str, writer: Writer | None) -> str:
-    """Return what is printed in the place of `WRITER`."""
+def printed_name(code: str, writer: Writer | None) -> str:
+    """Return the name and address that replace the placeholder `WRITER` on a printed paper."""
     name = writer and (writer.name or writer.representatives.partition("\n")[0])
     if not writer or not name:
         return papers.unnamed_writer(code)
@@ -45,17 +46,17 @@ def called(code: str, writer: Writer | None) -> str:
 
 
 def save_edits(
-    tx: Change, settings: Settings, letter: int, id: int, edits: dict[str, str]
+    tx: Change, settings: Settings, letter_id: int, step_id: int, edits: dict[str, str]
 ) -> dict[str, str]:
-    """Put a paper's signer and recipients into the register. Return its edits without the writer.
+    """Store a paper's signer and recipients, and return its other edits with the writer masked.
 
-    The register keeps the proposed title, which tells of nothing but the letter's number.
+    The outgoing register keeps the proposed title, which gives only the letter's number.
     """
-    row, identities = store.read(tx.connection, letter), Identities(tx.connection, settings)
-    course = papers.load_course(tx.connection, row)
-    step = next(step for step in course if step.id == id)
-    first, proposed = papers.first_of(course, step), proposed_lines(row, course, step)
-    printed = called(row["code"], identities.one(row["writer"]).writer)
+    letter, identities = store.read(tx.connection, letter_id), Identities(tx.connection, settings)
+    course = papers.load_course(tx.connection, letter)
+    step = next(step for step in course if step.id == step_id)
+    first, proposed = papers.first_of(course, step), proposed_lines(letter, course, step)
+    printed = printed_name(letter.code, identities.one(letter.writer).writer)
     # A bare name only where it was printed: it may be a word, or a part of somebody else's.
     bare = rf"(?:^|(?<=: )|(?<=của )|(?<=[Ôô]ng )|(?<=[Bb]à )){re.escape(printed)}(?=[.,;]|$)"
     in_place = re.compile(re.escape(printed) if printed.endswith(")") else bare)
@@ -63,41 +64,45 @@ def save_edits(
     def conceal(line: str) -> str:
         line = in_place.sub(papers.WRITER, line)
         is_proposed = line.rstrip("./") in proposed
-        return line if is_proposed else identities.scrub(tx, row["writer"], line)
+        return line if is_proposed else identities.scrub(tx, letter.writer, line)
 
     if edits.get("upload"):
         edits = edits | {"upload": _words_alone(edits["upload"])}
     values = rewritten(edits, conceal)
     if signed := {name: values.pop(name) for name in ("signer", "capacity") if name in values}:
-        tx.update(steps, id, **signed)
-    entry = tx.connection.execute(select(outgoing).filter_by(id=step.paper)).one()
-    names, unnamed = entry.recipients, papers.unnamed_writer(row["code"])
-    stored = stored_text(tx.connection, papers.subject_of(id))
+        tx.update(steps, step_id, **signed)
+    entry = fetch_one(tx.connection, OutgoingPaper, select(outgoing).filter_by(id=step.paper))
+    names, unnamed = entry.recipients, papers.unnamed_writer(letter.code)
+    stored = stored_text(tx.connection, papers.subject_of(step_id))
     requests = decode_answers(values.get("answers", stored.answers)).requests
-    if asked := requests.get("body"):
-        is_known = Directory(tx.connection).body(asked.value)["unit"]
-        if not is_known and conceal(asked.value) != asked.value:
+    if new_body := requests.get("body"):
+        is_known = Directory(tx.connection).body(new_body.value)["unit"]
+        if not is_known and conceal(new_body.value) != new_body.value:
             raise UserError("letters.body_names_writer")
-        first = amending.amended(tx.connection, first, {"body": asked.value})
+        first = amending.amended(tx.connection, first, {"body": new_body.value})
     if values.keys() & {"recipients", "answers"}:
         listed = values.get("recipients", stored.recipients)
         typed = listed.replace(papers.WRITER, unnamed).splitlines()
         former = papers.former_bodies(course, step)
-        usual = papers.recipients_of(first.act, row["code"], first.body, *former)
-        names = list(dict.fromkeys((*[unnamed] * (first.act in TO_WRITER), *(typed or usual))))
+        usual = papers.recipients_of(first.act, letter.code, first.body, *former)
+        to_writer = [unnamed] if first.act in TO_WRITER else []
+        names = list(dict.fromkeys((*to_writer, *(typed or usual))))
     amend(tx, entry, signer=signed.get("signer", entry.signer), recipients=names)
     return values
 
 
 def keep_wording(connection: Connection, settings: Settings, id: int) -> None:
-    """Store a numbered paper's words if they have a mask, so that mending leaves them alone."""
-    row = connection.execute(select(letters).join(steps).where(steps.c.id == id)).mappings().one()
-    course = papers.load_course(connection, row)
+    """Freeze the words of a step's numbered paper if they contain a mask.
+
+    Later corrections of the letter's masked texts then leave the paper as it was issued.
+    """
+    letter = fetch_one(connection, Letter, select(letters).join(steps).where(steps.c.id == id))
+    course = papers.load_course(connection, letter)
     step = next(step for step in course if step.id == id)
-    protected = Identities(connection, settings).one(row["writer"]).protected
+    protected = Identities(connection, settings).one(letter.writer).protected
     named = not protected or papers.first_of(course, step).act in TO_WRITER
-    words_for = partial(papers.words_for, row, course, step, named=named, protected=protected)
-    facts, words = call_in_workspace(row["workspace"], words_for)
+    words_for = partial(papers.words_for, letter, course, step, named=named, protected=protected)
+    facts, words = call_in_workspace(letter.workspace, words_for)
     subject = papers.subject_of(id)
     if MASK in facts + words and not stored_text(connection, subject).submitted_facts:
         store_text(connection, subject, submitted_facts=facts, submitted_text=words)
@@ -119,7 +124,10 @@ def _words_alone(upload: str) -> str:
 
 
 def mask_changed_papers(tx: Change) -> None:
-    """A change that no form makes has no key at hand, and leaves the masking to the job."""
+    """Mask protected writers anew in the papers and deliveries that a change has touched.
+
+    A change that no form makes has no key at hand, and leaves the masking to the job.
+    """
     changed, sent = (list(tx.touched.get(table.name, ())) for table in (outgoing, deliveries))
     if not (changed or sent):
         return
@@ -133,6 +141,7 @@ def mask_changed_papers(tx: Change) -> None:
 
 
 def _mask(settings: Settings, id: int, tx: Change) -> None:
+    """Mask a writer in their stored texts, and seal the texts as they were typed."""
     identities = Identities(tx.connection, settings)
     if (writer := identities.begin_masking(id)) and (typed := mask_stored_texts(tx, id, writer)):
         identities.keep_originals(id, typed)

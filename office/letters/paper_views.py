@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from copy import copy
 from functools import partial
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
+from msgspec import structs
 from msgspec.structs import replace
 from sqlalchemy import select
 
@@ -13,6 +13,7 @@ from hub.catalogue import LANGUAGES, text
 from hub.errors import NotFound
 from office.kit.changes import history
 from office.kit.council.workspace import call_in_workspace
+from office.kit.database.records import fetch_first
 from office.kit.download import download, make_file
 from office.kit.formats import parse_id
 from office.kit.rendering import paper_mark
@@ -20,11 +21,11 @@ from office.kit.rights import actor_of, may
 from office.letters import amending, operations, papers, store
 from office.letters.identity import Identities
 from office.letters.identity_views import after_look
-from office.letters.paper_privacy import called, save_edits
+from office.letters.paper_privacy import printed_name, save_edits
 from office.letters.permissions import KEEP, READ
 from office.letters.progress import VOID
 from office.letters.rules import TO_WRITER
-from office.letters.tables import letters, steps
+from office.letters.tables import Letter, letters, steps
 from office.official.document import Paragraph, Signer
 from office.official.files import MAKERS
 from office.official.finishing import finish
@@ -37,23 +38,28 @@ from office.privacy.redaction import restore_name
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
-    from types import SimpleNamespace
 
-    from sqlalchemy import Connection, Engine, RowMapping
+    from sqlalchemy import Connection, Engine
     from starlette.responses import Response
 
     from hub.settings import Settings
     from hub.web.requests import PageRequest
     from office.letters.identity import Writer
+    from office.letters.papers import StepWithPaper
     from office.official.document import Official
     from office.paperwork.review import Review
 
 
+class _LetterWithStep(Letter, frozen=True):
+    step: int
+
+
 def load_draft(request: PageRequest, key: str) -> Draft | None:
+    """Return the draft of the paper whose step has the id `key`, if the user may read it."""
     id = parse_id(key)
     query = select(letters).join(steps).where(steps.c.id == id, steps.c.paper.is_not(None))
     with request.site.office.connect() as connection:
-        letter = connection.execute(query).mappings().first()
+        letter = fetch_first(connection, Letter, query)
         if letter is None or key != str(id) or not may(actor_of(request), READ, letter):
             return None
         return _draft(request, connection, letter, id)
@@ -62,29 +68,32 @@ def load_draft(request: PageRequest, key: str) -> Draft | None:
 def _draft(
     request: PageRequest,
     connection: Connection,
-    row: Mapping[Any, Any],
+    letter: Letter,
     id: int,
     addressed: bool = False,
 ) -> Draft:
+    """Return the draft of a step's paper, editable if the user handles letters."""
     settings, language = request.site.auth.settings, request.user.language
     draft = _read_only_draft(
-        request.site.office, connection, settings, language, row, id, addressed
+        request.site.office, connection, settings, language, letter, id, addressed
     )
-    return replace(draft, may_edit=may(actor_of(request), KEEP, row))
+    return replace(draft, may_edit=may(actor_of(request), KEEP, letter))
 
 
 def check_numbering(office: Engine, settings: Settings, paper: int) -> None:
     """Refuse a number to a paper that differs from its letter's record. It is never submitted."""
     query = select(letters, steps.c.id.label("step")).join(steps).where(steps.c.paper == paper)
     with office.connect() as connection:
-        if (row := connection.execute(query).mappings().first()) is None:
+        if (letter := fetch_first(connection, _LetterWithStep, query)) is None:
             return
 
         def review() -> Review:
-            draft = _read_only_draft(office, connection, settings, LANGUAGES[0], row, row["step"])
-            return build_paper(connection, papers.subject_of(row["step"]), draft, "").review
+            draft = _read_only_draft(
+                office, connection, settings, LANGUAGES[0], letter, letter.step
+            )
+            return build_paper(connection, papers.subject_of(letter.step), draft, "").review
 
-        call_in_workspace(row["workspace"], review).require_settled()
+        call_in_workspace(letter.workspace, review).require_settled()
 
 
 def _read_only_draft(
@@ -92,17 +101,22 @@ def _read_only_draft(
     connection: Connection,
     settings: Settings,
     language: str,
-    row: Mapping[Any, Any],
+    letter: Letter,
     id: int,
     addressed: bool = False,
 ) -> Draft:
+    """Build the draft of the paper of step `id`, with placeholders for the writer.
+
+    `addressed` is true for the copy that names even a protected writer.
+    """
     identities = Identities(connection, settings)
-    shown, [letter] = identities.one(row["writer"]), identities.masked([row])
-    course = papers.load_course(connection, row, identities)
+    shown, [masked] = identities.one(letter.writer), identities.masked([letter])
+    course = papers.load_course(connection, letter, identities)
     step = next(step for step in course if step.id == id)
-    first, own = papers.first_of(course, step), f"{store.PATH}/{row['id']}"
-    named, file = addressed or shown.writer is not None, f"{own}/papers/{id}"
-    words_for = partial(papers.words_for, letter, named=named, protected=shown.protected)
+    assert step.paper is not None  # the callers ask only for steps that have a paper
+    first, letter_path = papers.first_of(course, step), f"{store.PATH}/{letter.id}"
+    named, file = addressed or shown.writer is not None, f"{letter_path}/papers/{id}"
+    words_for = partial(papers.words_for, masked, named=named, protected=shown.protected)
     facts, words = words_for(course, step)
     if step.number and (kept := stored_text(connection, papers.subject_of(id))).submitted_facts:
         facts, words = kept.submitted_facts, kept.submitted_text
@@ -116,25 +130,23 @@ def _read_only_draft(
     def reword(values: Mapping[str, str]) -> Draft:
         with office.connect() as reading:
             other = amending.amended(reading, first, values)
-        own = copy(step)
-        own.body, own.due = other.body, other.due
-        facts, words = words_for(course, own)
+        facts, words = words_for(course, structs.replace(step, body=other.body, due=other.due))
         former = papers.former_bodies(course, step)
-        recipients = papers.recipients_of(other.act, row["code"], other.body, *former)
+        recipients = papers.recipients_of(other.act, letter.code, other.body, *former)
         fields = amending.fields_of(course, other)
         return replace(draft, facts=facts, text=words, recipients=recipients, fields=fields)
 
     draft = Draft(
         type=papers.SERIES[first.act],
-        title=papers.proposed_title(first, row["code"]),
+        title=papers.proposed_title(first, letter.code),
         issuer=own_issuer(),
         facts=facts,
         text=words,
         recipients=papers.recipients_of(
-            first.act, row["code"], first.body, *papers.former_bodies(course, step)
+            first.act, letter.code, first.body, *papers.former_bodies(course, step)
         ),
         signers=(Signer("signer", step.capacity, step.signer),),
-        parent=(text(language, "letters.called", code=row["code"]), own),
+        parent=(text(language, "letters.called", code=letter.code), letter_path),
         may_edit=False,
         fields=amending.fields_of(course, first),
         reword=reword,
@@ -144,10 +156,10 @@ def _read_only_draft(
             step.paper,
             file,
             next(corrections, ""),
-            on_edit=lambda tx, values: save_edits(tx, settings, row["id"], id, values),
+            on_edit=lambda tx, values: save_edits(tx, settings, letter.id, id, values),
             correct=lambda tx: papers.subject_of(operations.correct(tx, id)),
             printed=partial(
-                _printed, row["code"], shown.writer, shown.protected, first.act in TO_WRITER
+                _printed, letter.code, shown.writer, shown.protected, first.act in TO_WRITER
             ),
         ),
     )
@@ -155,37 +167,41 @@ def _read_only_draft(
 
 
 def paper(request: PageRequest) -> Response:
-    """Answer with a paper. A protected writer stands only in the copy that is sent to them."""
+    """Send a step's paper as a file. A protected writer is named only in their own copy."""
     with request.site.office.connect() as connection:
-        row = store.get_letter(connection, request, READ)
-        course = papers.load_course(connection, row)
-        shown = Identities(connection, request.site.auth.settings).one(row["writer"])
+        letter = store.get_requested_letter(connection, request, READ)
+        course = papers.load_course(connection, letter)
+        shown = Identities(connection, request.site.auth.settings).one(letter.writer)
     id = parse_id(request.path["step"])
     step = next((step for step in course if step.id == id and step.paper), None)
     if step is None or request.path["format"] not in ("pdf", "docx"):
         raise NotFound
     to_writer = papers.first_of(course, step).act in TO_WRITER
-    send = partial(_send, request, row, step, shown.protected, to_writer)
+    send = partial(_send, request, letter, step, shown.protected, to_writer)
     if "addressed" in request.query and shown.protected and to_writer:
-        return after_look(request, row, "paper", send)
+        return after_look(request, letter.writer, "paper", send)
     return send(shown.writer)
 
 
 def _send(
     request: PageRequest,
-    row: RowMapping,
-    step: SimpleNamespace,
+    letter: Letter,
+    step: StepWithPaper,
     protected: bool,
     to_writer: bool,
     writer: Writer | None,
 ) -> Response:
+    """Send a step's paper as PDF or DOCX, worded for the class that the letter had when issued."""
+    assert step.paper is not None  # `paper` has checked it
     with request.site.office.connect() as connection:
-        kind = (protected and _kind_when_issued(connection, row["id"], step.paper)) or row["kind"]
-        draft = _draft(request, connection, {**row, "kind": kind}, step.id, writer is not None)
+        kind = (protected and _kind_when_issued(connection, letter.id, step.paper)) or letter.kind
+        draft = _draft(
+            request, connection, structs.replace(letter, kind=kind), step.id, writer is not None
+        )
         subject = papers.subject_of(step.id)
         official = build_paper(connection, subject, draft, request.site.council()).official
     official = replace(
-        _printed(row["code"], writer, protected, to_writer, official),
+        _printed(letter.code, writer, protected, to_writer, official),
         signers=(Signer("signer", step.capacity.upper().replace(", ", "\n"), step.signer),),
         number=step.number,
         day=step.dated.isoformat() if step.dated else "",
@@ -197,7 +213,7 @@ def _send(
     format = request.path["format"]
     if format == "pdf" or step.number:  # else the file may still be edited and come back
         official = finish(official)
-    if kind != row["kind"]:
+    if kind != letter.kind:
         notice = Paragraph(say("letters.paper_sealed_since"))
         official = replace(official, blocks=(*official.blocks, notice))
     return download(request, make_file(MAKERS[format], official), f"{draft.title}.{format}")
@@ -210,7 +226,7 @@ def _printed(
 
     def fill(words: str) -> str:
         words = restore_name(None if protected else writer, words)
-        return words.replace(papers.WRITER, called(code, writer))
+        return words.replace(papers.WRITER, printed_name(code, writer))
 
     greeted = papers.unnamed_writer(code) if to_writer else ""  # the salutation has them
     return replace(
@@ -221,11 +237,11 @@ def _printed(
     )
 
 
-def _kind_when_issued(connection: Connection, letter: int, paper: int) -> str:
+def _kind_when_issued(connection: Connection, letter_id: int, paper: int) -> str:
     """Return the letter's class when its paper got a number; nothing if it has none."""
     past = history(connection, outgoing, paper)
     issued = next((entry.change for entry in past if entry.after and entry.after["notation"]), 0)
     before = (
-        entry.after for entry in history(connection, letters, letter) if entry.change < issued
+        entry.after for entry in history(connection, letters, letter_id) if entry.change < issued
     )
-    return next((str(row["kind"]) for row in reversed(list(before)) if row), "")
+    return next((str(values["kind"]) for values in reversed(list(before)) if values), "")

@@ -1,22 +1,24 @@
-"""Words the paper of a step. `WRITER` stands for the writer until the paper is printed."""
+"""Composes the paper of a step. `WRITER` stands for the writer until the paper is printed."""
 
 from __future__ import annotations
 
-from types import SimpleNamespace
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
-from sqlalchemy import select
+from msgspec import structs
+from sqlalchemy import literal, select
 
+from office.kit.database.records import fetch_all
 from office.kit.tables.cells import format_value
 from office.letters.rules import TO_BODY, TO_WRITER, Act, Originals
-from office.letters.tables import steps
+from office.letters.tables import Letter, LetterStep, steps
 from office.outgoing.operations import CORRECTION
 from office.outgoing.series import LETTER, NOTICE
 from office.outgoing.tables import outgoing
 from office.paperwork.drafts import say
 
 if TYPE_CHECKING:
-    from collections.abc import Iterator, Mapping, Sequence
+    from collections.abc import Iterator, Sequence
+    from datetime import date
 
     from sqlalchemy import Connection
 
@@ -33,7 +35,7 @@ SERIES: dict[str, str] = {
     Act.OBJECT: LETTER,
     Act.TELL: NOTICE,
 }
-CITED = {Act.URGE: Act.TRANSFER, Act.OBJECT: Act.ANSWER, Act.TELL: Act.ANSWER}
+CITED: dict[str, Act] = {Act.URGE: Act.TRANSFER, Act.OBJECT: Act.ANSWER, Act.TELL: Act.ANSWER}
 _WITH_PAPERS = select(
     steps,
     outgoing.c.notation.label("number"),
@@ -44,7 +46,19 @@ _WITH_PAPERS = select(
 ).outerjoin(outgoing)
 
 
+class StepWithPaper(LetterStep, frozen=True):
+    """A step with its entry in the outgoing register, if it has one, and its letter's writer."""
+
+    number: str | None
+    dated: date | None
+    paper_state: str | None
+    paper_subject: str | None
+    paper_title: str | None
+    writer: int
+
+
 def subject_of(step: int) -> str:
+    """Return the subject under which `paperwork` stores the edits of a step's paper."""
     return f"{SUBJECT}:{step}"
 
 
@@ -52,13 +66,14 @@ def title_of(action: str, code: str) -> str:
     return say(f"letters.paper_title_{action}", code=code)
 
 
-def proposed_title(step: SimpleNamespace, code: str) -> str:
+def proposed_title(step: StepWithPaper, code: str) -> str:
     """Return the title of a step's paper. A slip that 0.4.0 entered keeps the one it had."""
     former = say("letters.paper_former_title", code=code)
     return former if step.paper_title == former else title_of(step.act, code)
 
 
 def recipients_of(action: str, code: str, body: str, *others: str) -> tuple[str, ...]:
+    """Return the lines of a paper's list of recipients. The writer appears without a name."""
     names = list(dict.fromkeys((body, *others))) if action in TO_BODY else []
     if action in TO_WRITER:
         names.append(unnamed_writer(code))
@@ -68,42 +83,44 @@ def recipients_of(action: str, code: str, body: str, *others: str) -> tuple[str,
 
 
 def unnamed_writer(code: str) -> str:
+    """Return the words that stand for a writer by their letter's number."""
     return say("letters.paper_writer", code=code)
 
 
 def load_course(
-    connection: Connection, letter: Mapping[Any, Any], identities: Identities | None = None
-) -> list[SimpleNamespace]:
-    """Return a letter's steps with their papers; with `identities`, masked for showing."""
-    query = _WITH_PAPERS.where(steps.c.letter == letter["id"]).order_by(steps.c.id)
-    rows = [row._asdict() | {"writer": letter["writer"]} for row in connection.execute(query)]
-    return [SimpleNamespace(**row) for row in (identities.masked(rows) if identities else rows)]
+    connection: Connection, letter: Letter, identities: Identities | None = None
+) -> list[StepWithPaper]:
+    """Return a letter's steps in order. With `identities`, a protected writer is masked in them."""
+    query = _WITH_PAPERS.where(steps.c.letter == letter.id).order_by(steps.c.id)
+    query = query.add_columns(literal(letter.writer).label("writer"))
+    course = fetch_all(connection, StepWithPaper, query)
+    return identities.masked(course) if identities else course
 
 
-def first_of(course: Sequence[SimpleNamespace], step: SimpleNamespace) -> SimpleNamespace:
-    """Return the step whose paper a correction repeats, with the body and deadline that it gives.
+def first_of(course: Sequence[StepWithPaper], step: StepWithPaper) -> StepWithPaper:
+    """Return the original step behind a correction, with the corrected body and deadline.
 
-    Any other step is its own.
+    A step that is no correction is returned as it is.
     """
-    corrected = (one for one in course if step.paper_subject == f"{CORRECTION}:{one.paper}")
+    corrected = (other for other in course if step.paper_subject == f"{CORRECTION}:{other.paper}")
     earlier = next(corrected, None)
     if earlier is None:
         return step
-    own = {name: value for name in ("body", "due") if (value := getattr(step, name))}
-    return SimpleNamespace(**vars(first_of(course, earlier)) | own)
+    changed = {name: value for name in ("body", "due") if (value := getattr(step, name))}
+    return structs.replace(first_of(course, earlier), **changed)
 
 
-def former_bodies(course: Sequence[SimpleNamespace], step: SimpleNamespace) -> tuple[str, ...]:
+def former_bodies(course: Sequence[StepWithPaper], step: StepWithPaper) -> tuple[str, ...]:
     """Return the body that got the paper which a step corrects, since it must get this one too."""
-    corrected = (one for one in course if step.paper_subject == f"{CORRECTION}:{one.paper}")
-    firsts = (first_of(course, one) for one in corrected)
+    corrected = (other for other in course if step.paper_subject == f"{CORRECTION}:{other.paper}")
+    firsts = (first_of(course, other) for other in corrected)
     return tuple(first.body for first in firsts if first.act in TO_BODY)
 
 
 def words_for(
-    letter: Mapping[Any, Any],
-    course: Sequence[SimpleNamespace],
-    step: SimpleNamespace,
+    letter: Letter,
+    course: Sequence[StepWithPaper],
+    step: StepWithPaper,
     *,
     named: bool,
     protected: bool,
@@ -112,43 +129,50 @@ def words_for(
     by_host = step.capacity == say("reception.capacity")
     speaker = step.capacity if by_host else say("letters.paper_speaker")
     first = first_of(course, step)
-    facts = _facts(letter, [*(one for one in course if one.id < first.id), first], speaker, named)
+    facts = _facts(
+        letter, [*(other for other in course if other.id < first.id), first], speaker, named
+    )
     text = _text(letter, first, speaker, protected)
     return "\n".join(filter(None, facts)), "\n".join(filter(None, text))
 
 
 def _facts(
-    letter: Mapping[Any, Any], course: Sequence[SimpleNamespace], speaker: str, named: bool
+    letter: Letter, course: Sequence[StepWithPaper], speaker: str, named: bool
 ) -> Iterator[str]:
+    """Yield the lines of a paper that state facts from the record. Its step is the last one."""
     step = course[-1]
     if step.act != Act.FILE:
         yield say("letters.paper_to", to=step.body if step.act in TO_BODY else WRITER)
-    kind, day = say(f"letters.kind_{letter['kind']}").lower(), format_value(letter["received"])
+    kind, day = say(f"letters.kind_{letter.kind}").lower(), format_value(letter.received)
     whose = say("letters.paper_whose", who=WRITER) if named else ""
-    came = {"day": day, "kind": kind, "code": letter["code"], "whose": whose}
-    yield say("letters.paper_received", speaker=speaker, **came)
-    yield say("letters.paper_summary", summary=letter["summary"])
-    if letter["crowd"] == "yes":
-        yield say("letters.paper_crowd", people=letter["people"])
+    receipt = {"day": day, "kind": kind, "code": letter.code, "whose": whose}
+    yield say("letters.paper_received", speaker=speaker, **receipt)
+    yield say("letters.paper_summary", summary=letter.summary)
+    if letter.crowd == "yes":
+        yield say("letters.paper_crowd", people=letter.people)
     if step.act in CITED:
         yield _cited(course)
 
 
-def _text(
-    letter: Mapping[Any, Any], step: SimpleNamespace, speaker: str, protected: bool
-) -> Iterator[str]:
-    said = {"speaker": speaker, "body": step.body, "due": format_value(step.due), "text": step.text}
-    yield from say(f"letters.paper_text_{step.act}", **said).splitlines()
+def _text(letter: Letter, step: StepWithPaper, speaker: str, protected: bool) -> Iterator[str]:
+    """Yield the lines of a paper's proposed text."""
+    fields = {
+        "speaker": speaker,
+        "body": step.body,
+        "due": format_value(step.due),
+        "text": step.text,
+    }
+    yield from say(f"letters.paper_text_{step.act}", **fields).splitlines()
     if step.act == Act.GUIDE and step.body:
         yield say("letters.paper_where", body=step.body)
-    if step.act == Act.RETURN and letter["originals"] != Originals.NONE:
+    if step.act == Act.RETURN and letter.originals != Originals.NONE:
         yield say("letters.paper_originals")
     if protected and step.act in TO_BODY:
         yield say("letters.paper_secret")
 
 
-def _cited(course: Sequence[SimpleNamespace]) -> str:
-    """Name the paper that the last step follows up, by which the reader finds the matter."""
+def _cited(course: Sequence[StepWithPaper]) -> str:
+    """Return the sentence that cites the paper which the last step follows up, or ""."""
     step = course[-1]
     for entry in reversed(course):
         if (entry.act, entry.body) == (CITED[step.act], step.body):

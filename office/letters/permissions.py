@@ -1,6 +1,7 @@
 """Who reads and handles letters. No role shows a denouncer: that takes a permit of its own."""
 
 from datetime import date, timedelta
+from typing import NamedTuple
 
 from sqlalchemy import Connection, select
 
@@ -17,6 +18,14 @@ GRANT = Policy(all=ADMINISTRATOR)
 REVIEW = Policy(all=ADMINISTRATOR | LEADERS)
 _GIVES_ACCESS = unit.c.kind.in_(("office", "standing", "delegation"))
 _DAY = timedelta(days=1)
+
+
+class _Tenure(NamedTuple):
+    """The days on which somebody holds a post in a unit."""
+
+    unit: int
+    first_day: date
+    last_day: date
 
 
 def is_granted(connection: Connection, person: str) -> bool:
@@ -37,13 +46,19 @@ def has_permit(connection: Connection, person: str, day: date | None = None) -> 
         select(post, unit.c.last_day.label("unit_ends")).join_from(post, unit).where(_GIVES_ACCESS)
     )
     held = [
-        (row.unit, row.first_day, min(row.last_day or date.max, row.unit_ends or date.max))
+        _Tenure(row.unit, row.first_day, min(row.last_day or date.max, row.unit_ends or date.max))
         for row in connection.execute(query.where(post.c.person == person))
     ]
-    return all(
-        any(same == its_unit and first <= last + _DAY <= until for same, first, until in held)
-        for its_unit, _, last in held
-        if localtime(granted_at).date() <= last < day
+    granted_on = localtime(granted_at).date()
+    ended_since = (tenure for tenure in held if granted_on <= tenure.last_day < day)
+    return all(_is_continued(tenure, held) for tenure in ended_since)
+
+
+def _is_continued(ended: _Tenure, held: list[_Tenure]) -> bool:
+    """Return whether a post in the same unit is held on the day after this one ends."""
+    next_day = ended.last_day + _DAY
+    return any(
+        other.unit == ended.unit and other.first_day <= next_day <= other.last_day for other in held
     )
 
 

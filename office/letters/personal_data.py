@@ -2,75 +2,80 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from sqlalchemy import select
 
 from hub.catalogue import LANGUAGES, text
 from office.documents.pipeline.erasure import FINISH_ERASING, ErasedFiles
+from office.kit.database.records import fetch_all
 from office.kit.jobs import enqueue
 from office.kit.redaction import redact_rows
 from office.letters import store
 from office.letters.identity import Identities, release_writers
 from office.letters.rules import PROTECTED, Eligibility, awaits_signature
-from office.letters.scans import LETTER, named
-from office.letters.tables import letters, scans, statements
+from office.letters.scans import LETTER, StoredScan, named
+from office.letters.tables import Letter, letters, scans, statements
 from office.letters.traces import erase_edits
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
 
-    from sqlalchemy import Connection, Row, RowMapping
+    from sqlalchemy import Connection
 
     from hub.settings import Settings
     from office.kit.changes import Change
 
 
-def erase_unfiled(tx: Change, settings: Settings, letter: int) -> str:
+def erase_unfiled(tx: Change, settings: Settings, letter_id: int) -> str:
     """Erase what the law allows of a letter, and return the key that explains what is kept."""
-    row = store.read(tx.connection, letter)
-    if is_kept(tx.connection, row):
+    letter = store.read(tx.connection, letter_id)
+    if is_kept(tx.connection, letter):
         return "letters.kept_filed"
-    Identities(tx.connection, settings).erase(row["writer"])
-    erase_edits(tx, letter)
-    _erase_scans(tx, tx.connection.execute(LETTER.files(letter)).all())
-    if row["kind"] not in PROTECTED:  # a denunciation without a name may still prompt an inspection
-        redact_rows(tx, letters.c.id, [letter], summary=text(LANGUAGES[0], "letters.erased"))
-    store.amend(tx, letter, eligibility=Eligibility.ANONYMOUS)
+    Identities(tx.connection, settings).erase(letter.writer)
+    erase_edits(tx, letter_id)
+    _erase_scans(tx, fetch_all(tx.connection, StoredScan, LETTER.files(letter_id)))
+    if letter.kind not in PROTECTED:  # a denunciation without a name may still prompt an inspection
+        redact_rows(tx, letters.c.id, [letter_id], summary=text(LANGUAGES[0], "letters.erased"))
+    store.amend(tx, letter_id, eligibility=Eligibility.ANONYMOUS)
     return "letters.kept_entry"
 
 
-def is_kept(connection: Connection, letter: RowMapping) -> bool:
+def is_kept(connection: Connection, letter: Letter) -> bool:
     """Return whether the law keeps a letter whole.
 
     A letter that is filed, or that has gone to another body, is a record. So are the other
     letters that were split from the same submission, since they share their writer.
     """
-    theirs = connection.execute(select(letters).filter_by(writer=letter["writer"])).mappings()
-    return any(map(_is_record, theirs.all()))
+    return any(
+        map(_is_official_record, store.list_letters(connection, letters.c.writer == letter.writer))
+    )
 
 
 def erase_statement(tx: Change, reporter: int) -> list[str]:
     """Erase what one reporter of a moved report said, unless its letter is a record."""
     query = select(letters).join(statements).where(statements.c.reporter == reporter)
-    if any(map(_is_record, tx.connection.execute(query).mappings().all())):
+    if any(map(_is_official_record, fetch_all(tx.connection, Letter, query))):
         return ["letters.kept_filed"]
     erased = statements.delete().filter_by(reporter=reporter).returning(statements.c.sender)
     release_writers(tx.connection, tx.connection.scalars(erased).all())
     return []
 
 
-def erase_files(tx: Change, settings: Settings, letter: RowMapping, prefix: str) -> None:
+def erase_files(tx: Change, settings: Settings, letter: Letter, prefix: str) -> None:
     """Erase what one sender added to somebody else's letter, unless that is a record."""
-    if not _is_record(letter) and (files := named(tx.connection, settings, letter["id"], prefix)):
+    if not _is_official_record(letter) and (
+        files := named(tx.connection, settings, letter.id, prefix)
+    ):
         _erase_scans(tx, files)
 
 
-def _erase_scans(tx: Change, files: Sequence[Row[Any]]) -> None:
+def _erase_scans(tx: Change, files: Sequence[StoredScan]) -> None:
     for file in files:
         tx.delete(scans, file.id)
     enqueue(tx.connection, FINISH_ERASING, ErasedFiles(tuple(file.file for file in files)))
 
 
-def _is_record(letter: RowMapping) -> bool:
-    return bool(letter["body"]) or not awaits_signature(letter)
+def _is_official_record(letter: Letter) -> bool:
+    """Return whether a letter is an official record: it is filed, or has gone to a body."""
+    return bool(letter.body) or not awaits_signature(letter)

@@ -1,11 +1,13 @@
-"""How far a letter has really come, given what has become of the papers of its steps."""
+"""Works out how far a letter has really come, given what has become of its steps' papers."""
 
 from __future__ import annotations
 
+from datetime import date
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from sqlalchemy import select
 
+from office.kit.database.records import Record, fetch_all
 from office.letters.rules import TO_BODY, Act, State
 from office.letters.tables import steps
 from office.outgoing.operations import State as PaperState
@@ -13,13 +15,12 @@ from office.outgoing.tables import outgoing
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
-    from datetime import date
 
-    from sqlalchemy import Connection, Row, Select
+    from sqlalchemy import Connection, Select
 
 VOID = (PaperState.ANNULLED, PaperState.RETURNED)
 # Where a letter stands without the paper of such a step.
-STATE_WITHOUT = {
+STATE_WITHOUT: dict[str, State] = {
     Act.TRANSFER: State.RECEIVED,
     Act.URGE: State.RECEIVED,
     Act.GUIDE: State.RECEIVED,
@@ -31,20 +32,29 @@ STATE_WITHOUT = {
 _FOLLOW_UPS = (Act.SUSPEND, Act.RESUME, Act.HAND_BACK, Act.CLOSE, Act.CORRECT)
 
 
+class StepState(Record, frozen=True):
+    """A step with the state of its paper, if it has one."""
+
+    day: date
+    act: str
+    paper: int | None
+    paper_state: str | None
+
+
 class Progress(NamedTuple):
     state: str
     steps: tuple[tuple[date, str], ...]  # each with an `Act`, or "annulled"
 
 
-def steps_of(connection: Connection, letter: int) -> Sequence[Row[Any]]:
+def steps_of(connection: Connection, letter: int) -> Sequence[StepState]:
     query: Select[Any] = select(
         *steps.c["day", "act", "paper"], outgoing.c.state.label("paper_state")
     )
     query = query.outerjoin_from(steps, outgoing).where(steps.c.letter == letter)
-    return connection.execute(query.order_by(steps.c.id)).all()
+    return fetch_all(connection, StepState, query.order_by(steps.c.id))
 
 
-def deciding_step(taken: Sequence[Row[Any]]) -> Row[Any] | None:
+def deciding_step(taken: Sequence[StepState]) -> StepState | None:
     """Return the step on whose paper the letter's present state rests, if it rests on one."""
     last = None
     for step in taken:
@@ -55,7 +65,10 @@ def deciding_step(taken: Sequence[Row[Any]]) -> Row[Any] | None:
 
 
 def progress_for_writer(connection: Connection, letter: int, state: str) -> Progress:
-    """Nothing has gone to a body before its paper has a number."""
+    """Return the state and the steps that the writer is shown.
+
+    A step that sends something to a body counts only once its paper has a number.
+    """
     taken, shown = steps_of(connection, letter), []
     for index, step in enumerate(taken):
         undone = deciding_step(taken[:index]) if step.act == Act.REOPEN else None
@@ -68,7 +81,8 @@ def progress_for_writer(connection: Connection, letter: int, state: str) -> Prog
     return Progress(state, tuple(shown))
 
 
-def _took_effect(step: Row[Any]) -> bool:
+def _took_effect(step: StepState) -> bool:
+    """Return whether a step counts, given that its paper may be void or not yet numbered."""
     if step.paper_state in VOID:
         return step.act not in STATE_WITHOUT
     return not (step.act in TO_BODY and step.paper_state == PaperState.ENTERED)

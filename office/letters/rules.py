@@ -1,11 +1,11 @@
 """The classes of letter, the steps that each may take, and the limits that the steps start."""
 
-from collections.abc import Mapping
 from datetime import date
 from enum import StrEnum, auto
-from typing import Any
+from typing import Protocol
 
 from hub.errors import UserError
+from office.letters.tables import Letter
 
 CROWD = 5  # people, from whom on a letter needs representatives
 
@@ -56,7 +56,7 @@ class State(StrEnum):
 
 
 class Act(StrEnum):
-    """There is no act that decides a letter: that is for the competent body."""
+    """The steps that a letter can take. None decides it: that is for the competent body."""
 
     TRANSFER = auto()
     GUIDE = auto()
@@ -80,7 +80,7 @@ PROTECTED = frozenset({Kind.DENUNCIATION, Kind.MIXED})
 OUTCOMES = (Act.TRANSFER, Act.GUIDE, Act.RETURN, Act.FILE, Act.URGE)
 TO_BODY = frozenset({Act.TRANSFER, Act.URGE, Act.OBJECT})
 TO_WRITER = frozenset({Act.GUIDE, Act.RETURN, Act.TELL})
-OURS = (State.RECEIVED, State.ANSWERED, State.EVALUATED, State.TOLD)
+WITH_OFFICE = (State.RECEIVED, State.ANSWERED, State.EVALUATED, State.TOLD)
 
 STEPS: dict[str, dict[Act, State]] = {
     State.RECEIVED: {
@@ -109,14 +109,24 @@ _LIMITS = {
 }
 
 
-def awaits_signature(letter: Mapping[Any, Any]) -> bool:
-    """Say whether a letter came online and still lacks the signature or name that files it."""
+class HasDeadline(Protocol):
+    """A letter, or a line of another register that was joined with its letter."""
+
+    @property
+    def state(self) -> str | None: ...
+
+    @property
+    def due(self) -> date | None: ...
+
+
+def awaits_signature(letter: Letter) -> bool:
+    """Return whether a letter came online and still lacks its signature or its writer's name."""
     lacking = Eligibility.UNSIGNED, Eligibility.ANONYMOUS
-    return letter["source"] == Source.ONLINE and letter["eligibility"] in lacking
+    return letter.source == Source.ONLINE and letter.eligibility in lacking
 
 
 def first_eligibility(source: str, name: str | bool) -> Eligibility:
-    """Return how a letter starts that another register hands over. A web form has no signature."""
+    """Return the eligibility of a letter from another register. A web form has no signature."""
     if not name:
         return Eligibility.ANONYMOUS
     return Eligibility.UNSIGNED if source == Source.ONLINE else Eligibility.ELIGIBLE
@@ -135,57 +145,59 @@ def limit_of(kind: str, state: str) -> str | None:
 
 
 def starts_limit(state: str, action: Act) -> bool:
-    """Urging gives a late body no new time, and evaluating uses up the citizen's."""
-    return action not in (Act.ACCEPT, Act.HAND_BACK, Act.SUSPEND, Act.RESUME) and (
-        state,
-        action,
-    ) != (
-        State.MONITORING,
-        Act.URGE,
-    )
+    """Return whether a step starts a new deadline.
+
+    Urging gives a late body no new time, and evaluating an answer uses up the citizen's.
+    """
+    keeps_deadline = action in (Act.ACCEPT, Act.HAND_BACK, Act.SUSPEND, Act.RESUME)
+    is_reminder = state == State.MONITORING and action == Act.URGE
+    return not (keeps_deadline or is_reminder)
 
 
-def is_suspended(letter: Mapping[Any, Any]) -> bool:
-    return letter["state"] == State.MONITORING and letter["due"] is None
+def is_suspended(letter: HasDeadline) -> bool:
+    return letter.state == State.MONITORING and letter.due is None
 
 
-def open_steps(letter: Mapping[Any, Any]) -> dict[Act, State]:
+def open_steps(letter: Letter) -> dict[Act, State]:
     """Return what may be done now, each with the state that it leads to."""
-    state = State(letter["state"])
+    state = State(letter.state)
     steps = STEPS[state]
     if is_suspended(letter):
         steps = {Act.RESUME: state} | {act: to for act, to in steps.items() if act != Act.URGE}
-    elif state == State.MONITORING and letter["kind"] in (Kind.COMPLAINT, Kind.MIXED):
+    elif state == State.MONITORING and letter.kind in (Kind.COMPLAINT, Kind.MIXED):
         steps = steps | {Act.SUSPEND: state}
-    return steps | ({Act.HAND_BACK: state} if letter["originals"] == Originals.HELD else {})
+    return steps | ({Act.HAND_BACK: state} if letter.originals == Originals.HELD else {})
 
 
-def after(letter: Mapping[Any, Any], action: Act) -> State:
+def state_after(letter: Letter, action: Act) -> State:
+    """Return the state to which a step leads. Refuse a step that is not open now."""
     if action not in (steps := open_steps(letter)):
         raise UserError("letters.moved_on")
     return steps[action]
 
 
-def suggest_next_action(letter: Mapping[Any, Any], today: date) -> Act | None:
+def suggest_next_action(letter: Letter, today: date) -> Act | None:
     """Return the step that usually comes next. A person confirms it."""
-    state = letter["state"]
+    state = letter.state
     if state == State.RECEIVED:
-        may_yet_sign = letter["eligibility"] == Eligibility.UNSIGNED and awaits_signature(letter)
-        return None if may_yet_sign and today < letter["due"] else _outcome(letter)
+        may_yet_sign = letter.eligibility == Eligibility.UNSIGNED and awaits_signature(letter)
+        has_time = letter.due is not None and today < letter.due
+        return None if may_yet_sign and has_time else _usual_outcome(letter)
     if state == State.CLOSED:
-        return Act.HAND_BACK if letter["originals"] == Originals.HELD else None
+        return Act.HAND_BACK if letter.originals == Originals.HELD else None
     if is_suspended(letter):
         return Act.RESUME
-    if state == State.MONITORING and letter["due"] < today:
+    if state == State.MONITORING and letter.due is not None and letter.due < today:
         return Act.URGE
-    if state == State.EVALUATED and letter["eligibility"] == Eligibility.ANONYMOUS:
+    if state == State.EVALUATED and letter.eligibility == Eligibility.ANONYMOUS:
         return Act.CLOSE
     return next(iter(STEPS[state]))
 
 
-def _outcome(letter: Mapping[Any, Any]) -> Act:
-    if letter["eligibility"] != Eligibility.ELIGIBLE or letter["relation"] == Relation.DUPLICATE:
+def _usual_outcome(letter: Letter) -> Act:
+    """Return the usual first step for a newly received letter."""
+    if letter.eligibility != Eligibility.ELIGIBLE or letter.relation == Relation.DUPLICATE:
         return Act.FILE
-    if letter["relation"] == Relation.REPEAT:
+    if letter.relation == Relation.REPEAT:
         return Act.URGE
-    return Act.GUIDE if letter["kind"] == Kind.MIXED else Act.TRANSFER
+    return Act.GUIDE if letter.kind == Kind.MIXED else Act.TRANSFER

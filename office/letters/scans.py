@@ -1,4 +1,4 @@
-"""A letter's scans, sealed with their names."""
+"""Stores and sends the scans of letters and the recordings of visits, sealed with their names."""
 
 from __future__ import annotations
 
@@ -12,6 +12,7 @@ from hub.catalogue import text
 from hub.errors import NotFound, UserError
 from hub.web.download import safe_name
 from office.kit.changes import change
+from office.kit.database.records import Record, fetch_all, fetch_first
 from office.kit.download import download
 from office.kit.files import content as kept
 from office.kit.files import viruses
@@ -28,12 +29,12 @@ from office.letters.identity import Identities, key_of
 from office.letters.identity_views import after_look
 from office.letters.permissions import KEEP, READ
 from office.letters.store import PATH
-from office.letters.tables import scans
+from office.letters.tables import Letter, scans
 
 if TYPE_CHECKING:
     from collections.abc import Callable
 
-    from sqlalchemy import Connection, Row, RowMapping, Select, Table
+    from sqlalchemy import Connection, Select, Table
     from starlette.responses import Response
 
     from hub.auth.audit import ActingUser
@@ -43,11 +44,25 @@ if TYPE_CHECKING:
     from hub.web.users import Site
     from office.kit.changes import Change
     from office.kit.rights import Policy
+    from office.letters.reception.tables import Visit
 
 NAME_BYTES = 256  # every sealed name is as long as the longest
 
 
-class Scan(NamedTuple):
+class StoredScan(Record, frozen=True):
+    """A row of a letter's scans or of a visit's recordings. `name` is sealed."""
+
+    id: int
+    file: str
+    name: bytes
+    type: str
+    size: int
+    removed: bool
+
+
+class ListedScan(NamedTuple):
+    """A scan as a page shows it."""
+
     id: int
     name: str  # empty where it may not be shown
     type: str
@@ -55,51 +70,61 @@ class Scan(NamedTuple):
     removed: bool
 
 
-class Holder(NamedTuple):
-    """Rows with a `writer` and pages at `path/id`, whose files `table` lists by `column`."""
+class ScanOwner(NamedTuple):
+    """The kind of row that scans belong to: letters or visits.
+
+    `column` of `table` refers to such a row, whose page is at `path/id`. `load` returns the one
+    that a request names, after checking the user's right.
+    """
 
     table: Table
     column: str
     path: str
-    asked: Callable[[Connection, PageRequest, Policy], RowMapping]
+    load: Callable[[Connection, PageRequest, Policy], Letter | Visit]
 
     def files(self, id: int) -> Select[Any]:
         return select(self.table).filter_by(**{self.column: id}).order_by(self.table.c.id)
 
 
-LETTER = Holder(scans, "letter", PATH, store.get_letter)
+LETTER = ScanOwner(scans, "letter", PATH, store.get_requested_letter)
 
 
 def scans_of(
-    connection: Connection, id: int, key: Key | None, holder: Holder = LETTER
-) -> list[Scan]:
-    """Return a letter's scans; without a key, nameless."""
+    connection: Connection, id: int, key: Key | None, owner: ScanOwner = LETTER
+) -> list[ListedScan]:
+    """Return the scans of a letter or visit. Without a key, their names are left empty."""
     return [
-        Scan(
-            row.id,
-            _name(key, row) if key else "",
-            row.type,
-            AttachmentPanel.size(row.size),
-            row.removed,
+        ListedScan(
+            scan.id,
+            _name(key, scan) if key else "",
+            scan.type,
+            AttachmentPanel.size(scan.size),
+            scan.removed,
         )
-        for row in connection.execute(holder.files(id))
+        for scan in fetch_all(connection, StoredScan, owner.files(id))
     ]
 
 
-def add(request: PageRequest, holder: Holder = LETTER) -> Response:
+def add(request: PageRequest, owner: ScanOwner = LETTER) -> Response:
+    """Attach the uploaded files to the letter or visit in the URL."""
     with request.site.office.connect() as connection:
-        id = holder.asked(connection, request, KEEP)["id"]
+        id = owner.load(connection, request, KEEP).id
     if not request.uploads or not all(entry.content for entry in request.uploads):
         raise UserError("files.empty")
     if not all(detect_type(BytesIO(entry.content)) for entry in request.uploads):
         raise UserError("files.unknown_type")
     for upload in request.uploads:
-        keep(request.site, request.acting_user, id, upload.name, upload.content, holder)
-    return request.redirect(f"{holder.path}/{id}#scans")
+        keep(request.site, request.acting_user, id, upload.name, upload.content, owner)
+    return request.redirect(f"{owner.path}/{id}#scans")
 
 
 def keep(
-    site: Site, acting_user: ActingUser, id: int, name: str, content: bytes, holder: Holder = LETTER
+    site: Site,
+    acting_user: ActingUser,
+    id: int,
+    name: str,
+    content: bytes,
+    owner: ScanOwner = LETTER,
 ) -> None:
     """Seal a file and attach it, unless the letter has it: a form may be sent twice."""
     key, type = key_of(site.auth.settings), detect_type(BytesIO(content))
@@ -107,12 +132,10 @@ def keep(
     require_quota(site.auth.settings, len(content))
     digest = kept.save_file(site.office, site.auth.settings, BytesIO(key.seal(content)), now)
     with change(site.office, acting_user, now) as tx:
-        there = tx.connection.execute(holder.files(id).filter_by(removed=False)).all()
-        if any((row.size, _name(key, row)) == (len(content), name) for row in there):
+        present = _list_present(tx.connection, owner, id)
+        if any((scan.size, _name(key, scan)) == (len(content), name) for scan in present):
             return
-        enter(
-            tx, holder, id, file=digest, name=sealed_name(key, name), type=type, size=len(content)
-        )
+        enter(tx, owner, id, file=digest, name=sealed_name(key, name), type=type, size=len(content))
 
 
 def take_over(tx: Change, settings: Settings, letter: int, digest: str, name: str) -> None:
@@ -129,6 +152,7 @@ def take_over(tx: Change, settings: Settings, letter: int, digest: str, name: st
 def attach(
     tx: Change, settings: Settings, letter: int, content: bytes, name: str, type: str
 ) -> None:
+    """Seal a file and add it to a letter's scans, inside a change that is already open."""
     key = key_of(settings)
     sealed = BytesIO(key.seal(content))
     info = kept.inspect_file(sealed, tx.now)
@@ -147,44 +171,44 @@ def attach(
     )
 
 
-def named(connection: Connection, settings: Settings, letter: int, prefix: str) -> list[Row[Any]]:
-    key, rows = key_of(settings), connection.execute(LETTER.files(letter))
-    return [row for row in rows if _name(key, row).startswith(prefix)]
+def named(connection: Connection, settings: Settings, letter: int, prefix: str) -> list[StoredScan]:
+    """Return a letter's scans whose names begin with a prefix."""
+    key, rows = key_of(settings), fetch_all(connection, StoredScan, LETTER.files(letter))
+    return [scan for scan in rows if _name(key, scan).startswith(prefix)]
 
 
 def has_content(connection: Connection, settings: Settings, letter: int, content: bytes) -> bool:
+    """Return whether one of a letter's scans has exactly this content."""
     key = key_of(settings)
-    alike = connection.execute(LETTER.files(letter).filter_by(size=len(content))).all()
-    return any(key.unseal(kept.read_stored_file(settings, row.file)) == content for row in alike)
+    alike = fetch_all(connection, StoredScan, LETTER.files(letter).filter_by(size=len(content)))
+    return any(key.unseal(kept.read_stored_file(settings, scan.file)) == content for scan in alike)
 
 
 def sealed_name(key: Key, name: str) -> bytes:
     return key.seal(name.encode().ljust(NAME_BYTES))
 
 
-def enter(tx: Change, holder: Holder, id: int, **facts: object) -> None:
-    if (
-        len(tx.connection.execute(holder.files(id).filter_by(removed=False)).all())
-        >= MAX_ATTACHMENTS
-    ):
+def enter(tx: Change, owner: ScanOwner, id: int, **facts: object) -> None:
+    """Add the row of a stored file to a letter or visit, unless that has too many already."""
+    if len(_list_present(tx.connection, owner, id)) >= MAX_ATTACHMENTS:
         raise UserError("files.too_many_attached", limit=MAX_ATTACHMENTS)
-    tx.insert(holder.table, **{holder.column: id}, added_at=tx.now, removed=False, **facts)
+    tx.insert(owner.table, **{owner.column: id}, added_at=tx.now, removed=False, **facts)
 
 
-def one(request: PageRequest, holder: Holder = LETTER) -> Response:
-    """Send a scan, a protected one after a recorded look; or remove it, or take it back."""
+def send_or_remove(request: PageRequest, owner: ScanOwner = LETTER) -> Response:
+    """Send a scan, or remove or restore it. A protected one is sent after a logged look."""
     with request.site.office.connect() as connection:
-        row = holder.asked(connection, request, READ)
-        query = holder.files(row["id"]).filter_by(id=parse_id(request.path["scan"]))
-        scan = require(actor_of(request), READ, connection.execute(query).first())
+        matter = owner.load(connection, request, READ)
+        query = owner.files(matter.id).filter_by(id=parse_id(request.path["scan"]))
+        scan = require(actor_of(request), READ, fetch_first(connection, StoredScan, query))
         identities = Identities(connection, request.site.auth.settings)
-        protected = identities.one(row["writer"]).protected
-        number = connection.scalars(holder.files(row["id"])).all().index(scan.id) + 1
+        protected = identities.one(matter.writer).protected
+        number = connection.scalars(owner.files(matter.id)).all().index(scan.id) + 1
     if "act" in request.form:
-        require(actor_of(request), KEEP, row)
+        require(actor_of(request), KEEP, matter)
         with change(request.site.office, request.acting_user, request.now) as tx:
-            tx.update(holder.table, scan.id, removed=request.form["act"] == "remove")
-        return request.redirect(f"{holder.path}/{row['id']}#scans")
+            tx.update(owner.table, scan.id, removed=request.form["act"] == "remove")
+        return request.redirect(f"{owner.path}/{matter.id}#scans")
     if scan.removed:
         raise NotFound
     if not protected:
@@ -193,10 +217,17 @@ def one(request: PageRequest, holder: Holder = LETTER) -> Response:
     name = with_extension(
         text(request.user.language, "letters.scan_called", number=number), scan.type
     )
-    return after_look(request, row, "scan", lambda _: _send(request, identities.key, scan, name))
+    return after_look(
+        request, matter.writer, "scan", lambda _: _send(request, identities.key, scan, name)
+    )
 
 
-def _send(request: PageRequest, key: Key, scan: Row[Any], name: str) -> Response:
+def _list_present(connection: Connection, owner: ScanOwner, id: int) -> list[StoredScan]:
+    """Return the scans of a letter or visit that have not been removed."""
+    return fetch_all(connection, StoredScan, owner.files(id).filter_by(removed=False))
+
+
+def _send(request: PageRequest, key: Key, scan: StoredScan, name: str) -> Response:
     settings = request.site.auth.settings
     try:
         with store_errors():  # the first piece now, while a page can still say what is wrong
@@ -209,7 +240,8 @@ def _send(request: PageRequest, key: Key, scan: Row[Any], name: str) -> Response
         raise UserError("letters.other_key") from None
 
 
-def _name(key: Key, scan: Row[Any]) -> str:
+def _name(key: Key, scan: StoredScan) -> str:
+    """Return a scan's file name, or "" if the key does not open it."""
     if not key.can_unseal(scan.name):
         return ""
     return with_extension(key.unseal(scan.name).decode().rstrip(), scan.type)

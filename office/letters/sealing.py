@@ -12,6 +12,7 @@ from sqlalchemy import select
 
 from office.documents.pipeline.traces import overwrite_deleted
 from office.kit.changes import history
+from office.kit.database.records import fetch_first
 from office.kit.jobs import JobKind, enqueue
 from office.kit.registry import secrecy_slices
 from office.letters import store
@@ -20,7 +21,7 @@ from office.letters.forms import placeholder
 from office.letters.identity import Identities, mask_again
 from office.letters.reception.sealing import seal_visits
 from office.letters.rules import PROTECTED
-from office.letters.tables import letters, to_seal
+from office.letters.tables import Letter, letters, to_seal
 from office.letters.traces import erase_edits, replace_notes, replace_summaries
 
 if TYPE_CHECKING:
@@ -33,15 +34,18 @@ OVERWRITE = JobKind(
 
 
 def letter_entered(tx: Change, settings: Settings, letter: int) -> None:
-    """Call this when a form has made a letter or given it its class."""
-    has_summary = store.read(tx.connection, letter)["kind"] in PROTECTED
+    """Queue a letter for sealing. Call this when a form has made it or given it its class."""
+    has_summary = store.read(tx.connection, letter).kind in PROTECTED
     tx.connection.execute(to_seal.delete().filter_by(id=letter))
     tx.connection.execute(to_seal.insert().values(id=letter, has_summary=has_summary))
     seal_queued(tx, settings)
 
 
 def seal_queued(tx: Change, settings: Settings) -> None:
-    """Seal in this transaction but after this change, which cannot redact its own log entry."""
+    """Seal the queued letters in this transaction, but after this change.
+
+    A change cannot redact its own log entry.
+    """
 
     def seal_next(following: Change) -> None:
         waiting = select(to_seal.c.id).filter_by(upgraded=False).order_by(to_seal.c.id)
@@ -52,32 +56,35 @@ def seal_queued(tx: Change, settings: Settings) -> None:
     tx.follow_ups.append(seal_next)
 
 
-def seal(tx: Change, settings: Settings, letter: int) -> None:
-    """Take a letter off the queue, and bring its earlier forms in line with it."""
+def seal(tx: Change, settings: Settings, letter_id: int) -> None:
+    """Take a letter off the queue. If its writer is protected, seal its earlier texts.
+
+    Those are its past summaries and remarks, its papers' edits, its petitions and its visits.
+    """
     connection = tx.connection
-    queued = connection.execute(to_seal.delete().filter_by(id=letter).returning(to_seal)).first()
-    row = connection.execute(select(letters).filter_by(id=letter)).mappings().first()
-    if queued is None or row is None:
+    queued = connection.execute(to_seal.delete().filter_by(id=letter_id).returning(to_seal)).first()
+    letter = fetch_first(connection, Letter, select(letters).filter_by(id=letter_id))
+    if queued is None or letter is None:
         return
     identities = Identities(connection, settings)
-    if identities.one(row["writer"]).protected:
-        was_ordinary = _was_ordinary(tx, letter)
+    if identities.one(letter.writer).protected:
+        was_ordinary = _was_ordinary(tx, letter_id)
         has_summary = queued.has_summary and not (queued.upgraded and was_ordinary)
-        texts = replace_summaries(tx, row, row["summary"] if has_summary else placeholder())
+        texts = replace_summaries(tx, letter, letter.summary if has_summary else placeholder())
         if texts or was_ordinary:  # a paper that was finished in Word repeats the summary
-            texts |= erase_edits(tx, letter)
-        texts |= seal_petitions(tx, settings, letter)
+            texts |= erase_edits(tx, letter_id)
+        texts |= seal_petitions(tx, settings, letter_id)
         if was_ordinary:  # otherwise its remarks were written for a denunciation
-            texts |= replace_notes(tx, row)
-        seal_notes(tx, settings, row["writer"])
-        identities.keep_originals(row["writer"], texts - {placeholder()})
+            texts |= replace_notes(tx, letter)
+        seal_notes(tx, settings, letter.writer)
+        identities.keep_originals(letter.writer, texts - {placeholder()})
         if queued.upgraded:
-            mask_again(connection, row["writer"])
+            mask_again(connection, letter.writer)
         if texts:
             enqueue(connection, OVERWRITE)
     for office_slice in secrecy_slices():
         if office_slice.letter_entered:
-            office_slice.letter_entered(tx, settings, letter)
+            office_slice.letter_entered(tx, settings, letter_id)
 
 
 def seal_notes(tx: Change, settings: Settings, writer: int) -> None:
@@ -89,5 +96,6 @@ def seal_notes(tx: Change, settings: Settings, writer: int) -> None:
 
 
 def _was_ordinary(tx: Change, letter: int) -> bool:
+    """Return whether a letter ever had a class that is not protected."""
     past = history(tx.connection, letters, letter)
     return any(revision.after and revision.after["kind"] not in PROTECTED for revision in past)

@@ -27,7 +27,7 @@ from office.letters.paper_privacy import mask_changed_papers
 from office.letters.permissions import GRANT, KEEP, READ, REVIEW
 from office.letters.sealing import OVERWRITE
 from office.letters.store import PATH
-from office.letters.tables import letters
+from office.letters.tables import Letter, letters
 from office.petitions.permissions import KEEP as KEEP_PETITIONS
 
 READERS, KEEPERS, ONE = READ.allowed, KEEP.allowed, f"{PATH}/{{id}}"
@@ -35,7 +35,7 @@ FIGURES = f"{PATH}?show=figures"
 
 SLICE = Slice(
     pages=[
-        Page(PATH, READERS, lists.every, lists.save_view),
+        Page(PATH, READERS, lists.list_page, lists.save_view),
         lists.EXPORTER.page,
         *IMPORTER.pages,
         Page(f"{PATH}/figures", READERS, redirect_to(FIGURES)),
@@ -49,7 +49,7 @@ SLICE = Slice(
         Page(f"{ONE}/slip", KEEPERS, slip.page),
         Page(f"{ONE}/reissue", KEEPERS, slip.reissue, slip.reissue),
         Page(f"{ONE}/scans", KEEPERS, post=scans.add, file=True),
-        Page(f"{ONE}/scans/{{scan}}", READERS, scans.one, scans.one),
+        Page(f"{ONE}/scans/{{scan}}", READERS, scans.send_or_remove, scans.send_or_remove),
         Page(f"{PATH}/writers/{{id}}", READERS, identity_views.look, identity_views.look),
         Page(
             f"{PATH}/writers/{{id}}/edit", KEEPERS, identity_views.correct, identity_views.correct
@@ -74,7 +74,9 @@ SLICE = Slice(
     ],
     jobs=[lists.EXPORTER.job, IMPORTER.job, OVERWRITE, MASK_NAMES, annulment.RETURN_MISSED],
     search=[
-        TableSearch("letters.title", letters, today.hit_of, today.visible),
+        TableSearch(
+            "letters.title", letters, lambda row: today.hit_of(Letter.from_row(row)), today.visible
+        ),
         OwnSearch("letters.by_writer", today.by_writer, {}),
     ],
     today=today.today,

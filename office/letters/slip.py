@@ -24,6 +24,7 @@ if TYPE_CHECKING:
 
 
 def code_lines(request: PageRequest, letter: int) -> tuple[Paragraph, ...]:
+    """Return the paragraphs that give a letter's lookup code and where to use it."""
     t, settings = partial(text, request.user.language), request.site.auth.settings
     with request.site.office.connect() as connection:
         code = current_code(connection, settings, letter)
@@ -34,30 +35,32 @@ def code_lines(request: PageRequest, letter: int) -> tuple[Paragraph, ...]:
 
 
 def page(request: PageRequest) -> Response:
+    """Send the slip as a PDF."""
     with request.site.office.connect() as connection:
-        row = store.get_letter(connection, request, KEEP)
+        letter = store.get_requested_letter(connection, request, KEEP)
     t = partial(text, request.user.language)
     paper = Official(
         kind=t("letters.slip_kind"),
-        title=t("letters.slip_title", code=row["code"], day=format_value(row["received"])),
+        title=t("letters.slip_title", code=letter.code, day=format_value(letter.received)),
         council=request.site.council(),
-        blocks=code_lines(request, row["id"]),
+        blocks=code_lines(request, letter.id),
         mark=paper_mark(request),
         made_at=request.now,
         language=request.user.language,
         numbered=False,
     )
-    return download(request, make_file(official_pdf, paper), f"phieu-tra-cuu-{row['code']}.pdf")
+    return download(request, make_file(official_pdf, paper), f"phieu-tra-cuu-{letter.code}.pdf")
 
 
 def reissue(request: PageRequest) -> Response:
+    """Replace a letter's lookup code with a new one, after the clerk has confirmed it."""
     with request.site.office.connect() as connection:
-        row = store.get_letter(connection, request, KEEP)
-    day = format_value(row["received"])
+        letter = store.get_requested_letter(connection, request, KEEP)
+    day = format_value(letter.received)
     return confirm_action(
         request,
         "letters.reissue",
-        text(request.user.language, "letters.slip_title", code=row["code"], day=day),
-        lambda tx, _: record_reissue(tx, f"letter:{row['id']}", IdentityCheck.ID_CARD),
+        text(request.user.language, "letters.slip_title", code=letter.code, day=day),
+        lambda tx, _: record_reissue(tx, f"letter:{letter.id}", IdentityCheck.ID_CARD),
         needs_reason=False,
     )

@@ -13,6 +13,7 @@ from hub.errors import UserError
 from office.kit.acts import run_idempotent, submission_key, undoable_changes
 from office.kit.changes import revisions
 from office.kit.council.workspace_sql import in_workspace
+from office.kit.database.records import fetch_first
 from office.kit.forms.views import save_form
 from office.letters import operations, store
 from office.letters.form_privacy import scrub_form, show_filled
@@ -20,21 +21,21 @@ from office.letters.forms import StepForm
 from office.letters.identity import Identities
 from office.letters.papers import SERIES, subject_of
 from office.letters.permissions import KEEP
-from office.letters.rules import Act, State, after
+from office.letters.rules import Act, State, state_after
 from office.letters.store import PATH
-from office.letters.tables import letters, steps
+from office.letters.tables import Letter, LetterStep, letters, steps
 from office.paperwork.store import erase_texts
 from office.petitions.directory import Directory
 
 if TYPE_CHECKING:
-    from sqlalchemy import Connection, Row, RowMapping
+    from sqlalchemy import Connection
     from starlette.responses import Response
 
     from hub.web.requests import PageRequest
     from office.kit.changes import Change
 
 TYPED = ("body", "notation", "text")
-ASKED = {
+FIELDS_OF_ACT = {
     Act.TRANSFER: ("body",),
     Act.GUIDE: ("body",),
     Act.URGE: ("body",),
@@ -43,28 +44,32 @@ ASKED = {
     Act.RESUME: ("day", "notation"),
     Act.HAND_BACK: ("day",),
 }
-EXPLAINED = (Act.GUIDE, Act.RETURN, Act.FILE, Act.ANSWER, Act.OBJECT, Act.TELL, Act.REOPEN)
+NEEDS_REMARK = (Act.GUIDE, Act.RETURN, Act.FILE, Act.ANSWER, Act.OBJECT, Act.TELL, Act.REOPEN)
 
 
 def step(request: PageRequest) -> Response:
-    if letter := save_form(request, partial(_form, request), partial(_take, request)):
-        return request.redirect(f"{PATH}/{letter}?done={submission_key(request)}")
+    """Show the form of the step that the URL names, or take that step."""
+    if saved_id := save_form(request, partial(_form, request), partial(_take, request)):
+        return request.redirect(f"{PATH}/{saved_id}?done={submission_key(request)}")
     with request.site.office.connect() as connection:
-        row, form = store.get_letter(connection, request, KEEP), _form(request, connection)
+        letter = store.get_requested_letter(connection, request, KEEP)
+        form = _form(request, connection)
         answer = (
-            _last(connection, row["id"], Act.ANSWER) if row["state"] == State.ANSWERED else None
+            _last_step(connection, letter.id, Act.ANSWER)
+            if letter.state == State.ANSWERED
+            else None
         )
     if request.form:
         form.accepted()
-    scrub_form(request, form, row["writer"], TYPED)
+    scrub_form(request, form, letter.writer, TYPED)
     earlier = _is_earlier(request)
-    values = {"letter": row, "act": _act(request), "answer": answer, "earlier": earlier}
-    return show_filled(request, form, "step", f"{PATH}/{row['id']}", **values)
+    values = {"letter": letter, "act": _act(request), "answer": answer, "earlier": earlier}
+    return show_filled(request, form, "step", f"{PATH}/{letter.id}", **values)
 
 
-def _last(connection: Connection, letter: int, action: Act) -> Row[Any] | None:
+def _last_step(connection: Connection, letter: int, action: Act) -> LetterStep | None:
     query = select(steps).filter_by(letter=letter, act=action).order_by(steps.c.id.desc())
-    return connection.execute(query).first()
+    return fetch_first(connection, LetterStep, query)
 
 
 def _act(request: PageRequest) -> Act:
@@ -79,31 +84,35 @@ def _is_earlier(request: PageRequest) -> bool:
 
 
 def _form(request: PageRequest, connection: Connection) -> StepForm:
-    row, action = store.get_letter(connection, request, KEEP), _act(request)
-    after(row, action)
-    if request.form and request.form.get("from") != row["state"]:
+    """Return the form with the fields and days that the chosen step allows."""
+    letter, action = store.get_requested_letter(connection, request, KEEP), _act(request)
+    state_after(letter, action)
+    if request.form and request.form.get("from") != letter.state:
         raise UserError("letters.moved_on")
     form = StepForm(request.user.language, request.form or None)
-    form.first, form.today = row["received"], localtime(request.now).date()
+    form.first, form.today = letter.received, localtime(request.now).date()
     if action == Act.ANSWER:
-        form.first = row["due_from"]  # no answer comes before it was asked for
+        assert letter.due_from is not None  # the transfer has started a deadline
+        form.first = letter.due_from  # no answer comes before it was asked for
     if action in (Act.SUSPEND, Act.RESUME):
-        form.first = operations.clock_changed_on(connection, row)
+        form.first = operations.clock_changed_on(connection, letter)
     if not request.form:
-        form.process(None, data=_offered(connection, row, action) | {"day": form.today})
+        form.process(None, data=_defaults(connection, letter, action) | {"day": form.today})
     form.body.required = action != Act.GUIDE
-    form.text.required = action in EXPLAINED or (action, row["state"]) == (
-        Act.CLOSE,
-        State.EVALUATED,
-    )
+    closes_without_notice = action == Act.CLOSE and letter.state == State.EVALUATED
+    form.text.required = action in NEEDS_REMARK or closes_without_notice
     form.text.label.text = text(form.language, f"letters.text_{action}")
-    wanted = {"text", *ASKED.get(action, ()), *(("capacity", "signer") if action in SERIES else ())}
-    if (action, row["state"]) == (Act.URGE, State.MONITORING):
+    wanted = {
+        "text",
+        *FIELDS_OF_ACT.get(action, ()),
+        *(("capacity", "signer") if action in SERIES else ()),
+    }
+    if (action, letter.state) == (Act.URGE, State.MONITORING):
         wanted.remove("body")  # another body would need a transfer, and a limit of its own
     if _is_earlier(request):
         wanted = {"body", "day", "notation", "due"}
         form.day.label.text = text(form.language, "letters.sent_on")
-        form.first = row["due_from"] or row["received"]
+        form.first = letter.due_from or letter.received
         if not request.form:
             form.day.data = None
     for name in form.fields.keys() - wanted:
@@ -111,25 +120,26 @@ def _form(request: PageRequest, connection: Connection) -> StepForm:
     return form
 
 
-def _offered(connection: Connection, row: RowMapping, action: Act) -> dict[str, Any]:
-    """Return who signed last, the body that has the matter, and the answer to pass on."""
+def _defaults(connection: Connection, letter: Letter, action: Act) -> dict[str, Any]:
+    """Return a step's prefilled values: the last signer, the body and the answer to pass on."""
     latest = select(steps).order_by(steps.c.id.desc()).limit(1)
     as_host = text(LANGUAGES[0], "reception.capacity")  # who signs for one day of reception only
-    own = steps.c.letter.in_(select(letters.c.id).where(in_workspace(letters)))
-    usual = own, steps.c.signer != "", steps.c.capacity != as_host
-    signed = connection.execute(latest.where(*usual)).first()
-    answer = _last(connection, row["id"], Act.ANSWER)
+    in_this_workspace = steps.c.letter.in_(select(letters.c.id).where(in_workspace(letters)))
+    usual = in_this_workspace, steps.c.signer != "", steps.c.capacity != as_host
+    signed = fetch_first(connection, LetterStep, latest.where(*usual))
+    answer = _last_step(connection, letter.id, Act.ANSWER)
     return {
         "capacity": signed.capacity if signed else text(LANGUAGES[0], "letters.usual_capacity"),
         "signer": signed.signer if signed else "",
-        "body": store.read(connection, row["earlier"])["body"] if row["earlier"] else "",
+        "body": store.read(connection, letter.earlier).body if letter.earlier else "",
         "text": answer.text if answer and action == Act.TELL else "",
     }
 
 
 def _take(request: PageRequest, tx: Change, form: StepForm) -> int:
-    row = store.get_letter(tx.connection, request, KEEP)
-    scrub = partial(Identities(tx.connection, request.site.auth.settings).scrub, tx, row["writer"])
+    """Mask the writer in a valid form, take its step, and return the letter's id."""
+    letter = store.get_requested_letter(tx.connection, request, KEEP)
+    scrub = partial(Identities(tx.connection, request.site.auth.settings).scrub, tx, letter.writer)
     values: dict[str, Any] = form.data
     values |= {name: scrub(values[name]) for name in TYPED if name in values}
     if values.get("body"):
@@ -138,29 +148,31 @@ def _take(request: PageRequest, tx: Change, form: StepForm) -> int:
     due = values.pop("due", None)
     taken = operations.Step(act=_act(request), **values)
     if _is_earlier(request):
-        operations.record_earlier(tx, row["id"], taken, due)
+        operations.record_earlier(tx, letter.id, taken, due)
     else:
-        operations.take(tx, row["id"], taken)
-    return int(row["id"])
+        operations.take(tx, letter.id, taken)
+    return letter.id
 
 
 def undo(request: PageRequest) -> Response:
+    """Undo the user's step, if it is still the letter's last one."""
+
     def work(tx: Change) -> int:
-        letter = store.get_letter(tx.connection, request, KEEP)["id"]
-        last = tx.connection.scalars(select(steps.c.id).filter_by(letter=letter)).all()
-        for result in undoable_changes(
+        letter = store.get_requested_letter(tx.connection, request, KEEP).id
+        step_ids = tx.connection.scalars(select(steps.c.id).filter_by(letter=letter)).all()
+        for change_id in undoable_changes(
             tx.connection, request.form.get("undo", ""), request.session.person
         ):
-            own = {
+            changed_steps = {
                 revision.id
-                for revision in revisions(tx.connection, result)
+                for revision in revisions(tx.connection, change_id)
                 if revision.table == steps.name
             }
-            if own != {max(last, default=0)}:
+            if changed_steps != {max(step_ids, default=0)}:
                 raise UserError("letters.moved_on")
-            tx.undo(result)
-            erase_texts(tx, [subject_of(max(last))])
-        return int(letter)
+            tx.undo(change_id)
+            erase_texts(tx, [subject_of(max(step_ids))])
+        return letter
 
     return request.redirect(
         f"{PATH}/{run_idempotent(request, work)}?done={submission_key(request)}"

@@ -1,4 +1,4 @@
-"""The one way to add, change and read a letter."""
+"""Adds, changes and loads letters."""
 
 from __future__ import annotations
 
@@ -7,31 +7,36 @@ from functools import partial
 from typing import TYPE_CHECKING, Any
 
 from msgspec import Struct, structs
-from sqlalchemy import func, select
+from sqlalchemy import ColumnElement, func, select
 
 from hub.catalogue import LANGUAGES, text
 from office.deadlines.calculator import Deadlines
 from office.deadlines.rules import Due, Rule
+from office.kit.database.records import fetch_all, fetch_first, get_or_404
 from office.kit.derived_columns import derived_values
 from office.kit.formats import parse_id
 from office.kit.rights import Policy, actor_of, require
-from office.kit.shortcuts import get_row_or_404
 from office.letters.identity import Identities, Writer, mask_writer
 from office.letters.rules import CROWD, PROTECTED, Eligibility, Originals, Source, State, limit_of
-from office.letters.tables import letters
+from office.letters.tables import Letter, letters, steps
 
 if TYPE_CHECKING:
-    from sqlalchemy import Connection, RowMapping
+    from sqlalchemy import Connection
 
     from hub.settings import Settings
     from hub.web.requests import PageRequest
     from office.kit.changes import Change
+    from office.kit.database.rows import Values
+    from office.letters.reception.tables import Visit
 
 PATH = "/office/letters"
 
 
 class NewLetter(Struct, frozen=True, kw_only=True):
-    """`writer` may be the id of a sealed visitor: protecting the letter then protects the visit."""
+    """The facts of a letter that is about to be registered.
+
+    `writer` may be the id of a sealed visitor. Protecting the letter then protects the visit too.
+    """
 
     writer: Writer | int
     kind: str
@@ -49,9 +54,12 @@ class NewLetter(Struct, frozen=True, kw_only=True):
 
 
 def receive(tx: Change, settings: Settings, new: NewLetter) -> int:
-    """Give a letter the next number of its year, seal its writer and start its limit."""
+    """Register a letter and return its id.
+
+    The letter gets the next number of its year, its writer is sealed, and its deadline starts.
+    """
     identities, protected = Identities(tx.connection, settings), new.kind in PROTECTED
-    shown = new.neutral if protected and new.neutral else new.summary
+    summary = new.neutral if protected and new.neutral else new.summary
     if isinstance(new.writer, Writer):
         writer = identities.seal(new.writer, protected=protected)
         scrub = partial(mask_writer, new.writer, protected=protected)
@@ -60,13 +68,13 @@ def receive(tx: Change, settings: Settings, new: NewLetter) -> int:
         if protected:
             identities.protect(writer)
         scrub = partial(identities.scrub, tx, writer)
-    if shown != new.summary:
+    if summary != new.summary:
         identities.keep_originals(writer, [new.summary])
     year = new.received.year
     number = (
         tx.connection.scalar(select(func.max(letters.c.number)).filter_by(year=year)) or 0
     ) + 1
-    row = structs.asdict(new) | {"writer": writer, "summary": scrub(shown), "owner": tx.by.actor}
+    row = structs.asdict(new) | {"writer": writer, "summary": scrub(summary), "owner": tx.by.actor}
     row["reference"] = new.reference and scrub(new.reference)
     del row["neutral"]
     row |= {"year": year, "number": number, "code": f"{number}/{year}"}
@@ -74,67 +82,86 @@ def receive(tx: Change, settings: Settings, new: NewLetter) -> int:
     row |= limit(tx.connection, new.kind, State.RECEIVED, new.received)
     letter = int(tx.insert(letters, **row | _derived(row)))
     if new.earlier:
-        protect_alike(tx.connection, identities, letter)
+        protect_family(tx.connection, identities, letter)
     return letter
 
 
-def family(connection: Connection, letter: int) -> list[RowMapping]:
-    """Return a letter with all that repeat it or that it repeats, however many steps away."""
-    result: dict[int, RowMapping] = {}
-    near = {letter}
-    while near:
-        linked = select(letters).where(letters.c.id.in_(near) | letters.c.earlier.in_(near))
-        rows = connection.execute(linked).mappings().all()
-        fresh = {row["id"] for row in rows} - near - result.keys()
-        result |= {row["id"]: row for row in rows}
-        near = fresh | {row["earlier"] for row in rows if row["earlier"]} - result.keys()
-    return [result[value] for value in sorted(result)]
+def family(connection: Connection, letter: int) -> list[Letter]:
+    """Return a letter with all that repeat it or that it repeats, however many links away."""
+    found: dict[int, Letter] = {}
+    frontier = {letter}
+    while frontier:
+        is_linked = letters.c.id.in_(frontier) | letters.c.earlier.in_(frontier)
+        linked = {each.id: each for each in list_letters(connection, is_linked)}
+        later = linked.keys() - frontier - found.keys()
+        found |= linked
+        earlier = {each.earlier for each in linked.values() if each.earlier} - found.keys()
+        frontier = later | earlier
+    return [found[id] for id in sorted(found)]
 
 
-def protect_alike(connection: Connection, identities: Identities, letter: int) -> None:
-    """A letter that repeats a denunciation has the same writer, so neither may show them."""
-    rows = family(connection, letter)
-    shown = identities.shown(row["writer"] for row in rows)
-    if any(row["kind"] in PROTECTED or shown[row["writer"]].protected for row in rows):
-        for writer in shown:
+def protect_family(connection: Connection, identities: Identities, letter: int) -> None:
+    """Protect the writers of all linked letters if one is a denunciation or is protected already.
+
+    A letter that repeats a denunciation has the same writer, so neither may show them.
+    """
+    linked = family(connection, letter)
+    writers = identities.shown(each.writer for each in linked)
+    if any(each.kind in PROTECTED or writers[each.writer].protected for each in linked):
+        for writer in writers:
             identities.protect(writer)
 
 
-def read(connection: Connection, letter: int) -> RowMapping:
-    return get_row_or_404(connection, letters, letter)
+def read(connection: Connection, letter: int) -> Letter:
+    """Return the letter with this id, or raise NotFound."""
+    return get_or_404(connection, Letter, letter)
 
 
-def get_letter(connection: Connection, request: PageRequest, action: Policy) -> RowMapping:
-    """Return the letter of the address, if the visitor may do this to it."""
+def list_letters(connection: Connection, *conditions: ColumnElement[bool]) -> list[Letter]:
+    return fetch_all(connection, Letter, select(letters).where(*conditions))
+
+
+def find_by_step(connection: Connection, *conditions: ColumnElement[bool]) -> Letter | None:
+    """Return the letter that has a step which meets the conditions."""
+    return fetch_first(connection, Letter, select(letters).join(steps).where(*conditions))
+
+
+def get_requested_letter(connection: Connection, request: PageRequest, action: Policy) -> Letter:
+    """Return the letter whose id is in the URL, or raise NotFound if the user lacks the right."""
     return require(actor_of(request), action, read(connection, parse_id(request.path["id"])))
 
 
 def amend(tx: Change, letter: int, /, **values: Any) -> None:
-    """Set columns, and those that follow from them."""
-    tx.update(letters, letter, **values, **_derived({**read(tx.connection, letter), **values}))
+    """Update a letter's columns, and recompute those that are derived from them."""
+    updated = read(tx.connection, letter).as_dict() | values
+    tx.update(letters, letter, **values, **_derived(updated))
 
 
-def limit(connection: Connection, kind: str, state: str, start: date) -> dict[str, Any]:
-    """Return the columns of the limit that a state starts on a day."""
+def limit(connection: Connection, kind: str, state: str, start: date) -> Values:
+    """Return the deadline columns of a letter that enters a state on the day `start`."""
     if (code := limit_of(kind, state)) is None:
         return dict.fromkeys(("due", "due_from", "due_days", "due_working")) | {"due_basis": ""}
     due = Deadlines(connection).due(code, start)
-    how = {"due_days": due.rule.days, "due_working": due.rule.working, "due_basis": due.rule.basis}
-    return {"due": due.day, "due_from": start, **how}
+    rule = {"due_days": due.rule.days, "due_working": due.rule.working, "due_basis": due.rule.basis}
+    return {"due": due.day, "due_from": start, **rule}
 
 
-def stated_limit(start: date, due: date) -> dict[str, Any]:
-    """Return the columns of a limit that an earlier paper or book has set."""
-    how = {"due_days": (due - start).days, "due_working": False}
+def stated_limit(start: date, due: date) -> Values:
+    """Return the deadline columns for a due date that a paper or an earlier register has set."""
+    rule = {"due_days": (due - start).days, "due_working": False}
     basis = text(LANGUAGES[0], "letters.stated_limit")
-    return {"due": due, "due_from": start, "due_basis": basis, **how}
+    return {"due": due, "due_from": start, "due_basis": basis, **rule}
 
 
-def due_of(row: RowMapping) -> Due | None:
-    """Return the limit that runs, for `deadlines.counting.told`."""
-    rule = Rule("", row["due_days"], row["due_working"], row["due_basis"])
-    return Due(row["due"], rule) if row["due"] else None
+def due_of(matter: Letter | Visit) -> Due | None:
+    """Return the running deadline with the rule that set it, or None if there is none."""
+    if not matter.due:
+        return None
+    # A due date is always stored together with its rule.
+    assert matter.due_days is not None
+    assert matter.due_working is not None
+    return Due(matter.due, Rule("", matter.due_days, matter.due_working, matter.due_basis))
 
 
-def _derived(row: dict[Any, Any]) -> dict[str, str]:
+def _derived(row: Values) -> dict[str, str]:
     return derived_values(letters, row) | {"crowd": "yes" if row["people"] >= CROWD else "no"}

@@ -1,4 +1,4 @@
-"""Letters, what was done with them, and their writers, who stand apart and sealed."""
+"""The tables of letters, their steps and their writers, whose details are sealed."""
 
 from datetime import date
 
@@ -215,6 +215,19 @@ statements = Table(
     sqlite_autoincrement=True,
 )
 
+
+class Statement(Record, frozen=True):
+    """The sealed words of one reporter whose report became a letter."""
+
+    stored_in = statements
+
+    id: int
+    letter: int
+    reporter: int
+    sender: int | None
+    sealed: bytes
+
+
 # The queue of `sealing.py`. A migration has no key, so it leaves its letters to a job.
 to_seal = Table(
     "letter_to_seal",
@@ -232,6 +245,17 @@ permits = Table(
     Column("at", BigInteger, nullable=False),
 )
 
+
+class Permit(Record, frozen=True):
+    """A person's permit to see protected writers."""
+
+    stored_in = permits
+
+    id: str
+    granted_by: str
+    at: int
+
+
 # Only ever added to, and not logged: the undo of a change must not take a look with it.
 looks = Table(
     "letter_look",
@@ -244,6 +268,20 @@ looks = Table(
     text_column("reason"),
     sqlite_autoincrement=True,
 )
+
+
+class Look(Record, frozen=True):
+    """A logged look at the details of a protected writer."""
+
+    stored_in = looks
+
+    id: int
+    writer: int
+    person: str
+    at: int
+    field: str
+    reason: str
+
 
 citizen_words.masked(letters.c.id, Whose.LETTER, "summary")
 citizen_words.masked(steps.c.letter, Whose.LETTER, "text")

@@ -1,9 +1,9 @@
-"""What letters ask of the office today, and how the search finds them."""
+"""The office's to-dos for letters, and the search for letters."""
 
 from __future__ import annotations
 
 from functools import partial
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from msgspec import structs
 from sqlalchemy import Select, case, func, select
@@ -11,6 +11,7 @@ from sqlalchemy import Select, case, func, select
 from hub.catalogue import LANGUAGES, text
 from office.kit.council.cached_sql import cached_sql
 from office.kit.council.workspace_sql import in_workspace
+from office.kit.database.records import fetch_all
 from office.kit.rights import actor_of, may, permitted
 from office.kit.search.sources import Hit, joined
 from office.kit.today import Todo
@@ -19,9 +20,9 @@ from office.letters.identity import Identities
 from office.letters.importing.importer import IMPORTER
 from office.letters.lists import flag_condition
 from office.letters.permissions import KEEP, READ
-from office.letters.rules import OURS, State
+from office.letters.rules import WITH_OFFICE, State
 from office.letters.store import PATH
-from office.letters.tables import letters
+from office.letters.tables import Letter, letters
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -41,29 +42,33 @@ def _by_state(day: date) -> Select[str, int, date]:
     """Count the letters of each state. Those of the backlog count under `BACKLOG` instead."""
     state, due = letters.c.state, letters.c.due
     pile = case((flag_condition(BACKLOG, day), BACKLOG), else_=state).label("pile")
-    is_ours = state.in_(OURS) | ((state == State.MONITORING) & (due < day))
+    is_ours = state.in_(WITH_OFFICE) | ((state == State.MONITORING) & (due < day))
     piled = select(pile, due).where(is_ours, in_workspace(letters)).subquery()
     return select(piled.c.pile, func.count(), func.min(piled.c.due)).group_by(piled.c.pile)
 
 
-def _chores(request: PageRequest) -> list[Any]:
-    """Count by state what is the office's turn: a body's letter is so once it is late."""
+def _waiting_by_state(request: PageRequest) -> list[tuple[str, int, date]]:
+    """Return the state, count and earliest deadline of the letters that wait for the office.
+
+    A letter that is with a body waits for the office once it is late.
+    """
     if not may(actor_of(request), KEEP, None):
         return []
     with request.site.office.connect() as connection:
-        return list(connection.execute(_by_state(request.today)))
+        rows = connection.execute(_by_state(request.today))
+        return [(state, count, due) for state, count, due in rows]
 
 
 def waiting(request: PageRequest) -> int:
-    return sum(count for _, count, _ in _chores(request))
+    return sum(count for _, count, _ in _waiting_by_state(request))
 
 
 def today(request: PageRequest) -> Iterator[Todo]:
     t = partial(text, request.user.language)
     yield from IMPORTER.today(request)
-    chores = _chores(request)
-    has_backlog = any(state == BACKLOG for state, _, _ in chores)
-    for state, count, due in chores:
+    groups = _waiting_by_state(request)
+    has_backlog = any(state == BACKLOG for state, _, _ in groups)
+    for state, count, due in groups:
         is_backlog = state == BACKLOG
         flags = ["late"] if state == State.MONITORING else []
         if has_backlog:
@@ -80,12 +85,14 @@ def today(request: PageRequest) -> Iterator[Todo]:
 
 @cached_sql
 def _open_with(summary: str) -> Select[int]:
-    is_open = letters.c.state.in_((*OURS, State.MONITORING))
+    """Select the ids of the open letters that have exactly this summary."""
+    is_open = letters.c.state.in_((*WITH_OFFICE, State.MONITORING))
     query = select(letters.c.id).filter_by(summary=summary)
     return query.where(is_open, in_workspace(letters))
 
 
 def _without_summary(request: PageRequest) -> list[int]:
+    """Return the ids of the sealed letters that still need a neutral summary."""
     if not may(actor_of(request), KEEP, None):
         return []
     with request.site.office.connect() as connection:
@@ -96,10 +103,14 @@ def visible(request: PageRequest) -> ColumnElement[bool]:
     return permitted(actor_of(request), READ, letters)
 
 
-def hit_of(row: Any) -> Hit:
-    title = text(LANGUAGES[0], "letters.called", code=row.code)
+def hit_of(letter: Letter) -> Hit:
+    """Return the search hit of a letter."""
+    title = text(LANGUAGES[0], "letters.called", code=letter.code)
     return Hit(
-        title, f"{PATH}/{row.id}", joined(row.summary, row.body, row.reference), day=row.received
+        title,
+        f"{PATH}/{letter.id}",
+        joined(letter.summary, letter.body, letter.reference),
+        day=letter.received,
     )
 
 
@@ -109,9 +120,9 @@ def by_writer(request: PageRequest, query: Query) -> tuple[list[Hit], bool]:
         identities = Identities(connection, request.site.auth.settings)
         condition = letters.c.writer.in_(identities.named(" ".join(query.words)))
         result = select(letters).where(visible(request), condition).order_by(letters.c.id.desc())
-        rows = connection.execute(result.limit(MOST_FOUND)).all()
-        shown = identities.shown(row.writer for row in rows)
+        found = fetch_all(connection, Letter, result.limit(MOST_FOUND))
+        shown = identities.shown(letter.writer for letter in found)
     names = {id: writer_view.writer.name for id, writer_view in shown.items() if writer_view.writer}
-    hits = ((hit_of(row), names.get(row.writer)) for row in rows)
+    hits = ((hit_of(letter), names.get(letter.writer)) for letter in found)
     titled = [structs.replace(hit, title=joined(hit.title, name)) for hit, name in hits]
-    return titled, len(rows) == MOST_FOUND
+    return titled, len(found) == MOST_FOUND

@@ -1,4 +1,4 @@
-"""The rows of any slice that point to a writer: their class, and what they say."""
+"""Masks or replaces the texts in every row that refers to a writer, in whichever module."""
 
 from __future__ import annotations
 
@@ -11,34 +11,39 @@ from hub.catalogue import LANGUAGES, text
 from office.kit.changes import history
 from office.kit.council.workspace import call_in_workspace
 from office.kit.database.migrate import load_metadata
+from office.kit.database.records import fetch_all
 from office.kit.derived_columns import derived_values
 from office.kit.redaction import redact_rows, redact_texts
 from office.letters import papers
 from office.letters.identity import TEXTS
 from office.letters.rules import PROTECTED
-from office.letters.store import family
-from office.letters.tables import letters, looks, steps, writers
+from office.letters.store import family, list_letters
+from office.letters.tables import Letter, Look, letters, looks, steps, writers
 from office.outgoing.tables import deliveries, outgoing
 from office.paperwork.store import erase_texts, rewrite_text
 from office.privacy.redaction import mask_writer
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
-    from types import SimpleNamespace
+    from collections.abc import Callable, Collection, Iterator, Sequence
+    from typing import Any
 
     from sqlalchemy import ColumnElement, Connection, RowMapping, Table
 
     from office.kit.changes import Change
+    from office.letters.papers import StepWithPaper
     from office.privacy.redaction import Writer
 
 
 def is_denouncer(connection: Connection, writer: int) -> bool:
-    """Say whether a letter or visit of theirs, or a letter linked to one, is a denunciation."""
-    return any(
-        entry.get("kind") in PROTECTED
-        for table, row in _rows_of(connection, writer)
-        for entry in (family(connection, row["id"]) if table is letters else [row])
-    )
+    """Return whether a letter or visit of theirs, or a letter linked to one, is a denunciation."""
+    for table, row in _rows_of(connection, writer):
+        if table is letters:
+            kinds = [letter.kind for letter in family(connection, row["id"])]
+        else:
+            kinds = [row.get("kind", "")]
+        if not PROTECTED.isdisjoint(kinds):
+            return True
+    return False
 
 
 def strike_writer(tx: Change, id: int, writer: Writer) -> None:
@@ -67,16 +72,16 @@ def mask_stored_texts(tx: Change, id: int, writer: Writer) -> set[str]:
     for table, entry in _paper_rows(tx.connection, letters.c.writer == id):
         redact_texts(tx, table, entry, ("reason", "note", "name", "remark"), mask)
     _mask_edits(tx, letters.c.writer == id, mask)
-    for look in tx.connection.execute(select(looks).filter_by(writer=id)).all():
+    for look in fetch_all(tx.connection, Look, select(looks).filter_by(writer=id)):
         tx.connection.execute(looks.update().filter_by(id=look.id).values(reason=mask(look.reason)))
     return originals
 
 
 def proposed_lines(
-    letter: Mapping[Any, Any], course: Sequence[SimpleNamespace], step: SimpleNamespace
+    letter: Letter, course: Sequence[StepWithPaper], step: StepWithPaper
 ) -> set[str]:
     """Return the lines that nobody typed into a paper. A mask in one would give a name away."""
-    first, code = papers.first_of(course, step), letter["code"]
+    first, code = papers.first_of(course, step), letter.code
     words = [papers.proposed_title(first, code), papers.unnamed_writer(code)]
     words += papers.recipients_of(first.act, code, first.body)
     for protected in (True, False):
@@ -85,7 +90,7 @@ def proposed_lines(
 
 
 def erase_edits(tx: Change, letter: int) -> set[str]:
-    """Return a letter's papers to their proposed words. Return the lines that were typed."""
+    """Reset a letter's papers to their proposed words, and return the lines that were typed."""
     typed: set[str] = set()
 
     def note(line: str) -> str:
@@ -101,37 +106,41 @@ def erase_edits(tx: Change, letter: int) -> set[str]:
 def _mask_edits(tx: Change, which: ColumnElement[bool], mask: Callable[[str], str]) -> None:
     """Mask what was typed into some letters' papers, also into their entries in the register."""
 
-    def unless_in(proposed: set[str], line: str) -> str:
+    def mask_if_typed(proposed: set[str], line: str) -> str:
         return line if line.rstrip("./") in proposed else mask(line)
 
-    def each(proposed: set[str], names: Any) -> Any:
-        return [unless_in(proposed, name) for name in names]
+    def mask_each(proposed: set[str], names: Any) -> Any:
+        return [mask_if_typed(proposed, name) for name in names]
 
-    for letter in tx.connection.execute(select(letters).where(which)).mappings().all():
+    for letter in list_letters(tx.connection, which):
         course = papers.load_course(tx.connection, letter)
-        for step in (step for step in course if step.paper):
-            proposed = call_in_workspace(letter["workspace"], proposed_lines, letter, course, step)
-            rewrite_text(tx.connection, papers.subject_of(step.id), partial(unless_in, proposed))
-            redact_texts(tx, outgoing, step.paper, ("title",), partial(unless_in, proposed))
-            redact_texts(tx, outgoing, step.paper, ("recipients",), partial(each, proposed))
+        for step in course:
+            if not step.paper:
+                continue
+            proposed = call_in_workspace(letter.workspace, proposed_lines, letter, course, step)
+            rewrite_text(
+                tx.connection, papers.subject_of(step.id), partial(mask_if_typed, proposed)
+            )
+            redact_texts(tx, outgoing, step.paper, ("title",), partial(mask_if_typed, proposed))
+            redact_texts(tx, outgoing, step.paper, ("recipients",), partial(mask_each, proposed))
 
 
-def replace_summaries(tx: Change, letter: RowMapping, summary: str) -> set[str]:
+def replace_summaries(tx: Change, letter: Letter, summary: str) -> set[str]:
     """Put one summary in a letter, its visit and their past. Return the texts that it replaced."""
     originals: set[str] = set()
-    for table, row in _rows_of(tx.connection, letter["writer"]):
-        if table is not letters or row["id"] == letter["id"]:
+    for table, row in _rows_of(tx.connection, letter.writer):
+        if table is not letters or row["id"] == letter.id:
             originals |= replace_texts(tx, table, row["id"], ("summary", "subject"), summary)
     return originals
 
 
-def replace_notes(tx: Change, letter: RowMapping) -> set[str]:
+def replace_notes(tx: Change, letter: Letter) -> set[str]:
     """Take the remarks out of a letter's steps, papers and visit. Return them."""
     originals: set[str] = set()
-    for table, row in _rows_and_steps(tx.connection, letter["writer"]):
-        if row.get("letter") == letter["id"]:
+    for table, row in _rows_and_steps(tx.connection, letter.writer):
+        if row.get("letter") == letter.id:
             originals |= replace_texts(tx, table, row["id"], ("text", "reason"), sealed_note())
-    for table, id in _paper_rows(tx.connection, letters.c.id == letter["id"]):
+    for table, id in _paper_rows(tx.connection, letters.c.id == letter.id):
         originals |= replace_texts(tx, table, id, ("reason", "remark"), sealed_note())
     return originals
 
@@ -151,10 +160,12 @@ def replace_texts(
 
 
 def sealed_note() -> str:
+    """Return the text that stands in place of a sealed remark."""
     return text(LANGUAGES[0], "letters.sealed_note")
 
 
 def _rows_and_steps(connection: Connection, writer: int) -> list[tuple[Table, RowMapping]]:
+    """Return the rows that refer to a writer, and the steps of their letters."""
     query = select(steps).join(letters).where(letters.c.writer == writer)
     taken = connection.execute(query).mappings().all()
     return [*_rows_of(connection, writer), *((steps, step) for step in taken)]
@@ -169,6 +180,7 @@ def _paper_rows(connection: Connection, which: ColumnElement[bool]) -> list[tupl
 
 
 def _rows_of(connection: Connection, writer: int) -> Iterator[tuple[Table, RowMapping]]:
+    """Yield the rows of all tables whose column `writer` refers to a writer, except the looks."""
     for table in load_metadata().tables.values():
         for key in table.foreign_keys:
             if key.references(writers) and key.parent.name == "writer" and table is not looks:
@@ -177,6 +189,7 @@ def _rows_of(connection: Connection, writer: int) -> Iterator[tuple[Table, RowMa
 
 
 def _strike_row(tx: Change, table: Table, row: RowMapping, writer: Writer) -> None:
+    """Mask a writer in those text columns of a row that name them now or ever did."""
     past = [
         revision.after for revision in history(tx.connection, table, row["id"]) if revision.after
     ]
@@ -185,15 +198,15 @@ def _strike_row(tx: Change, table: Table, row: RowMapping, writer: Writer) -> No
         for column in table.c
         if isinstance(row[column.name], str) and "derive" not in column.info
     )
-    left = {
+    masked = {
         name: mask_writer(writer, row[name])
         for name in texts
         if name != "signer"
         and any(mask_writer(writer, value) != value for value in _past_values(past, name))
     }
-    if left:
-        redact_rows(tx, table.c.id, [row["id"]], **left)
-        if keys := derived_values(table, {**row, **left}):
+    if masked:
+        redact_rows(tx, table.c.id, [row["id"]], **masked)
+        if keys := derived_values(table, {**row, **masked}):
             tx.update(table, row["id"], **keys)
 
 

@@ -38,7 +38,7 @@ _HINTS = {
 
 
 class KindField(ChoiceField):
-    """It suggests nothing, since a wrong guess could expose a denouncer."""
+    """A letter's class. It suggests nothing, since a wrong guess could expose a denouncer."""
 
     def parse(self, raw_value: str) -> str:
         try:
@@ -54,7 +54,7 @@ class StateField(ChoiceField):
 
 
 class PhonesField(NameField):
-    """It keeps what is not one number as it is written."""
+    """A telephone number. A cell that is not a single number is kept as it is written."""
 
     def parse(self, raw_value: str) -> str:
         return normalize_phone(raw_value) or raw_value

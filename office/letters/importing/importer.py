@@ -1,4 +1,4 @@
-"""The import of letters. Whatever waits, in a draft or in a job's batch, is sealed."""
+"""Imports letters. Whatever waits in a draft or in a job's batch is sealed."""
 
 from __future__ import annotations
 
@@ -39,6 +39,7 @@ class LetterImporter(Importer):
         return LetterReader(schema(), RowForm, language, stored, request.today, secret, spellings)
 
     def to_store(self, request: PageRequest, draft: Draft) -> list[Record]:
+        """Return the draft's records sealed, since the job's batches are stored."""
         key = key_of(request.site.auth.settings)
         return [
             Record(key.seal(record.values.encode()).hex(), record.forced)
@@ -55,6 +56,7 @@ class LetterImporter(Importer):
                 add_old_letter(tx, tx.settings, old)
 
     def undone(self, tx: Change, revisions: list[Revision]) -> None:
+        """Erase the writers of the letters whose import was undone."""
         rows = (revision.after for revision in revisions if revision.table == letters.name)
         release_writers(tx.connection, (row["writer"] for row in rows if row))
 

@@ -35,14 +35,17 @@ def conceal(draft: Draft, ordinary: Container[str]) -> Draft:
     review = replace(
         review,
         tables=tuple(map(_without_samples, review.tables)),
-        rows=tuple(_row(row, writers[row.id]) if row.id in writers else row for row in review.rows),
-        questions=tuple(_remark(question, writers) for question in review.questions),
+        rows=tuple(
+            _masked_row(row, writers[row.id]) if row.id in writers else row for row in review.rows
+        ),
+        questions=tuple(_masked_remark(question, writers) for question in review.questions),
     )
-    problems = tuple(_remark(problem, writers) for problem in draft.problems)
+    problems = tuple(_masked_remark(problem, writers) for problem in draft.problems)
     return replace(draft, review=review, problems=problems)
 
 
 def _without_samples(table: SeenTable) -> SeenTable:
+    """Mask the sample cell of every column that holds more than a number or a date."""
     columns = (
         column if column.field in _SAMPLED else replace(column, sample=column.sample and MASK)
         for column in table.columns
@@ -50,7 +53,8 @@ def _without_samples(table: SeenTable) -> SeenTable:
     return replace(table, columns=tuple(columns))
 
 
-def _row(row: SeenRow, writer: Writer) -> SeenRow:
+def _masked_row(row: SeenRow, writer: Writer) -> SeenRow:
+    """Mask a row's sealed cells whole, and its writer in the other cells."""
     cells = {
         field: MASK if cell and field in SEALED else mask_writer(writer, cell, protected=True)
         for field, cell in row.cells.items()
@@ -58,7 +62,7 @@ def _row(row: SeenRow, writer: Writer) -> SeenRow:
     return replace(row, cells=cells, text=MASK)
 
 
-def _remark(remark: Remark, writers: Mapping[str, Writer]) -> Remark:
+def _masked_remark(remark: Remark, writers: Mapping[str, Writer]) -> Remark:
     """Mask what a problem or question quotes. A field's own error message quotes nothing."""
     writer = writers.get(remark.at)
     is_about_table = _is_about_table(remark)

@@ -6,7 +6,7 @@ import hmac
 import re
 from collections import defaultdict
 from functools import cached_property
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import TYPE_CHECKING, NamedTuple
 
 import msgspec
 from msgspec.structs import replace
@@ -32,12 +32,12 @@ from office.privacy.redaction import MASK
 if TYPE_CHECKING:
     from datetime import date
 
+    from office.kit.database.rows import Values
     from office.kit.imports.draft import Draft
     from office.kit.tables.blocks import Block
     from office.kit.tables.grid import Grid
     from office.kit.tables.rows import Row
 
-Values = dict[str, Any]
 _ORDER = tuple(State)
 _SHORTEST_ANSWER = 120  # a longer text is an answer, whatever it mentions
 _KIND_HEADING = re.compile(
@@ -55,7 +55,10 @@ class KnownLetter(NamedTuple):
 
 
 class LetterReader(FormReader, frozen=True, dict=True):
-    """A record holds an `OldLetter`. `secret` keys its identity, which is stored in the open."""
+    """Reads each row into a record that holds an `OldLetter`.
+
+    `secret` is the key of the digest that identifies a letter, which is stored unsealed.
+    """
 
     stored: list[KnownLetter]
     today: date
@@ -103,6 +106,7 @@ class LetterReader(FormReader, frozen=True, dict=True):
         return known
 
     def _record(self, row: Row) -> Record | None:
+        """Return a row's record, or None if the row is invalid, closed or already known."""
         _split_cells(row)
         _take_kind_from_heading(row)
         if _is_ordinary(row):
@@ -127,6 +131,7 @@ class LetterReader(FormReader, frozen=True, dict=True):
         return None if row.why else Record(msgspec.json.encode(old).decode(), is_double)
 
     def _settle_state(self, row: Row) -> str:
+        """Read the state that a row's cell means, and write its usual label back."""
         state = STATES.settle(row, "state", self.today)
         if state == State.CLOSED:
             state = STATES.confirm_ended(row, "state", state)
@@ -135,13 +140,16 @@ class LetterReader(FormReader, frozen=True, dict=True):
         return state
 
     def _identity(self, received: date, content: str) -> str:
+        """Return the keyed digest by which a letter is recognised in a later import."""
         return hmac.digest(self.secret, f"{received}|{content}".encode(), "sha256").hex()[:32]
 
     def _kind(self, row: Row, values: Values) -> str:
         """Return the class. A text about denouncing is protected unless the user objects."""
         kind: str = values["kind"]
         if kind not in PROTECTED and search_words(DENOUNCING, values["summary"]):
-            offered = tuple(Choice(str(it), f"letters.kind_{it}") for it in (Kind.MIXED, kind))
+            offered = tuple(
+                Choice(str(each), f"letters.kind_{each}") for each in (Kind.MIXED, kind)
+            )
             kind = row.put_question("denounces", "kind", offered)
         if kind not in PROTECTED:
             self.ordinary.add(row.id)
@@ -219,6 +227,7 @@ def _content(writer: Writer, summary: str) -> str:
 
 
 def _says_waiting(answer: str) -> bool:
+    """Return whether the answer's cell only says that no answer has come yet."""
     stages = read_state(answer).stages if len(answer) < _SHORTEST_ANSWER else ()
     return any(STATES.by_stage.get(stage) == State.MONITORING for stage in stages)
 

@@ -27,7 +27,10 @@ _AFTER_ANSWER: dict[str, tuple[Act, ...]] = {
 
 
 class OldLetter(Struct, frozen=True, kw_only=True):
-    """`sent_on` and `answered_on` are set if the letter has come that far."""
+    """A letter read from an earlier register.
+
+    `sent_on` and `answered_on` are set if the letter has come that far.
+    """
 
     writer: Writer
     kind: str
@@ -48,7 +51,7 @@ class OldLetter(Struct, frozen=True, kw_only=True):
 
 
 def add_old_letter(tx: Change, settings: Settings, old: OldLetter) -> int:
-    """Seal and enter a letter as a typed one is. It drafts no paper and tells nobody."""
+    """Register an imported letter with its past steps. Draft no paper and notify nobody."""
     new = store.NewLetter(
         writer=old.writer,
         kind=old.kind,
@@ -65,12 +68,13 @@ def add_old_letter(tx: Change, settings: Settings, old: OldLetter) -> int:
     )
     letter = store.receive(tx, settings, new)
     _record_steps(tx, settings, letter, old)
-    due = store.read(tx.connection, letter)["due"]
+    due = store.read(tx.connection, letter).due
     store.amend(tx, letter, backlog=bool(due and due < localtime(tx.now).date()))
     return letter
 
 
 def _record_steps(tx: Change, settings: Settings, letter: int, old: OldLetter) -> None:
+    """Record the transfer, the answer and the later steps that an imported letter has had."""
     protected = old.kind in PROTECTED
     mask = partial(mask_writer, old.writer, protected=protected)
     if old.sent_on:
@@ -82,14 +86,14 @@ def _record_steps(tx: Change, settings: Settings, letter: int, old: OldLetter) -
         store.amend(tx, letter, **store.stated_limit(old.received, old.due))
     if not old.answered_on:
         return
-    said = mask(old.answer)
-    if protected and said:  # nobody wrote it to be shown beside a sealed letter
-        writer = store.read(tx.connection, letter)["writer"]
+    answer = mask(old.answer)
+    if protected and answer:  # nobody wrote it to be shown beside a sealed letter
+        writer = store.read(tx.connection, letter).writer
         Identities(tx.connection, settings).keep_originals(writer, [old.answer])
-        said = sealed_note()
+        answer = sealed_note()
     notation = mask(old.answer_notation)
     record_earlier(
-        tx, letter, Step(act=Act.ANSWER, day=old.answered_on, notation=notation, text=said)
+        tx, letter, Step(act=Act.ANSWER, day=old.answered_on, notation=notation, text=answer)
     )
     for act in _AFTER_ANSWER.get(old.state, ()):
         record_earlier(tx, letter, Step(act=act, day=old.answered_on))

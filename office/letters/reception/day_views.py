@@ -1,4 +1,4 @@
-"""The day's list, with the visitor who is inside beside it."""
+"""The page of a day of reception: its queue, and the visitor who is being heard."""
 
 from __future__ import annotations
 
@@ -11,6 +11,7 @@ from hub.errors import NotFound, UserError
 from office.deadlines.calculator import Deadlines, describe_deadline
 from office.kit.acts import run_idempotent
 from office.kit.acts.idempotency import is_resubmission
+from office.kit.database.records import fetch_first
 from office.kit.formats import parse_id
 from office.kit.rendering import render
 from office.kit.rights import actor_of, may
@@ -21,23 +22,27 @@ from office.letters.reception import operations, schedule, schedule_views
 from office.letters.reception.paths import DAYS
 from office.letters.reception.related import commune_of, find_related, likely_body
 from office.letters.reception.rules import Result, State
-from office.letters.reception.tables import days, visits
+from office.letters.reception.tables import ReceptionDay, Visit, days, visits
 from office.letters.reception.visit_forms import HearingForm, leave_out
 from office.letters.rules import CROWD, limit_of
 from office.letters.rules import State as LetterState
 
 if TYPE_CHECKING:
-    from sqlalchemy import Connection, RowMapping
+    from sqlalchemy import Connection
     from starlette.responses import Response
 
     from hub.web.requests import PageRequest
     from office.kit.changes import Change
+    from office.kit.database.rows import Values
 
 TURNS = (State.CALLED, State.WAITING, State.ABSENT)
 
 
 def current(request: PageRequest) -> Response:
-    """Show today's reception, of several the one where people wait; else the schedule."""
+    """Show today's reception, or the schedule if there is none.
+
+    Of several receptions, prefer the one where people wait.
+    """
     if "year" in request.query:
         return schedule_views.year(request)
     queue = visits.c.day == days.c.id, visits.c.state.in_((State.WAITING, State.CALLED))
@@ -46,133 +51,139 @@ def current(request: PageRequest) -> Response:
     query = select(days).where(schedule.HELD, days.c.day == request.today)
     query = query.order_by(busy.desc(), over, days.c.starts)
     with request.site.office.connect() as connection:
-        row = connection.execute(query.limit(1)).mappings().first()
-    return _render_page(request, row) if row else schedule_views.year(request)
+        day = fetch_first(connection, ReceptionDay, query.limit(1))
+    return _render_page(request, day) if day else schedule_views.year(request)
 
 
-def one(request: PageRequest) -> Response:
+def day_page(request: PageRequest) -> Response:
     with request.site.office.connect() as connection:
-        row = schedule.read(connection, parse_id(request.path["id"]))
-    return _render_page(request, row)
+        day = schedule.read(connection, parse_id(request.path["id"]))
+    return _render_page(request, day)
 
 
 def turn(request: PageRequest) -> Response:
     """Call a number, let it wait again, or note that nobody came."""
     with request.site.office.connect() as connection:
-        visit = operations.read(connection, parse_id(request.path["id"]))
+        visit = operations.get_visit(connection, parse_id(request.path["id"]))
     if request.form.get("to") not in TURNS:
         raise NotFound
 
     def work(tx: Change) -> bool:
-        operations.move(tx, visit["id"], request.form["to"])
+        operations.move(tx, visit.id, request.form["to"])
         return True
 
     try:
         run_idempotent(request, work)
     except UserError as error:
         return _render_page(request, _day_of(request, visit), refusal=error)
-    return request.redirect(f"{DAYS}/{visit['day']}")
+    return request.redirect(f"{DAYS}/{visit.day}")
 
 
 def hear(request: PageRequest) -> Response:
     """Keep what the visitor says; with a result, end the visit and call the next."""
     with request.site.office.connect() as connection:
-        visit = operations.read(connection, parse_id(request.path["id"]))
+        visit = operations.get_visit(connection, parse_id(request.path["id"]))
         again = bool(request.form) and is_resubmission(connection, request)
     result = _result(request.form)
-    back = f"{DAYS}/{visit['day']}"
-    after = f"{back}?ended={visit['id']}" if result else f"{back}?saved={visit['id']}"
+    back = f"{DAYS}/{visit.day}"
+    after = f"{back}?ended={visit.id}" if result else f"{back}?saved={visit.id}"
     if again or not request.form:
         return request.redirect(after) if again else _render_page(request, _day_of(request, visit))
     form, error = _form(request, visit, request.form), None
     try:
         if form.accepted():
-            run_idempotent(request, lambda tx: _heard(tx, request, visit, form.data, result))
+            run_idempotent(request, lambda tx: _save_hearing(tx, request, visit, form.data, result))
             return request.redirect(after)
     except UserError as refused:
         error = refused
-    scrub_form(request, form, visit["writer"], operations.FREE_TEXTS)
+    scrub_form(request, form, visit.writer, operations.FREE_TEXTS)
     return _render_page(request, _day_of(request, visit), (visit, form), error)
 
 
 def _result(sent: dict[str, str]) -> Result | None:
-    """The gold key sends the letter on: to the body that stands in the form, or to the office."""
+    """Return the result that the pressed button stands for, or None if it only saves.
+
+    The gold button sends the matter on: to the body named in the form, or else to the office.
+    """
     if sent.get("result") == "onward":
         return Result.TRANSFERRED if sent.get("body", "").strip() else Result.TAKEN
     return next((result for result in Result if result == sent.get("result")), None)
 
 
-def _heard(
-    tx: Change, request: PageRequest, visit: RowMapping, typed: Any, result: Result | None
+def _save_hearing(
+    tx: Change, request: PageRequest, visit: Visit, typed: Values, result: Result | None
 ) -> bool:
+    """Save what was typed. With a result, end the visit and call the next number."""
     settings = request.site.auth.settings
-    operations.note(tx, settings, visit["id"], typed)
+    operations.note(tx, settings, visit.id, typed)
     if result:
-        operations.conclude(tx, settings, visit["id"], result)
-        if following := operations.next_in_turn(tx.connection, visit["day"]):
-            operations.move(tx, following["id"], State.CALLED)
+        operations.conclude(tx, settings, visit.id, result)
+        if following := operations.next_in_turn(tx.connection, visit.day):
+            operations.move(tx, following.id, State.CALLED)
     return True
 
 
-def _day_of(request: PageRequest, visit: RowMapping) -> RowMapping:
+def _day_of(request: PageRequest, visit: Visit) -> ReceptionDay:
     with request.site.office.connect() as connection:
-        return schedule.read(connection, visit["day"])
+        return schedule.read(connection, visit.day)
 
 
-def _form(request: PageRequest, visit: RowMapping, sent: dict[str, str] | None) -> HearingForm:
-    form = HearingForm(request.user.language, sent, visit)
-    leave_out(form, () if visit["point"] else ("consent",))
+def _form(request: PageRequest, visit: Visit, sent: dict[str, str] | None) -> HearingForm:
+    form = HearingForm(request.user.language, sent, visit.as_dict())
+    leave_out(form, () if visit.point else ("consent",))
     return form
 
 
 def _render_page(
     request: PageRequest,
-    row: RowMapping,
-    typing: tuple[RowMapping, HearingForm] | None = None,
+    day: ReceptionDay,
+    returned: tuple[Visit, HearingForm] | None = None,
     refusal: UserError | None = None,
 ) -> Response:
-    """`typing` is a form that came back; it keeps its words even if the visit has moved on."""
+    """Render a day of reception.
+
+    `returned` is a refused form with its visit. It keeps its words even if the visit has moved on.
+    """
     values: dict[str, Any] = {"keeps": may(actor_of(request), KEEP, None), "crowd": CROWD}
     with request.site.office.connect() as connection:
-        rows = operations.of_day(connection, row["id"])
+        queue = operations.list_visits(connection, day.id)
         shown = Identities(connection, request.site.auth.settings).shown(
-            entry["writer"] for entry in rows
+            visit.writer for visit in queue
         )
-        inside = next((entry for entry in rows if entry["state"] == State.CALLED), None)
-        inside, form = typing or (inside, inside and _form(request, inside, None))
+        inside = next((visit for visit in queue if visit.state == State.CALLED), None)
+        inside, form = returned or (inside, _form(request, inside, None) if inside else None)
         if inside and form:
-            values |= _beside(connection, request, row, inside, shown[inside["writer"]], form)
-        values["following"] = operations.next_in_turn(connection, row["id"])
-        values["others"] = schedule.days_where(connection, days.c.day == row["day"], schedule.HELD)
-    by_id = {str(entry["id"]): entry for entry in rows}
+            values |= _hearing_values(connection, request, day, inside, shown[inside.writer], form)
+        values["following"] = operations.next_in_turn(connection, day.id)
+        values["others"] = schedule.days_where(connection, days.c.day == day.day, schedule.HELD)
+    by_id = {str(visit.id): visit for visit in queue}
     values |= {
         value: by_id.get(request.query.get(value, "")) for value in ("came", "saved", "ended")
     }
-    values |= {"rows": rows, "shown": shown, "inside": inside, "form": form, "refusal": refusal}
+    values |= {"rows": queue, "shown": shown, "inside": inside, "form": form, "refusal": refusal}
     today = localtime(request.now).date()
-    return render(request, "reception/day.html", row=row, today=today, **values)
+    return render(request, "reception/day.html", row=day, today=today, **values)
 
 
-def _beside(
+def _hearing_values(
     connection: Connection,
     request: PageRequest,
-    day: RowMapping,
-    visit: RowMapping,
-    who: WriterView,
-    form: Any,
+    day: ReceptionDay,
+    visit: Visit,
+    visitor: WriterView,
+    form: HearingForm,
 ) -> dict[str, Any]:
-    place = commune_of(connection, who, day["day"])
+    """Return the template values beside the visitor who is heard, and prefill the likely body."""
+    place = commune_of(connection, visitor, day.day)
     # The body that a guess names may be the very one that is denounced.
-    guessed = not (request.form or visit["body"] or visit["said"] or who.protected)
-    body, bodies = likely_body(connection, visit, place, day["day"])
+    guessed = not (request.form or visit.body or visit.said or visitor.protected)
+    body, bodies = likely_body(connection, visit, place, day.day)
     if guessed:
         form.body.data = body
-    code = limit_of(visit["kind"], LetterState.RECEIVED) or ""
+    code = limit_of(visit.kind, LetterState.RECEIVED) or ""
     return {
         "related": find_related(connection, request.site.auth.settings, visit, place),
         "bodies": bodies,
-        "due": describe_deadline(
-            request.user.language, Deadlines(connection).due(code, day["day"])
-        ),
-        "since": visit["called_at"] and f"{localtime(visit['called_at']):%H:%M}",
+        "due": describe_deadline(request.user.language, Deadlines(connection).due(code, day.day)),
+        "since": visit.called_at and f"{localtime(visit.called_at):%H:%M}",
     }

@@ -6,12 +6,13 @@ from datetime import date
 from sqlalchemy import Connection, Select, select
 
 from office.kit.changes import Change
+from office.kit.database.records import fetch_all
 from office.kit.holdings import Departure, Held, Holding
 from office.kit.rights.ability import Action, can_act, find_unable
 from office.kit.tables.cells import format_value
 from office.letters.reception import schedule
 from office.letters.reception.paths import SCHEDULE
-from office.letters.reception.tables import days
+from office.letters.reception.tables import ReceptionDay, days
 from office.members.rules import roster_of
 from office.session.membership.queries import council_on
 
@@ -23,19 +24,19 @@ def _find(connection: Connection, departure: Departure) -> Iterator[Held]:
     """
     query = select(days).filter_by(person=departure.person, cancelled=False)
     query = query.where(days.c.day > departure.request.today, days.c.day >= departure.day)
-    rows = connection.execute(query.order_by(days.c.day, days.c.id)).all()
-    if not rows:
+    coming = fetch_all(connection, ReceptionDay, query.order_by(days.c.day, days.c.id))
+    if not coming:
         return
     roster = roster_of(council_on(connection, departure.request.site, departure.day))
     unable = find_unable(connection, departure.request.site, Action.SERVE, departure.day)
-    leaders_first = sorted(roster, key=lambda one: not one.leads)
+    leaders_first = sorted(roster, key=lambda delegate: not delegate.leads)
     serving = [delegate.id for delegate in leaders_first if delegate.id not in unable]
     able = [person for person in serving if person in departure.colleagues]
-    for row in rows:
+    for reception in coming:
         yield Held(
-            id=str(row.id),
-            title=f"{format_value(row.day)} · {row.place}",
-            path=f"{SCHEDULE}/{row.id}",
+            id=str(reception.id),
+            title=f"{format_value(reception.day)} · {reception.place}",
+            path=f"{SCHEDULE}/{reception.id}",
             lost=departure.closing or departure.person not in serving,
             receivers=able,
             heir=departure.head(able) or next(iter(able), ""),
@@ -48,6 +49,7 @@ def _hand_over(tx: Change, departure: Departure, id: str, person: str) -> None:
 
 
 def _unattended(day: date) -> Select[str]:
+    """Select the hosts of the days after `day` who can no longer act on it."""
     coming = select(days.c.person).where(schedule.HELD, days.c.day > day)
     return coming.where(~can_act(Action.SERVE, days.c.person, day))
 

@@ -1,4 +1,4 @@
-"""The one way to give a visitor a number, call them, and write them into the register."""
+"""Gives visitors their numbers, calls them, and writes them into the register."""
 
 from __future__ import annotations
 
@@ -9,7 +9,8 @@ from sqlalchemy import func, select
 
 from hub.catalogue import LANGUAGES, text
 from hub.clock import localtime
-from hub.errors import NotFound, UserError
+from hub.errors import UserError
+from office.kit.database.records import fetch_all, fetch_first, get_or_404
 from office.kit.derived_columns import derived_values
 from office.kit.doubles import ask_if_listed
 from office.letters import operations, store
@@ -17,7 +18,7 @@ from office.letters.identity import FIELDS, Identities, Writer, mask_writer
 from office.letters.reception import schedule
 from office.letters.reception.rules import Consent, Result, State, require_move, require_ready
 from office.letters.reception.sealing import seal_subjects
-from office.letters.reception.tables import entries, visits
+from office.letters.reception.tables import ReceptionDay, ReceptionEntry, Visit, entries, visits
 from office.letters.rules import PROTECTED, Act, Source
 from office.letters.rules import State as LetterState
 from office.letters.sealing import seal_notes
@@ -25,60 +26,57 @@ from office.letters.traces import strike_writer
 from office.petitions.directory import Directory
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping, Sequence
+    from collections.abc import Mapping
 
-    from sqlalchemy import Connection, RowMapping
+    from sqlalchemy import Connection
 
     from hub.settings import Settings
     from office.kit.changes import Change
+    from office.kit.database.rows import Values
 
-Typed = dict[str, Any]
 FREE_TEXTS = ("subject", "said", "papers", "point", "body", "reason")
 MOST_A_DAY = 200
 IN_TURN = visits.c.hour, visits.c.ticket
 
 
-def read(connection: Connection, id: int) -> RowMapping:
-    if row := connection.execute(select(visits).filter_by(id=id)).mappings().first():
-        return row
-    raise NotFound
+def get_visit(connection: Connection, id: int) -> Visit:
+    return get_or_404(connection, Visit, id)
 
 
-def of_day(connection: Connection, day: int) -> Sequence[RowMapping]:
-    query = select(visits).filter_by(day=day).order_by(visits.c.ticket)
-    return connection.execute(query).mappings().all()
+def list_visits(connection: Connection, day: int) -> list[Visit]:
+    return fetch_all(connection, Visit, select(visits).filter_by(day=day).order_by(visits.c.ticket))
 
 
-def next_in_turn(connection: Connection, day: int) -> RowMapping | None:
+def next_in_turn(connection: Connection, day: int) -> Visit | None:
     waiting = select(visits).filter_by(day=day, state=State.WAITING).order_by(*IN_TURN)
-    return connection.execute(waiting.limit(1)).mappings().first()
+    return fetch_first(connection, Visit, waiting.limit(1))
 
 
-def entries_of(connection: Connection, visit: int) -> Sequence[RowMapping]:
+def list_entries(connection: Connection, visit: int) -> list[ReceptionEntry]:
     query = select(entries).filter_by(visit=visit).order_by(entries.c.id)
-    return connection.execute(query).mappings().all()
+    return fetch_all(connection, ReceptionEntry, query)
 
 
 def arrive(tx: Change, settings: Settings, day: int, typed: Mapping[str, Any]) -> int:
     """Seal a visitor and give them the day's next number."""
-    if schedule.read(tx.connection, day)["cancelled"]:
+    if schedule.read(tx.connection, day).cancelled:
         raise UserError("reception.is_cancelled")
     ticket = (tx.connection.scalar(select(func.max(visits.c.ticket)).filter_by(day=day)) or 0) + 1
     if ticket > MOST_A_DAY:
         raise UserError("reception.day_full", limit=MOST_A_DAY)
-    who = Writer(**{field: typed.get(field, "") for field in FIELDS})
+    visitor = Writer(**{field: typed.get(field, "") for field in FIELDS})
     protected = typed["kind"] in PROTECTED
     identities = Identities(tx.connection, settings)
-    if who.name and not protected:  # the question would show a protected name again
+    if visitor.name and not protected:  # the question would show a protected name again
         queue = select(visits.c.id).filter_by(day=day).where(visits.c.state != State.DONE)
-        namesakes = queue.where(visits.c.writer.in_(identities.named(who.name)))
-        ask_if_listed(who.name, tx.connection.scalar(namesakes.limit(1)) is not None)
-    writer = identities.seal(who, protected=protected)
-    row: Typed = dict.fromkeys(("said", "papers", "point", "body", "result", "due_basis"), "")
+        namesakes = queue.where(visits.c.writer.in_(identities.named(visitor.name)))
+        ask_if_listed(visitor.name, tx.connection.scalar(namesakes.limit(1)) is not None)
+    writer = identities.seal(visitor, protected=protected)
+    row: Values = dict.fromkeys(("said", "papers", "point", "body", "result", "due_basis"), "")
     row |= {"day": day, "ticket": ticket, "writer": writer, "consent": Consent.OPEN}
     row |= {
-        value: mask_writer(who, its, protected=protected) if value in FREE_TEXTS else its
-        for value, its in typed.items()
+        name: mask_writer(visitor, value, protected=protected) if name in FREE_TEXTS else value
+        for name, value in typed.items()
     }
     kept = {name: value for name, value in row.items() if name not in FIELDS}
     return int(tx.insert(visits, **kept, state=State.WAITING))
@@ -86,23 +84,23 @@ def arrive(tx: Change, settings: Settings, day: int, typed: Mapping[str, Any]) -
 
 def note(tx: Change, settings: Settings, id: int, typed: Mapping[str, Any]) -> None:
     """Change what is known of a visit that is not in the register yet."""
-    visit = read(tx.connection, id)
-    if visit["state"] == State.DONE:
+    visit = get_visit(tx.connection, id)
+    if visit.state == State.DONE:
         raise UserError("reception.in_register")
-    values = _screened(tx, settings, visit["writer"], typed)
-    if values.get("consent", visit["consent"]) != visit["consent"]:
+    values = _seal_personal_details(tx, settings, visit.writer, typed)
+    if values.get("consent", visit.consent) != visit.consent:
         values["consent_at"] = tx.now
     tx.update(visits, id, **values)
 
 
 def move(tx: Change, id: int, to: str) -> None:
     """Call a number, let it wait again, or note that nobody answered to it."""
-    visit = read(tx.connection, id)
-    require_move(visit["state"], to)
+    visit = get_visit(tx.connection, id)
+    require_move(visit.state, to)
     if to == State.CALLED:
-        if schedule.read(tx.connection, visit["day"])["day"] > localtime(tx.now).date():
+        if schedule.read(tx.connection, visit.day).day > localtime(tx.now).date():
             raise UserError("reception.not_yet")
-        inside = select(visits.c.ticket).filter_by(day=visit["day"], state=State.CALLED)
+        inside = select(visits.c.ticket).filter_by(day=visit.day, state=State.CALLED)
         if number := tx.connection.scalar(inside):
             raise UserError("reception.occupied", number=number)
     tx.update(visits, id, state=to, called_at=tx.now if to == State.CALLED else None)
@@ -110,24 +108,31 @@ def move(tx: Change, id: int, to: str) -> None:
 
 def conclude(tx: Change, settings: Settings, id: int, result: str) -> None:
     """End a visit with its line in the register, and a letter unless the visitor was guided."""
-    require_move(read(tx.connection, id)["state"], State.DONE)
+    require_move(get_visit(tx.connection, id).state, State.DONE)
     tx.update(visits, id, state=State.DONE, result=result)
-    _enter(tx, settings, id, corrects=None, reason="")
+    _add_entry(tx, settings, id, corrects=None, reason="")
 
 
-def correct(tx: Change, settings: Settings, id: int, shown: int, typed: Mapping[str, Any]) -> None:
-    """Add a line that stands in place of the visit's latest, which must be the one `shown`."""
-    visit, lines = read(tx.connection, id), entries_of(tx.connection, id)
-    if not lines or lines[-1]["id"] != shown:
+def correct(
+    tx: Change, settings: Settings, id: int, seen_entry: int, typed: Mapping[str, Any]
+) -> None:
+    """Correct a finished visit by a new line in the register, which replaces its latest one.
+
+    Refuse if that is no longer `seen_entry`, the line that the clerk saw.
+    """
+    visit, lines = get_visit(tx.connection, id), list_entries(tx.connection, id)
+    if not lines or lines[-1].id != seen_entry:
         raise UserError("reception.corrected_since")
-    values = _screened(tx, settings, visit["writer"], typed)
+    values = _seal_personal_details(tx, settings, visit.writer, typed)
     reason = values.pop("reason")
     tx.update(visits, id, **values)
-    _enter(tx, settings, id, corrects=shown, reason=reason)
+    _add_entry(tx, settings, id, corrects=seen_entry, reason=reason)
 
 
-def _screened(tx: Change, settings: Settings, writer: int, typed: Mapping[str, Any]) -> Typed:
-    """Put personal details under the seal, and return the rest without them."""
+def _seal_personal_details(
+    tx: Change, settings: Settings, writer: int, typed: Mapping[str, Any]
+) -> Values:
+    """Seal the personal details among the typed values, and return the others masked."""
     identities = Identities(tx.connection, settings)
     personal = {field: typed[field] for field in FIELDS if field in typed}
     becomes_protected = typed.get("kind") in PROTECTED and not identities.one(writer).protected
@@ -146,7 +151,8 @@ def _screened(tx: Change, settings: Settings, writer: int, typed: Mapping[str, A
     return values
 
 
-def _scrubbed(tx: Change, identities: Identities, writer: int, typed: Mapping[str, Any]) -> Typed:
+def _scrubbed(tx: Change, identities: Identities, writer: int, typed: Mapping[str, Any]) -> Values:
+    """Return the typed values without the personal fields, and with the visitor masked."""
     return {
         name: identities.scrub(tx, writer, value) if value and name in FREE_TEXTS else value
         for name, value in typed.items()
@@ -154,44 +160,45 @@ def _scrubbed(tx: Change, identities: Identities, writer: int, typed: Mapping[st
     }
 
 
-def _enter(tx: Change, settings: Settings, id: int, **correction: object) -> None:
-    visit = read(tx.connection, id)
-    day = schedule.read(tx.connection, visit["day"])
-    require_ready(*(visit[value] for value in ("result", "body", "point", "consent")))
-    if visit["result"] != Result.GUIDED and not visit["letter"]:
+def _add_entry(tx: Change, settings: Settings, id: int, **correction: object) -> None:
+    """Write a visit into the register. Unless the visitor was only guided, it gets a letter."""
+    visit = get_visit(tx.connection, id)
+    day = schedule.read(tx.connection, visit.day)
+    require_ready(visit.result, visit.body, visit.point, visit.consent)
+    if visit.result != Result.GUIDED and not visit.letter:
         _take_letter(tx, settings, visit, day)
-        visit = read(tx.connection, id)
-    year = day["day"].year
+        visit = get_visit(tx.connection, id)
+    year = day.day.year
     number = (
         tx.connection.scalar(select(func.max(entries.c.number)).filter_by(year=year)) or 0
     ) + 1
-    row = {
-        value: visit[value] for value in ("writer", "kind", "subject", "people", "result", "letter")
-    }
-    row |= {"body": "" if visit["result"] == Result.TAKEN else visit["body"], "visit": id}
-    row |= {"year": year, "number": number, "day": day["day"], "host": day["host"]}
+    copied = ("writer", "kind", "subject", "people", "result", "letter")
+    row = {name: getattr(visit, name) for name in copied}
+    row |= {"body": "" if visit.result == Result.TAKEN else visit.body, "visit": id}
+    row |= {"year": year, "number": number, "day": day.day, "host": day.host}
     tx.insert(entries, **row, **correction, **derived_values(entries, row), owner=tx.by.actor)
-    tx.follow_ups.append(partial(seal_notes, settings=settings, writer=visit["writer"]))
+    tx.follow_ups.append(partial(seal_notes, settings=settings, writer=visit.writer))
 
 
-def _take_letter(tx: Change, settings: Settings, visit: RowMapping, day: RowMapping) -> None:
+def _take_letter(tx: Change, settings: Settings, visit: Visit, day: ReceptionDay) -> None:
+    """Register a visit's matter as a letter, and transfer that if the host has decided so."""
     new = store.NewLetter(
-        writer=visit["writer"],
-        kind=visit["kind"],
-        summary=visit["subject"],
-        received=day["day"],
+        writer=visit.writer,
+        kind=visit.kind,
+        summary=visit.subject,
+        received=day.day,
         source=Source.RECEPTION,
-        people=visit["people"],
+        people=visit.people,
     )
     letter = store.receive(tx, settings, new)
-    limit = store.limit(tx.connection, visit["kind"], LetterState.RECEIVED, day["day"])
-    tx.update(visits, visit["id"], letter=letter, **limit)
-    if visit["result"] == Result.TRANSFERRED:
+    limit = store.limit(tx.connection, visit.kind, LetterState.RECEIVED, day.day)
+    tx.update(visits, visit.id, letter=letter, **limit)
+    if visit.result == Result.TRANSFERRED:
         transfer = operations.Step(
             act=Act.TRANSFER,
-            day=day["day"],
-            body=Directory(tx.connection).body(visit["body"])["body"],
+            day=day.day,
+            body=Directory(tx.connection).body(visit.body)["body"],
             capacity=text(LANGUAGES[0], "reception.capacity"),
-            signer=day["host"].partition(",")[0],
+            signer=day.host.partition(",")[0],
         )
         operations.take(tx, letter, transfer)

@@ -19,35 +19,43 @@ from office.registers.books import paper_mark
 if TYPE_CHECKING:
     from collections.abc import Sequence
 
-    from sqlalchemy import RowMapping
     from starlette.responses import Response
 
     from hub.web.requests import PageRequest
     from office.letters.identity import WriterView
+    from office.letters.reception.tables import ReceptionDay, Visit
 
 BY_HAND = DOTS * 4
 REGISTER_WIDTHS = (10, 19, 42, 25, 55, 21, 13, 30, 35, 28)
 
 
 def send(request: PageRequest, paper: Official, name: str) -> Response:
-    """Nothing is stored: a visitor whom a slip names may have to be protected tomorrow."""
+    """Send a paper as PDF or DOCX.
+
+    Nothing is stored: a visitor whom a slip names may have to be protected tomorrow.
+    """
     if request.query.get("format") == "docx":
         return download(request, make_file(official_docx, paper), f"{name}.docx")
     return download(request, make_file(official_pdf, paper), f"{name}.pdf")
 
 
-def notice(request: PageRequest, rows: Sequence[RowMapping], year: int, month: int) -> Official:
+def notice(
+    request: PageRequest, receptions: Sequence[ReceptionDay], year: int, month: int
+) -> Official:
+    """Return the public notice of the schedule for a month, or for the year if `month` is 0."""
     language = request.user.language
     t = partial(text, language)
     heads = tuple(t(f"reception.{value}") for value in ("day", "hour", "host", "place"))
     lines = tuple(
         (
-            format_weekday(language, row["day"], ANY_OTHER_YEAR),
-            f"{row['starts']}–{row['ends']}",
-            row["host"],
-            f"{row['place']}. {t('reception.notice_online')}" if row["points"] else row["place"],
+            format_weekday(language, reception.day, ANY_OTHER_YEAR),
+            f"{reception.starts}–{reception.ends}",
+            reception.host,
+            f"{reception.place}. {t('reception.notice_online')}"
+            if reception.points
+            else reception.place,
         )
-        for row in rows
+        for reception in receptions
     )
     title = "reception.notice_month" if month else "reception.schedule_of"
     return _paper(
@@ -60,31 +68,33 @@ def notice(request: PageRequest, rows: Sequence[RowMapping], year: int, month: i
 
 
 def slip(
-    request: PageRequest, visit: RowMapping, day: RowMapping, shown: WriterView, code: str
+    request: PageRequest, visit: Visit, day: ReceptionDay, shown: WriterView, code: str
 ) -> Official:
-    """A protected visitor's name is written in by hand."""
-    t, who, due = partial(text, request.user.language), shown.writer, store.due_of(visit)
+    """Return the slip that a visitor takes home. A protected name is left to be written by hand."""
+    assert visit.letter is not None  # only a visit that became a letter has a slip
+    t, visitor, due = partial(text, request.user.language), shown.writer, store.due_of(visit)
     facts = {
-        "letters.field_name": who.name if who else BY_HAND,
-        "letters.field_address": (who and who.address) or BY_HAND,
-        "reception.people": visit["people"],
-        "reception.subject": visit["subject"],
-        "reception.papers": visit["papers"] or "–",
+        "letters.field_name": visitor.name if visitor else BY_HAND,
+        "letters.field_address": (visitor and visitor.address) or BY_HAND,
+        "reception.people": visit.people,
+        "reception.subject": visit.subject,
+        "reception.papers": visit.papers or "–",
         "reception.letter": code,
     }
-    came = t(
-        "reception.slip_came", day=format_value(day["day"]), place=day["place"], host=day["host"]
-    )
+    came = t("reception.slip_came", day=format_value(day.day), place=day.place, host=day.host)
     lines = [came, *(f"{t(label)}: {value}" for label, value in facts.items())]
-    blocks = [*map(Paragraph, lines), Paragraph(t(f"reception.slip_{visit['result']}", **visit))]
+    blocks = [
+        *map(Paragraph, lines),
+        Paragraph(t(f"reception.slip_{visit.result}", **visit.as_dict())),
+    ]
     if due:
         promise = t("reception.slip_due", due=describe_deadline(request.user.language, due))
         blocks += [Paragraph(promise, bold=(promise,)), Paragraph(due.rule.basis, Style.BASIS)]
     return _paper(
         request,
         kind=t("reception.slip_kind"),
-        title=t("reception.slip_title", number=visit["ticket"], day=format_value(day["day"])),
-        blocks=(*blocks, *code_lines(request, visit["letter"])),
+        title=t("reception.slip_title", number=visit.ticket, day=format_value(day.day)),
+        blocks=(*blocks, *code_lines(request, visit.letter)),
         signers=(Signer("signer", t("reception.slip_signer"), ""),),
         numbered=False,
     )
@@ -93,7 +103,10 @@ def slip(
 def register_file(
     kind: str, heading: tuple[str, str], table: list[list[Any]], language: str, now: int
 ) -> bytes:
-    """Make the register in a child of `make_file`; the table's first row has its headings."""
+    """Return the register as XLSX or PDF. The table's first row has the headings.
+
+    It runs in a child process of `make_file`.
+    """
     from office.kit.export import Export, as_xlsx
     from office.registers.book_pdf import whole_pdf
 

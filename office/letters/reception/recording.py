@@ -24,10 +24,10 @@ from office.letters.permissions import KEEP, READ
 from office.letters.reception import operations
 from office.letters.reception.paths import VISITS
 from office.letters.reception.rules import Consent
-from office.letters.reception.tables import recordings
+from office.letters.reception.tables import Visit, recordings
 
 if TYPE_CHECKING:
-    from sqlalchemy import Connection, RowMapping
+    from sqlalchemy import Connection
     from starlette.responses import Response
 
     from hub.web.requests import PageRequest
@@ -36,30 +36,32 @@ if TYPE_CHECKING:
 
 
 def listed(
-    connection: Connection, request: PageRequest, visit: RowMapping, who: WriterView
+    connection: Connection, request: PageRequest, visit: Visit, visitor: WriterView
 ) -> dict[str, object]:
-    key = None if who.protected else key_of(request.site.auth.settings)
-    unfinished, jobs = pending_uploads(request, f"{VISITS}/{visit['id']}/recordings")
-    kept = scans.scans_of(connection, visit["id"], key, OF_VISITS)
+    """Return a visit's recordings, its unfinished uploads and their jobs, for the template."""
+    key = None if visitor.protected else key_of(request.site.auth.settings)
+    unfinished, jobs = pending_uploads(request, f"{VISITS}/{visit.id}/recordings")
+    kept = scans.scans_of(connection, visit.id, key, OF_VISITS)
     return {"kept": kept, "unfinished": unfinished, "jobs": jobs}
 
 
-def _get_visit(connection: Connection, request: PageRequest, action: Policy) -> RowMapping:
+def _get_visit(connection: Connection, request: PageRequest, action: Policy) -> Visit:
     return require(
-        actor_of(request), action, operations.read(connection, parse_id(request.path["id"]))
+        actor_of(request), action, operations.get_visit(connection, parse_id(request.path["id"]))
     )
 
 
-def _consenting(request: PageRequest) -> int:
+def _require_consent(request: PageRequest) -> int:
+    """Return the id of the visit in the URL. Refuse unless the visitor agreed to a recording."""
     with request.site.office.connect() as connection:
         visit = _get_visit(connection, request, KEEP)
-    if visit["consent"] != Consent.GIVEN:
+    if visit.consent != Consent.GIVEN:
         raise UserError("reception.consent_needed")
-    return int(visit["id"])
+    return visit.id
 
 
 def _add(request: PageRequest) -> Response:
-    _consenting(request)
+    _require_consent(request)
     return scans.add(request, OF_VISITS)
 
 
@@ -68,22 +70,23 @@ def _start(request: PageRequest) -> Response:
     name = scans.sealed_name(
         key_of(request.site.auth.settings), safe_name(request.form.get("name", ""))
     )
-    args = {"visit": _consenting(request), "name": name.hex(), SEALED: PURPOSE}
+    args = {"visit": _require_consent(request), "name": name.hex(), SEALED: PURPOSE}
     nameless = request.form | {"name": text(request.user.language, "reception.recording")}
     return start_upload(structs.replace(request, form=nameless), RECEIVE, args)
 
 
 def _keep(tx: Change, file: ReceivedFile) -> Outcome:
+    """Attach a completely uploaded recording to its visit."""
     visit, name = file.args["visit"], bytes.fromhex(file.args["name"])
     scans.enter(tx, OF_VISITS, visit, file=file.digest, name=name, type=file.type, size=file.size)
     return Outcome("files.attached", link=f"{VISITS}/{visit}")
 
 
 RECEIVE = upload_job("reception.recording", _keep)
-OF_VISITS = scans.Holder(recordings, "visit", VISITS, _get_visit)
-_ONE = partial(scans.one, holder=OF_VISITS)
+OF_VISITS = scans.ScanOwner(recordings, "visit", VISITS, _get_visit)
+_SEND_OR_REMOVE = partial(scans.send_or_remove, owner=OF_VISITS)
 PAGES = (
     Page(f"{VISITS}/{{id}}/recordings", KEEP.allowed, post=_start),
     Page(f"{VISITS}/{{id}}/scans", KEEP.allowed, post=_add, file=True),
-    Page(f"{VISITS}/{{id}}/scans/{{scan}}", READ.allowed, _ONE, _ONE),
+    Page(f"{VISITS}/{{id}}/scans/{{scan}}", READ.allowed, _SEND_OR_REMOVE, _SEND_OR_REMOVE),
 )

@@ -1,27 +1,28 @@
-"""The register's lines with what became of their letters, and its views."""
+"""Joins the lines of the register of visits with what became of their letters."""
 
 from __future__ import annotations
 
 from calendar import monthrange
 from dataclasses import dataclass, replace
 from functools import partial
-from typing import TYPE_CHECKING, Any, cast
+from typing import TYPE_CHECKING, cast
 
 from sqlalchemy import and_, case, func, select
 
 from hub.catalogue import text
 from hub.clock import localtime
+from office.kit.database.records import fetch_all
 from office.kit.lists import ListColumn
 from office.kit.tables.cells import format_value
-from office.letters.identity import Identities
-from office.letters.reception.tables import entries
+from office.letters.identity import Identities, WriterView
+from office.letters.reception.tables import ReceptionEntry, entries
 from office.letters.reception.visit_forms import KINDS
 from office.letters.rules import Act, State, is_suspended
 from office.letters.tables import letters
 from office.registers.books import Book
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable, Mapping
+    from collections.abc import Iterable
     from datetime import date
 
     from sqlalchemy import ColumnElement, Connection, Table
@@ -29,16 +30,36 @@ if TYPE_CHECKING:
     from hub.web.requests import PageRequest
     from office.kit.lists.listing import Selection
 
-Line = dict[str, Any]
 STANDINGS = {
     value: f"reception.standing_{value}" for value in ("waiting", "late", "other", "replaced")
 }
 SHAPES: dict[str, str] = {State.ANSWERED: "part", State.EVALUATED: "part"}
 
 
+class EntryWithLetter(ReceptionEntry, frozen=True):
+    """A row of `joined`. The letter's fields are None if the visit led to no letter."""
+
+    code: str | None
+    state: str | None
+    outcome: str | None
+    due: date | None
+    asked: str | None  # the body that has the letter now
+    later: int | None  # the number of the line that corrects this one
+    earlier: int | None  # the number of the line that this one corrects
+    standing: str
+
+
+class Line(EntryWithLetter, frozen=True):
+    """A line as it is shown, with its visitor and the shape and words of its status badge."""
+
+    visitor: WriterView
+    shape: str
+    status: str
+
+
 @dataclass(frozen=True, kw_only=True)
 class Register(Book):
-    """Also finds an ordinary visitor by name, telephone or ID number, which no column holds."""
+    """The list of the register. Its search also finds unprotected visitors by name or number."""
 
     identities: Identities
 
@@ -77,6 +98,7 @@ def joined(today: date) -> Table:
 
 
 def listing(connection: Connection, request: PageRequest, path: str, year: int) -> Register:
+    """Return the register's list with its filters and tabs for a year."""
     today = localtime(request.now).date()
     table, month = joined(today), today.month if year == today.year else 12
     last = monthrange(year, month)[1]
@@ -100,43 +122,47 @@ def listing(connection: Connection, request: PageRequest, path: str, year: int) 
 
 
 def lines_of(
-    connection: Connection, request: PageRequest, rows: Iterable[Mapping[Any, Any]]
+    connection: Connection, request: PageRequest, stored: Iterable[EntryWithLetter]
 ) -> list[Line]:
-    """Give rows their visitor as anybody may see them, and their result as a shape and words."""
+    """Mask protected visitors in the entries, and add each one's visitor and status badge."""
     identities = Identities(connection, request.site.auth.settings)
-    lines = identities.masked(rows)
-    shown = identities.shown(entry["writer"] for entry in lines)
-    for line in lines:
-        line["who"] = shown[line["writer"]]
-        line["shape"], line["told"] = _status_badge(
-            line, request.user.language, localtime(request.now).date()
-        )
+    masked = identities.masked(stored)
+    visitors = identities.shown(entry.writer for entry in masked)
+    today = localtime(request.now).date()
+    lines = []
+    for entry in masked:
+        shape, status = _status_badge(entry, request.user.language, today)
+        visitor = visitors[entry.writer]
+        lines.append(Line(**entry.as_dict(), visitor=visitor, shape=shape, status=status))
     return lines
 
 
 def lines_of_visit(connection: Connection, request: PageRequest, visit: int) -> list[Line]:
     table = joined(localtime(request.now).date())
     query = select(table).where(table.c.visit == visit).order_by(table.c.id)
-    return lines_of(connection, request, connection.execute(query).mappings())
+    return lines_of(connection, request, fetch_all(connection, EntryWithLetter, query))
 
 
-def _status_badge(line: Line, language: str, today: date) -> tuple[str, str]:
+def _status_badge(line: EntryWithLetter, language: str, today: date) -> tuple[str, str]:
+    """Return the shape and the words that say where a line's matter stands."""
     t = partial(text, language)
-    if line["later"]:
-        return "back", t("reception.replaced_by", number=line["later"])
-    if not line["letter"]:
+    if line.later:
+        return "back", t("reception.replaced_by", number=line.later)
+    if not line.letter:
         return "done", t("reception.result_guided")
-    if line["standing"] == "late":
-        return "late", t("reception.late_by", count=(today - line["due"]).days)
+    if line.standing == "late":
+        assert line.due is not None  # `joined` has compared it
+        return "late", t("reception.late_by", count=(today - line.due).days)
     if is_suspended(line):
         return "wait", t("letters.act_suspend")
-    if line["standing"] == "waiting":
-        return "wait", t("reception.answer_by", day=format_value(line["due"]))
-    if line["state"] == State.CLOSED and line["outcome"] in (Act.GUIDE, Act.RETURN, Act.FILE):
-        shape = "done" if line["outcome"] == Act.GUIDE else "stop"
-        return shape, t(f"letters.outcome_{line['outcome']}")
-    if line["state"] == State.RECEIVED:
-        return "late" if line["due"] < today else "doing", t(
-            "reception.handle_by", day=format_value(line["due"])
+    if line.standing == "waiting":
+        return "wait", t("reception.answer_by", day=format_value(line.due))
+    if line.state == State.CLOSED and line.outcome in (Act.GUIDE, Act.RETURN, Act.FILE):
+        shape = "done" if line.outcome == Act.GUIDE else "stop"
+        return shape, t(f"letters.outcome_{line.outcome}")
+    if line.state == State.RECEIVED:
+        assert line.due is not None  # a received letter always has a deadline
+        return "late" if line.due < today else "doing", t(
+            "reception.handle_by", day=format_value(line.due)
         )
-    return SHAPES.get(line["state"], "done"), t(f"letters.state_{line['state']}")
+    return SHAPES.get(line.state or "", "done"), t(f"letters.state_{line.state}")

@@ -9,6 +9,7 @@ from sqlalchemy import select
 
 from hub.catalogue import text
 from hub.clock import localtime
+from office.kit.database.records import fetch_all, fetch_first
 from office.kit.download import download, make_file
 from office.kit.lists import ListPage
 from office.kit.rendering import render
@@ -16,6 +17,7 @@ from office.kit.text import format_timestamp
 from office.letters.reception import register
 from office.letters.reception.papers import register_file
 from office.letters.reception.paths import REGISTER
+from office.letters.reception.register import EntryWithLetter
 from office.letters.reception.tables import entries
 from office.registers.books import paper_mark, path_of, year_of
 
@@ -41,23 +43,33 @@ def page(request: PageRequest) -> Response:
         of_year = book.table.c.year == year
         listed = ListPage(connection, request, book, of_year)
         late = select(book.table).where(of_year, book.table.c.standing == "late")
-        longest = connection.execute(late.order_by(book.table.c.due).limit(1)).mappings().first()
-        kept = {*connection.scalars(select(entries.c.year).distinct()), localtime(request.now).year}
-        lines = register.lines_of(connection, request, listed.rows)
+        longest = fetch_first(connection, EntryWithLetter, late.order_by(book.table.c.due).limit(1))
+        years = {
+            *connection.scalars(select(entries.c.year).distinct()),
+            localtime(request.now).year,
+        }
+        lines = register.lines_of(
+            connection, request, map(EntryWithLetter.from_mapping, listed.rows)
+        )
     values: dict[str, Any] = {"list": listed, "lines": lines, "year": year, "longest": longest}
-    values["years"] = {entry: path_of(request, REGISTER, entry) for entry in sorted(kept - {year})}
+    values["years"] = {entry: path_of(request, REGISTER, entry) for entry in sorted(years - {year})}
     return render(request, "reception/register.html", today=localtime(request.now).date(), **values)
 
 
 def as_file(request: PageRequest) -> Response:
-    """Made while the page waits: a stored copy would keep a name that is protected later."""
+    """Send a year of the register as PDF or XLSX.
+
+    It is made while the user waits: a stored copy would keep a name that is protected later.
+    """
     year, language = year_of(request), request.user.language
     kind = "xlsx" if request.query.get("format") == "xlsx" else "pdf"
     with request.site.office.connect() as connection:
         book = register.listing(connection, request, REGISTER, year)
         selection = book.selection(request.query)
-        rows = connection.execute(book.rows(selection).where(book.table.c.year == year))
-        lines = register.lines_of(connection, request, rows.mappings())
+        query = book.rows(selection).where(book.table.c.year == year)
+        lines = register.lines_of(
+            connection, request, fetch_all(connection, EntryWithLetter, query)
+        )
     title = text(language, "reception.register_of", year=year)
     table = [
         [text(language, value) for value in HEADINGS],
@@ -69,6 +81,7 @@ def as_file(request: PageRequest) -> Response:
 
 
 def _notes(request: PageRequest, book: register.Register, selection: Selection) -> Iterator[str]:
+    """Yield the parts of the file's subtitle: the council, the time and the filters."""
     t = partial(text, request.user.language)
     yield request.site.council()
     yield t("parts.as_of", time=format_timestamp(request.now))
@@ -81,15 +94,15 @@ def _notes(request: PageRequest, book: register.Register, selection: Selection) 
 
 
 def _cells(line: register.Line, language: str) -> list[Any]:
-    t, who = partial(text, language), line["who"].writer
-    hidden = t("reception.withheld" if line["who"].protected else "letters.unopened")
-    result = line["told"], line["code"] and t("reception.letter_of", code=line["code"])
-    corrects = line["earlier"] and t("reception.corrects", number=line["earlier"])
+    t, visitor = partial(text, language), line.visitor.writer
+    hidden = t("reception.withheld" if line.visitor.protected else "letters.unopened")
+    result = line.status, line.code and t("reception.letter_of", code=line.code)
+    corrects = line.earlier and t("reception.corrects", number=line.earlier)
     return [
-        *(line["number"], line["day"]),
-        ", ".join(filter(None, (who.name, who.address))) if who else hidden,
-        who.id_number if who else "",
-        *(line["subject"], t(f"letters.kind_{line['kind']}"), line["people"], line["host"]),
-        "; ".join(filter(None, (*result, line["asked"] or line["body"]))),
-        f"{corrects}: {line['reason']}" if corrects else "",
+        *(line.number, line.day),
+        ", ".join(filter(None, (visitor.name, visitor.address))) if visitor else hidden,
+        visitor.id_number if visitor else "",
+        *(line.subject, t(f"letters.kind_{line.kind}"), line.people, line.host),
+        "; ".join(filter(None, (*result, line.asked or line.body))),
+        f"{corrects}: {line.reason}" if corrects else "",
     ]

@@ -1,4 +1,4 @@
-"""What the council knows of a visitor's matter already, and who may be competent for it."""
+"""Finds petitions like a visitor's matter, and the body that may be competent for it."""
 
 from __future__ import annotations
 
@@ -13,42 +13,49 @@ from office.places.queries import gazetteer
 if TYPE_CHECKING:
     from datetime import date
 
-    from sqlalchemy import Connection, RowMapping
+    from sqlalchemy import Connection
 
     from hub.settings import Settings
     from office.letters.identity import WriterView
+    from office.letters.reception.tables import Visit
 
 Place = dict[str, Any]
 SHOWN = 3
 
 
-def commune_of(connection: Connection, who: WriterView, day: date) -> Place:
-    """Of a protected visitor nothing is known: the petitions found would tell where they live."""
+def commune_of(connection: Connection, visitor: WriterView, day: date) -> Place:
+    """Return the commune in a visitor's address.
+
+    A protected visitor has none: the petitions found would tell where they live.
+    """
     places = gazetteer(connection)
-    parts = who.writer.address.split(",") if who.writer else []
+    parts = visitor.writer.address.split(",") if visitor.writer else []
     commune = next(filter(None, (places.find(part.strip(), day) for part in reversed(parts))), None)
     return {"commune": commune and commune.id, "place": commune.title if commune else ""}
 
 
 def find_related(
-    connection: Connection, settings: Settings, visit: RowMapping, place: Place
+    connection: Connection, settings: Settings, visit: Visit, place: Place
 ) -> list[Suggestion]:
-    """The subject is asked alone too, since a long account drowns the few words that matter."""
+    """Return the petitions that are most like a visit's matter.
+
+    The subject is also searched alone, since a long account drowns the few words that matter.
+    """
     if not module_on("petitions"):
         return []
-    texts = dict.fromkeys((visit["subject"], _account(visit)))
-    result = (found for said in texts for found in suggest(connection, settings, said, **place))
-    return list({found.row["id"]: found for found in result if not found.is_vague}.values())[:SHOWN]
+    texts = dict.fromkeys((visit.subject, _full_text(visit)))
+    result = (found for words in texts for found in suggest(connection, settings, words, **place))
+    return list({found.row.id: found for found in result if not found.is_vague}.values())[:SHOWN]
 
 
 def likely_body(
-    connection: Connection, visit: RowMapping, place: Place, day: date
+    connection: Connection, visit: Visit, place: Place, day: date
 ) -> tuple[str, list[str]]:
     """Return the body that the words point to, and all that can be chosen."""
     guesser = Guesser(connection, day)
     bodies = sorted(unit.name for unit in guesser.units if unit.kind in OUTSIDE_KINDS)
-    return guesser.guess(_account(visit), place).body, bodies
+    return guesser.guess(_full_text(visit), place).body, bodies
 
 
-def _account(visit: RowMapping) -> str:
-    return ". ".join(filter(None, (visit["subject"], visit["said"])))
+def _full_text(visit: Visit) -> str:
+    return ". ".join(filter(None, (visit.subject, visit.said)))

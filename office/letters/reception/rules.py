@@ -1,4 +1,4 @@
-"""When a series of days falls, and how a visitor's turn goes."""
+"""The dates of a series of receptions, and the states that a visit goes through."""
 
 from calendar import monthrange
 from collections.abc import Callable, Iterator
@@ -28,7 +28,7 @@ class State(StrEnum):
 
 
 class Result(StrEnum):
-    """None of them decides the matter: that is for the competent body."""
+    """How a visit ends. No result decides the matter: that is for the competent body."""
 
     GUIDED = auto()
     TAKEN = auto()
@@ -36,7 +36,7 @@ class Result(StrEnum):
 
 
 class Consent(StrEnum):
-    """To being received online and recorded. Silence is none."""
+    """Whether a visitor agrees to being received online and recorded. Silence is no consent."""
 
     OPEN = auto()
     GIVEN = auto()
@@ -74,7 +74,7 @@ def recurring(first: date, last: date, repeat: str, works: Callable[[date], bool
     asked = list(_requested_days(first, last, repeat))
     if repeat != Repeat.MONTHLY_DATE and first.weekday() >= SATURDAY:
         return asked
-    return sorted({_working(day, works) for day in asked})
+    return sorted({_next_working_day(day, works) for day in asked})
 
 
 def _requested_days(first: date, last: date, repeat: str) -> Iterator[date]:
@@ -92,5 +92,6 @@ def _requested_days(first: date, last: date, repeat: str) -> Iterator[date]:
             yield day
 
 
-def _working(day: date, works: Callable[[date], bool]) -> date:
+def _next_working_day(day: date, works: Callable[[date], bool]) -> date:
+    """Return the day itself if it is a working day, or else the next one."""
     return next(filter(works, (day + after * DAY for after in range(LONGEST_HOLIDAY))), day)

@@ -1,4 +1,4 @@
-"""Reads and changes the days of reception, and tells whoever receives."""
+"""Loads and changes the days of reception, and notifies their hosts."""
 
 from __future__ import annotations
 
@@ -6,22 +6,24 @@ import secrets
 from datetime import date
 from typing import TYPE_CHECKING, Any
 
+from msgspec import structs
 from sqlalchemy import select
 
 from hub.clock import localtime
-from hub.errors import NotFound, UserError
+from hub.errors import UserError
 from office.deadlines.calculator import Deadlines
+from office.kit.database.records import fetch_all, get_or_404
 from office.kit.notices import notify
 from office.kit.rights.ability import Action, can_act, get_obstacle, require_able
 from office.kit.tables.cells import format_value
 from office.letters.reception.paths import OWN
 from office.letters.reception.rules import State, recurring
-from office.letters.reception.tables import days, visits
+from office.letters.reception.tables import ReceptionDay, days, visits
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable, Mapping, Sequence
+    from collections.abc import Iterable, Mapping
 
-    from sqlalchemy import ColumnElement, Connection, RowMapping
+    from sqlalchemy import ColumnElement, Connection
 
     from hub.meeting.people import Person
     from office.kit.changes import Change
@@ -30,19 +32,20 @@ HELD = days.c.cancelled.is_(False)
 IN_ORDER = days.c.day, days.c.starts, days.c.id
 
 
-def read(connection: Connection, id: int) -> RowMapping:
-    if row := connection.execute(select(days).where(days.c.id == id)).mappings().first():
-        return row
-    raise NotFound
+def read(connection: Connection, id: int) -> ReceptionDay:
+    """Return the day of reception with this id, or raise NotFound."""
+    return get_or_404(connection, ReceptionDay, id)
 
 
-def days_where(connection: Connection, *which: ColumnElement[bool]) -> Sequence[RowMapping]:
-    return connection.execute(select(days).where(*which).order_by(*IN_ORDER)).mappings().all()
+def days_where(connection: Connection, *conditions: ColumnElement[bool]) -> list[ReceptionDay]:
+    return fetch_all(connection, ReceptionDay, select(days).where(*conditions).order_by(*IN_ORDER))
 
 
-def without_host(connection: Connection, rows: Iterable[RowMapping], today: date) -> set[int]:
+def without_host(
+    connection: Connection, receptions: Iterable[ReceptionDay], today: date
+) -> set[int]:
     """Return the ids of the coming days whose host cannot act on them."""
-    coming = [row["id"] for row in rows if row["day"] >= today]
+    coming = [reception.id for reception in receptions if reception.day >= today]
     is_able = can_act(Action.SERVE, days.c.person, days.c.day)
     return set(connection.scalars(select(days.c.id).where(days.c.id.in_(coming), HELD, ~is_able)))
 
@@ -71,26 +74,27 @@ def plan(tx: Change, values: Mapping[str, Any], repeat: str, until: date | None)
 
 
 def unplan(tx: Change, change_id: int) -> None:
+    """Undo the change that planned some days, and notify their host."""
     first = tx.undo(change_id)[0]
     if first.table == days.name and first.after:
-        _notify_host(tx, "reception.unplanned", first.after)
+        _notify_host(tx, "reception.unplanned", ReceptionDay.from_mapping(first.after))
 
 
 def amend(tx: Change, id: int, **values: Any) -> None:
     """Change, cancel or restore a day. Once somebody has come, it stays on its date."""
     before = read(tx.connection, id)
-    changed = {name for name, value in values.items() if before[name] != value}
+    changed = {name for name, value in values.items() if getattr(before, name) != value}
     _require_free(tx.connection, id, changed)
     if not changed:
         return
-    wanted = {**before, **values}
-    if changed & {"person", "day", "cancelled"} and not wanted["cancelled"]:
-        _require_host(tx, wanted["person"], wanted["day"])
-    tx.update(days, id, **values, sequence=before["sequence"] + 1, changed_at=tx.now)
+    wanted = structs.replace(before, **values)
+    if changed & {"person", "day", "cancelled"} and not wanted.cancelled:
+        _require_host(tx, wanted.person, wanted.day)
+    tx.update(days, id, **values, sequence=before.sequence + 1, changed_at=tx.now)
     after, handed_on = read(tx.connection, id), changed & {"person", "cancelled"}
-    if handed_on and not before["cancelled"]:
+    if handed_on and not before.cancelled:
         _notify_host(tx, "reception.relieved", before)
-    if not after["cancelled"]:
+    if not after.cancelled:
         _notify_host(tx, "reception.planned" if handed_on else "reception.moved", after)
 
 
@@ -103,6 +107,7 @@ def _require_host(tx: Change, person: str, day: date) -> None:
 
 
 def _require_free(connection: Connection, id: int, changed: set[str]) -> None:
+    """Refuse to change a day in ways that its visitors rule out."""
     states = set(connection.scalars(select(visits.c.state).where(visits.c.day == id)))
     if states & {State.CALLED, State.DONE} and changed & {"day", "cancelled", "person"}:
         raise UserError("reception.day_begun")
@@ -110,22 +115,28 @@ def _require_free(connection: Connection, id: int, changed: set[str]) -> None:
         raise UserError("reception.day_booked")
 
 
-def _notify_host(tx: Change, key: str, row: Mapping[Any, Any], count: int = 1) -> None:
+def _notify_host(tx: Change, key: str, reception: ReceptionDay, count: int = 1) -> None:
+    """Notify the host of a coming day, unless they made the change or can no longer act."""
     today = localtime(tx.now).date()
-    if row["person"] != tx.by.actor and row["day"] >= today and _can_host(tx, row["person"], today):
-        facts = {"day": format_value(row["day"]), "hour": row["starts"], "place": row["place"]}
+    is_news = reception.person != tx.by.actor and reception.day >= today
+    if is_news and _can_host(tx, reception.person, today):
+        facts = {
+            "day": format_value(reception.day),
+            "hour": reception.starts,
+            "place": reception.place,
+        }
         notify(
             tx.connection,
-            row["person"],
+            reception.person,
             key,
             tx.now,
             link=OWN,
-            due=row["day"],
+            due=reception.day,
             count=count,
             **facts,
         )
 
 
 def host_named(person: Person) -> str:
-    """Of several titles the first is the office; the others are parts in a session."""
+    """Return a host's name with their office, which is the first of their titles."""
     return ", ".join(filter(None, (person.name, person.title.partition(",")[0])))

@@ -1,4 +1,4 @@
-"""What is typed of a day of reception, or of a series of them."""
+"""The forms for a day of reception and for a series of days."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ if TYPE_CHECKING:
 
 
 class HourField(Field):
-    """Takes `7h30` and `7:30`, and keeps `07:30`."""
+    """A time of day. It accepts `7h30` and `7:30`, and stores `07:30`."""
 
     placeholder, width = "07:30", 1
 

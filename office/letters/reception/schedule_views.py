@@ -5,12 +5,14 @@ from __future__ import annotations
 from itertools import groupby
 from typing import TYPE_CHECKING, Any
 
+from msgspec import structs
 from sqlalchemy import func, select
 
 from hub.catalogue import text
 from hub.clock import localtime
 from hub.errors import UserError
 from office.kit.acts import get_action_summary, run_idempotent, submission_key, undoable_changes
+from office.kit.database.records import fetch_first
 from office.kit.download import download
 from office.kit.formats import parse_id
 from office.kit.forms.fields import YEARS
@@ -22,14 +24,13 @@ from office.letters.permissions import KEEP
 from office.letters.reception import papers, schedule
 from office.letters.reception.paths import OWN, PATH, SCHEDULE
 from office.letters.reception.schedule_form import DayForm, SeriesForm
-from office.letters.reception.tables import days, visits
+from office.letters.reception.tables import ReceptionDay, days, visits
 from office.members.rules import roster_of
 from office.session.membership.queries import council_on
 
 if TYPE_CHECKING:
     from collections.abc import Iterable
 
-    from sqlalchemy import RowMapping
     from starlette.responses import Response
 
     from hub.meeting.state.meeting import Meeting
@@ -43,17 +44,19 @@ def year_asked(request: PageRequest) -> int:
 
 
 def year(request: PageRequest) -> Response:
+    """Show the schedule of a year, month by month."""
     asked, today = year_asked(request), localtime(request.now).date()
     counted = select(visits.c.day, func.count()).join(days).where(schedule.in_year(asked))
     coming = select(days).where(schedule.HELD, days.c.day >= today).order_by(*schedule.IN_ORDER)
     with request.site.office.connect() as connection:
-        rows = schedule.days_where(connection, schedule.in_year(asked))
+        receptions = schedule.days_where(connection, schedule.in_year(asked))
         values: dict[str, Any] = {"done": get_action_summary(connection, request, days)}
         values["visits"] = dict(connection.execute(counted.group_by(visits.c.day)).all())
-        values["without_host"] = schedule.without_host(connection, rows, today)
-        values["coming"] = connection.execute(coming.limit(1)).mappings().first()
+        values["without_host"] = schedule.without_host(connection, receptions, today)
+        values["coming"] = fetch_first(connection, ReceptionDay, coming.limit(1))
     values["months"] = [
-        (entry, [*its]) for entry, its in groupby(rows, lambda row: row["day"].month)
+        (month, [*of_month])
+        for month, of_month in groupby(receptions, lambda reception: reception.day.month)
     ]
     keeps = may(actor_of(request), KEEP, None)
     return render(
@@ -62,6 +65,7 @@ def year(request: PageRequest) -> Response:
 
 
 def add(request: PageRequest) -> Response:
+    """Show the form that plans a day or a series, or plan it."""
     form = SeriesForm(request.user.language, _hosts(request), request.form or None)
     if not request.form:
         latest = select(days.c.place).order_by(days.c.id.desc()).limit(1)
@@ -80,34 +84,37 @@ def add(request: PageRequest) -> Response:
 
 
 def edit(request: PageRequest) -> Response:
+    """Show the form of a day, or change, cancel or restore the day."""
     with request.site.office.connect() as connection:
-        row = schedule.read(connection, parse_id(request.path["id"]))
-    hosts = {row["person"]: row["host"]} | _hosts(request)
-    form = DayForm(request.user.language, hosts, request.form or None, row)
+        reception = schedule.read(connection, parse_id(request.path["id"]))
+    hosts = {reception.person: reception.host} | _hosts(request)
+    form = DayForm(request.user.language, hosts, request.form or None, reception.as_dict())
     if "cancelled" in request.form:
         values: dict[str, Any] = {"cancelled": request.form["cancelled"] == "yes"}
     elif request.form and form.accepted():
-        same = form.person.data == row["person"]
+        same = form.person.data == reception.person
         values = form.data | {
-            "host": row["host"] if same else _host_name(request, form.person.data)
+            "host": reception.host if same else _host_name(request, form.person.data)
         }
     else:
-        return render(request, "reception/day_form.html", form=form, row=row)
+        return render(request, "reception/day_form.html", form=form, row=reception)
     try:
-        run_idempotent(request, lambda tx: schedule.amend(tx, row["id"], **values))
+        run_idempotent(request, lambda tx: schedule.amend(tx, reception.id, **values))
     except UserError as error:
-        return render(request, "reception/day_form.html", 400, form=form, row=row, refusal=error)
-    return request.redirect(f"{PATH}?year={values.get('day', row['day']).year}")
+        return render(
+            request, "reception/day_form.html", 400, form=form, row=reception, refusal=error
+        )
+    return request.redirect(f"{PATH}?year={values.get('day', reception.day).year}")
 
 
 def undo(request: PageRequest) -> Response:
     """Take back days that were just planned, and tell whoever was told of them."""
 
     def work(tx: Change) -> bool:
-        for result in undoable_changes(
+        for change_id in undoable_changes(
             tx.connection, request.form.get("undo", ""), request.session.person
         ):
-            schedule.unplan(tx, result)
+            schedule.unplan(tx, change_id)
         return True
 
     run_idempotent(request, work)
@@ -117,15 +124,23 @@ def undo(request: PageRequest) -> Response:
 
 
 def as_file(request: PageRequest) -> Response:
+    """Send the schedule as a notice or a calendar file. Hosts who cannot act are left unnamed."""
     asked, month = year_asked(request), parse_id(request.query.get("month", ""))
     with request.site.office.connect() as connection:
         stored = schedule.days_where(connection, schedule.in_year(asked))
         unnamed = schedule.without_host(connection, stored, request.today)
-    rows: list[Any] = [{**row, "host": ""} if row["id"] in unnamed else row for row in stored]
+    receptions = [
+        structs.replace(reception, host="") if reception.id in unnamed else reception
+        for reception in stored
+    ]
     if request.query.get("format") == "ics":
-        return _calendar(request, rows, SCHEDULE)
+        return _calendar(request, receptions, SCHEDULE)
     month = month if month <= 12 else 0
-    held = [row for row in rows if not row["cancelled"] and month in (0, row["day"].month)]
+    held = [
+        reception
+        for reception in receptions
+        if not reception.cancelled and month in (0, reception.day.month)
+    ]
     return papers.send(
         request, papers.notice(request, held, asked, month), f"lich-tiep-cong-dan-{asked}"
     )
@@ -134,27 +149,27 @@ def as_file(request: PageRequest) -> Response:
 def my_schedule(request: PageRequest) -> Response:
     theirs = days.c.person == request.session.person, days.c.day >= localtime(request.now).date()
     with request.site.office.connect() as connection:
-        rows = schedule.days_where(connection, *theirs)
+        receptions = schedule.days_where(connection, *theirs)
     if request.query.get("format") == "ics":
-        return _calendar(request, rows, OWN)
-    return render(request, "reception/own.html", rows=rows)
+        return _calendar(request, receptions, OWN)
+    return render(request, "reception/own.html", rows=receptions)
 
 
-def _calendar(request: PageRequest, rows: Iterable[RowMapping], path: str) -> Response:
+def _calendar(request: PageRequest, receptions: Iterable[ReceptionDay], path: str) -> Response:
     settings, title = request.site.auth.settings, text(request.user.language, "reception.title")
     appointments = (
         Appointment(
-            uid=row["uid"],
-            sequence=row["sequence"],
-            changed_at=row["changed_at"],
-            summary=f"{title} · {row['host']}",
-            starts=f"{row['day']}T{row['starts']}",
-            ends=f"{row['day']}T{row['ends']}",
-            place=row["place"],
+            uid=reception.uid,
+            sequence=reception.sequence,
+            changed_at=reception.changed_at,
+            summary=f"{title} · {reception.host}",
+            starts=f"{reception.day}T{reception.starts}",
+            ends=f"{reception.day}T{reception.ends}",
+            place=reception.place,
             link=settings.public_origins[0] + path,
-            cancelled=row["cancelled"],
+            cancelled=reception.cancelled,
         )
-        for row in rows
+        for reception in receptions
     )
     content = build_calendar("Reception", appointments, settings.smtp_from)
     return download(request, content, "tiep-cong-dan.ics")
@@ -166,6 +181,7 @@ def _council(request: PageRequest) -> Meeting:
 
 
 def _hosts(request: PageRequest) -> dict[str, str]:
+    """Return the names of the delegates who can receive citizens, by id and leaders first."""
     roster = sorted(roster_of(_council(request)), key=lambda delegate: not delegate.leads)
     names = {delegate.id: delegate.listed for delegate in roster}
     with request.site.office.connect() as connection:

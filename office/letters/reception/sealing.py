@@ -1,4 +1,4 @@
-"""Takes what a protected visitor said out of their visit, whole, as a letter's text is sealed."""
+"""Replaces what a protected visitor said with placeholders, as is done for a letter's text."""
 
 from __future__ import annotations
 
@@ -32,7 +32,10 @@ def unsealed_visitors(connection: Connection) -> Sequence[int]:
 
 
 def seal_visits(tx: Change, writer: int) -> set[str]:
-    """Return the notes that were taken out. The desk needs them until the visit has ended."""
+    """Replace the notes of a writer's finished visits, and return what they said.
+
+    The desk needs the notes until the visit has ended.
+    """
     ended = select(visits.c.id).filter_by(writer=writer, state=State.DONE)
     originals: set[str] = set()
     for visit in tx.connection.scalars(ended).all():
@@ -41,7 +44,7 @@ def seal_visits(tx: Change, writer: int) -> set[str]:
 
 
 def seal_subjects(tx: Change, writer: int) -> set[str]:
-    """Return the subjects that were typed before anybody knew that this is a denunciation."""
+    """Replace the subjects of a writer's visits with a placeholder, and return what they said."""
     originals: set[str] = set()
     for table in (visits, entries):
         for id in tx.connection.scalars(select(table.c.id).filter_by(writer=writer)).all():

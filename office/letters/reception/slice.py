@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from sqlalchemy import ColumnElement, select
+from sqlalchemy import ColumnElement, Row, select
 
 from hub.web.access import SEAT_DOOR
 from hub.web.requests import PageRequest
@@ -22,18 +22,22 @@ from office.letters.reception import (
 )
 from office.letters.reception.calendar_entries import calendar_entries
 from office.letters.reception.paths import DAYS, OWN, PATH, REGISTER, SCHEDULE, VISITS
-from office.letters.reception.tables import entries
+from office.letters.reception.tables import ReceptionEntry, entries
 from office.letters.reception.today import today, waiting
 
 READERS, KEEPERS, VISIT = READ.allowed, KEEP.allowed, f"{VISITS}/{{id}}"
 YEAR = f"{REGISTER}/year/{{year}}"
 
 
-def _hit(row: Any) -> Hit:
-    return Hit(row.subject, f"{VISITS}/{row.visit}", joined(row.body, row.host), day=row.day)
+def _hit(row: Row[Any]) -> Hit:
+    entry = ReceptionEntry.from_row(row)
+    return Hit(
+        entry.subject, f"{VISITS}/{entry.visit}", joined(entry.body, entry.host), day=entry.day
+    )
 
 
 def _current_entries(request: PageRequest) -> ColumnElement[bool]:
+    """Return the condition for the readable lines that no correction has replaced."""
     later = entries.alias()
     replaced = select(later.c.id).where(later.c.corrects == entries.c.id).exists()
     return permitted(actor_of(request), READ, entries) & ~replaced
@@ -42,9 +46,9 @@ def _current_entries(request: PageRequest) -> ColumnElement[bool]:
 SLICE = Slice(
     pages=[
         Page(PATH, READERS, get=day_views.current),
-        Page(f"{DAYS}/{{id}}", READERS, get=day_views.one),
+        Page(f"{DAYS}/{{id}}", READERS, get=day_views.day_page),
         Page(f"{DAYS}/{{id}}/arrival", KEEPERS, visit_views.arrive, visit_views.arrive),
-        Page(VISIT, READERS, get=visit_views.one),
+        Page(VISIT, READERS, get=visit_views.visit_page),
         Page(f"{VISIT}/edit", KEEPERS, visit_views.edit, visit_views.edit),
         Page(f"{VISIT}/turn", KEEPERS, post=day_views.turn),
         Page(f"{VISIT}/hearing", KEEPERS, day_views.hear, day_views.hear),

@@ -1,5 +1,7 @@
 """Days of reception, who came, and the register. Personal details are in `letters.identity`."""
 
+from datetime import date
+
 from sqlalchemy import (
     BigInteger,
     Boolean,
@@ -15,6 +17,7 @@ from sqlalchemy import (
 
 from db.tables import office
 from office.kit import citizen_words
+from office.kit.database.records import Record
 from office.kit.derived_columns import text_columns, words_column
 from office.kit.files.tables import files
 from office.letters.tables import letters, writers
@@ -33,6 +36,28 @@ days = Table(
     Column("changed_at", BigInteger, nullable=False),
     sqlite_autoincrement=True,
 )
+
+
+class ReceptionDay(Record, frozen=True):
+    """A day on which a delegate receives citizens."""
+
+    stored_in = days
+
+    id: int
+    day: date
+    starts: str
+    ends: str
+    kind: str
+    place: str
+    points: str
+    note: str
+    person: str
+    host: str
+    cancelled: bool
+    uid: str
+    sequence: int
+    changed_at: int
+
 
 visits = Table(
     "reception_visit",
@@ -58,6 +83,37 @@ visits = Table(
     sqlite_autoincrement=True,
 )
 
+
+class Visit(Record, frozen=True):
+    """One citizen's or group's visit on a day of reception."""
+
+    stored_in = visits
+
+    id: int
+    day: int
+    ticket: int
+    writer: int
+    hour: str
+    kind: str
+    subject: str
+    said: str
+    papers: str
+    body: str
+    result: str
+    people: int
+    state: str
+    called_at: int | None
+    point: str
+    consent: str
+    consent_at: int | None
+    letter: int | None
+    due: date | None
+    due_from: date | None
+    due_days: int | None
+    due_working: bool | None
+    due_basis: str
+
+
 # Only ever added to: an entry that `corrects` another stands in its place.
 entries = Table(
     "reception_entry",
@@ -77,6 +133,30 @@ entries = Table(
     UniqueConstraint("year", "number"),
     sqlite_autoincrement=True,
 )
+
+
+class ReceptionEntry(Record, frozen=True):
+    """A line in the register of visits."""
+
+    stored_in = entries
+
+    id: int
+    year: int
+    number: int
+    day: date
+    visit: int
+    writer: int
+    owner: str
+    host: str
+    kind: str
+    subject: str
+    result: str
+    body: str
+    people: int
+    letter: int | None
+    corrects: int | None
+    reason: str
+
 
 # Sealed as a letter's scans are.
 recordings = Table(

@@ -10,18 +10,17 @@ from sqlalchemy import func, select
 
 from hub.catalogue import text
 from hub.clock import localtime
+from office.kit.database.records import fetch_all
 from office.kit.rights import actor_of, may
 from office.kit.today import Todo
 from office.letters.permissions import KEEP
 from office.letters.reception import schedule
 from office.letters.reception.paths import DAYS, OWN
 from office.letters.reception.rules import State
-from office.letters.reception.tables import days, visits
+from office.letters.reception.tables import ReceptionDay, days, visits
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
-
-    from sqlalchemy import RowMapping
 
     from hub.web.requests import PageRequest
 
@@ -29,7 +28,12 @@ AHEAD = timedelta(days=14)
 OPEN = visits.c.state.in_((State.WAITING, State.CALLED))
 
 
+class _DayWithQueue(ReceptionDay, frozen=True):
+    waiting: int  # visitors who wait or are being heard
+
+
 def waiting(request: PageRequest) -> int:
+    """Count the visitors who wait or are being heard, today or on a past day."""
     counted = select(func.count()).select_from(visits.join(days))
     with request.site.office.connect() as connection:
         return (
@@ -38,32 +42,41 @@ def waiting(request: PageRequest) -> int:
 
 
 def today(request: PageRequest) -> Iterator[Todo]:
-    """A day that is over stays until each of its visitors is in the register or noted absent."""
+    """Yield today's receptions for the office, and a host's own of the next two weeks.
+
+    A day that is over stays until each of its visitors is in the register or noted absent.
+    """
     now, keeps = localtime(request.now).date(), may(actor_of(request), KEEP, None)
-    own = (days.c.person == request.session.person) & days.c.day.between(now, now + AHEAD)
+    is_host = (days.c.person == request.session.person) & days.c.day.between(now, now + AHEAD)
     unfinished = (days.c.day < now) & days.c.id.in_(select(visits.c.day).where(OPEN))
     count = select(func.count()).where(visits.c.day == days.c.id, OPEN).scalar_subquery()
     query = select(days, count.label("waiting")).order_by(*schedule.IN_ORDER)
-    query = query.where(schedule.HELD, own | unfinished | (days.c.day == now) if keeps else own)
+    concerns_user = is_host | unfinished | (days.c.day == now) if keeps else is_host
+    query = query.where(schedule.HELD, concerns_user)
     with request.site.office.connect() as connection:
-        rows = connection.execute(query).mappings().all()
-    for row in rows:
-        if keeps and row["day"] <= now:
-            yield _todo(request, row, "queue" if row["waiting"] else "today", f"{DAYS}/{row['id']}")
-        elif row["person"] == request.session.person:
-            yield _todo(request, row, "own", OWN)
+        receptions = fetch_all(connection, _DayWithQueue, query)
+    for reception in receptions:
+        if keeps and reception.day <= now:
+            yield _todo(
+                request,
+                reception,
+                "queue" if reception.waiting else "today",
+                f"{DAYS}/{reception.id}",
+            )
+        elif reception.person == request.session.person:
+            yield _todo(request, reception, "own", OWN)
 
 
-def _todo(request: PageRequest, row: RowMapping, kind: str, path: str) -> Todo:
+def _todo(request: PageRequest, reception: _DayWithQueue, kind: str, path: str) -> Todo:
     t = partial(text, request.user.language)
     return Todo(
-        title=t(f"reception.todo_{kind}", count=row["waiting"]),
-        detail=f"{row['starts']}–{row['ends']} · {row['place']}",
+        title=t(f"reception.todo_{kind}", count=reception.waiting),
+        detail=f"{reception.starts}–{reception.ends} · {reception.place}",
         path=path,
         act=t("reception.see_own" if kind == "own" else "reception.open_day"),
-        due=row["day"],
-        hour=time.fromisoformat(row["starts"]),
+        due=reception.day,
+        hour=time.fromisoformat(reception.starts),
         appointment=True,
-        until=time.fromisoformat(row["ends"]),
-        urgent=kind == "queue" and row["day"] == request.today,
+        until=time.fromisoformat(reception.ends),
+        urgent=kind == "queue" and reception.day == request.today,
     )

@@ -1,4 +1,4 @@
-"""What is typed of a visitor: at the door, while they speak, and to correct the register."""
+"""The forms of a visit: at the door, while the visitor speaks, and to correct the register."""
 
 from __future__ import annotations
 

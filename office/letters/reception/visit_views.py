@@ -26,96 +26,98 @@ from office.letters.rules import PROTECTED
 if TYPE_CHECKING:
     from collections.abc import Callable
 
-    from sqlalchemy import Connection, RowMapping
+    from sqlalchemy import Connection
     from starlette.responses import Response
 
     from hub.web.requests import PageRequest
     from office.kit.changes import Change
     from office.kit.forms import Form
+    from office.letters.reception.tables import ReceptionDay, Visit
 
 OF_THE_LETTER = ("kind", "result", "body")  # once there is one, they change on its page
 
 
 def arrive(request: PageRequest) -> Response:
+    """Show the form for an arriving visitor, or give them their number."""
     with request.site.office.connect() as connection:
         day = schedule.read(connection, parse_id(request.path["id"]))
-    form, now = (
-        ArrivalForm(request.user.language, form_with_withheld_fields(request)),
-        localtime(request.now),
-    )
+    form = ArrivalForm(request.user.language, form_with_withheld_fields(request))
+    now = localtime(request.now)
     if not request.form:
-        form.hour.data = f"{now:%H:%M}" if day["day"] == now.date() else day["starts"]
+        form.hour.data = f"{now:%H:%M}" if day.day == now.date() else day.starts
 
     def work(tx: Change) -> str:
-        result = operations.arrive(tx, request.site.auth.settings, day["id"], form.data)
-        return f"{DAYS}/{day['id']}?came={result}"
+        result = operations.arrive(tx, request.site.auth.settings, day.id, form.data)
+        return f"{DAYS}/{day.id}?came={result}"
 
-    return _filled(request, form, work, None, row=day)
+    return _show_or_save(request, form, work, None, row=day)
 
 
 def edit(request: PageRequest) -> Response:
-    """Change a visit; once it is in the register, by a line of its own."""
+    """Edit a visit. Once it is in the register, this adds a correcting line."""
     with request.site.office.connect() as connection:
-        visit, day, who = _read(connection, request)
-        lines = operations.entries_of(connection, visit["id"])
-    stored = {**visit, **(structs.asdict(who.writer) if who.writer else {})}
-    kind = CorrectionForm if visit["state"] == State.DONE else ArrivalForm
-    form, settings = (
-        kind(request.user.language, request.form or None, stored),
-        request.site.auth.settings,
-    )
-    leave_out(form, (*(() if who.writer else FIELDS), *(OF_THE_LETTER if visit["letter"] else ())))
+        visit, day, visitor = _load_visit(connection, request)
+        lines = operations.list_entries(connection, visit.id)
+    stored = {**visit.as_dict(), **(structs.asdict(visitor.writer) if visitor.writer else {})}
+    form_class = CorrectionForm if visit.state == State.DONE else ArrivalForm
+    form = form_class(request.user.language, request.form or None, stored)
+    settings = request.site.auth.settings
+    if not visitor.writer:
+        leave_out(form, FIELDS)
+    if visit.letter:
+        leave_out(form, OF_THE_LETTER)
 
     def work(tx: Change) -> str:
         if lines:
             operations.correct(
-                tx, settings, visit["id"], parse_id(request.form.get("seen", "")), form.data
+                tx, settings, visit.id, parse_id(request.form.get("seen", "")), form.data
             )
         else:
-            operations.note(tx, settings, visit["id"], form.data)
-        return f"{VISITS}/{visit['id']}"
+            operations.note(tx, settings, visit.id, form.data)
+        return f"{VISITS}/{visit.id}"
 
-    return _filled(request, form, work, visit, row=day, line=lines[-1] if lines else None)
+    return _show_or_save(request, form, work, visit, row=day, line=lines[-1] if lines else None)
 
 
-def one(request: PageRequest) -> Response:
+def visit_page(request: PageRequest) -> Response:
     with request.site.office.connect() as connection:
-        visit, day, who = _read(connection, request)
+        visit, day, visitor = _load_visit(connection, request)
         values: dict[str, Any] = {
-            "lines": register.lines_of_visit(connection, request, visit["id"]),
-            "letter": visit["letter"] and store.read(connection, visit["letter"]),
-            "recordings": recording.listed(connection, request, visit, who),
+            "lines": register.lines_of_visit(connection, request, visit.id),
+            "letter": visit.letter and store.read(connection, visit.letter),
+            "recordings": recording.listed(connection, request, visit, visitor),
         }
     keeps = may(actor_of(request), KEEP, None)
     return render(
-        request, "reception/visit.html", visit=visit, row=day, who=who, keeps=keeps, **values
+        request, "reception/visit.html", visit=visit, row=day, who=visitor, keeps=keeps, **values
     )
 
 
 def slip(request: PageRequest) -> Response:
     with request.site.office.connect() as connection:
-        visit, day, who = _read(connection, request)
-        code = store.read(connection, visit["letter"] or 0)["code"]
-    name = f"phieu-hen-{day['day']:%d-%m-%Y}-so-{visit['ticket']}"
-    return papers.send(request, papers.slip(request, visit, day, who, code), name)
+        visit, day, visitor = _load_visit(connection, request)
+        code = store.read(connection, visit.letter or 0).code
+    name = f"phieu-hen-{day.day:%d-%m-%Y}-so-{visit.ticket}"
+    return papers.send(request, papers.slip(request, visit, day, visitor, code), name)
 
 
-def _read(
+def _load_visit(
     connection: Connection, request: PageRequest
-) -> tuple[RowMapping, RowMapping, WriterView]:
-    visit = operations.read(connection, parse_id(request.path["id"]))
-    who = Identities(connection, request.site.auth.settings).one(visit["writer"])
-    return visit, schedule.read(connection, visit["day"]), who
+) -> tuple[Visit, ReceptionDay, WriterView]:
+    """Return the visit in the URL with its day and its visitor."""
+    visit = operations.get_visit(connection, parse_id(request.path["id"]))
+    visitor = Identities(connection, request.site.auth.settings).one(visit.writer)
+    return visit, schedule.read(connection, visit.day), visitor
 
 
-def _filled(
+def _show_or_save(
     request: PageRequest,
     form: Form,
     work: Callable[[Change], str],
-    visit: RowMapping | None,
+    visit: Visit | None,
     **values: object,
 ) -> Response:
-    """Show a form, or do its work and go where that says."""
+    """Show a form, or run `work` if it is valid and redirect to the URL that it returns."""
     error = None
     with request.site.office.connect() as connection:
         again = bool(request.form) and is_resubmission(connection, request)
@@ -125,7 +127,7 @@ def _filled(
     except UserError as refused:
         error = refused
     if visit:
-        scrub_form(request, form, visit["writer"], operations.FREE_TEXTS)
+        scrub_form(request, form, visit.writer, operations.FREE_TEXTS)
     elif form.fields["kind"].data in PROTECTED:
         values["sealed"] = hold_back(request, form)
     values |= {"form": form, "visit": visit, "refusal": error}

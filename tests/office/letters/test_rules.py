@@ -4,6 +4,7 @@ import unicodedata
 from datetime import date
 
 import pytest
+from msgspec.structs import replace
 
 from hub.errors import UserError
 from office.letters.rules import (
@@ -11,18 +12,20 @@ from office.letters.rules import (
     Act,
     Kind,
     State,
-    after,
     first_eligibility,
     limit_of,
     open_steps,
     starts_limit,
+    state_after,
     suggest_next_action,
 )
+from office.letters.tables import Letter
 from office.privacy.redaction import Writer, mask_writer
 
 TODAY = date(2026, 11, 30)
-LETTER = {"state": "received", "kind": "complaint", "eligibility": "eligible", "relation": ""}
-LETTER |= {"originals": "none", "due": TODAY, "source": "post"}
+USUAL = {"state": "received", "kind": "complaint", "eligibility": "eligible", "relation": ""}
+USUAL |= {"originals": "none", "due": TODAY, "source": "post"}
+LETTER = Letter.from_mapping(dict.fromkeys(Letter.__struct_fields__) | USUAL)
 WRITER = Writer(
     name="Bà Nguyễn Thị Hòa",
     address="Số 12 Lê Lợi, xã Ưu Lộc",
@@ -52,18 +55,18 @@ WRITER = Writer(
     ],
 )
 def test_the_usual_step_is_proposed(facts, act):
-    assert suggest_next_action(LETTER | facts, TODAY) == act
+    assert suggest_next_action(replace(LETTER, **facts), TODAY) == act
 
 
 def test_a_transferred_letter_closes_only_after_an_answer_was_evaluated():
     closing = {state for state, steps in STEPS.items() if State.CLOSED in steps.values()}
     assert closing == {State.RECEIVED, State.EVALUATED, State.TOLD}
     assert (
-        after({"state": "monitoring", "originals": "held", "due": None}, Act.HAND_BACK)
+        state_after(replace(LETTER, state="monitoring", originals="held", due=None), Act.HAND_BACK)
         == State.MONITORING
     )
     with pytest.raises(UserError):
-        after({"state": "monitoring", "originals": "none", "due": None}, Act.HAND_BACK)
+        state_after(replace(LETTER, state="monitoring", originals="none", due=None), Act.HAND_BACK)
 
 
 def test_urging_gives_no_new_time_and_a_closed_letter_has_no_limit():
@@ -128,7 +131,7 @@ def test_a_letter_from_another_register_starts_as_its_sender_left_it(source, nam
 
 
 def test_a_suspended_letter_is_resumed_and_not_urged():
-    running = LETTER | {"state": "monitoring"}
+    running = replace(LETTER, state="monitoring")
     steps = {Act.URGE, Act.SUSPEND, Act.RESUME}
     assert steps & open_steps(running).keys() == {Act.URGE, Act.SUSPEND}
-    assert steps & open_steps(running | {"due": None}).keys() == {Act.RESUME}
+    assert steps & open_steps(replace(running, due=None)).keys() == {Act.RESUME}
