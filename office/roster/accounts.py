@@ -14,13 +14,17 @@ from office.accounts.management import close_account
 from office.kit.acts import run_idempotent
 from office.kit.changes import Change
 from office.kit.rights.tables import post, unit
+from office.roster.queries import list_mandates
 from office.roster.tables import details, mandates
 
 Result = TypeVar("Result")
 
 
 def change_roster(request: PageRequest, work: Callable[[Change], Result | None]) -> Result | None:
-    """Run a form's change once, then create or rename the accounts of those it touched."""
+    """Run a form's change once, then create or rename the accounts of those it touched.
+
+    Only administrators may give themselves a post that carries rights.
+    """
     names: dict[str, str] = {}
 
     def checked(tx: Change) -> Result | None:
@@ -30,10 +34,9 @@ def change_roster(request: PageRequest, work: Callable[[Change], Result | None])
             before.add("secretary")
         if Role.ADMINISTRATOR not in request.user.roles and _own_posts(tx) - before:
             raise UserError("roster.own_post")
-        rows = tx.connection.execute(select(mandates).order_by(mandates.c.first_day))
-        latest = {row.person: row for row in rows}
+        latest = {mandate.person: mandate for mandate in list_mandates(tx.connection)}
         touched = tx.touched.get(mandates.name, {})
-        names.update({row.person: row.name for row in latest.values() if row.id in touched})
+        names.update({last.person: last.name for last in latest.values() if last.id in touched})
         return result
 
     result = run_idempotent(request, checked)
@@ -44,6 +47,7 @@ def change_roster(request: PageRequest, work: Callable[[Change], Result | None])
 
 
 def _own_posts(tx: Change) -> set[int | str]:
+    """Return the ids of the acting user's committee posts, and "secretary" if they are that."""
     query = select(post.c.id).join(unit).where(unit.c.kind.in_(("standing", "committee")))
     # Planned sessions follow the roster, so its secretary gets that role in them.
     secretary = select(details.c.field).filter_by(field="secretary", value="yes").join(mandates)
@@ -55,8 +59,7 @@ def _own_posts(tx: Change) -> set[int | str]:
 
 def known_names(connection: Connection, names: dict[str, str]) -> dict[str, str]:
     """Add everybody whom the roster has ever listed to the accounts' names."""
-    rows = connection.execute(select(mandates).order_by(mandates.c.first_day))
-    return names | {row.person: row.name for row in rows}
+    return names | {mandate.person: mandate.name for mandate in list_mandates(connection)}
 
 
 def closable(request: PageRequest) -> dict[str, str]:

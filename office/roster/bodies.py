@@ -9,13 +9,14 @@ from sqlalchemy import Connection, select
 from hub.clock import localtime
 from office.kit.changes import Change
 from office.kit.council.profile import CouncilLevel, Profile, current_profile
-from office.kit.rights.tables import post, unit
+from office.kit.database.records import fetch_all
+from office.kit.derived_columns import derived_values
+from office.kit.rights.tables import HeldPost, post, unit
 from office.kit.tables.words import normalize_text
 from office.roster.operations import get_or_create_unit
 from office.roster.queries import bodies_on, delegates_on
 from office.roster.rules import STANDING_COMMITTEE, committee_key
 from office.roster.titles import clauses_of
-from office.units.register import UNITS
 
 OWN_KINDS = ("standing", "committee", "office", "peoples_committee", "delegation", "group")
 DEFAULT_KINDS = ("peoples_committee", "office")  # no list of delegates creates these
@@ -30,13 +31,17 @@ _HEADS = {
 }
 
 
-class Body(NamedTuple):
+class UsualBody(NamedTuple):
+    """A body that a council of this level usually has. `ticked` proposes to add it."""
+
     kind: str
     name: str
     ticked: bool = True
 
 
 class ProposedHead(NamedTuple):
+    """A delegate whose title says that they head a body."""
+
     unit: int
     body: str
     person: str
@@ -45,26 +50,28 @@ class ProposedHead(NamedTuple):
     replaces: tuple[str, ...] = ()  # the others who hold the post
 
 
-def usual_bodies(profile: Profile) -> list[Body]:
+def usual_bodies(profile: Profile) -> list[UsualBody]:
     bodies = [
-        Body("standing", STANDING_COMMITTEE),
-        Body("peoples_committee", f"UBND {profile.territory or profile.level_word}"),
-        Body("committee", "Ban Kinh tế - Ngân sách"),
-        Body("committee", "Ban Văn hóa - Xã hội"),
+        UsualBody("standing", STANDING_COMMITTEE),
+        UsualBody("peoples_committee", f"UBND {profile.territory or profile.level_word}"),
+        UsualBody("committee", "Ban Kinh tế - Ngân sách"),
+        UsualBody("committee", "Ban Văn hóa - Xã hội"),
     ]
     if profile.is_commune:
-        return [*bodies, Body("office", "Văn phòng HĐND và UBND")]
+        return [*bodies, UsualBody("office", "Văn phòng HĐND và UBND")]
     return [
         *bodies,
-        Body("committee", "Ban Pháp chế"),
-        Body("committee", "Ban Đô thị", ticked=profile.level is CouncilLevel.CITY),
-        Body("committee", "Ban Dân tộc", ticked=False),
-        Body("office", "Văn phòng Đoàn ĐBQH và HĐND"),
-        Body("delegation", "Đoàn ĐBQH"),
+        UsualBody("committee", "Ban Pháp chế"),
+        UsualBody("committee", "Ban Đô thị", ticked=profile.level is CouncilLevel.CITY),
+        UsualBody("committee", "Ban Dân tộc", ticked=False),
+        UsualBody("office", "Văn phòng Đoàn ĐBQH và HĐND"),
+        UsualBody("delegation", "Đoàn ĐBQH"),
     ]
 
 
-def missing_bodies(connection: Connection, profile: Profile, day: date) -> list[Body]:
+def missing_bodies(connection: Connection, profile: Profile, day: date) -> list[UsualBody]:
+    """Return the usual bodies that the council does not have on a day."""
+
     def key(kind: str, name: str) -> str:
         return committee_key(name) if kind == "committee" else kind
 
@@ -77,17 +84,19 @@ def add_default_bodies(tx: Change, old: Profile, new: Profile) -> None:
     today = localtime(tx.now).date()
     names = {body.kind: body.name for body in usual_bodies(new)}
     for body in (body for body in usual_bodies(old) if body.kind in DEFAULT_KINDS):
-        rows = bodies_on(tx.connection, today, body.kind)
-        if not rows:
+        existing = bodies_on(tx.connection, today, body.kind)
+        if not existing:
             get_or_create_unit(tx, body.kind, names[body.kind], today)
-        elif rows[0].name == body.name != names[body.kind]:
-            UNITS.update(tx, rows[0]._mapping, {"name": names[body.kind]})
+        elif existing[0].name == body.name != names[body.kind]:
+            renamed = existing[0].as_dict() | {"name": names[body.kind]}
+            tx.update(unit, existing[0].id, name=renamed["name"], **derived_values(unit, renamed))
 
 
 def proposed_heads(connection: Connection, day: date) -> list[ProposedHead]:
     """Return the delegates whose title says that they head one of these bodies, if none does."""
     # A head whose post has ended may still have the title.
-    posts = connection.execute(select(post).join(unit).where(unit.c.kind.in_(DEFAULT_KINDS))).all()
+    query = select(post).join(unit).where(unit.c.kind.in_(DEFAULT_KINDS))
+    posts = fetch_all(connection, HeldPost, query)
     former = {(row.unit, row.person) for row in posts}
     led = {row.unit for row in posts if row.rank == "head" and day <= (row.last_day or day)}
     bodies = sorted(bodies_on(connection, day, *DEFAULT_KINDS), key=lambda row: -row.id)
@@ -105,14 +114,17 @@ def proposed_heads(connection: Connection, day: date) -> list[ProposedHead]:
 def disputed_heads(connection: Connection, day: date) -> list[ProposedHead]:
     """Return the delegates whose title says that they head a body, while another has that post."""
     query = select(post).join(unit).where(unit.c.kind.in_(DEFAULT_KINDS), post.c.rank == "head")
-    posts = connection.execute(query).all()
+    posts = fetch_all(connection, HeldPost, query)
     delegates = delegates_on(connection, day).values() if posts else ()
     disputed = []
     for body in bodies_on(connection, day, *DEFAULT_KINDS) if delegates else ():
         title = _HEADS[body.kind][0]
-        own = [row for row in posts if row.unit == body.id and is_head_title(row.title, body.kind)]
-        holders = [row.person for row in own if day <= (row.last_day or day)]
-        former = {row.person for row in own}.difference(holders)  # they may still have the title
+        head_posts = [
+            held for held in posts if held.unit == body.id and is_head_title(held.title, body.kind)
+        ]
+        holders = [held.person for held in head_posts if day <= (held.last_day or day)]
+        # Former heads may still have the title.
+        former = {held.person for held in head_posts}.difference(holders)
         for delegate in delegates:
             others = tuple(person for person in holders if person != delegate.person)
             is_named = others and names_head(delegate.title, body.kind, current_profile())
@@ -123,13 +135,13 @@ def disputed_heads(connection: Connection, day: date) -> list[ProposedHead]:
 
 
 def is_head_title(title: str, kind: str) -> bool:
-    """Say whether the title of a post in one of these bodies is its head's, not a deputy's."""
+    """Return whether the title of a post in one of these bodies is its head's, not a deputy's."""
     words = normalize_text(title).removeprefix("quyen ")
     return words.startswith(normalize_text(_HEADS[kind][0]))
 
 
 def names_head(title: str, kind: str, profile: Profile) -> bool:
-    """Say whether a title names the head of this council's body, and not a commune's below it."""
+    """Return whether a title names the head of this council's body, and not a commune's."""
     territory = f" {normalize_text(profile.territory or profile.level_word)} "
     clauses = clauses_of(re.sub(r"(?i) [-–] (?=ch|quyền|ct)", ", ", title))
     matches = (re.match(rf"(?:quyen )?{_HEADS[kind][1]}(.*)", clause) for clause in clauses)

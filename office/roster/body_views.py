@@ -15,6 +15,7 @@ from hub.web.requests import PageRequest
 from office.kit.acts import get_action_summary, run_idempotent
 from office.kit.changes import Change
 from office.kit.council.profile import current_profile
+from office.kit.database.records import fetch_all
 from office.kit.holdings.handover import leave_posts
 from office.kit.hooks import Slot
 from office.kit.jobs.display import recent_jobs
@@ -22,7 +23,7 @@ from office.kit.lists import ListPage
 from office.kit.registry import load_sections
 from office.kit.rendering import render
 from office.kit.rights.actors import post_in_force
-from office.kit.rights.tables import post, unit
+from office.kit.rights.tables import HeldPost, post, unit
 from office.kit.today import Todo
 from office.roster.bodies import ProposedHead, disputed_heads, missing_bodies, proposed_heads
 from office.roster.operations import end_post, get_or_create_unit
@@ -45,8 +46,8 @@ def index(request: PageRequest) -> Response:
             "missing": keeps and missing_bodies(connection, current_profile(), request.today),
             "heads": keeps and _heads(connection, request.today),
         }
-        for row in sorted(connection.execute(query), key=seniority):
-            posts[row.unit].append(row)
+        for held in sorted(fetch_all(connection, HeldPost, query), key=seniority):
+            posts[held.unit].append(held)
     return render(
         request,
         "roster/bodies.html",
@@ -63,6 +64,8 @@ def index(request: PageRequest) -> Response:
 
 
 def add_bodies(request: PageRequest) -> Response:
+    """Add those of the missing usual bodies that the user has ticked."""
+
     def work(tx: Change) -> bool:
         for body in missing_bodies(tx.connection, current_profile(), request.today):
             if body.name in request.form_lists.get("body", []):
@@ -74,6 +77,8 @@ def add_bodies(request: PageRequest) -> Response:
 
 
 def appoint_heads(request: PageRequest) -> Response:
+    """Appoint those of the proposed heads that the user has ticked."""
+
     def work(tx: Change) -> bool:
         for head in _heads(tx.connection, request.today):
             if f"{head.unit}:{head.person}" in request.form_lists.get("head", []):
@@ -85,7 +90,7 @@ def appoint_heads(request: PageRequest) -> Response:
 
 
 def today(request: PageRequest) -> Iterator[Todo]:
-    """Ask who heads a body, where a delegate's title and the body's posts disagree."""
+    """Yield a to-do for each body whose posts disagree with a delegate's title about its head."""
     if not request.user.may(KEEPERS):
         return
     with request.site.office.connect() as connection:
@@ -108,11 +113,11 @@ def _appoint_head(tx: Change, head: ProposedHead, day: date) -> None:
     """Give somebody the post from a day on, and end it for those whom they replace."""
     lasting = post.c.last_day.is_(None) | (post.c.last_day >= day)
     query = select(post).filter_by(unit=head.unit, rank="head").where(lasting)
-    held = tx.connection.execute(query).all()
-    for row in held:
-        if row.person in head.replaces:
-            end_post(tx, row, day)
-            leave_posts(tx, row.person, day)
-    if not any(row.person == head.person and row.title == head.title for row in held):
+    head_posts = fetch_all(tx.connection, HeldPost, query)
+    for held in head_posts:
+        if held.person in head.replaces:
+            end_post(tx, held, day)
+            leave_posts(tx, held.person, day)
+    if not any(held.person == head.person and held.title == head.title for held in head_posts):
         values = {"unit": head.unit, "person": head.person, "title": head.title}
         appoint(tx, POST, {**values, "rank": "head", "first_day": day})

@@ -40,14 +40,14 @@ def protected_people(request: PageRequest, people: Collection[str]) -> set[str]:
     query = select(post.c.person).join(unit).where(unit.c.kind.not_in(BODY_KINDS))
     with request.site.office.connect() as connection:
         officials = set(connection.scalars(query.where(post_in_force(request.today))))
-    return {
-        account.person
-        for account in accounts.list_accounts(request.site.auth)
-        if account.person in people and account.person != request.session.person
-        if account.standing
-        or request.site.roles_of(account.person) & JOBS
-        or (account.has_password and account.person in officials)
-    }
+    protected = set()
+    for account in accounts.list_accounts(request.site.auth):
+        if account.person not in people or account.person == request.session.person:
+            continue
+        is_staff = account.standing or request.site.roles_of(account.person) & JOBS
+        if is_staff or (account.has_password and account.person in officials):
+            protected.add(account.person)
+    return protected
 
 
 def save_contacts(tx: Change, contacts: Mapping[str, Contact], language: str) -> None:
@@ -61,6 +61,7 @@ def save_contacts(tx: Change, contacts: Mapping[str, Contact], language: str) ->
 
 
 def keep_address(tx: Change, person: str, address: str, language: str) -> None:
+    """Store a person's e-mail address. `language` is used only for a new mailbox."""
     if box := get_mailbox(tx.connection, person):
         tx.update(mailbox, box.id, address=address)
     else:

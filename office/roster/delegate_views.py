@@ -1,12 +1,11 @@
-"""One delegate: joining, changes from a day, posts, and leaving."""
+"""The forms for one delegate: joining, changes from a day on, posts, and leaving."""
 
 from collections.abc import Callable, Mapping
 from datetime import date
-from typing import Any
 from urllib.parse import urlencode
 
 from msgspec.structs import asdict, replace
-from sqlalchemy import Connection, Row, select
+from sqlalchemy import Connection, select
 from starlette.responses import Response
 
 from hub.auth import accounts
@@ -17,9 +16,11 @@ from hub.meeting.sitting.schedule import JOBS
 from hub.web.requests import PageRequest
 from office.kit.acts import submission_key
 from office.kit.changes import Change
+from office.kit.database.records import fetch_first
 from office.kit.derived_columns import text_key
 from office.kit.formats import parse_id
 from office.kit.holdings.handover import leave_posts
+from office.kit.rights.tables import HeldPost
 from office.kit.same_person import Evidence, compare_births, format_birth, spelt
 from office.kit.shortcuts import or_404
 from office.roster import operations, queries, rules
@@ -28,7 +29,7 @@ from office.roster.forms import DatedForm, DelegateForm, EndForm, LeaveForm, Pos
 from office.roster.paths import PATH, person_path, requested_day, to_roster
 from office.roster.person_views import detail, move_form
 from office.roster.rules import Delegate, Position, Term
-from office.roster.tables import mandates
+from office.roster.tables import Mandate, mandates
 from office.roster.titles import COMMITTEE_TITLES, move_committee
 from office.roster.views import render_form
 
@@ -36,10 +37,12 @@ NEW_PERSON = "+"
 
 
 def to_person(request: PageRequest) -> Response:
+    """Redirect from a mandate's URL to the page of its person."""
     return to_mandate(request, parse_id(request.path["id"]), request.query.get("done", ""))
 
 
 def to_mandate(request: PageRequest, id: int | None, done: str) -> Response:
+    """Redirect to a mandate on its person's page. `done` is the key of the change to undo."""
     with request.site.office.connect() as connection:
         person = or_404(connection.scalar(select(mandates.c.person).filter_by(id=id)))
     return request.redirect(f"{person_path(person)}?{urlencode({'mandate': id, 'done': done})}")
@@ -60,7 +63,7 @@ def join(request: PageRequest) -> Response:
     form.first = term.first_day
     if not request.form:
         form.day.data = term.nearest(day) if serving else term.first_day
-    if _ask_who(form, names, ever) and "person" not in request.form:
+    if _offer_namesakes(form, names, ever) and "person" not in request.form:
         form.person.data = NEW_PERSON
         return render_form(
             request, form, "join", UserError("office.match_born_apart"), groups=groups
@@ -79,10 +82,13 @@ def join(request: PageRequest) -> Response:
     return submit(request, form, "join", work, groups=groups)
 
 
-def _ask_who(
+def _offer_namesakes(
     form: DelegateForm, names: Mapping[str, str], ever: Mapping[str, tuple[Term, Delegate]]
 ) -> bool:
-    """Offer the namesakes with their facts. Return whether all have another date of birth."""
+    """Let the form ask which of the namesakes is meant, if there are any.
+
+    Return whether all of them have another date of birth.
+    """
     born = str(form.born.data or "")
     choices = {}
     for person, name in names.items():
@@ -105,6 +111,7 @@ def _ask_who(
 
 
 def edit(request: PageRequest) -> Response:
+    """Show the form of a delegate's details, or apply its changes from the chosen day on."""
     with request.site.office.connect() as connection:
         mandate = get_mandate(connection, request)
         shown = _as_shown(connection, request, mandate)
@@ -129,13 +136,16 @@ def edit(request: PageRequest) -> Response:
         operations.retitle(tx, form.day.data, before)
         if set(before.positions) - set(after.positions):
             leave_posts(tx, mandate.person, form.day.data)
-        return int(mandate.id)
+        return mandate.id
 
     return submit(request, form, "edit", work, mandate=mandate, groups=groups)
 
 
 def _apply(tx: Change, form: DelegateForm, shown: Delegate, delegate: Delegate) -> Delegate:
-    """Apply only what the user changed: on the form's day, the rest may have been different."""
+    """Return `delegate` with the fields that the user has changed from those `shown`.
+
+    The other fields stay, since on the form's day they may have been different.
+    """
     changed = {
         field: form.data[field]
         for field in ("name", "sex", "title", "constituency", "group", "role")
@@ -170,7 +180,7 @@ def add_post(request: PageRequest) -> Response:
         after = rules.with_position(before, Position(kind, form.body.data, title, form.rank.data))
         operations.update_delegate(tx, form.day.data, before, after)
         operations.retitle(tx, form.day.data, before)
-        return int(mandate.id)
+        return mandate.id
 
     return submit(request, form, "post", work, mandate=mandate, to_bodies=True)
 
@@ -193,7 +203,7 @@ def move(request: PageRequest) -> Response:
         operations.update_delegate(tx, day, before, after)
         operations.retitle(tx, day, before)
         leave_posts(tx, mandate.person, day)
-        return int(mandate.id)
+        return mandate.id
 
     error = None
     try:
@@ -210,22 +220,23 @@ def end_post(request: PageRequest) -> Response:
     form = EndForm(request.user.language, request.form or None)
     with request.site.office.connect() as connection:
         mandate = get_mandate(connection, request)
-        posts = {row.id: row for row in queries.posts_during(connection, mandate)}
-    row = or_404(posts.get(parse_id(request.path["post"])))
-    limit_days(form, request, row)
+        posts = {held.id: held for held in queries.posts_during(connection, mandate)}
+    held = or_404(posts.get(parse_id(request.path["post"])))
+    limit_days(form, request, held)
 
     def work(tx: Change) -> int:
         before = queries.delegates_on(tx.connection, form.day.data).get(mandate.person)
-        operations.end_post(tx, row, form.day.data)
+        operations.end_post(tx, held, form.day.data)
         if before:
             operations.retitle(tx, form.day.data, before)
         leave_posts(tx, mandate.person, form.day.data)
-        return int(mandate.id)
+        return mandate.id
 
-    return submit(request, form, "end", work, mandate=mandate, subject=f"{row.title}, {row.name}")
+    return submit(request, form, "end", work, mandate=mandate, subject=f"{held.title}, {held.name}")
 
 
 def leave(request: PageRequest) -> Response:
+    """End a mandate from a day on, and close the delegate's account if that is asked for."""
     form = LeaveForm(request.user.language, request.form or None)
     with request.site.office.connect() as connection:
         mandate = get_mandate(connection, request)
@@ -248,11 +259,13 @@ def leave(request: PageRequest) -> Response:
 
 
 def resume(request: PageRequest) -> Response:
+    """Take back a delegate's departure."""
+
     def work(tx: Change) -> int:
         mandate = get_mandate(tx.connection, request)
         term = or_404(queries.term_on(tx.connection, mandate.first_day))
         operations.resume_mandate(tx, mandate, term)
-        return int(mandate.id)
+        return mandate.id
 
     return to_mandate(request, change_roster(request, work), submission_key(request))
 
@@ -264,6 +277,7 @@ def submit(
     work: Callable[[Change], int],
     **values: object,
 ) -> Response:
+    """Run `work` if the form is valid and go to the mandate that it returns, or show the form."""
     try:
         if request.form and form.accepted():
             return to_mandate(request, change_roster(request, work), submission_key(request))
@@ -272,18 +286,20 @@ def submit(
     return render_form(request, form, name, None, **values)
 
 
-def limit_days(form: DatedForm, request: PageRequest, row: Row[Any]) -> None:
-    form.first = row.first_day
-    form.last = row.last_day
+def limit_days(form: DatedForm, request: PageRequest, period: Mandate | HeldPost) -> None:
+    """Limit a form's day to a mandate or post, and propose the day nearest to today."""
+    form.first = period.first_day
+    form.last = period.last_day
     if not request.form:
-        form.fields["day"].data = rules.clamp(request.today, row.first_day, row.last_day)
+        form.fields["day"].data = rules.clamp(request.today, period.first_day, period.last_day)
 
 
-def get_mandate(connection: Connection, request: PageRequest) -> Row[Any]:
+def get_mandate(connection: Connection, request: PageRequest) -> Mandate:
     query = mandates.select().filter_by(id=parse_id(request.path["id"]))
-    return or_404(connection.execute(query).first())
+    return or_404(fetch_first(connection, Mandate, query))
 
 
-def _as_shown(connection: Connection, request: PageRequest, mandate: Row[Any]) -> Delegate:
+def _as_shown(connection: Connection, request: PageRequest, mandate: Mandate) -> Delegate:
+    """Return the delegate as of the day of the mandate that is nearest to today."""
     day = rules.clamp(request.today, mandate.first_day, mandate.last_day)
     return queries.delegates_on(connection, day)[mandate.person]

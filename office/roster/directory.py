@@ -4,20 +4,20 @@ import logging
 from collections import defaultdict
 from dataclasses import dataclass, field
 from datetime import date
-from typing import Any
 
-from sqlalchemy import Connection, Row, select
+from sqlalchemy import Connection, select
 from sqlalchemy.exc import SQLAlchemyError
 
 from hub.auth import accounts
 from hub.meeting.sitting.names import sort_key
 from hub.web.requests import PageRequest
 from office.accounts.lookup import accounts_apart
+from office.kit.database.records import fetch_all
 from office.kit.rights.actors import post_is_held, suspended_on
 from office.kit.rights.tables import post, unit
 from office.kit.roles import ADMINISTRATOR
 from office.roster.contacts import Contact, load_contacts
-from office.roster.queries import delegates_on, has_delegates
+from office.roster.queries import PostInUnit, delegates_on, has_delegates
 from office.roster.rules import Delegate
 
 log = logging.getLogger(__name__)
@@ -31,22 +31,22 @@ class DirectoryEntry:
     is_delegate: bool = False
     is_suspended: bool = False
     delegate: Delegate | None = None  # a council without a roster has delegates all the same
-    posts: list[Row[Any]] = field(default_factory=list)  # with the unit's `kind` and `name`
+    posts: list[PostInUnit] = field(default_factory=list)
     contact: Contact = field(default_factory=Contact)
     account: accounts.Account | None = None
 
     @property
     def search_text(self) -> str:
         login = self.account.login if self.account else ""
-        bodies = (row.name for row in self.posts)
+        bodies = (held.name for held in self.posts)
         return " ".join((self.name, self.person, login, *self.contact, *bodies))
 
 
 def load_directory(request: PageRequest, day: date, *also: str) -> dict[str, DirectoryEntry]:
-    """Return the people of a day by given name, and `also` some whom the user may see.
+    """Return the people of a day, sorted by given name. `also` adds people whom the user may see.
 
-    Only administrators see the contact details of others than delegates, and all accounts, among
-    which are the guests of private meetings.
+    Only administrators see the contact details of non-delegates, and all accounts, among which are
+    the guests of private meetings.
     """
     meeting = request.site.council_session()
     known = accounts_apart(meeting, accounts.list_accounts(request.site.auth))
@@ -78,6 +78,7 @@ def load_directory(request: PageRequest, day: date, *also: str) -> dict[str, Dir
 def _add_office_data(
     connection: Connection, entries: defaultdict[str, DirectoryEntry], day: date
 ) -> None:
+    """Add the roster, posts and contact details. The roster overrides the session's delegates."""
     if has_delegates(connection):
         for entry in entries.values():
             entry.title = "" if entry.is_delegate else entry.title
@@ -89,8 +90,9 @@ def _add_office_data(
     for person in connection.scalars(suspended_on(day)):
         entries[person].is_suspended = True
     posts = select(post, unit.c.kind, unit.c.name).join(unit).where(post_is_held(day))
-    for row in connection.execute(posts.order_by(unit.c.kind == "group", post.c.id)):
-        entries[row.person].posts.append(row)
+    groups_last = posts.order_by(unit.c.kind == "group", post.c.id)
+    for held in fetch_all(connection, PostInUnit, groups_last):
+        entries[held.person].posts.append(held)
     for person, contact in load_contacts(connection).items():
         if person in entries:
             entries[person].contact = contact

@@ -1,4 +1,4 @@
-"""What is typed of a term, a delegate, a post, a departure and a suspension."""
+"""The forms of a term, a delegate, a post, a departure and a suspension."""
 
 import re
 from datetime import date

@@ -45,14 +45,14 @@ class Mandates:
 
 
 def has_mandate(connection: Connection, person: str, day: date) -> bool:
-    """Say whether somebody is a delegate on a day, and not suspended."""
+    """Return whether somebody is a delegate on a day, and not suspended."""
     query = select(mandates.c.id).filter_by(person=person).where(covers(mandates, day))
     acting = mandates.c.person.not_in(suspended_on(day))
     return connection.scalar(query.where(acting).limit(1)) is not None
 
 
 def is_suspended(office: Engine, person: str, now: int) -> bool:
-    """Say whether a delegate is suspended today. Without the database, nobody is."""
+    """Return whether a delegate is suspended today. Without the database, nobody is."""
     try:
         with office.connect() as connection:
             return person in connection.scalars(suspended_on(localtime(now).date())).all()
@@ -86,18 +86,21 @@ def mandate_ended(office: Engine, person: str, now: int) -> date | None:
 
 
 def has_left_council(person: ColumnElement[str], day: date) -> ColumnElement[bool]:
-    """Match a former delegate who has no post either."""
-    own = select(mandates.c.id).where(mandates.c.person == person)
+    """Return the SQL condition that a person is a former delegate and holds no post either."""
+    theirs = select(mandates.c.id).where(mandates.c.person == person)
     held = select(post.c.id).join_from(post, unit).where(post.c.person == person)
     return (
-        own.where(mandates.c.last_day < day).exists()
-        & ~own.where(covers(mandates, day)).exists()
+        theirs.where(mandates.c.last_day < day).exists()
+        & ~theirs.where(covers(mandates, day)).exists()
         & ~held.where(post_is_held(day)).exists()
     )
 
 
 def roles_by_roster(office: Engine, schedule: Schedule, person: str, now: int) -> frozenset[Role]:
-    """Return a person's roles on the council today. Without the database, the session's count."""
+    """Return a person's roles on the council today.
+
+    If the database cannot be read, the roles in the council's session apply.
+    """
     try:
         with office.connect() as connection:
             return _roles(connection, schedule, person, localtime(now).date())
@@ -107,22 +110,32 @@ def roles_by_roster(office: Engine, schedule: Schedule, person: str, now: int) -
 
 
 def _roles(connection: Connection, schedule: Schedule, person: str, day: date) -> frozenset[Role]:
+    """Return a person's roles in the council's session, corrected by the roster of a day."""
     roles = schedule.council_roles(person)
     if has_mandate(connection, person, day):
         return roles | {Role.DELEGATE}
     if roles & WITHHELD and person in connection.scalars(suspended_on(day)).all():
         return roles - WITHHELD
     if Role.DELEGATE not in roles or schedule.council is None:
-        is_gone = roles & DUTIES and connection.scalar(
-            select(has_left(literal(person), date.min, day))
-        )
-        return roles - DUTIES if is_gone else roles
+        has_left_post = select(has_left(literal(person), date.min, day))
+        loses_duties = roles & DUTIES and connection.scalar(has_left_post)
+        return roles - DUTIES if loses_duties else roles
     people = schedule.outlines[schedule.council].roles.items()
     listed = {person, *(key for key, held in people if Role.DELEGATE in held)}
     if person not in Mandates(connection).former(listed, day):
         return roles
-    # After a full term, the leaders stay until the new council has elected its own.
-    own = select(mandates.c.id).filter_by(person=person)
-    served_term = connection.scalar(own.join(terms).where(mandates.c.last_day == terms.c.last_day))
-    left_since = connection.scalar(own.join(terms).where(covers(terms, day)))
-    return roles - {Role.DELEGATE} - (frozenset() if served_term and not left_since else LEADING)
+    without_mandate = roles - {Role.DELEGATE}
+    if _is_caretaker(connection, person, day):
+        return without_mandate
+    return without_mandate - LEADING
+
+
+def _is_caretaker(connection: Connection, person: str, day: date) -> bool:
+    """Return whether a former delegate served to the end of a term, and not in the present one.
+
+    Such a person goes on leading the council until the new one has elected its own leaders.
+    """
+    theirs = select(mandates.c.id).filter_by(person=person).join(terms)
+    served_to_the_end = connection.scalar(theirs.where(mandates.c.last_day == terms.c.last_day))
+    served_in_this_term = connection.scalar(theirs.where(covers(terms, day)))
+    return bool(served_to_the_end and not served_in_this_term)

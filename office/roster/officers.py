@@ -13,7 +13,7 @@ _SHORT_FORMS = {"ct": "chu tich", "pct": "pho chu tich", "gd": "giam doc", "tp":
 
 
 def is_same_post(wording: str, other: str) -> bool:
-    """Compare two posts with their bodies. One may leave out the place, or the end of it."""
+    """Return whether two wordings name the same post. One may omit the place, or its end."""
     (post, place), (other_post, other_place) = _split(wording), _split(other)
     return post == other_post and (place.startswith(other_place) or other_place.startswith(place))
 
@@ -24,7 +24,7 @@ def officers_named(wording: str, officers: Iterable[Officer]) -> list[Officer]:
 
 
 def is_outdated(clause: str, person: str, officers: Iterable[Officer]) -> bool:
-    """Say whether a clause of somebody's title names a post that they have lost.
+    """Return whether a clause of somebody's title names a post that they have lost.
 
     If only the clause names a place, it may mean another council's body, whose head it keeps.
     """
@@ -37,12 +37,12 @@ def is_outdated(clause: str, person: str, officers: Iterable[Officer]) -> bool:
 
 
 def has_one_holder(officer: Officer) -> bool:
-    """Say whether a post is that of a body's head, and not of a deputy or member."""
+    """Return whether a post is that of a body's head, and not of a deputy or member."""
     return officer.rank == "head" and not re.match("pho|uy vien", _split(officer.wording)[0])
 
 
 def has_lost(person: str, holders: Iterable[Officer]) -> bool:
-    """Say whether a post is no longer a person's, going by all who hold or held it."""
+    """Return whether a post is no longer a person's, going by all who hold or held it."""
     holders = list(holders)
     if own := [officer for officer in holders if officer.person == person]:
         return all(officer.ended for officer in own)
@@ -51,6 +51,7 @@ def has_lost(person: str, holders: Iterable[Officer]) -> bool:
 
 @lru_cache(maxsize=4096)
 def _split(wording: str) -> tuple[str, str]:
+    """Split a wording into its post and its place, both normalised."""
     words = " ".join(_SHORT_FORMS.get(word, word) for word in abbreviated(wording).split())
     post, *place = _PLACE.split(_QUALIFIERS.sub("", words), maxsplit=1)
     return post, "".join(f"{part} " for part in place)

@@ -2,22 +2,24 @@
 
 from collections.abc import Iterable
 from datetime import date, timedelta
-from typing import Any
 
-from sqlalchemy import Row, Table, select
+from sqlalchemy import Table, select
 
 from hub.errors import UserError
 from office.kit.changes import Change
+from office.kit.database.records import fetch_all, fetch_one
 from office.kit.derived_columns import derived_values
 from office.kit.rights.actors import covers
-from office.kit.rights.tables import post, suspension, unit
+from office.kit.rights.tables import HeldPost, post, suspension, unit
 from office.roster import queries
 from office.roster.rules import DETAILS, Delegate, Position, Term, compare
-from office.roster.tables import details, mandates, terms
+from office.roster.tables import Mandate, MandateDetail, details, mandates, terms
 from office.roster.titles import current_title
 from office.units import appointments
 
 ONE_DAY = timedelta(days=1)
+
+_Dated = Term | Mandate | HeldPost | queries.Suspension | MandateDetail
 
 
 def begin_term(
@@ -25,14 +27,14 @@ def begin_term(
 ) -> Term:
     """Add a term after the last one, whose mandates and posts end the day before."""
     for previous in queries.list_terms(tx.connection)[:1]:
-        rows = _mandates_of(tx, previous.id)
-        latest = max([previous.first_day, *(row.first_day for row in rows)])
+        served = _mandates_of(tx, previous.id)
+        latest = max([previous.first_day, *(mandate.first_day for mandate in served)])
         if first_day <= latest:
             raise UserError("roster.term_too_early", day=f"{latest:%d/%m/%Y}")
         tx.update(terms, previous.id, last_day=first_day - ONE_DAY)
-        for row in rows:
-            if (row.last_day or date.max) >= first_day:
-                end_mandate(tx, row, first_day)
+        for mandate in served:
+            if (mandate.last_day or date.max) >= first_day:
+                end_mandate(tx, mandate, first_day)
     id = tx.insert(terms, name=name, years=years, first_day=first_day, election_day=election_day)
     return Term(id, name, years, first_day, None, election_day)
 
@@ -54,33 +56,36 @@ def move_term(tx: Change, term: Term, first_day: date) -> None:
 
 
 def _move_boundary(
-    tx: Change, rows: list[tuple[Table, Row[Any]]], column: str, old: date, day: date
+    tx: Change, rows: list[tuple[Table, _Dated]], column: str, old: date, new: date
 ) -> None:
+    """Set `column` to `new` wherever it is `old`. Refuse if that would skip any other day."""
     for table, row in rows:
         days = {key: getattr(row, key, None) for key in ("first_day", "last_day")}
         if days[column] == old:
-            tx.update(table, row.id, **{column: day})
+            tx.update(table, row.id, **{column: new})
             del days[column]
         for other in filter(None, days.values()):
-            if old <= other < day if column == "first_day" else day < other <= old:
+            is_skipped = old <= other < new if column == "first_day" else new < other <= old
+            if is_skipped:
                 raise UserError("roster.term_in_the_way", day=f"{other:%d/%m/%Y}")
 
 
-def _dated_rows(tx: Change, term: Term) -> list[tuple[Table, Row[Any]]]:
-    rows = [(terms, tx.connection.execute(select(terms).filter_by(id=term.id)).one())]
+def _dated_rows(tx: Change, term: Term) -> list[tuple[Table, _Dated]]:
+    """Return a term as it is stored, with its mandates, posts, suspensions and details."""
+    connection = tx.connection
+    stored = Term(*connection.execute(select(terms).filter_by(id=term.id)).one())
+    rows: list[tuple[Table, _Dated]] = [(terms, stored)]
     for mandate in _mandates_of(tx, term.id):
         rows.append((mandates, mandate))
-        rows += [(post, row) for row in queries.posts_during(tx.connection, mandate)]
-        own = suspension.c.id.in_(
-            it.id for it in queries.suspensions_during(tx.connection, mandate)
-        )
-        rows += [(suspension, row) for row in tx.connection.execute(select(suspension).where(own))]
+        rows += [(post, held) for held in queries.posts_during(connection, mandate)]
+        rows += [(suspension, period) for period in queries.suspensions_during(connection, mandate)]
     query = select(details).join(mandates).where(mandates.c.term == term.id)
-    return rows + [(details, row) for row in tx.connection.execute(query)]
+    rows += [(details, detail) for detail in fetch_all(connection, MandateDetail, query)]
+    return rows
 
 
-def _mandates_of(tx: Change, term: int) -> list[Row[Any]]:
-    return list(tx.connection.execute(select(mandates).filter_by(term=term)))
+def _mandates_of(tx: Change, term: int) -> list[Mandate]:
+    return fetch_all(tx.connection, Mandate, select(mandates).filter_by(term=term))
 
 
 def save_list(tx: Change, term: Term, day: date, delegates: Iterable[Delegate]) -> None:
@@ -123,15 +128,15 @@ def update_delegate(tx: Change, day: date, before: Delegate, after: Delegate) ->
         _set_positions(tx, mandate, day, after.positions)
 
 
-def end_mandate(tx: Change, mandate: Row[Any], day: date, reason: str = "") -> None:
+def end_mandate(tx: Change, mandate: Mandate, day: date, reason: str = "") -> None:
     """End a mandate, its posts and a suspension before `day`. What has no day left is deleted."""
-    for row in queries.posts_during(tx.connection, mandate):
-        end_post(tx, row, day)
-    for one in queries.suspensions_during(tx.connection, mandate):
-        if day <= one.first_day:
-            tx.delete(suspension, one.id)
-        elif day <= (one.last_day or date.max):
-            tx.update(suspension, one.id, last_day=day - ONE_DAY, end_paper="")
+    for held in queries.posts_during(tx.connection, mandate):
+        end_post(tx, held, day)
+    for period in queries.suspensions_during(tx.connection, mandate):
+        if day <= period.first_day:
+            tx.delete(suspension, period.id)
+        elif day <= (period.last_day or date.max):
+            tx.update(suspension, period.id, last_day=day - ONE_DAY, end_paper="")
     later = select(details.c.id).where(details.c.mandate == mandate.id, details.c.first_day >= day)
     for id in tx.connection.scalars(later).all():
         tx.delete(details, id)
@@ -141,22 +146,23 @@ def end_mandate(tx: Change, mandate: Row[Any], day: date, reason: str = "") -> N
         tx.update(mandates, mandate.id, last_day=day - ONE_DAY, reason=reason)
 
 
-def resume_mandate(tx: Change, mandate: Row[Any], term: Term) -> None:
+def resume_mandate(tx: Change, mandate: Mandate, term: Term) -> None:
     """Take back a departure, and continue the posts that ended with it."""
     later = select(mandates.c.id).filter_by(term=term.id, person=mandate.person)
     rejoined = tx.connection.scalar(later.where(mandates.c.first_day > mandate.first_day))
     if rejoined or mandate.last_day == term.last_day:
         raise UserError("roster.serves_already", name=mandate.name)
+    assert mandate.last_day is not None  # it has ended before its term
     day = mandate.last_day + ONE_DAY
     as_left = queries.delegates_on(tx.connection, mandate.last_day)[mandate.person]
-    for one in queries.suspensions_during(tx.connection, mandate):
-        if not one.end_paper:
-            tx.update(suspension, one.id, last_day=term.last_day)
+    for period in queries.suspensions_during(tx.connection, mandate):
+        if not period.end_paper:
+            tx.update(suspension, period.id, last_day=term.last_day)
     tx.update(mandates, mandate.id, last_day=term.last_day, reason="")
     update_delegate(tx, day, queries.delegates_on(tx.connection, day)[mandate.person], as_left)
 
 
-def save_suspension(tx: Change, mandate: Row[Any], new: queries.Suspension) -> None:
+def save_suspension(tx: Change, mandate: Mandate, new: queries.Suspension) -> None:
     """Add a suspension, or replace the one with its id. It must not overlap another."""
     for other in queries.suspensions_during(tx.connection, mandate):
         first = max(new.first_day, other.first_day)
@@ -169,15 +175,19 @@ def save_suspension(tx: Change, mandate: Row[Any], new: queries.Suspension) -> N
         tx.insert(suspension, person=mandate.person, **values)
 
 
-def end_post(tx: Change, row: Row[Any], day: date) -> None:
-    if day <= row.first_day:
-        appointments.remove(tx, appointments.POST, row.id)
-    elif day <= (row.last_day or date.max):
-        tx.update(post, row.id, last_day=day - ONE_DAY)
+def end_post(tx: Change, held: HeldPost, day: date) -> None:
+    """End a post on the eve of `day`, or delete it if it would have no day left."""
+    if day <= held.first_day:
+        appointments.remove(tx, appointments.POST, held.id)
+    elif day <= (held.last_day or date.max):
+        tx.update(post, held.id, last_day=day - ONE_DAY)
 
 
 def retitle(tx: Change, day: date, before: Delegate) -> None:
-    """Reword a title after a post was deleted. Readers see for themselves that one has ended."""
+    """Reword a delegate's title after a post was deleted.
+
+    A post that has only ended needs no change: `queries.delegates_on` drops it from the title.
+    """
     after = queries.delegates_on(tx.connection, day)[before.person]
     title = current_title(after, set(before.positions) - set(after.positions))
     if after.title == before.title != title:
@@ -185,6 +195,7 @@ def retitle(tx: Change, day: date, before: Delegate) -> None:
 
 
 def get_or_create_unit(tx: Change, kind: str, name: str, day: date) -> int:
+    """Return the id of the unit of this kind and name that has not ended, adding it if need be."""
     lasting = unit.c.last_day.is_(None) | (unit.c.last_day >= day)
     query = select(unit.c.id).filter_by(kind=kind, name=name).where(lasting).order_by(unit.c.id)
     values = {"kind": kind, "name": name, "first_day": None}
@@ -192,9 +203,9 @@ def get_or_create_unit(tx: Change, kind: str, name: str, day: date) -> int:
     return int(id)
 
 
-def _mandate_on(tx: Change, person: str, day: date) -> Row[Any]:
+def _mandate_on(tx: Change, person: str, day: date) -> Mandate:
     query = select(mandates).where(mandates.c.person == person, covers(mandates, day))
-    return tx.connection.execute(query).one()
+    return fetch_one(tx.connection, Mandate, query)
 
 
 def _set_detail(tx: Change, mandate: int, field: str, value: str, day: date) -> None:
@@ -202,23 +213,24 @@ def _set_detail(tx: Change, mandate: int, field: str, value: str, day: date) -> 
     tx.update_or_insert(details, key, value=value)
 
 
-def _set_positions(tx: Change, mandate: Row[Any], day: date, wanted: Iterable[Position]) -> None:
+def _set_positions(tx: Change, mandate: Mandate, day: date, wanted: Iterable[Position]) -> None:
+    """Make `wanted` a delegate's posts from a day on. Posts that begin later stay."""
     missing = set(wanted)
     later = []
-    for row in queries.posts_during(tx.connection, mandate):
-        position = Position(row.kind, row.name, row.title, row.rank)
-        if row.first_day > day:
-            later.append(row)
-        elif position in missing and day <= (row.last_day or date.max):
+    for held in queries.posts_during(tx.connection, mandate):
+        position = held.position
+        if held.first_day > day:
+            later.append(held)
+        elif position in missing and day <= (held.last_day or date.max):
             missing.remove(position)
         else:
-            end_post(tx, row, day)
+            end_post(tx, held, day)
     for position in sorted(missing):
         # A later post in the same body, or in any other group, takes over on its own day.
         ends = (
-            row.first_day - ONE_DAY
-            for row in later
-            if row.name == position.body or row.kind == position.kind == "group"
+            held.first_day - ONE_DAY
+            for held in later
+            if held.name == position.body or held.kind == position.kind == "group"
         )
         tx.insert(
             post,

@@ -1,4 +1,4 @@
-"""Read which people were taken for one and have been parted."""
+"""Loads the records of two people who were mistaken for one and have been parted."""
 
 from datetime import date
 from typing import NamedTuple

@@ -1,4 +1,4 @@
-"""The roster's address, and the day that its query names."""
+"""The roster's URLs, and the day that their query names."""
 
 from datetime import date
 from urllib.parse import quote

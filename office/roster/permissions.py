@@ -1,4 +1,4 @@
-"""Who reads the roster, and who changes it: those who may also issue a delegate's card."""
+"""Who reads the roster, and who changes it. The latter may also issue delegates' cards."""
 
 from office.kit.roles import CARD_ISSUERS, ORGANIZERS
 

@@ -3,7 +3,7 @@
 import logging
 from typing import Any
 
-from sqlalchemy import Connection, Row, select
+from sqlalchemy import Connection, select
 from sqlalchemy.exc import SQLAlchemyError
 from starlette.responses import Response
 
@@ -11,6 +11,7 @@ from hub.errors import UserError
 from hub.web.requests import PageRequest
 from office.accounts.management import account_context
 from office.kit.changes import Change
+from office.kit.database.records import fetch_all
 from office.kit.derived_columns import text_key
 from office.kit.formats import parse_id
 from office.kit.forms.views import render_form, save_form
@@ -23,7 +24,7 @@ from office.roster.forms import ContactForm, MoveForm
 from office.roster.partings import list_partings
 from office.roster.paths import person_path
 from office.roster.permissions import KEEPERS
-from office.roster.tables import details, mandates
+from office.roster.tables import Mandate, MandateDetail, details, mandates
 from office.roster.views import undoable
 
 log = logging.getLogger(__name__)
@@ -77,9 +78,9 @@ def detail(
 
 
 def move_form(
-    connection: Connection, request: PageRequest, mandate: Row[Any], data: dict[str, str]
+    connection: Connection, request: PageRequest, mandate: Mandate, data: dict[str, str]
 ) -> MoveForm:
-    """Offer the committees that a delegate can leave and join on the form's day."""
+    """Return the form with the committees that a delegate can leave and join on its day."""
     form = MoveForm(request.user.language, data or None)
     form.first, form.last = mandate.first_day, mandate.last_day
     day = rules.clamp(form.day.data or request.today, form.first, form.last)
@@ -96,7 +97,12 @@ def move_form(
     return form
 
 
-def _may_edit_contact(request: PageRequest, entry: DirectoryEntry, mandate: Any) -> bool:
+def _may_edit_contact(request: PageRequest, entry: DirectoryEntry, mandate: Mandate | None) -> bool:
+    """Return whether the user may change a person's contact details.
+
+    Administrators may change anybody's, and everybody their own. Others may change those of a
+    present or future delegate who is not protected.
+    """
     if request.user.may(ADMINISTRATOR) or entry.person == request.session.person:
         return True
     is_delegate = entry.is_delegate or bool(mandate and mandate.first_day > request.today)
@@ -104,24 +110,24 @@ def _may_edit_contact(request: PageRequest, entry: DirectoryEntry, mandate: Any)
 
 
 def _mandate_context(connection: Connection, request: PageRequest, person: str) -> dict[str, Any]:
-    """Describe the mandate that was asked for, or else the last one that has begun."""
+    """Return the template values of the requested mandate, or else of the last that has begun."""
     query = select(mandates).filter_by(person=person).order_by(mandates.c.first_day.desc())
-    rows = connection.execute(query).all()
-    if not rows:
+    theirs = fetch_all(connection, Mandate, query)
+    if not theirs:
         return {}
     wanted = parse_id(request.query.get("mandate", ""))
-    latest = next((row for row in rows if row.first_day <= request.today), rows[-1])
-    mandate = next((row for row in rows if row.id == wanted), latest)
+    latest = next((each for each in theirs if each.first_day <= request.today), theirs[-1])
+    mandate = next((each for each in theirs if each.id == wanted), latest)
     day = rules.clamp(request.today, mandate.first_day, mandate.last_day)
     dated = select(details).filter_by(mandate=mandate.id).order_by(*details.c["field", "first_day"])
     return {
         "mandate": mandate,
-        "other_mandates": [row for row in rows if row != mandate],
+        "other_mandates": [each for each in theirs if each != mandate],
         "delegate": queries.delegates_on(connection, day)[person],
         "term": queries.term_on(connection, mandate.first_day),
         "posts": queries.posts_during(connection, mandate),
         "suspensions": queries.suspensions_during(connection, mandate),
-        "details": connection.execute(dated).all(),
+        "details": fetch_all(connection, MandateDetail, dated),
         "move_form": move_form(connection, request, mandate, {}),
         "done": undoable(connection, request),
     }

@@ -1,23 +1,39 @@
-"""Who is on the council, or in one of its bodies, on a day."""
+"""Loads who is on the council, or in one of its bodies, on a day."""
 
 from collections import defaultdict
-from collections.abc import Mapping, Sequence
+from collections.abc import Mapping
 from datetime import date, timedelta
 from typing import Any, NamedTuple
 
 from msgspec.structs import replace
-from sqlalchemy import Connection, Row, Select, select
+from sqlalchemy import ColumnElement, Connection, Select, select
 
 from office.kit.council.cached_sql import cached_sql
+from office.kit.database.records import fetch_all
 from office.kit.database.tables import changed_rows
 from office.kit.rights.actors import covers, post_in_force, post_is_held, suspended_on
-from office.kit.rights.tables import BODY_KINDS, post, suspension, unit
+from office.kit.rights.tables import BODY_KINDS, HeldPost, Unit, post, suspension, unit
 from office.kit.tables.words import normalize_text
 from office.roster.rules import Delegate, Officer, Position, Roster, Term, is_same_term
-from office.roster.tables import details, mandates, terms
+from office.roster.tables import Mandate, MandateDetail, details, mandates, terms
 from office.roster.titles import current_title
 
 _BODY_POSTS = select(post, unit.c.kind, unit.c.name).join(unit).where(unit.c.kind.in_(BODY_KINDS))
+
+
+class PostInUnit(HeldPost, frozen=True):
+    """A post with the kind and name of its unit."""
+
+    kind: str
+    name: str
+
+    @property
+    def position(self) -> Position:
+        return Position(self.kind, self.name, self.title, self.rank)
+
+
+class _OfficerPost(PostInUnit, frozen=True):
+    unit_last_day: date | None
 
 
 class Member(NamedTuple):
@@ -30,7 +46,7 @@ class Member(NamedTuple):
 
 
 class Suspension(NamedTuple):
-    """A time in which a delegate may not act. Without an `end_paper`, it ends with the mandate."""
+    """A period in which a delegate may not act. Without `end_paper`, it ends with the mandate."""
 
     id: int
     first_day: date
@@ -58,6 +74,12 @@ def term_on(connection: Connection, day: date) -> Term | None:
 def nearest_term(connection: Connection, day: date) -> Term | None:
     """Return the term of a day, or the first term if that has yet to begin."""
     return term_on(connection, day) or next(reversed(list_terms(connection)), None)
+
+
+def list_mandates(connection: Connection, *conditions: ColumnElement[bool]) -> list[Mandate]:
+    """Return the mandates that meet the conditions, the earliest first."""
+    query = select(mandates).where(*conditions).order_by(mandates.c.first_day)
+    return fetch_all(connection, Mandate, query)
 
 
 def has_delegates(connection: Connection) -> bool:
@@ -89,16 +111,18 @@ def _officers_until(connection: Connection, day: date) -> tuple[Officer, ...]:
         unit.c.kind.in_(("peoples_committee", "department")), post.c.first_day <= day
     )
     officers = []
-    for row in connection.execute(query.where(post.c.title != "").order_by(post.c.id)):
-        last = min(row.last_day or date.max, row.unit_last_day or date.max)
+    for held in fetch_all(
+        connection, _OfficerPost, query.where(post.c.title != "").order_by(post.c.id)
+    ):
+        last = min(held.last_day or date.max, held.unit_last_day or date.max)
         officers.append(
             Officer(
-                person=row.person,
-                kind=row.kind,
-                body=row.name,
-                title=row.title,
-                rank=row.rank,
-                since=row.first_day,
+                person=held.person,
+                kind=held.kind,
+                body=held.name,
+                title=held.title,
+                rank=held.rank,
+                since=held.first_day,
                 ended=last if last < day else None,
             )
         )
@@ -106,7 +130,7 @@ def _officers_until(connection: Connection, day: date) -> tuple[Officer, ...]:
 
 
 def is_complete(connection: Connection, roster: Roster, term: str, listed: int) -> bool:
-    """Say whether a roster may replace a session's list of so many delegates.
+    """Return whether a roster may replace a session's list of `listed` delegates.
 
     One that is still being typed in, or lacks the session's `term`, must not wipe that list.
     """
@@ -126,26 +150,27 @@ def delegates_on(connection: Connection, day: date) -> dict[str, Delegate]:
     values: dict[int, dict[str, Any]] = defaultdict(dict)
     dated = select(details).join(mandates).where(serving, details.c.first_day <= day)
     titled: dict[int, date] = {}
-    for row in connection.execute(dated.order_by(details.c.first_day)):
-        values[row.mandate][row.field] = row.value
-        if row.field == "title":
-            titled[row.mandate] = row.first_day
+    for detail in fetch_all(connection, MandateDetail, dated.order_by(details.c.first_day)):
+        values[detail.mandate][detail.field] = detail.value
+        if detail.field == "title":
+            titled[detail.mandate] = detail.first_day
     positions = positions_on(connection, day)
     ended = _ended_posts(connection, day)
     delegates = {}
-    for row in connection.execute(select(mandates).where(serving).order_by(mandates.c.id)):
+    in_order = select(mandates).where(serving).order_by(mandates.c.id)
+    for mandate in fetch_all(connection, Mandate, in_order):
         delegate = Delegate(
-            person=row.person,
-            name=row.name,
-            sex=row.sex,
-            positions=positions.get(row.person, ()),
-            **values[row.id],
+            person=mandate.person,
+            name=mandate.name,
+            sex=mandate.sex,
+            positions=positions.get(mandate.person, ()),
+            **values[mandate.id],
         )
         # A title that was typed after a post had ended is meant as it stands.
-        typed = titled.get(row.id, day)
-        since = max(typed.toordinal() - 1, row.first_day.toordinal())
-        former = [held for last, held in ended[row.person] if last.toordinal() >= since]
-        delegates[row.person] = replace(delegate, title=current_title(delegate, former))
+        typed = titled.get(mandate.id, day)
+        since = max(typed.toordinal() - 1, mandate.first_day.toordinal())
+        former = [held for last, held in ended[mandate.person] if last.toordinal() >= since]
+        delegates[mandate.person] = replace(delegate, title=current_title(delegate, former))
     return delegates
 
 
@@ -155,26 +180,30 @@ def last_known(connection: Connection) -> dict[str, tuple[Term, Delegate]]:
     A date of birth may come from an earlier mandate.
     """
     values: dict[int, dict[str, Any]] = defaultdict(dict)
-    for row in connection.execute(select(details).order_by(details.c.first_day)):
-        values[row.mandate][row.field] = row.value
+    in_order = select(details).order_by(details.c.first_day)
+    for detail in fetch_all(connection, MandateDetail, in_order):
+        values[detail.mandate][detail.field] = detail.value
     by_id = {term.id: term for term in list_terms(connection)}
     known: dict[str, tuple[Term, Delegate]] = {}
-    for row in connection.execute(select(mandates).order_by(mandates.c.first_day)):
-        delegate = Delegate(person=row.person, name=row.name, sex=row.sex, **values[row.id])
-        earlier = known[row.person][1].born if row.person in known else ""
+    for mandate in list_mandates(connection):
+        delegate = Delegate(
+            person=mandate.person, name=mandate.name, sex=mandate.sex, **values[mandate.id]
+        )
+        earlier = known[mandate.person][1].born if mandate.person in known else ""
         if earlier.startswith(delegate.born):
             delegate = replace(delegate, born=earlier)
-        known[row.person] = by_id[row.term], delegate
+        known[mandate.person] = by_id[mandate.term], delegate
     return known
 
 
 def acting_delegates(connection: Connection, day: date) -> dict[str, Delegate]:
     """Return `delegates_on` without those who are suspended."""
     suspended = set(connection.scalars(suspended_on(day)))
-    return {key: it for key, it in delegates_on(connection, day).items() if key not in suspended}
+    delegates = delegates_on(connection, day).items()
+    return {person: delegate for person, delegate in delegates if person not in suspended}
 
 
-def suspensions_during(connection: Connection, mandate: Row[Any]) -> list[Suspension]:
+def suspensions_during(connection: Connection, mandate: Mandate) -> list[Suspension]:
     """Return the suspensions of a mandate, the earliest first."""
     query = select(*suspension.c[Suspension._fields]).where(
         suspension.c.person == mandate.person,
@@ -186,21 +215,22 @@ def suspensions_during(connection: Connection, mandate: Row[Any]) -> list[Suspen
 def _ended_posts(connection: Connection, day: date) -> dict[str, list[tuple[date, Position]]]:
     """Return the posts that ended before a day with their last days, by person."""
     ended = defaultdict(list)
-    for row in connection.execute(_BODY_POSTS.where(post.c.last_day < day)):
-        ended[row.person].append((row.last_day, Position(row.kind, row.name, row.title, row.rank)))
+    for held in fetch_all(connection, PostInUnit, _BODY_POSTS.where(post.c.last_day < day)):
+        assert held.last_day is not None  # the query has compared it
+        ended[held.person].append((held.last_day, held.position))
     return ended
 
 
 def positions_on(connection: Connection, day: date) -> dict[str, tuple[Position, ...]]:
     """Return everybody's posts in the council's bodies, by person."""
     positions = defaultdict(set)
-    for row in connection.execute(_BODY_POSTS.where(post_is_held(day))):
-        positions[row.person].add(Position(row.kind, row.name, row.title, row.rank))
-    return {person: tuple(sorted(held)) for person, held in positions.items()}
+    for held in fetch_all(connection, PostInUnit, _BODY_POSTS.where(post_is_held(day))):
+        positions[held.person].add(held.position)
+    return {person: tuple(sorted(theirs)) for person, theirs in positions.items()}
 
 
-def posts_during(connection: Connection, mandate: Row[Any]) -> Sequence[Row[Any]]:
-    """Return a delegate's posts in the council's bodies, with the unit's `kind` and `name`."""
+def posts_during(connection: Connection, mandate: Mandate) -> list[PostInUnit]:
+    """Return the posts in the council's bodies that a delegate held during a mandate."""
     query = select(post, unit.c.kind, unit.c.name).join(unit)
     query = query.where(
         post.c.person == mandate.person,
@@ -208,12 +238,12 @@ def posts_during(connection: Connection, mandate: Row[Any]) -> Sequence[Row[Any]
         post.c.first_day <= (mandate.last_day or date.max),
         post.c.last_day.is_(None) | (post.c.last_day >= mandate.first_day),
     )
-    return connection.execute(query.order_by(post.c.first_day, post.c.id)).all()
+    return fetch_all(connection, PostInUnit, query.order_by(post.c.first_day, post.c.id))
 
 
-def bodies_on(connection: Connection, day: date, *kinds: str) -> Sequence[Row[Any]]:
+def bodies_on(connection: Connection, day: date, *kinds: str) -> list[Unit]:
     """Return the units of these kinds that exist on a day."""
-    return connection.execute(_units_on(day, kinds)).all()
+    return fetch_all(connection, Unit, _units_on(day, kinds))
 
 
 @cached_sql
@@ -226,7 +256,7 @@ def body_kinds(connection: Connection, day: date) -> dict[str, str]:
     """Return the kinds of the council's bodies that have not ended, by name, the newest first."""
     lasting = unit.c.last_day.is_(None) | (unit.c.last_day >= day)
     query = select(unit).where(unit.c.kind.in_(BODY_KINDS), lasting).order_by(unit.c.id.desc())
-    return {row.name: row.kind for row in connection.execute(query)}
+    return {body.name: body.kind for body in fetch_all(connection, Unit, query)}
 
 
 def members_on(
@@ -237,22 +267,32 @@ def members_on(
     held = post_is_held(day) if with_suspended else post_in_force(day)
     query = select(post).join(unit).where(unit.c.id == unit_id, held)
     posts = defaultdict(list)
-    for row in sorted(connection.execute(query), key=seniority):
-        posts[row.person].append(row)
+    for each in sorted(fetch_all(connection, HeldPost, query), key=seniority):
+        posts[each.person].append(each)
     return [
-        Member(person, tuple(row.title for row in rows), rows[0].rank == "head", person in serving)
-        for person, rows in posts.items()
+        Member(
+            person,
+            tuple(each.title for each in theirs),
+            theirs[0].rank == "head",
+            person in serving,
+        )
+        for person, theirs in posts.items()
     ]
 
 
-def seniority(row: Row[Any]) -> tuple[bool, bool, int]:
-    head = row.rank == "head"
-    return not head, head and "pho" in normalize_text(row.title).split()[:2], row.id
+def seniority(held: HeldPost) -> tuple[bool, bool, int]:
+    """Return the sort key that puts a body's head first, then deputy heads, then members."""
+    is_head = held.rank == "head"
+    is_deputy_head = is_head and "pho" in normalize_text(held.title).split()[:2]
+    return not is_head, is_deputy_head, held.id
 
 
 def changed_since(connection: Connection, change_id: int) -> bool:
+    """Return whether any change after this one has touched terms, mandates or suspensions."""
     query = select(changed_rows.c.change).where(
         changed_rows.c.change > change_id,
-        changed_rows.c.table_name.in_([it.name for it in (terms, mandates, details, suspension)]),
+        changed_rows.c.table_name.in_(
+            [table.name for table in (terms, mandates, details, suspension)]
+        ),
     )
     return connection.scalar(query.limit(1)) is not None

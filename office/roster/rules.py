@@ -180,6 +180,7 @@ def with_role(delegate: Delegate, role: str, bodies: Mapping[str, str]) -> Deleg
 
 
 def standing_name(bodies: Mapping[str, str]) -> str:
+    """Return the name that the Standing Committee has among the bodies, or its usual name."""
     return next((name for name, kind in bodies.items() if kind == "standing"), STANDING_COMMITTEE)
 
 
@@ -210,7 +211,7 @@ def find_group(name: str, known: Iterable[str], *, redrawn: bool = False) -> str
 
 
 def is_same_term(label: str, other: str) -> bool:
-    """Whether nothing that both labels state tells two terms apart."""
+    """Return whether two labels may mean the same term, going by what both of them state."""
     name, years = parse_term(label)
     other_name, other_years = parse_term(other)
     if name and other_name:
@@ -219,18 +220,24 @@ def is_same_term(label: str, other: str) -> bool:
 
 
 def first_term(label: str, today: date) -> Term:
-    """Return an unsaved term that begins with its first year, and at the latest with this one."""
+    """Return an unsaved term from its label.
+
+    It begins in its first year, or this one if earlier.
+    """
     name, years = parse_term(label)
     return Term(0, name, years, date(min(int(years[:4] or today.year), today.year), 1, 1))
 
 
 def committee_key(name: str) -> str:
-    """`Ban Kinh tế và Ngân sách HĐND tỉnh` is `Ban Kinh tế - Ngân sách`."""
+    """Return the key by which the spellings of a committee's name are matched.
+
+    `Ban Kinh tế và Ngân sách HĐND tỉnh` and `Ban Kinh tế - Ngân sách` have the same.
+    """
     return re.sub(r" va\b| (cua )?(hdnd|hoi dong nhan dan)\b.*", "", normalize_text(name))
 
 
 def next_id(taken: Collection[str], like: str) -> str:
-    """Return an id like a colleague's. It ends in an unused number, which its holder types."""
+    """Return a new person's id in the pattern of `like`, with the lowest unused number."""
     used = {int(match[0]) for id in taken if (match := re.search("[0-9]{1,8}$", id))}
     number = min(set(range(1, len(used) + 2)) - used)
     match = re.fullmatch("([A-Za-z]{1,8})([0-9]{1,8})", like)

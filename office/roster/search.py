@@ -1,4 +1,4 @@
-"""People as search finds them."""
+"""Offers people to the search."""
 
 from collections.abc import Iterator
 
@@ -11,7 +11,7 @@ from office.roster.permissions import READERS
 
 
 def people(request: PageRequest) -> Iterator[Hit]:
-    """Those who only attend a session are found in its own list."""
+    """Yield a hit for each person. Those who only attend a session are found in its own list."""
     if not request.user.may(READERS):
         return
     for entry in load_directory(request, request.today).values():

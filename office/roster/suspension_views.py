@@ -1,9 +1,8 @@
 """Suspend a delegate, reinstate them, and correct or delete a suspension."""
 
 from datetime import date
-from typing import Any
 
-from sqlalchemy import Connection, Row
+from sqlalchemy import Connection
 from starlette.responses import Response
 
 from hub.errors import UserError
@@ -20,14 +19,19 @@ from office.roster.delegate_views import get_mandate, limit_days, submit, to_man
 from office.roster.forms import ReinstateForm, SuspensionForm
 from office.roster.operations import ONE_DAY, save_suspension
 from office.roster.queries import Suspension, suspensions_during
+from office.roster.tables import Mandate
 
 
 def edit(request: PageRequest) -> Response:
     """Suspend a delegate, or correct the suspension in the path."""
     with request.site.office.connect() as connection:
         mandate = _others_mandate(connection, request)
-        known = _get(connection, request, mandate) if "suspension" in request.path else None
-    form = SuspensionForm(request.user.language, request.form or None, known and _as_typed(known))
+        known = (
+            _get_suspension(connection, request, mandate) if "suspension" in request.path else None
+        )
+    form = SuspensionForm(
+        request.user.language, request.form or None, known and _form_values(known)
+    )
     if known:
         form.first, form.last = mandate.first_day, mandate.last_day
     else:
@@ -40,7 +44,7 @@ def edit(request: PageRequest) -> Response:
         save_suspension(tx, mandate, typed)
         if not known and max(form.day.data, request.today) <= (last_day or date.max):
             leave_posts(tx, mandate.person, form.day.data)
-        return int(mandate.id)
+        return mandate.id
 
     return submit(request, form, "suspension" if known else "suspend", work, mandate=mandate)
 
@@ -48,7 +52,7 @@ def edit(request: PageRequest) -> Response:
 def reinstate(request: PageRequest) -> Response:
     with request.site.office.connect() as connection:
         mandate = _others_mandate(connection, request)
-        known = _get(connection, request, mandate)
+        known = _get_suspension(connection, request, mandate)
     form = ReinstateForm(request.user.language, request.form or None)
     form.first, form.last = known.first_day + ONE_DAY, mandate.last_day
     if not request.form:
@@ -57,7 +61,7 @@ def reinstate(request: PageRequest) -> Response:
     def work(tx: Change) -> int:
         ended = known._replace(last_day=form.day.data - ONE_DAY, end_paper=form.paper.data)
         save_suspension(tx, mandate, ended)
-        return int(mandate.id)
+        return mandate.id
 
     return submit(request, form, "reinstate", work, mandate=mandate)
 
@@ -65,13 +69,13 @@ def reinstate(request: PageRequest) -> Response:
 def delete(request: PageRequest) -> Response:
     def work(tx: Change) -> int:
         mandate = _others_mandate(tx.connection, request)
-        tx.delete(suspension, _get(tx.connection, request, mandate).id)
-        return int(mandate.id)
+        tx.delete(suspension, _get_suspension(tx.connection, request, mandate).id)
+        return mandate.id
 
     return to_mandate(request, change_roster(request, work), submission_key(request))
 
 
-def _as_typed(known: Suspension) -> dict[str, object]:
+def _form_values(known: Suspension) -> dict[str, object]:
     return {
         "day": known.first_day,
         "paper": known.paper,
@@ -80,14 +84,17 @@ def _as_typed(known: Suspension) -> dict[str, object]:
     }
 
 
-def _others_mandate(connection: Connection, request: PageRequest) -> Row[Any]:
-    """Return the path's mandate. A clerk who is a delegate must not end their own suspension."""
+def _others_mandate(connection: Connection, request: PageRequest) -> Mandate:
+    """Return the mandate in the URL. Refuse the user's own, unless they are an administrator.
+
+    A clerk who is a delegate must not end their own suspension.
+    """
     mandate = get_mandate(connection, request)
     if mandate.person == request.session.person and not request.user.may(ADMINISTRATOR):
         raise UserError("roster.own_suspension")
     return mandate
 
 
-def _get(connection: Connection, request: PageRequest, mandate: Row[Any]) -> Suspension:
-    known = {one.id: one for one in suspensions_during(connection, mandate)}
+def _get_suspension(connection: Connection, request: PageRequest, mandate: Mandate) -> Suspension:
+    known = {period.id: period for period in suspensions_during(connection, mandate)}
     return or_404(known.get(parse_id(request.path["suspension"]) or 0))

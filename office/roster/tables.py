@@ -1,5 +1,7 @@
 """Terms and mandates. A delegate's group, committees and posts are rows of the kit's `post`."""
 
+from datetime import date
+
 from sqlalchemy import (
     BigInteger,
     Boolean,
@@ -13,6 +15,7 @@ from sqlalchemy import (
 )
 
 from db.tables import office
+from office.kit.database.records import Record
 from office.kit.rights.tables import mandates as mandates
 
 terms = Table(
@@ -64,3 +67,30 @@ phones = Table(
     Column("phone", Text, nullable=False),
     sqlite_autoincrement=True,
 )
+
+
+class Mandate(Record, frozen=True):
+    """A delegate's time in office within one term."""
+
+    stored_in = mandates
+
+    id: int
+    term: int
+    person: str
+    name: str
+    sex: str
+    first_day: date
+    last_day: date | None
+    reason: str
+
+
+class MandateDetail(Record, frozen=True):
+    """One fact about a delegate, such as their title, that applies from a day on."""
+
+    stored_in = details
+
+    id: int
+    mandate: int
+    field: str
+    value: str
+    first_day: date

@@ -47,14 +47,14 @@ class TermChange(NamedTuple):
 
     @property
     def staying(self) -> list[Delegate]:
-        return [one for one in self.new.values() if one.person in self.old]
+        return [delegate for delegate in self.new.values() if delegate.person in self.old]
 
     @property
     def joining(self) -> list[Delegate]:
-        return [one for one in self.new.values() if one.person not in self.old]
+        return [delegate for delegate in self.new.values() if delegate.person not in self.old]
 
 
-class Holder(NamedTuple):
+class DepartingDelegate(NamedTuple):
     """A leaver, or a re-elected delegate whose post has ended, with what they cannot keep."""
 
     name: str
@@ -94,7 +94,9 @@ def closable_leavers(connection: Connection, request: PageRequest, change: TermC
     return {person for person in found if not _still_leads(request, change, person)}
 
 
-def list_holders(connection: Connection, request: PageRequest, change: TermChange) -> list[Holder]:
+def list_holders(
+    connection: Connection, request: PageRequest, change: TermChange
+) -> list[DepartingDelegate]:
     """Return the leavers, and then those who stay but cannot keep some work.
 
     Without the new term's list, nobody knows who leaves.
@@ -102,13 +104,13 @@ def list_holders(connection: Connection, request: PageRequest, change: TermChang
     if not change.new:
         return []
     everybody = accounts.list_accounts(request.site.auth)
-    is_open = {one.person for one in everybody if not one.closed}
-    names = known_names(connection, {one.person: one.name for one in everybody})
+    is_open = {each.person for each in everybody if not each.closed}
+    names = known_names(connection, {each.person: each.name for each in everybody})
     closable = closable_leavers(connection, request, change)
     ended = former_delegates(connection, change.day)
     since = change.term.first_day - ONE_DAY
     leaving = closable | {key for key, last in ended.items() if last >= since or key in is_open}
-    moved = {one.person for one in change.staying if _lost_post(change.old[one.person], one)}
+    moved = {each.person for each in change.staying if _lost_post(change.old[each.person], each)}
     holders = []
     for person in sorted(leaving | moved, key=lambda key: (key in moved, sort_key(names[key]))):
         last_day = since if person in moved else ended.get(person)
@@ -125,7 +127,7 @@ def list_holders(connection: Connection, request: PageRequest, change: TermChang
         waits = status in ("stays", "leads")  # the first session may give them a post again
         listings = handover.list_work(connection, departure, propose=not waits)
         if listings or person in leaving:
-            holders.append(Holder(names[person], status, last_day, departure, listings))
+            holders.append(DepartingDelegate(names[person], status, last_day, departure, listings))
     return holders
 
 
@@ -136,7 +138,7 @@ def _departure(
     last_day: date | None,
     leaving: set[str],
 ) -> Departure:
-    """Describe a departure even after its day, when the posts that it ended are gone."""
+    """Build the departure of a person as of their last day, also after that day has passed."""
     site, roles = request.site, None
     if person in leaving:
         roles = accounts.standing_roles(site.auth, person) | (site.roles_of(person) & JOBS)
@@ -157,13 +159,14 @@ def _departure(
 
 
 def _lost_post(before: Delegate, after: Delegate) -> bool:
+    """Return whether a re-elected delegate has lost a post other than that in their group."""
     return any(held.kind != "group" and held not in after.positions for held in before.positions)
 
 
 def _still_leads(request: PageRequest, change: TermChange, person: str) -> bool:
     """Return whether a leaver leads the council until the new one has elected its leaders."""
     was_chair = person in change.old and change.old[person].role == "chair"
-    has_successor = any(one.role == "chair" for one in change.new.values())
+    has_successor = any(delegate.role == "chair" for delegate in change.new.values())
     return (was_chair and not has_successor) or bool(request.site.roles_today(person) & LEADING)
 
 
@@ -174,7 +177,7 @@ def _struck_off(connection: Connection) -> set[str]:
 
 
 def today(request: PageRequest) -> Iterator[Todo]:
-    """Lead to the hand-over from the day the new list is in until the leavers' accounts close."""
+    """Yield the to-do for the hand-over, from when the new list is in until the accounts close."""
     if not request.user.may(KEEPERS):
         return
     with request.site.office.connect() as connection:

@@ -14,7 +14,7 @@ from office.kit.hooks import Slot
 from office.kit.registry import load_sections
 from office.kit.rendering import render
 from office.roster.paths import HANDOVER, PATH
-from office.roster.term_end import Holder, list_holders, term_change
+from office.roster.term_end import DepartingDelegate, list_holders, term_change
 from office.roster.views import undoable
 
 FIELDS = 5000
@@ -27,8 +27,8 @@ def page(request: PageRequest, error: UserError | None = None) -> Response:
             return request.redirect(PATH)
         holders = list_holders(connection, request, change)
         done = undoable(connection, request)
-    closed = {one.person for one in accounts.list_accounts(request.site.auth) if one.closed}
-    lines = [line for one in holders for listing in one.listings for line in listing.lines]
+    closed = {each.person for each in accounts.list_accounts(request.site.auth) if each.closed}
+    lines = [line for each in holders for listing in each.listings for line in listing.lines]
     return render(
         request,
         "roster/term_end.html",
@@ -37,10 +37,10 @@ def page(request: PageRequest, error: UserError | None = None) -> Response:
         change=change,
         is_ahead=change.day > request.today,
         holders=holders,
-        locked_out=[one.name for one in change.new.values() if one.person in closed],
+        locked_out=[each.name for each in change.new.values() if each.person in closed],
         held=sum(len(line.things) for line in lines),
         unowned=sum(len(line.things) for line in lines if line.chosen == handover.KEEP),
-        closable=[one.person for one in holders if one.may_close],
+        closable=[each.person for each in holders if each.may_close],
         ticked=request.form_lists.get("close", ()),
         sections=load_sections(request, Slot.TERM_END, str(change.day)) if change.new else [],
         done=done,
@@ -51,13 +51,13 @@ def page(request: PageRequest, error: UserError | None = None) -> Response:
 def save(request: PageRequest) -> Response:
     """Carry out every choice, or none if the list or anybody's work has changed meanwhile."""
     wanted = set(request.form_lists.get("closable" if "close_all" in request.form else "close", ()))
-    closing: list[Holder] = []
+    closing: list[DepartingDelegate] = []
 
     def work(tx: Change) -> bool:
         change = term_change(tx.connection, request.today)
         holders = list_holders(tx.connection, request, change) if change else []
-        closing.extend(one for one in holders if one.may_close and one.person in wanted)
-        is_answered = all(handover.is_answered(request, one.listings) for one in holders)
+        closing.extend(each for each in holders if each.may_close and each.person in wanted)
+        is_answered = all(handover.is_answered(request, each.listings) for each in holders)
         if not is_answered or len(closing) < len(wanted):
             raise UserError("holdings.changed")
         for holder in holders:

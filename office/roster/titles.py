@@ -45,11 +45,11 @@ def with_offices(title: str, person: str, officers: Collection[Officer]) -> str:
         return title
     parts = _BETWEEN.split(title)
     clauses = zip((", ", *parts[1::2]), parts[::2], strict=True)
-    kept = [it for it in clauses if not is_outdated(it[1], person, officers)]
-    own = (it for it in officers if it.person == person and not it.ended)
+    kept = [(before, part) for before, part in clauses if not is_outdated(part, person, officers)]
+    current = (officer for officer in officers if officer.person == person and not officer.ended)
     lacking = [
         officer.wording
-        for officer in own
+        for officer in current
         if _is_shown(officer) and not any(_states(part, officer) for _, part in kept)
     ]
     return _prefixed(lacking, "".join([piece for clause in kept for piece in clause][1:]))
@@ -61,14 +61,14 @@ def split_title(title: str) -> list[str]:
 
 
 def _is_shown(officer: Officer) -> bool:
-    """Say whether a post is elected or leads a department. The others are their staff's."""
+    """Return whether a post is elected or leads a department. The others are their staff's."""
     if officer.kind == "department":
         return officer.rank == "head"
     return office_of(officer.wording) is not Office.OTHER
 
 
 def _states(clause: str, officer: Officer) -> bool:
-    """Say whether a clause names a post, perhaps with a shortened name of its department."""
+    """Return whether a clause names a post, perhaps with a shortened name of its department."""
     words = f"{normalize_text(clause)} "
     shortened = officer.kind == "department" and words.startswith(
         f"{normalize_text(officer.title)} "
@@ -77,6 +77,7 @@ def _states(clause: str, officer: Officer) -> bool:
 
 
 def _prefixed(posts: list[str], title: str) -> str:
+    """Put posts before a title. They replace a title that only says "đại biểu"."""
     plain = posts and normalize_text(title) == "dai bieu"
     return ", ".join(filter(None, (*dict.fromkeys(posts), "" if plain else title)))
 
@@ -109,11 +110,13 @@ def _named(delegate: Delegate, bodies: Mapping[str, str]) -> tuple[str, str]:
 
 
 def _key(kind: str, wording: str) -> tuple[str, str]:
+    """Return the key by which different wordings of a post are matched."""
     words = normalize_text(wording).replace("hoi dong nhan dan", "hdnd")
     return kind, re.sub(r"(?<=hdnd) .*| chuyen trach| kiem nhiem", "", words)
 
 
 def _wording(post: Position) -> str:
+    """Return a post as a title would state it, such as `Trưởng Ban Pháp chế`."""
     if post.kind == "group" or (post.kind == "standing" and post.rank == "head"):
         return post.title
     return f"{re.sub('(?i) ban$', '', post.title)} {post.body}"
@@ -144,7 +147,10 @@ def committee_positions(name: str, title: str, bodies: Mapping[str, str]) -> Ite
 def move_committee(
     delegate: Delegate, source: str, target: str, title: str, bodies: Mapping[str, str]
 ) -> Delegate:
-    """Move a delegate. A head's seat on the Standing Committee comes and goes with that post."""
+    """Return a delegate moved from one committee to another.
+
+    A head's seat on the Standing Committee comes and goes with that post.
+    """
     committee, *standing = committee_positions(target, title, bodies)
     kept = [held for held in delegate.positions if held.body not in (source, target)]
     if _heads_committee(delegate.positions) and not (standing or _heads_committee(kept)):
@@ -160,6 +166,7 @@ def _heads_committee(positions: Collection[Position]) -> bool:
 
 
 def clauses_of(title: str) -> list[str]:
+    """Return a title's clauses in normalised form, without those that name a former post."""
     parts = (normalize_text(part) for part in re.split(r"[,;\n()/]|\bkiêm\b(?! nhiệm)", title))
     held = (part for part in parts if not re.search(r"\b(nguyen|cuu) (pho|truong|uy|thanh)", part))
     return [part.replace("hoi dong nhan dan", "hdnd") for part in held]
@@ -178,7 +185,10 @@ def committee_named(words: str, bodies: Mapping[str, str], council: str) -> str:
 
 
 def _is_ours(clause: str, council: str) -> bool:
-    """A province's delegate may also sit on a committee of a commune's council."""
+    """Return whether a clause can mean this council, and names no council of another level.
+
+    A province's delegate may also sit on a committee of a commune's council.
+    """
     stated = re.search(rf"hdnd ({_LEVEL})\b", clause)
     own = re.search(rf"\b({_LEVEL})\b", normalize_text(council))
     return not (stated and own) or stated[1] == own[1]

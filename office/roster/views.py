@@ -4,6 +4,7 @@ import logging
 from datetime import date
 from typing import Any
 
+from msgspec import structs
 from sqlalchemy import Connection, select
 from sqlalchemy.exc import SQLAlchemyError
 from starlette.responses import Response
@@ -18,10 +19,12 @@ from office.kit.acts import run_idempotent, undoable_changes
 from office.kit.changes import Change
 from office.kit.forms import Form
 from office.kit.hooks import Slot
+from office.kit.lists.page import parse_ids
 from office.kit.notices.tables import mailbox
 from office.kit.registry import load_sections
 from office.kit.rendering import render
 from office.kit.rights.tables import BODY_KINDS, deputy, post, suspension, unit
+from office.kit.shortcuts import or_404
 from office.roster import operations, queries
 from office.roster.accounts import change_roster, close_leavers, leavers
 from office.roster.directory import load_directory
@@ -31,12 +34,12 @@ from office.roster.permissions import KEEPERS
 from office.roster.rules import Term
 from office.roster.tables import details, mandates, phones, terms
 from office.roster.term_end import ends_a_term
-from office.units.queries import row_of
 
 log = logging.getLogger(__name__)
 
 
 def undoable(connection: Connection, request: PageRequest) -> str:
+    """Return the key of the change that the URL offers to undo, or "" if it cannot be undone."""
     key = request.query.get("done", "")
     return key if undoable_changes(connection, key, request.session.person) else ""
 
@@ -123,36 +126,46 @@ def _term_context(request: PageRequest) -> dict[str, Any]:
 def _moves(connection: Connection, term: Term) -> list[tuple[date, str, int, str]]:
     """Return who joined or left during a term, the latest first."""
     moves = []
-    for row in connection.execute(select(mandates).filter_by(term=term.id)):
-        if row.first_day > term.first_day:
-            moves.append((row.first_day, "roster.joined_on", row.id, row.name))
-        if row.last_day != term.last_day:
-            moves.append((row.last_day + operations.ONE_DAY, "roster.left_on", row.id, row.name))
+    for mandate in queries.list_mandates(connection, mandates.c.term == term.id):
+        if mandate.first_day > term.first_day:
+            moves.append((mandate.first_day, "roster.joined_on", mandate.id, mandate.name))
+        if mandate.last_day != term.last_day:
+            assert mandate.last_day is not None  # no mandate outlasts its term
+            moves.append(
+                (mandate.last_day + operations.ONE_DAY, "roster.left_on", mandate.id, mandate.name)
+            )
     return sorted(moves, reverse=True)
 
 
 def edit_term(request: PageRequest) -> Response:
     """Begin a term, or correct the one in the path."""
     with request.site.office.connect() as connection:
-        row = row_of(connection, terms, request.path["term"]) if request.path else None
-    form = TermForm(request.user.language, request.form or None, row)
+        stored = _get_term(connection, request) if request.path else None
+    form = TermForm(
+        request.user.language, request.form or None, structs.asdict(stored) if stored else None
+    )
 
     def work(tx: Change) -> bool:
-        if row is None:
+        if stored is None:
             operations.begin_term(tx, **form.data)
         else:
-            term = Term(*row_of(tx.connection, terms, row["id"]).values())
+            term = _get_term(tx.connection, request)
             operations.move_term(tx, term, form.first_day.data)
             tx.update(terms, term.id, **form.data)
         return True
 
-    name = "term" if row else "new_term"
+    name = "term" if stored else "new_term"
     try:
         if request.form and form.accepted() and run_idempotent(request, work):
             return to_roster(request, form.first_day.data)
     except UserError as error:
         return render_form(request, form, name, error)
     return render_form(request, form, name)
+
+
+def _get_term(connection: Connection, request: PageRequest) -> Term:
+    query = select(terms).where(terms.c.id.in_(parse_ids([request.path["term"]])))
+    return Term(*or_404(connection.execute(query).first()))
 
 
 def close(request: PageRequest) -> Response:
@@ -164,7 +177,7 @@ def close(request: PageRequest) -> Response:
 def undo(request: PageRequest) -> Response:
     """Undo the roster's latest change. An earlier one may have others that build on it."""
     tables = (terms, mandates, details, suspension, unit, post, deputy, mailbox, phones)
-    own = {table.name for table in tables}
+    allowed_tables = {table.name for table in tables}
 
     def work(tx: Change) -> bool:
         outside = select(post).join(unit).where(unit.c.kind.not_in(BODY_KINDS))
@@ -173,7 +186,7 @@ def undo(request: PageRequest) -> Response:
             if queries.changed_since(tx.connection, id):
                 raise UserError("data.changed_since")
             tx.undo(id)
-        if tx.touched.keys() - own or set(tx.connection.execute(outside)) != before:
+        if tx.touched.keys() - allowed_tables or set(tx.connection.execute(outside)) != before:
             raise UserError("data.not_yours")
         return True
 
