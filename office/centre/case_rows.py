@@ -1,7 +1,8 @@
-"""A case of any kind as a line of a list: its name, its news and the page that has the rest."""
+"""Describes a case of any kind for a list: its code, title, latest news and page."""
 
 from __future__ import annotations
 
+from datetime import date
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from hub.catalogue import text
@@ -11,6 +12,7 @@ from office.documents.tables import documents
 from office.feedback import store as feedback
 from office.feedback.rules import format_code
 from office.feedback.tables import cases
+from office.kit.database.records import Record
 from office.kit.rights import may
 from office.kit.tables.cells import format_value
 from office.letters import store as letters
@@ -20,18 +22,55 @@ from office.registers.permissions import OVERSEE
 from office.tasks import store as tasks
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping
-
     from sqlalchemy import ColumnElement
 
     from office.kit.rights import Actor
 
 LONGEST_TITLE = 200
-# What a line needs beyond the common shape.
+# The columns of `FeedbackLine` and `DocumentLine` beyond those of every `CaseLine`.
 MORE: dict[Work, tuple[ColumnElement[Any], ...]] = {
     Work.FEEDBACK: tuple(cases.c["kind", "last_step", "moved_on", "public", "place"]),
     Work.DOCUMENTS: (documents.c.session, documents.c.item),
 }
+
+
+class CaseLine(Record, frozen=True):
+    """A case of any kind of work, with the columns of `work_kinds.Shape` and its standing."""
+
+    work: str
+    id: int
+    code: str
+    title: str
+    body: str
+    received_on: date | None
+    due: date | None
+    open: bool
+    done_on: date | None
+    proven: bool | None
+    state: str
+    extended: bool | None
+    stopped_on: date | None
+    commune: int | None
+    rating: int | None
+    category: str  # empty without a deadline
+    days_late: int
+    step: str
+
+
+class FeedbackLine(CaseLine, frozen=True):
+    kind: str
+    last_step: str
+    moved_on: date
+    public: bool
+    place: str
+
+
+class DocumentLine(CaseLine, frozen=True):
+    session: int
+    item: str
+
+
+LINES: dict[Work, type[CaseLine]] = {Work.FEEDBACK: FeedbackLine, Work.DOCUMENTS: DocumentLine}
 
 
 class WorkSummary(NamedTuple):
@@ -42,33 +81,39 @@ class WorkSummary(NamedTuple):
 
 
 def reads_titles(actor: Actor, work: Work) -> bool:
-    """Not everybody in the office may read the incoming register."""
+    """Return whether somebody may read the titles of a kind of work.
+
+    Not everybody in the office may read the incoming register.
+    """
     return work is not Work.INCOMING or may(actor, OVERSEE, None)
 
 
-def openly(language: str, work: Work, row: Mapping[Any, Any]) -> WorkSummary:
-    """Tell it where outsiders read along: on the wall and in a report."""
-    work_summary = summarize_work(language, work, row, titled=False)
-    if work is Work.FEEDBACK and not (row["public"] and row["title"]):
-        kind = text(language, f"feedback.kind_{row['kind']}")
-        return work_summary._replace(title=", ".join(filter(None, (kind, row["place"]))))
+def summarize_publicly(language: str, work: Work, line: CaseLine) -> WorkSummary:
+    """Summarize a case for readers outside the office: on the wall and in a report.
+
+    Unpublished feedback is named by its kind and place, and a letter only as a letter.
+    """
+    summary = summarize_work(language, work, line, titled=False)
+    if isinstance(line, FeedbackLine) and not (line.public and line.title):
+        kind = text(language, f"feedback.kind_{line.kind}")
+        return summary._replace(title=", ".join(filter(None, (kind, line.place))))
     if work is Work.LETTERS:
-        return work_summary._replace(title=text(language, "centre.work_letters"))
-    return work_summary
+        return summary._replace(title=text(language, "centre.work_letters"))
+    return summary
 
 
-def summarize_work(
-    language: str, work: Work, row: Mapping[Any, Any], *, titled: bool
-) -> WorkSummary:
-    code, title, state, id = row["code"], row["title"], row["state"], row["id"]
+def summarize_work(language: str, work: Work, line: CaseLine, *, titled: bool) -> WorkSummary:
+    """Summarize a case for a list. Unless `titled`, an incoming paper has no title or link."""
+    code, title, state, id = line.code, line.title, line.state, line.id
     title = title if len(title) <= LONGEST_TITLE else f"{title[:LONGEST_TITLE]}…"
     match work:
         case Work.FEEDBACK:
-            news = text(language, f"feedback.step_{row['last_step']}")
-            title = title or text(language, f"feedback.kind_{row['kind']}")
+            assert isinstance(line, FeedbackLine)  # see `LINES`
+            news = text(language, f"feedback.step_{line.last_step}")
+            title = title or text(language, f"feedback.kind_{line.kind}")
             path = f"{feedback.PATH}/{id}"
             return WorkSummary(
-                format_code(code), title, f"{news}, {format_value(row['moved_on'])}", path
+                format_code(code), title, f"{news}, {format_value(line.moved_on)}", path
             )
         case Work.PETITIONS:
             news, path = f"petitions.state_{state}", f"{petitions.PATH}/{id}"
@@ -82,6 +127,7 @@ def summarize_work(
             title = title if titled else text(language, "centre.withheld")
             news, path = f"incoming.state_{state}", f"{IN}/{id}" if titled else ""
         case _:
+            assert isinstance(line, DocumentLine)  # see `LINES`
             title = text(language, f"documents.kind_{title}")
-            news, path = f"centre.state_{state}", item_path(row["session"], row["item"])
+            news, path = f"centre.state_{state}", item_path(line.session, line.item)
     return WorkSummary(code, title, text(language, news), path)

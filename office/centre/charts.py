@@ -37,7 +37,7 @@ class Trend(NamedTuple):
     lines: dict[str, Line]  # "received" and "done"
 
     def summary(self, language: str) -> str:
-        """Give the sums, and say for how many months the open work has grown or shrunk."""
+        """Return the sums in words, and for how many months the open work has grown or shrunk."""
         received = format_number(language, sum(month.received for month in self.months))
         done = format_number(language, sum(month.done for month in self.months))
         directions = [_direction(month) for month in reversed(self.months)]
@@ -75,6 +75,7 @@ def lay_out_trend(months: Sequence[Month]) -> Trend | None:
 
 
 def _grid_step(highest: int) -> int:
+    """Return the smallest round distance between grid lines with which `highest` fits."""
     steps: Iterator[int] = (digit * 10**power for power in count() for digit in (1, 2, 3, 5))
     return next(step for step in steps if step * GRID_LINES >= highest)
 

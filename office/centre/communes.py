@@ -1,25 +1,34 @@
-"""The totals that the communes have shared. What one has not shared is never taken for 0."""
+"""Loads the totals that the communes have shared. One that was not shared never counts as 0."""
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any, NamedTuple
+from datetime import date
+from typing import TYPE_CHECKING, NamedTuple
 
 from sqlalchemy import select
 
 from office.exchange.level_messages import TOTALS
 from office.exchange.levels import Relation, communes_of, is_listed_as, territory_of
 from office.exchange.tables import totals
+from office.kit.database.records import Record, fetch_all
 from office.kit.text import capfirst
 
 if TYPE_CHECKING:
-    from datetime import date
-
-    from sqlalchemy import Row
-
     from hub.web.requests import PageRequest
 
 
-class Line(NamedTuple):
+class ReceivedTotals(Record, frozen=True):
+    """The latest totals from a commune. One that it does not share is None."""
+
+    code: str
+    day: date
+    sessions: int | None
+    resolutions: int | None
+    petitions: int | None
+    overdue: int | None
+
+
+class CommuneLine(NamedTuple):
     name: str
     day: date | None
     counts: dict[str, int]
@@ -27,18 +36,19 @@ class Line(NamedTuple):
 
 
 class SharedTotals(NamedTuple):
-    lines: list[Line]
+    lines: list[CommuneLine]
     columns: dict[str, list[int]]
     year: int
 
 
-def line_of(name: str, row: Row[Any] | None, year: int) -> Line:
-    shared = {total: row._mapping[total] for total in TOTALS} if row else {}
+def line_of(name: str, received: ReceivedTotals | None, year: int) -> CommuneLine:
+    """Return a commune's line. Of another year's totals only the overdue work still counts."""
+    shared = {total: getattr(received, total) for total in TOTALS} if received else {}
     shared = {total: count for total, count in shared.items() if count is not None}
-    day = row.day if row and shared else None
+    day = received.day if received and shared else None
     outdated = shared.keys() - {"overdue"} if day and day.year != year else set()
     counts = {total: count for total, count in shared.items() if total not in outdated}
-    return Line(capfirst(territory_of(name)), day, counts, outdated)
+    return CommuneLine(capfirst(territory_of(name)), day, counts, outdated)
 
 
 def has_communes(request: PageRequest) -> bool:
@@ -51,8 +61,11 @@ def has_communes(request: PageRequest) -> bool:
 def shared_totals(request: PageRequest) -> SharedTotals:
     year = request.today.year
     with request.site.office.connect() as connection:
-        shared = {row.code: row for row in connection.execute(select(totals))}
-        lines = [line_of(row.name, shared.get(row.code), year) for row in communes_of(connection)]
+        shared = {each.code: each for each in fetch_all(connection, ReceivedTotals, select(totals))}
+        lines = [
+            line_of(commune.name, shared.get(commune.code), year)
+            for commune in communes_of(connection)
+        ]
     columns = {
         total: [line.counts[total] for line in lines if total in line.counts] for total in TOTALS
     }

@@ -1,4 +1,4 @@
-"""What waits for a decision today, and whose it is. Questions are fit for a wall."""
+"""Finds the cases that wait for a decision today, worded so that the wall may show them."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, NamedTuple
 from sqlalchemy import func
 
 from hub.catalogue import text
-from office.centre.case_rows import openly
+from office.centre.case_rows import CaseLine, summarize_publicly
 from office.centre.figures import Figures
 from office.centre.links import list_link
 from office.centre.rows import oldest
@@ -21,7 +21,7 @@ from office.kit.formats import format_number
 if TYPE_CHECKING:
     from collections.abc import Iterator
 
-    from sqlalchemy import Connection, RowMapping
+    from sqlalchemy import Connection
 
 # The next steps that are decisions, the most pressing first, each with the post that takes it.
 DECIDED_BY = {
@@ -44,11 +44,13 @@ TITLE = 44  # letters of a case's name within a question
 
 
 class Decision(NamedTuple):
+    """The cases of one kind of work that wait for the same decision."""
+
     work: Work
     step: str
     cases: int
     late: int  # days, of the oldest
-    first: list[RowMapping]  # the only case, if the wall may name it
+    first: list[CaseLine]  # the only case, if the wall may name it
 
     @property
     def path(self) -> str:
@@ -60,22 +62,26 @@ class Decision(NamedTuple):
         return text(language, f"centre.decide_{self.work}_{self.step}", count=count)
 
     def named(self, language: str) -> str:
-        """A single case goes by its name, if it has one that anybody may read."""
+        """Return the question with the title of a single case, or else with the count."""
         if not self.first:
             return self.question(language)
-        title = shorten(openly(language, self.work, self.first[0]).title, TITLE, placeholder="…")
+        title = shorten(
+            summarize_publicly(language, self.work, self.first[0]).title, TITLE, placeholder="…"
+        )
         return text(language, f"centre.ask_{self.step}", title=title)
 
     def who(self, language: str) -> str:
-        """Return a post, never a person."""
+        """Return the post that decides. It never names a person."""
         return text(language, f"centre.who_{DECIDED_BY[self.work, self.step]}")
 
     def when(self, language: str) -> str:
+        """Return in words how late the oldest case is."""
         key = "today" if self.late <= 0 else "late" if self.cases > 1 else "late_one"
         return text(language, f"centre.when_{key}", count=self.late)
 
 
 def decisions(connection: Connection, today: date) -> list[Decision]:
+    """Return the waiting decisions, the most pressing first."""
     figures = Figures(connection, today)
     result = {
         (work, decision.step): decision for work in Work for decision in _waiting(figures, work)

@@ -13,7 +13,7 @@ from office.centre.charts import lay_out_trend
 from office.centre.communes import has_communes, shared_totals
 from office.centre.decisions import Decision, decisions
 from office.centre.figures import Figures
-from office.centre.filters import Choice
+from office.centre.filters import PageScope
 from office.centre.overview import count_overview
 from office.centre.periods import Period, parse_period
 from office.centre.ratings import ratings
@@ -48,10 +48,10 @@ class Check(NamedTuple):
     parts: list[tuple[str, str]]
 
 
-class Sheet:
+class PeriodTable:
     """A period's figures beside those that it is compared with."""
 
-    def __init__(self, choice: Choice, period: Period, against: str = "") -> None:
+    def __init__(self, choice: PageScope, period: Period, against: str = "") -> None:
         self.choice, self.period, self.figures = choice, period, choice.figures
         self.say = partial(text, choice.language)
         others = {"before": period.before, "year": period.year_before}
@@ -63,10 +63,12 @@ class Sheet:
             for entry in compared
         }
 
-    def link(self, work: Work, klass: str, **filters: object) -> str:
-        return links.list_link(work, self.period, klass, scope=self.choice.scope, **filters)
+    def link(self, work: Work, category: str, **filters: object) -> str:
+        """Return the URL of the list behind one of the table's figures."""
+        return links.list_link(work, self.period, category, scope=self.choice.scope, **filters)
 
     def checks(self) -> Iterator[Check]:
+        """Yield what to check before signing a report of this period."""
         t = self.say
         if unproven := {
             work: count.unproven for work, count in self.totals.items() if count.unproven
@@ -89,29 +91,31 @@ class Sheet:
             yield Check("done", t("centre.check_sum"), [(t("centre.summed", count=due), "")])
 
     def points(self, work: Work, other: Period) -> int | None:
-        """Return the gain over an earlier period. A part of a period is not like a whole one."""
+        """Return the points gained over an earlier period, or None until this one is over."""
         if not self.period.is_over(self.choice.today):
             return None
         return self.totals[work].points_over(self.earlier[other][work])
 
     def draft(self) -> str:
-        """Begin the comment with the table's totals, older arrears included."""
+        """Return the proposed start of a report's comment, from the totals and older arrears."""
         count, language = sum_of(list(self.totals.values())), self.choice.language
         older = sum(self.older.values())
         numbers = count._asdict() | {"older": older}
-        said = {name: format_number(language, number) for name, number in numbers.items()}
+        figures = {name: format_number(language, number) for name, number in numbers.items()}
         when = capfirst(self.period.named(language))
-        sentences = [self.say("centre.draft", period=when, **said)] if count.due else []
+        sentences = [self.say("centre.draft", period=when, **figures)] if count.due else []
         if count.overdue or older:
             key = "both" if count.overdue and older else "older" if older else "own"
-            sentences.append(self.say(f"centre.draft_{key}", **said))
+            sentences.append(self.say(f"centre.draft_{key}", **figures))
         return " ".join(sentences)
 
     def _older(self, work: Work) -> str:
+        """Return the URL of the cases that have been overdue since before the period."""
         narrowed = {"scope": self.choice.scope, "before": self.period.days[0], "held": self.period}
         return links.list_link(work, None, Klass.OVERDUE, **narrowed)
 
     def _some(self, work: Work, count: int) -> str:
+        """Return a count with the noun of its kind of work."""
         noun = self.say(f"centre.noun_{work}", count=count)
         return f"{format_number(self.choice.language, count)} {noun}"
 
@@ -131,7 +135,7 @@ def page(request: PageRequest) -> Response:
 
 def _overview(request: PageRequest) -> Response:
     with request.site.office.connect() as connection:
-        choice = Choice(connection, request)
+        choice = PageScope(connection, request)
         overview = count_overview(choice.figures)
         values: dict[str, object] = {
             "scopes": choice.scopes(),
@@ -160,8 +164,8 @@ def _table(request: PageRequest) -> Response:
     period = parse_period(request.query.get("period", ""), request.today)
     against, show = request.query.get("with", ""), request.query.get("show", "")
     with request.site.office.connect() as connection:
-        choice = Choice(connection, request)
-        sheet = Sheet(choice, period, against)
+        choice = PageScope(connection, request)
+        sheet = PeriodTable(choice, period, against)
         values: dict[str, object] = {"checks": list(sheet.checks()), "scopes": choice.scopes()}
         # These read many cases, so they are counted only on request.
         if show == "decisions":
@@ -183,7 +187,7 @@ def _table(request: PageRequest) -> Response:
 
 
 def today(request: PageRequest) -> Iterator[Todo]:
-    """Of the leaders' decisions, this one has no other module that asks them for it."""
+    """Yield the leaders' to-do for long overdue feedback. No other module asks them for it."""
     if not request.user.may(LEADERS):
         return
     with request.site.office.connect() as connection:
@@ -195,9 +199,7 @@ def today(request: PageRequest) -> Iterator[Todo]:
             counted.where(step_of(Work.FEEDBACK, request.today) == "escalate")
         ).one()
     if count:
-        decision, language = (
-            Decision(Work.FEEDBACK, "escalate", count, 0, []),
-            request.user.language,
-        )
+        decision = Decision(Work.FEEDBACK, "escalate", count, 0, [])
+        language = request.user.language
         action = text(language, "centre.decide_now")
         yield Todo(title=decision.question(language), path=decision.path, act=action, due=due)

@@ -1,4 +1,4 @@
-"""A list with its raw days and flags, or the desk's table, as CSV or XLSX."""
+"""Exports a list with its raw days and flags, or the period's table, as CSV or XLSX."""
 
 from __future__ import annotations
 
@@ -7,9 +7,9 @@ from typing import TYPE_CHECKING, Any
 
 from hub.catalogue import text
 from hub.errors import NotFound, UserError
-from office.centre.case_rows import reads_titles, summarize_work
-from office.centre.desk import COLUMNS, Sheet
-from office.centre.filters import Choice
+from office.centre.case_rows import CaseLine, reads_titles, summarize_work
+from office.centre.desk import COLUMNS, PeriodTable
+from office.centre.filters import PageScope
 from office.centre.lists import about, title_of
 from office.centre.periods import parse_period
 from office.centre.rules import Work
@@ -37,10 +37,10 @@ HEADS = (
 Rows = list[list[Any]]
 
 
-def of_list(request: PageRequest) -> Response:
+def export_list(request: PageRequest) -> Response:
     kind, language = _kind(request), request.user.language
     with request.site.office.connect() as connection:
-        chosen = Selection(Choice(connection, request), request.query)
+        chosen = Selection(PageScope(connection, request), request.query)
         if chosen.count() > MOST:
             raise UserError("centre.too_many", limit=format_number(language, MOST))
         result, note = chosen.rows(0, MOST), _note(request, chosen.choice, *about(chosen))
@@ -53,15 +53,15 @@ def of_list(request: PageRequest) -> Response:
         title = title_of(chosen, len(rows))
         created = make_file(as_workbook, title, note, {text(language, name): (heads, rows)})
     return download(
-        request, created, f"{chosen.work}-{chosen.klass}-{chosen.period or 'all'}.{kind}"
+        request, created, f"{chosen.work}-{chosen.category}-{chosen.period or 'all'}.{kind}"
     )
 
 
-def of_desk(request: PageRequest) -> Response:
+def export_table(request: PageRequest) -> Response:
     kind, t = _kind(request), partial(text, request.user.language)
     period = parse_period(request.query.get("period", ""), request.today)
     with request.site.office.connect() as connection:
-        sheet = Sheet(Choice(connection, request), period)
+        sheet = PeriodTable(PageScope(connection, request), period)
         bodies = {
             entry: sheet.figures.by_body(entry, period) for entry in sheet.totals if kind == "xlsx"
         }
@@ -69,7 +69,7 @@ def of_desk(request: PageRequest) -> Response:
         head = ["period", "work", *COLUMNS, "percent", "taken_on"]
         lines = [[str(period), *figure, request.today] for figure in _figures(sheet.totals, str)]
         return download(request, make_file(_csv, [head, *lines]), f"figures-{period}.csv")
-    heads = [*(t(f"centre.klass_{klass}") for klass in COLUMNS), f"{t('centre.on_time')}, %"]
+    heads = [*(t(f"centre.klass_{category}") for category in COLUMNS), f"{t('centre.on_time')}, %"]
     every = list(_figures(sheet.totals, lambda work: t(f"centre.work_{work}")))
     sheets = {t("centre.figures"): ([t("centre.work"), *heads], every)}
     for work, counts in bodies.items():
@@ -86,24 +86,28 @@ def _kind(request: PageRequest) -> str:
     return kind
 
 
-def _note(request: PageRequest, choice: Choice, *said: str) -> str:
+def _note(request: PageRequest, choice: PageScope, *parts: str) -> str:
+    """Return a workbook's subtitle: the given parts, the time and the paper's mark."""
     mark = paper_mark(request.site.at_hand(), choice.language)
-    return " · ".join(filter(None, (*said, choice.as_of, mark)))
+    return " · ".join(filter(None, (*parts, choice.as_of, mark)))
 
 
 def _figures(counts: Mapping[Any, Count], named: Any) -> Iterator[list[Any]]:
     return ([named(key), *count, count.percent] for key, count in counts.items())
 
 
-def _line(chosen: Selection, row: Mapping[Any, Any], *, titled: bool, worded: bool) -> list[Any]:
-    choice, done, klass = chosen.choice, not row["open"], row["klass"]
-    title = summarize_work(choice.language, Work(row["work"]), row, titled=titled).title
-    place = choice.places[row["commune"]].title if row["commune"] else ""
-    days = row["received_on"], row["due"], row["stopped_on"], row["done_on"] if done else None
-    flags = (int(bool(entry)) for entry in (row["open"], done and row["proven"], row["extended"]))
-    klass = text(choice.language, f"centre.klass_{klass}") if klass and worded else klass
-    ends = row["rating"], klass, row["days_late"], choice.today
-    return [row["code"], title, place, row["body"], *days, *flags, *ends]
+def _line(chosen: Selection, line: CaseLine, *, titled: bool, worded: bool) -> list[Any]:
+    """Return the cells of a case under `HEADS`. With `worded`, its category is translated."""
+    choice, done, category = chosen.choice, not line.open, line.category
+    title = summarize_work(choice.language, Work(line.work), line, titled=titled).title
+    place = choice.places[line.commune].title if line.commune else ""
+    days = line.received_on, line.due, line.stopped_on, line.done_on if done else None
+    flags = (int(bool(entry)) for entry in (line.open, done and line.proven, line.extended))
+    category = (
+        text(choice.language, f"centre.klass_{category}") if category and worded else category
+    )
+    ends = line.rating, category, line.days_late, choice.today
+    return [line.code, title, place, line.body, *days, *flags, *ends]
 
 
 def _csv(rows: Rows) -> bytes:

@@ -1,4 +1,4 @@
-"""The one rule by which all work is counted. Desk, lists, wall, report and data API ask here."""
+"""Counts all kinds of work by one rule, for the desk, lists, wall, report and data API."""
 
 from __future__ import annotations
 
@@ -24,7 +24,10 @@ if TYPE_CHECKING:
 
 
 def classes_of(shape: Shape, today: date) -> dict[Klass, ColumnElement[bool]]:
-    """Say which cases with a deadline belong to each figure. An extension changes none."""
+    """Return the SQL condition of each category, for cases with a deadline.
+
+    An extension changes no category.
+    """
     passed = shape.due < func.coalesce(shape.stopped_on, today)
     done = ~shape.open & shape.proven
     late = done & (shape.done_on > shape.due)
@@ -48,11 +51,13 @@ def _classes(work: Work, today: date) -> dict[Klass, ColumnElement[bool]]:
 
 @lru_cache(maxsize=2 * len(Work))
 def _counts(work: Work, today: date) -> list[ColumnElement[int]]:
+    """Return the SQL counts for the fields of `Count` from `due` on."""
     rule = _classes(work, today)
     return [func.count().filter(rule[Klass(field)]) for field in Count._fields[1:]]
 
 
 def _body(work: Work, today: date, period: Period | None) -> ColumnElement[str]:
+    """Return the SQL for the body that held a case at the end of a past period, or holds it now."""
     shape = shape_of(work, today)
     return body_on(work, shape, period.days[1]) if period and period.is_over(today) else shape.body
 
@@ -74,6 +79,7 @@ def _select(
 
 @cached_sql
 def _share(work: Work, today: date, scope: Scope, period: Period) -> Select[Any]:
+    """Select how many cases were due in a period, and how many of them were done on time."""
     query = _select(work, today, scope, period, *_counts(work, today)[:2])
     return query.where(shape_of(work, today).due.between(*period.days))
 
@@ -82,6 +88,7 @@ def _share(work: Work, today: date, scope: Scope, period: Period) -> Select[Any]
 def _due_and_received(
     work: Work, today: date, scope: Scope, period: Period, by: str
 ) -> tuple[Select[Any], Select[Any]]:
+    """Return the queries that count a period's due and received cases, grouped `by` a column."""
     shape = shape_of(work, today)
     groups = {"body": _body(work, today, period), "commune": shape.commune}
     column = [groups[by].label("grouped")] if by else []
@@ -95,7 +102,7 @@ def _due_and_received(
 
 
 class Figures:
-    """The figures as they stand today. Those of a past period go to who held each case then."""
+    """Counts cases as they stand today. Those of a past period go to who held each case then."""
 
     def __init__(self, connection: Connection, today: date, scope: Scope = PROVINCE) -> None:
         self.connection, self.today, self.scope = connection, today, scope
@@ -127,11 +134,11 @@ class Figures:
         return {period: self.total(work, period) for period in map(end.moved, range(1 - months, 1))}
 
     def by_body(self, work: Work, period: Period) -> dict[str, Count]:
-        """Return who owes most first. What no body has yet stands under the empty name."""
+        """Return the counts by body, the most overdue first. Cases without a body are under ""."""
         return self._ranked(work, period, "body")
 
     def by_commune(self, work: Work, period: Period) -> dict[int | None, Count]:
-        """Return the most overdue first. Only feedback and petitions have a commune."""
+        """Return the counts by commune, the most overdue first. Only `PLACED` work has communes."""
         return self._ranked(work, period, "commune")
 
     def body(self, work: Work, period: Period | None) -> ColumnElement[str]:
@@ -156,19 +163,20 @@ class Figures:
         self,
         work: Work,
         period: Period | None,
-        klass: Klass,
+        category: Klass,
         *what: Any,
         held: Period | None = None,
     ) -> Select[Any]:
-        """Select from exactly the cases behind a figure. Without a period, from those of all.
+        """Select columns from exactly the cases behind a figure. Without a period, from all
+        periods.
 
-        Those of all periods belong to who holds them now, or did at the end of `held`.
+        Cases of all periods belong to the body that holds them now, or did at the end of `held`.
         """
         shape = shape_of(work, self.today)
         query, day = _select(work, self.today, self.scope, period or held, *what), shape.received_on
-        if klass is not Klass.RECEIVED:
-            query = query.where(_classes(work, self.today)[klass])
-            day = shape.done_on if klass is Klass.DONE else shape.due
+        if category is not Klass.RECEIVED:
+            query = query.where(_classes(work, self.today)[category])
+            day = shape.done_on if category is Klass.DONE else shape.due
         return query.where(day.between(*period.days) if period else day.is_not(None))
 
     def _ranked(self, work: Work, period: Period, by: str) -> dict[Any, Count]:
@@ -177,6 +185,10 @@ class Figures:
         return {key: count for (key,), count in ranked}
 
     def _count(self, work: Work, period: Period, by: str = "") -> dict[tuple[Any, ...], Count]:
+        """Count a period's cases.
+
+        The keys are tuples: of the group's value, or empty without `by`.
+        """
         due, new = _due_and_received(work, self.today, self.scope, period, by)
         width = 1 if by else 0
         result: dict[tuple[Any, ...], Count] = defaultdict(Count)

@@ -1,4 +1,4 @@
-"""The period and the scope that a page is asked for, and the others that it offers."""
+"""Reads the scope that a page is asked for, and lists the scopes and periods that it offers."""
 
 from __future__ import annotations
 
@@ -24,8 +24,8 @@ OFFERED = {MONTH: 24, QUARTER: 8, YEAR: 6}
 Options = dict[str, list[tuple[str, str]]]  # values with their labels, under each heading
 
 
-class Choice:
-    """Reads the communes once for a page."""
+class PageScope:
+    """The requested commune or body with its figures. It loads the communes once for a page."""
 
     def __init__(self, connection: Connection, request: PageRequest) -> None:
         self.language, self.today, self.now = request.user.language, request.today, request.now
@@ -43,6 +43,7 @@ class Choice:
 
     @property
     def where(self) -> str:
+        """The scope in words."""
         if self.scope.commune:
             return self.places[self.scope.commune].title
         return self.scope.body or text(self.language, "centre.province")
@@ -55,6 +56,7 @@ class Choice:
         return sorted(self.places, key=lambda value: text_key(self.places[value].name))
 
     def periods(self, chosen: Period | None) -> Options:
+        """Return the recent months, quarters and years to choose from, and the chosen period."""
         result: Options = {}
         for months, count in OFFERED.items():
             latest = Period.around(self.today, months)
@@ -69,7 +71,10 @@ class Choice:
         return result
 
     def scopes(self) -> Options:
-        """A commune that is gone is offered only while it is chosen."""
+        """Return the communes and bodies to choose from.
+
+        A former commune only while it is chosen.
+        """
         places = (self.places[commune] for commune in self.communes())
         shown = [
             commune

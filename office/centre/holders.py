@@ -1,4 +1,4 @@
-"""Says which body held a case at the end of a past period. The change log keeps every hand-over."""
+"""Finds which body held a case at the end of a past period, from the change log."""
 
 from __future__ import annotations
 
@@ -76,9 +76,10 @@ def body_on(work: Work, shape: Shape, day: date) -> ColumnElement[str]:
 
 
 def counts_on(work: Work, day: date) -> ColumnElement[bool]:
-    """Leave out the ended task that a later hand-over has left with the former lead.
+    """Return the SQL condition that a case counts on a past day.
 
-    On that day the task itself was still theirs, so they would be blamed twice.
+    A hand-over leaves an ended copy of a task with the former lead. Before that day the task itself
+    was still theirs, so the copy is left out, or they would be blamed twice.
     """
     if work is not Work.TASKS:
         return true()
@@ -109,6 +110,7 @@ def _read(connection: Connection, work: Work, which: ColumnElement[bool]) -> lis
 
 
 def _select_handovers(work: Work, *columns: ColumnElement[Any]) -> Select[Any]:
+    """Select columns from the logged changes in which a case got another body."""
     query = select(*columns).select_from(changed_rows.join(changes))
     query = query.where(changed_rows.c.table_name == TABLES[work].name, _FORMER != _NEXT)
     if work is not Work.FEEDBACK:  # the other registers may learn the first body days later

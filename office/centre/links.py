@@ -16,7 +16,7 @@ ALL_WORK = "all"  # in place of a kind of work
 NONE = "-"  # as a filter: the cases without a body, or without a commune
 
 
-def list_link(work: str, period: Period | str | None, klass: str, **filters: object) -> str:
+def list_link(work: str, period: Period | str | None, category: str, **filters: object) -> str:
     """Return the list behind a figure; without a period, the open cases of all times.
 
     The filters are `scope`, `body` (a name), `commune` (an id), `step`, `word` and `sort`.
@@ -24,7 +24,7 @@ def list_link(work: str, period: Period | str | None, klass: str, **filters: obj
     An empty body and a commune of None mean "without one", as in `by_body` and `by_commune`.
     """
     grouped = {value: filters[value] or NONE for value in ("body", "commune") if value in filters}
-    return link(LIST, work=work, period=period or EVER, klass=klass, **filters | grouped)
+    return link(LIST, work=work, period=period or EVER, klass=category, **filters | grouped)
 
 
 def desk_link(period: Period, scope: Scope = PROVINCE) -> str:
@@ -32,6 +32,6 @@ def desk_link(period: Period, scope: Scope = PROVINCE) -> str:
 
 
 def link(path: str, /, **query: object) -> str:
-    """Leave out what is empty."""
-    said = {name: str(value) for name, value in query.items() if value and str(value)}
-    return f"{path}?{urlencode(said)}"
+    """Return a URL with a query, leaving out the empty parameters."""
+    filled = {name: str(value) for name, value in query.items() if value and str(value)}
+    return f"{path}?{urlencode(filled)}"

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Any
 from hub.catalogue import text
 from office.centre import links
 from office.centre.case_rows import reads_titles, summarize_work
-from office.centre.filters import Choice
+from office.centre.filters import PageScope
 from office.centre.links import NONE
 from office.centre.rules import CLASSES, PLACED, Klass, Work
 from office.centre.selection import SORTS, Selection
@@ -37,14 +37,14 @@ def page(request: PageRequest) -> Response:
     printing = "print" in request.query
     most = PRINTED if printing else A_PAGE
     with request.site.office.connect() as connection:
-        chosen = Selection(Choice(connection, request), request.query)
+        chosen = Selection(PageScope(connection, request), request.query)
         count = chosen.count()
         paginator = Paginator(request, count, most)
         rows = chosen.rows(paginator.offset, most)
         titled = reads_titles(actor_of(request), Work.INCOMING)
         values: dict[str, Any] = {"about": list(about(chosen)), "offered": _offered(chosen, count)}
     lines = [
-        (row, summarize_work(request.user.language, Work(row["work"]), row, titled=titled))
+        (row, summarize_work(request.user.language, Work(row.work), row, titled=titled))
         for row in rows
     ]
     values |= {"paginator": paginator, "lines": lines, "printing": printing}
@@ -54,7 +54,7 @@ def page(request: PageRequest) -> Response:
     }
     kinds = {
         "works": (links.ALL_WORK, *chosen.figures.works),
-        "klasses": tuple(Klass),
+        "categories": tuple(Klass),
         "sorts": SORTS,
         "links": links,
     }
@@ -64,19 +64,20 @@ def page(request: PageRequest) -> Response:
 
 
 def title_of(chosen: Selection, count: int) -> str:
+    """Return a list's heading, which repeats the figure that it stands behind."""
     t = partial(text, chosen.choice.language)
     some = {
         "count": format_number(chosen.choice.language, count),
         "noun": t(f"centre.noun_{chosen.work}", count=count),
     }
-    return t(f"centre.title_{chosen.klass}", **some)
+    return t(f"centre.title_{chosen.category}", **some)
 
 
 def about(chosen: Selection) -> Iterator[str]:
-    """Say out of how many, of which period, and what else narrows the list."""
+    """Yield the parts of a list's subtitle: out of how many, the period, and the filters."""
     choice, t = chosen.choice, partial(text, chosen.choice.language)
     when = chosen.period.named(choice.language) if chosen.period else t("centre.ever")
-    if chosen.klass in (*CLASSES, Klass.EXTENDED) or "word" in chosen.filters:
+    if chosen.category in (*CLASSES, Klass.EXTENDED) or "word" in chosen.filters:
         whole = format_number(choice.language, chosen.whole())
         noun = t(f"centre.noun_{chosen.work}", count=whole)
         key = "centre.out_of" if chosen.period else "centre.out_of_open"
@@ -87,11 +88,12 @@ def about(chosen: Selection) -> Iterator[str]:
     yield from (_label(chosen, *entry) for entry in chosen.filters.items())
     if chosen.held and chosen.held.is_over(choice.today):
         yield t("centre.held_on", day=format_value(chosen.held.days[1]))
-    if chosen.klass is Klass.OVERDUE and (longest := chosen.longest()):
+    if chosen.category is Klass.OVERDUE and (longest := chosen.longest()):
         yield t("centre.longest", count=longest)
 
 
 def _offered(chosen: Selection, count: int) -> dict[str, list[tuple[str, str]]]:
+    """Return the values and labels that the filters for body, commune and step offer."""
     choice, rows = chosen.choice, list[Any]()
     for work in chosen.works:
         body, commune = chosen.figures.body(work, chosen.held), shape_of(work, choice.today).commune
@@ -117,6 +119,7 @@ def _offered(chosen: Selection, count: int) -> dict[str, list[tuple[str, str]]]:
 
 
 def _label(chosen: Selection, name: str, raw_value: str) -> str:
+    """Return the value of a filter in words."""
     t = partial(text, chosen.choice.language)
     if raw_value == NONE:
         return t(f"centre.without_{name}")

@@ -1,4 +1,7 @@
-"""Keeps the days that a figure needs and its module does not: from the log and the journal."""
+"""Records the original deadlines and closing days that their own modules do not keep.
+
+They are read from the change log and from the sessions' journals.
+"""
 
 from __future__ import annotations
 
@@ -21,7 +24,7 @@ from office.deadlines.calculator import Deadlines
 from office.documents.tables import documents
 from office.incoming.tables import State as PaperState
 from office.incoming.tables import incoming
-from office.kit.database.rows import decode
+from office.kit.database.rows import Values, decode
 from office.kit.database.tables import changed_rows, changes
 from office.kit.jobs import Job, JobKind
 from office.letters.rules import State as LetterState
@@ -36,11 +39,11 @@ if TYPE_CHECKING:
     from hub.meeting.state.meeting import Meeting
 
 
-Rows = list[dict[str, Any]]
-
-
 def remember(office: Engine, live: Engine) -> None:
-    """Read without the write lock: the first run goes through years."""
+    """Bring the table `days` up to date.
+
+    It reads without the write lock, since the first run goes through years.
+    """
     with office.connect() as connection, live.connect() as journals:
         rows = [*_from_log(connection, letters), *_from_log(connection, incoming)]
         rows += _of_sessions(connection, journals)
@@ -51,7 +54,8 @@ def remember(office: Engine, live: Engine) -> None:
             connection.execute(days.insert(), rows)
 
 
-def _from_log(connection: Connection, table: Table) -> Rows:
+def _from_log(connection: Connection, table: Table) -> list[Values]:
+    """Return the rows of `days` for those rows of a table that have changed since the last run."""
     seen = connection.scalar(select(func.max(days.c.seen)).filter_by(subject=table.name)) or 0
     logged = select(changed_rows, changes.c.at).join(changes).where(changed_rows.c.change > seen)
     logged = logged.where(changed_rows.c.table_name == table.name, changed_rows.c.after != "")
@@ -68,12 +72,13 @@ def _from_log(connection: Connection, table: Table) -> Rows:
 
 
 def _of_letter(stored_deadline: StoredDeadline, _: Any, after: Any, day: date) -> StoredDeadline:
-    """Only the office's own limit is lost: a body's stands in the letter's steps."""
-    ours = after["state"] == LetterState.RECEIVED
-    return stored_deadline.with_deadline(after["due"], day) if ours else stored_deadline
+    """Follow a letter's deadline while it is with the office. A body's is kept in its steps."""
+    is_with_office = after["state"] == LetterState.RECEIVED
+    return stored_deadline.with_deadline(after["due"], day) if is_with_office else stored_deadline
 
 
 def _of_paper(known: StoredDeadline, before: Any, after: Any, day: date) -> StoredDeadline:
+    """Follow an incoming paper's deadline, and the day on which it was done."""
     stored_deadline = known.with_deadline(after["due"], day)
     if after["state"] != PaperState.DONE:
         return stored_deadline._replace(done_on=None)
@@ -84,8 +89,11 @@ def _of_paper(known: StoredDeadline, before: Any, after: Any, day: date) -> Stor
     )
 
 
-def _of_sessions(connection: Connection, journals: Connection) -> Iterator[dict[str, Any]]:
-    """Deadlines follow the plan and the settings until the session opens, and then stay."""
+def _of_sessions(connection: Connection, journals: Connection) -> Iterator[Values]:
+    """Yield the rows of `days` that have changed for sessions with documents.
+
+    Deadlines follow the plan and the settings until the session opens, and then stay.
+    """
     filed = set(connection.scalars(select(documents.c.session).distinct()))
     for session, glance in read_summaries(journals).items() if filed else ():
         known = {
@@ -101,6 +109,7 @@ def _of_sessions(connection: Connection, journals: Connection) -> Iterator[dict[
 
 
 def _opening(meeting: Meeting) -> date | None:
+    """Return the first day of one of the council's real sessions, else None."""
     if meeting.deleted or meeting.host or meeting.mark is Mark.REHEARSAL:
         return None
     events = events_of(meeting)
@@ -125,7 +134,7 @@ def _load_deadline(connection: Connection, subject: str, item: int) -> StoredDea
     return StoredDeadline(*row) if row else None
 
 
-def _row(subject: str, item: int, stored_deadline: StoredDeadline, seen: int = 0) -> dict[str, Any]:
+def _row(subject: str, item: int, stored_deadline: StoredDeadline, seen: int = 0) -> Values:
     return {"subject": subject, "item": item, "seen": seen, **stored_deadline._asdict()}
 
 

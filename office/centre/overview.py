@@ -50,20 +50,25 @@ def count_overview(figures: Figures) -> Overview:
 def count_months(figures: Figures, last: Period) -> list[Month]:
     """Count twelve months up to `last`. Leave out those before the first that has a case."""
     periods = [last.moved(step) for step in range(1 - YEAR, 1)]
-    received, done = (_by_month(figures, klass, periods) for klass in (Klass.RECEIVED, Klass.DONE))
-    months = (Month(it.year, it.month, received[it], done[it]) for it in periods)
+    received, done = (
+        _by_month(figures, category, periods) for category in (Klass.RECEIVED, Klass.DONE)
+    )
+    months = (
+        Month(period.year, period.month, received[period], done[period]) for period in periods
+    )
     return list(dropwhile(lambda month: not (month.received or month.done), months))
 
 
-def _by_month(figures: Figures, klass: Klass, periods: list[Period]) -> Counter[Period]:
+def _by_month(figures: Figures, category: Klass, periods: list[Period]) -> Counter[Period]:
+    """Count the cases of all kinds that were received, or done, in each month."""
     counts = Counter[Period]()
     for work in figures.works:
         shape = shape_of(work, figures.today)
-        day = (shape.done_on if klass is Klass.DONE else shape.received_on).label("counted_on")
+        day = (shape.done_on if category is Klass.DONE else shape.received_on).label("counted_on")
         # One query serves all months, unless hand-overs decide which cases belong to each.
-        separately = figures.scope.body or (work is Work.TASKS and klass is Klass.RECEIVED)
+        separately = figures.scope.body or (work is Work.TASKS and category is Klass.RECEIVED)
         for span in periods if separately else [periods[0]._replace(months=YEAR)]:
-            query = figures.cases(work, span, klass, day, func.count())
+            query = figures.cases(work, span, category, day, func.count())
             for on, count in figures.connection.execute(
                 query.group_by(literal_column("counted_on"))
             ):

@@ -1,4 +1,4 @@
-"""A month, a quarter or a year, and the part of the province that is counted."""
+"""The period that is counted, and the scope: a commune, a body or the whole province."""
 
 import re
 from datetime import date, timedelta
@@ -13,7 +13,7 @@ _PERIOD = re.compile(r"(20[0-9]{2})(?:-(0[1-9]|1[0-2])|-Q([1-4]))?")
 
 
 class Period(NamedTuple):
-    """Written `2026-11`, `2026-Q4` or `2026`."""
+    """A month, a quarter or a year, written `2026-11`, `2026-Q4` or `2026`."""
 
     year: int
     month: int  # its first
@@ -21,6 +21,7 @@ class Period(NamedTuple):
 
     @classmethod
     def around(cls, day: date, months: int = MONTH) -> Self:
+        """Return the period of this length that contains a day."""
         return cls(day.year, (day.month - 1) // months * months + 1, months)
 
     @property
@@ -49,6 +50,7 @@ class Period(NamedTuple):
         return self.days[1] < today
 
     def moved(self, periods: int) -> Self:
+        """Return the period that lies so many periods later, or earlier if negative."""
         year, month = divmod(self.year * YEAR + self.month - 1 + periods * self.months, YEAR)
         return self._replace(year=year, month=month + 1)
 
@@ -62,7 +64,7 @@ class Period(NamedTuple):
 
 
 class Scope(NamedTuple):
-    """Written `commune:12` or `body:Sở Xây dựng`; nothing is the whole province."""
+    """A commune or a body, written `commune:12` or `body:Sở Xây dựng`. Empty is the province."""
 
     commune: int = 0
     body: str = ""
@@ -75,7 +77,7 @@ PROVINCE = Scope()
 
 
 def parse_period(raw_value: str, today: date) -> Period:
-    """Nothing is this month."""
+    """Parse a period, or refuse it. Empty text means this month."""
     if not raw_value:
         return Period.around(today)
     if (match := _PERIOD.fullmatch(raw_value)) is None:
@@ -86,6 +88,7 @@ def parse_period(raw_value: str, today: date) -> Period:
 
 
 def scope_in(raw_value: str) -> Scope:
+    """Parse a scope, or refuse it."""
     kind, _, name = raw_value.partition(":")
     scope = Scope(commune=parse_id(name)) if kind == "commune" else Scope(body=name)
     if str(scope) != raw_value or "\0" in raw_value:

@@ -1,4 +1,4 @@
-"""What reporters say of each body. A handful of ratings gives numbers, and no rank."""
+"""Counts the reporters' ratings of each body. A body with few ratings gets no rank."""
 
 from __future__ import annotations
 
@@ -30,6 +30,7 @@ WORDS: dict[str, ColumnElement[bool]] = {
 
 
 def ratings(figures: Figures, period: Period) -> dict[str, Stars]:
+    """Return the ratings of the feedback that was due in a period, by body."""
     counts = (func.count().filter(holds) for word, holds in WORDS.items() if word != "rated")
     holder = figures.body(Work.FEEDBACK, period).label("holder")
     counted = figures.cases(Work.FEEDBACK, period, Klass.DUE, holder, func.count(), *counts)

@@ -18,7 +18,7 @@ class Work(StrEnum):
 
 
 class Klass(StrEnum):
-    """Each has a list, and all but the last two are figures of `Count`."""
+    """A category of cases. Each has a list, and all but the last two are figures of `Count`."""
 
     RECEIVED = auto()
     DUE = auto()
@@ -52,29 +52,31 @@ class Count(NamedTuple):
 
     @property
     def classes(self) -> tuple[int, int, int, int]:
+        """The four figures into which the due cases are divided."""
         return self.on_time, self.unproven, self.late, self.overdue
 
     @property
     def adds_up(self) -> bool:
-        """`due` is counted by itself, so this can fail."""
+        """Whether the four classes add up to `due`, which is counted separately."""
         return sum(self.classes) == self.due
 
     @property
     def percent(self) -> int | None:
+        """The share done on time, or None for too few cases."""
         return self._share(100)
 
     @property
     def permille(self) -> int | None:
-        """Reports have one decimal."""
+        """The share done on time in thousandths, since reports have one decimal."""
         return self._share(1000)
 
     def points_over(self, other: "Count") -> int | None:
-        """Subtract the percentages as they are shown, so that a reader gets the same."""
+        """Return the gain in percentage points, from the rounded shares that a reader sees."""
         own, others = self.percent, other.percent
         return None if own is None or others is None else own - others
 
     def _share(self, whole: int) -> int | None:
-        """Round half up, but never to "all" while one case is missing."""
+        """Return the share done on time. It is rounded half up, but only to "all" if all are."""
         if self.due < FEWEST:
             return None
         rounded = (2 * whole * self.on_time + self.due) // (2 * self.due)
@@ -128,7 +130,10 @@ class StoredDeadline(NamedTuple):
     done_on: date | None = None
 
     def with_deadline(self, due: date | None, day: date) -> "StoredDeadline":
-        """A deadline can be corrected on the day it is set. After that it only comes earlier."""
+        """Return this record after its row got a deadline on a day.
+
+        A deadline can be corrected on the day it is set. After that it can only come earlier.
+        """
         if self.first_due is None or self.set_on == day:
             return self._replace(first_due=due, set_on=day)
         return self._replace(first_due=min(self.first_due, due or self.first_due))
@@ -147,7 +152,7 @@ class Stars(NamedTuple):
 
     @property
     def tenths(self) -> int | None:
-        """Return the mean as it is shown. A few ratings have none."""
+        """The mean rating in tenths of a star, or None for too few ratings."""
         if self.rated < FEWEST:
             return None
         total = sum(stars * count for stars, count in enumerate(self.given, 1))
@@ -155,7 +160,10 @@ class Stars(NamedTuple):
 
 
 def rank_bodies(bodies: dict[str, Stars]) -> list[tuple[int | None, str, Stars]]:
-    """Equal means share a rank. Bodies without a mean follow unranked, in the order given."""
+    """Return each body with its rank, the best first. Equal means share a rank.
+
+    Bodies without a mean follow unranked, in the order given.
+    """
     means = [stars.tenths for stars in bodies.values() if stars.tenths]
     lines = [
         (stars.tenths and 1 + sum(mean > stars.tenths for mean in means), name, stars)

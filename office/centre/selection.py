@@ -1,4 +1,4 @@
-"""The cases that the address of a list names, in the order that it asks for."""
+"""Selects the cases that a list's URL names, in the order that it asks for."""
 
 from __future__ import annotations
 
@@ -20,9 +20,10 @@ from office.kit.formats import parse_id, to_iso_date
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
 
-    from sqlalchemy import ColumnElement, RowMapping, Select
+    from sqlalchemy import ColumnElement, Select
 
-    from office.centre.filters import Choice
+    from office.centre.case_rows import CaseLine
+    from office.centre.filters import PageScope
 
 FILTERS = ("body", "commune", "step", "word", "before")
 SORTS = ("late", "due", "newest", "body")
@@ -34,18 +35,18 @@ _USUAL_SORTS = {Klass.RECEIVED: "newest"} | dict.fromkeys(
 
 
 class Selection:
-    """Without a work and a class it is the overdue feedback of all times."""
+    """The cases of a list. By default they are the overdue feedback of all periods."""
 
-    def __init__(self, choice: Choice, query: Mapping[str, str]) -> None:
+    def __init__(self, choice: PageScope, query: Mapping[str, str]) -> None:
         self.choice, self.figures, today = choice, choice.figures, choice.today
         try:
             self.work = query.get("work") or Work.FEEDBACK
             self.works = self.figures.works if self.work == ALL_WORK else [Work(self.work)]
-            self.klass = Klass(query.get("klass") or Klass.OVERDUE)
+            self.category = Klass(query.get("klass") or Klass.OVERDUE)
         except ValueError:
             raise UserError("centre.no_list") from None
         raw_value = query.get("period") or EVER
-        ever = None if self.klass in _OPEN else Period.around(today, YEAR)
+        ever = None if self.category in _OPEN else Period.around(today, YEAR)
         self.period = ever if raw_value == EVER else parse_period(raw_value, today)
         self.filters = {value: query[value] for value in FILTERS if query.get(value)}
         self.sort = query["sort"] if query.get("sort") in SORTS else ""
@@ -59,30 +60,31 @@ class Selection:
 
     @property
     def order(self) -> str:
-        return self.sort or _USUAL_SORTS.get(self.klass, "due")
+        return self.sort or _USUAL_SORTS.get(self.category, "due")
 
     def link(self, path: str, **changed: object) -> str:
-        own = {"work": self.work, "period": self.period or EVER, "klass": self.klass}
+        """Return the URL of this selection at a path, with some parameters changed."""
+        basic = {"work": self.work, "period": self.period or EVER, "klass": self.category}
         narrowed = {"scope": self.choice.scope, **self.filters, "sort": self.sort}
         held = {"held": "" if self.period else self.held}
-        return link(path, **own | narrowed | held | changed)
+        return link(path, **basic | narrowed | held | changed)
 
     def unfiltered(self, work: Work, *what: Any) -> Select[Any]:
-        return self.figures.cases(work, self.period, self.klass, *what, held=self.held)
+        return self.figures.cases(work, self.period, self.category, *what, held=self.held)
 
     def filtered(self, work: Work, *what: Any) -> Select[Any]:
         return self.unfiltered(work, *what).where(*self._conditions[work].values())
 
     def whole(self) -> int:
         """Return the denominator: what is due in the period, or else what is open at all."""
-        klass = Klass.DUE if self.period else Klass.OPEN
+        category = Klass.DUE if self.period else Klass.OPEN
         return sum(
             self._number(
-                self.figures.cases(work, self.period, klass, func.count(), held=self.held).where(
-                    *(own[name] for name in ("body", "commune") if name in own)
+                self.figures.cases(work, self.period, category, func.count(), held=self.held).where(
+                    *(conditions[name] for name in ("body", "commune") if name in conditions)
                 )
             )
-            for work, own in self._conditions.items()
+            for work, conditions in self._conditions.items()
         )
 
     def count(self) -> int:
@@ -98,8 +100,8 @@ class Selection:
             (self._number(self.filtered(work, func.max(late[work]))) for work in late), default=0
         )
 
-    def rows(self, first: int, most: int) -> Sequence[RowMapping]:
-        """Find the ids first, so that only the rows of one page are worked out."""
+    def rows(self, first: int, most: int) -> Sequence[CaseLine]:
+        """Return one page of cases. The ids are found first, so only that page is worked out."""
         if not self.works:
             return []
         cases = union_all(*map(self._sortable, self.works)).subquery().c
@@ -112,7 +114,7 @@ class Selection:
         query = select(cases.work, cases.id).order_by(*orders[self.order], cases.work)
         page = self.figures.connection.execute(query.offset(first).limit(most)).all()
         found = {
-            (work.value, row["id"]): row
+            (work.value, row.id): row
             for work in self.works
             for row in rows_of(self.figures, work, [id for of, id in page if of == work], self.held)
         }
@@ -122,6 +124,7 @@ class Selection:
         return self.figures.connection.scalar(query) or 0
 
     def _sortable(self, work: Work) -> Select[Any]:
+        """Select one kind's cases with the columns by which any list can be sorted."""
         shape = shape_of(work, self.choice.today)
         columns: dict[str, ColumnElement[Any]] = {
             "work": literal(work.value),
@@ -134,6 +137,7 @@ class Selection:
         return self.filtered(work, *(column.label(name) for name, column in columns.items()))
 
     def _condition(self, work: Work, name: str, raw_value: str) -> ColumnElement[bool]:
+        """Return the SQL condition of a filter, or refuse its value."""
         shape = shape_of(work, self.choice.today)
         if name == "body" and "\0" not in raw_value:
             return self.figures.body(work, self.held) == ("" if raw_value == NONE else raw_value)

@@ -10,10 +10,10 @@ from office.kit.slice import Area, Entry, Page, Slice
 SLICE = Slice(
     pages=[
         Page(DESK, READ.allowed, desk.page),
-        Page(f"{DESK}/file", READ.allowed, exports.of_desk),
+        Page(f"{DESK}/file", READ.allowed, exports.export_table),
         Page(DECISIONS, READ.allowed, redirect_to(f"{DESK}?show=decisions#decisions")),
         Page(LIST, READ.allowed, lists.page),
-        Page(f"{LIST}/file", READ.allowed, exports.of_list),
+        Page(f"{LIST}/file", READ.allowed, exports.export_list),
         Page(RATINGS, READ.allowed, ratings.redirect_to_desk),
         Page(COMMUNES, READ.allowed, redirect_to(f"{DESK}#communes")),
     ],

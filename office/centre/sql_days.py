@@ -1,4 +1,4 @@
-"""Sums with days, which the two databases spell differently."""
+"""SQL functions for days, which the two databases spell differently."""
 
 from datetime import date
 from typing import Any

@@ -35,7 +35,10 @@ _REFERRED = select(extensions.c.task).where(extensions.c.state == ExtensionState
 
 @lru_cache(maxsize=2 * len(Work))
 def step_of(work: Work, today: date) -> ColumnElement[str]:
-    """The first that holds is the next. A case that is done, proven and reviewed has none."""
+    """Return the SQL for a case's next step: the first whose condition holds.
+
+    A case that is done, proven and reviewed has the step "none".
+    """
     shape = shape_of(work, today)
     stands = func.coalesce(shape.stopped_on, today)
     usual = {
@@ -49,6 +52,7 @@ def step_of(work: Work, today: date) -> ColumnElement[str]:
 
 
 def _own_steps(work: Work, shape: Shape, today: date) -> Steps:
+    """Return the conditions of the steps that only this kind of work has, in order."""
     if work is Work.FEEDBACK:
         return {
             "route_urgent": (shape.state == CaseState.RECEIVED)

@@ -1,4 +1,4 @@
-"""The days that other modules overwrite or never store. `milestones.py` keeps them."""
+"""Deadlines and days that other modules overwrite or never store. `milestones.py` records them."""
 
 from sqlalchemy import BigInteger, Column, Date, Index, Integer, Table, UniqueConstraint
 

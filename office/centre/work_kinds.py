@@ -1,4 +1,4 @@
-"""Each kind of work in one shape. What differs between the modules is said here and only here."""
+"""Maps each kind of work to the same SQL columns. All differences between the modules are here."""
 
 from __future__ import annotations
 
@@ -59,7 +59,10 @@ _NO_DAY, _NO_NUMBER = null().cast(Date), null().cast(Integer)
 
 
 class Shape(NamedTuple):
-    """A case in SQL. `due` is its original deadline; without one it is only received."""
+    """The SQL expressions that describe the cases of one kind of work.
+
+    `due` is the original deadline. A case without one counts only as received.
+    """
 
     source: FromClause
     counted: Value
@@ -98,34 +101,34 @@ def _feedback() -> Shape:
 
 
 def _petitions() -> Shape:
-    """A recorded answer counts, until the committee returns it or the voters dispute it."""
-    it, rules = petitions.c, petition_rules
-    answered = it.state.in_(rules.HAS_ANSWER)
-    owed = it.state.in_(rules.WITH_BODY) & petition_records.LIVE
+    """Describe petitions. An answer counts until the committee returns it or voters dispute it."""
+    petition, rules = petitions.c, petition_rules
+    answered = petition.state.in_(rules.HAS_ANSWER)
+    owed = petition.state.in_(rules.WITH_BODY) & petition_records.LIVE
     return Shape(
         source=petitions,
         shared=True,
         counted=petition_records.COUNTED,
-        id=it.id,
-        code=it.code,
-        title=it.text,
-        body=it.body,
-        received_on=it.received,
-        due=case((owed | (answered & it.answered_on.is_not(None)), it.due)),
+        id=petition.id,
+        code=petition.code,
+        title=petition.text,
+        body=petition.body,
+        received_on=petition.received,
+        due=case((owed | (answered & petition.answered_on.is_not(None)), petition.due)),
         open=~answered,
-        done_on=it.answered_on,
-        proven=answered & (it.confirmation != rules.Confirmation.NOT_DONE),
-        state=it.state,
-        commune=it.commune,
+        done_on=petition.answered_on,
+        proven=answered & (petition.confirmation != rules.Confirmation.NOT_DONE),
+        state=petition.state,
+        commune=petition.commune,
     )
 
 
 def _letters() -> Shape:
-    """The office's limit counts until it is kept by a transfer; then the body's first one does.
+    """Describe letters. The title is the class: neither writer nor content leaves the register.
 
-    A letter's title is its class: neither writer nor content leaves the register.
+    The office's deadline counts until a transfer keeps it. From then on the body's first one does.
     """
-    it, action, state = letters.c, letter_rules.Act, letter_rules.State
+    letter, action, state = letters.c, letter_rules.Act, letter_rules.State
 
     # A step whose paper was annulled set no deadline, if the letter was then handled again.
     later = steps.alias()
@@ -133,77 +136,85 @@ def _letters() -> Shape:
     redone = select(later.c.id).where(
         later.c.letter == steps.c.letter, later.c.id > steps.c.id, later.c.act == action.REOPEN
     )
-    counts = (steps.c.letter == it.id) & ~(void.exists() & redone.exists())
+    counts = (steps.c.letter == letter.id) & ~(void.exists() & redone.exists())
 
     def of_steps(value: Value, *acts: str) -> Value:
         return select(value).where(counts, steps.c.act.in_(acts)).scalar_subquery()
 
     handled = of_steps(func.min(steps.c.day), *letter_rules.OUTCOMES)
-    of_body = of_steps(func.min(steps.c.due), action.TRANSFER, action.URGE)
+    body_due = of_steps(func.min(steps.c.due), action.TRANSFER, action.URGE)
     # A suspension moves the body's deadline, unless that had already passed.
-    stopped_in_time = of_steps(func.min(steps.c.day), action.SUSPEND) <= of_body
+    stopped_in_time = of_steps(func.min(steps.c.day), action.SUSPEND) <= body_due
     resumed = case((stopped_in_time, of_steps(func.max(steps.c.due), action.RESUME)))
-    suspended = (it.state == state.MONITORING) & it.due.is_(None)
-    ours = func.coalesce(days.c.first_due, it.due)
+    suspended = (letter.state == state.MONITORING) & letter.due.is_(None)
+    office_due = func.coalesce(days.c.first_due, letter.due)
     return Shape(
         source=_with_days(letters),
         shared=True,
-        counted=(it.outcome != action.FILE) & in_workspace(letters),
-        id=it.id,
-        code=it.code,
-        title=it.kind,
-        body=it.body,
-        received_on=it.received,
-        due=case((handled > ours, ours), else_=func.coalesce(resumed, of_body, ours)),
+        counted=(letter.outcome != action.FILE) & in_workspace(letters),
+        id=letter.id,
+        code=letter.code,
+        title=letter.kind,
+        body=letter.body,
+        received_on=letter.received,
+        due=case(
+            (handled > office_due, office_due), else_=func.coalesce(resumed, body_due, office_due)
+        ),
         stopped_on=case((suspended, of_steps(func.max(steps.c.day), action.SUSPEND))),
-        open=it.state.in_((state.RECEIVED, state.MONITORING)),
+        open=letter.state.in_((state.RECEIVED, state.MONITORING)),
         done_on=of_steps(func.max(steps.c.day), action.ANSWER, action.GUIDE, action.RETURN),
         proven=true(),  # every way of closing a letter is in writing
-        state=it.state,
+        state=letter.state,
     )
 
 
 def _tasks() -> Shape:
-    """No report of "done" is taken without evidence. A task from a body's meeting has no title."""
-    it = tasks.c
-    private = it.source == Source.MEETING
+    """Describe tasks. One from a body's meeting has no title.
+
+    A done task is proven, since no report of "done" is accepted without evidence.
+    """
+    task = tasks.c
+    private = task.source == Source.MEETING
     return Shape(
         source=tasks,
         shared=True,
         counted=in_workspace(tasks) & task_records.COUNTED,
-        id=it.id,
-        code=it.code,
-        title=case((private, ""), else_=it.title),
-        body=it.body,
-        received_on=it.given_on,
-        due=it.first_due,
+        id=task.id,
+        code=task.code,
+        title=case((private, ""), else_=task.title),
+        body=task.body,
+        received_on=task.given_on,
+        due=task.first_due,
         open=task_records.IS_OPEN,
-        done_on=func.coalesce(it.done_on, it.reported_on),
-        proven=it.status == Status.DONE,
-        state=it.status,
+        done_on=func.coalesce(task.done_on, task.reported_on),
+        proven=task.status == Status.DONE,
+        state=task.status,
         extended=EXTENDED,
     )
 
 
 def _incoming(today: date) -> Shape:
-    """A paper needs an answer if it has a deadline. An older book doesn't say when it got one."""
-    it = incoming.c
-    done, due = it.state == PaperState.DONE, func.coalesce(days.c.first_due, it.due)
-    from_book = done & it.imported & days.c.done_on.is_(None)
+    """Describe the incoming papers that have a deadline, and so need an answer.
+
+    Those imported as done are left out: an older book does not say when they were answered.
+    """
+    paper = incoming.c
+    done, due = paper.state == PaperState.DONE, func.coalesce(days.c.first_due, paper.due)
+    from_book = done & paper.imported & days.c.done_on.is_(None)
     return Shape(
         source=_with_days(incoming),
-        counted=(it.state != PaperState.RETURNED) & due.is_not(None) & ~from_book,
-        id=it.id,
-        code=it.serial + "/" + cast(it.year, Text),
-        title=it.title,
+        counted=(paper.state != PaperState.RETURNED) & due.is_not(None) & ~from_book,
+        id=paper.id,
+        code=paper.serial + "/" + cast(paper.year, Text),
+        title=paper.title,
         body=literal(""),  # the register names people, and only offices are late
-        received_on=it.arrived,
+        received_on=paper.arrived,
         due=due,
         open=~done,
         done_on=func.coalesce(days.c.done_on, today),  # closed since the log was last read
-        proven=it.outcome != "",
-        state=it.state,
-        extended=it.due.is_(None) | (it.due > due),
+        proven=paper.outcome != "",
+        state=paper.state,
+        extended=paper.due.is_(None) | (paper.due > due),
     )
 
 
@@ -223,18 +234,23 @@ _DOCUMENT_DATES = (
 
 
 def _documents() -> Shape:
-    """A document is done when it first goes out. Its title is its kind: a sitting may be closed."""
-    it, subquery = documents.c, _DOCUMENT_DATES
-    subject = case((it.kind == Kind.VERIFICATION, VERIFICATIONS), else_=PAPERS)
-    dated = (days.c.subject == subject) & (days.c.item == it.session)
-    secret = exists().where(paper_items.c.session == it.session, paper_items.c.item == it.item)
+    """Describe a session's documents. One is done when it first goes out.
+
+    Its title is its kind, since a sitting may be closed.
+    """
+    document, subquery = documents.c, _DOCUMENT_DATES
+    subject = case((document.kind == Kind.VERIFICATION, VERIFICATIONS), else_=PAPERS)
+    dated = (days.c.subject == subject) & (days.c.item == document.session)
+    secret = exists().where(
+        paper_items.c.session == document.session, paper_items.c.item == document.item
+    )
     return Shape(
-        source=documents.join(subquery, subquery.c.document == it.id).join(days, dated),
-        counted=~secret & it.kind.not_in(_MADE_IN_SESSION) & days.c.first_due.is_not(None),
-        id=it.id,
-        code=it.number,
-        title=it.kind,
-        body=it.body,
+        source=documents.join(subquery, subquery.c.document == document.id).join(days, dated),
+        counted=~secret & document.kind.not_in(_MADE_IN_SESSION) & days.c.first_due.is_not(None),
+        id=document.id,
+        code=document.number,
+        title=document.kind,
+        body=document.body,
         received_on=DayOf(subquery.c.added),
         due=days.c.first_due,
         open=subquery.c.sent.is_(None),
@@ -245,4 +261,5 @@ def _documents() -> Shape:
 
 
 def _with_days(table: Table) -> FromClause:
+    """Join a table with the days that `milestones.py` has recorded for its rows."""
     return table.outerjoin(days, (days.c.subject == table.name) & (days.c.item == table.c.id))

@@ -5,10 +5,15 @@ from collections.abc import Iterator
 from sqlalchemy import Connection, select
 
 from office.centre.api_keys import keys
-from office.centre.api_keys.tables import api_keys
+from office.centre.api_keys.tables import ApiKey, api_keys
 from office.centre.api_keys.views import PATH
 from office.kit.changes import Change
+from office.kit.database.records import fetch_all
 from office.kit.holdings import Departure, Held, Holding
+
+
+class _HeldKey(ApiKey, frozen=True):
+    has_lapsed: bool
 
 
 def _find(connection: Connection, departure: Departure) -> Iterator[Held]:
@@ -17,12 +22,12 @@ def _find(connection: Connection, departure: Departure) -> Iterator[Held]:
     may_hand_over = departure.request.user.may(keys.KEEP.allowed)
     query = select(api_keys, keys.has_lapsed(departure.day).label("has_lapsed"))
     query = query.where(keys.holder() == departure.person, api_keys.c.revoked_on.is_(None))
-    for row in connection.execute(query.order_by(api_keys.c.id)).all():
+    for key in fetch_all(connection, _HeldKey, query.order_by(api_keys.c.id)):
         yield Held(
-            id=str(row.id),
-            title=f"{row.name} (…{row.ending})",
+            id=str(key.id),
+            title=f"{key.name} (…{key.ending})",
             path=PATH,
-            lost=row.has_lapsed or not departure.keeps(keys.KEEP.allowed),
+            lost=key.has_lapsed or not departure.keeps(keys.KEEP.allowed),
             receivers=departure.able(keys.KEEP) if may_hand_over else (),
             otherwise="end",
         )

@@ -10,8 +10,9 @@ from sqlalchemy import Text, func, select
 
 from hub.auth.posts import PostRole
 from hub.clock import localtime, machine_time
-from office.centre.api_keys.tables import api_keys
+from office.centre.api_keys.tables import ApiKey, api_keys
 from office.feedback.store import today_of
+from office.kit.database.records import fetch_first
 from office.kit.database.tables import changed_rows, changes
 from office.kit.fingerprints import digest_of
 from office.kit.rights import Policy, actor_of
@@ -23,7 +24,7 @@ from office.kit.roles import ADMINISTRATOR
 if TYPE_CHECKING:
     from datetime import date
 
-    from sqlalchemy import ColumnElement, Connection, RowMapping
+    from sqlalchemy import ColumnElement, Connection
 
     from office.kit.changes import Change
     from office.kit.rights import Actor
@@ -46,7 +47,7 @@ MAKER = (
 
 
 class Purpose(StrEnum):
-    """An app's key lies on many phones, so it must not open the figures."""
+    """What a key opens. An app's key lies on many phones, so it must not open the figures."""
 
     DATA = auto()
     OPEN311 = auto()
@@ -57,6 +58,7 @@ def new_secret() -> str:
 
 
 def add(tx: Change, secret: str, name: str, purpose: str, an_hour: int = USUAL_AN_HOUR) -> int:
+    """Store the digest of a new key, owned by the acting user, and return its id."""
     kept = {"digest": digest_of(secret), "ending": secret[-ENDING:], "made_on": today_of(tx)}
     owner = {"owner": tx.by.actor, "owner_unit": tx.request and unit_of(actor_of(tx.request))}
     return int(tx.insert(api_keys, name=name, purpose=purpose, an_hour=an_hour, **kept, **owner))
@@ -67,10 +69,12 @@ def holder() -> ColumnElement[str]:
     return func.coalesce(api_keys.c.owner, MAKER)
 
 
-def unit_of(who: Actor) -> int | None:
+def unit_of(actor: Actor) -> int | None:
     """Return the Office, if only a post as its head lets somebody keep keys."""
-    heads = (held.unit for held in who.posts if held.role in KEEP.all and held.holder == who.person)
-    return None if who.roles & KEEP.all else next(heads, None)
+    heads = (
+        held.unit for held in actor.posts if held.role in KEEP.all and held.holder == actor.person
+    )
+    return None if actor.roles & KEEP.all else next(heads, None)
 
 
 def has_lapsed(day: date) -> ColumnElement[bool]:
@@ -83,10 +87,13 @@ def has_lapsed(day: date) -> ColumnElement[bool]:
     return api_keys.c.owner.is_not(None) & (~account_is_open(api_keys.c.owner) | has_stepped_down)
 
 
-def valid(connection: Connection, secret: str, purpose: Purpose) -> RowMapping | None:
-    """Read for every request, so that revoking takes effect at once."""
+def valid(connection: Connection, secret: str, purpose: Purpose) -> ApiKey | None:
+    """Return the valid key with this secret and purpose, or None.
+
+    It is read for every request, so that revoking takes effect at once.
+    """
     wanted = {"digest": digest_of(secret.strip()), "purpose": purpose, "revoked_on": None}
     query = (
         select(api_keys).filter_by(**wanted).where(~has_lapsed(localtime(machine_time()).date()))
     )
-    return connection.execute(query).mappings().first()
+    return fetch_first(connection, ApiKey, query)

@@ -6,7 +6,7 @@ from office.kit.slice import Area, Entry, Page, Slice
 
 SLICE = Slice(
     pages=[
-        Page(views.PATH, KEEP.allowed, views.every, views.make),
+        Page(views.PATH, KEEP.allowed, views.list_page, views.make),
         Page(f"{views.PATH}/{{id}}/revoke", KEEP.allowed, post=views.revoke),
     ],
     entries=[

@@ -1,8 +1,11 @@
 """Only the digest of a key is kept. A revoked key stays, so that the list tells the past."""
 
+from datetime import date
+
 from sqlalchemy import Column, Date, Index, Integer, Table, Text
 
 from db.tables import office
+from office.kit.database.records import Record
 from office.kit.derived_columns import text_columns
 
 api_keys = Table(
@@ -19,3 +22,20 @@ api_keys = Table(
     Index("ix_api_key_digest", "digest", unique=True),
     sqlite_autoincrement=True,
 )
+
+
+class ApiKey(Record, frozen=True):
+    """A key with which another system calls the portal."""
+
+    stored_in = api_keys
+
+    id: int
+    name: str
+    purpose: str
+    digest: str
+    ending: str
+    an_hour: int
+    made_on: date
+    revoked_on: date | None
+    owner: str | None
+    owner_unit: int | None

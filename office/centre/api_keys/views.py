@@ -8,9 +8,10 @@ from sqlalchemy import select
 
 from hub.auth import accounts
 from office.centre.api_keys import keys
-from office.centre.api_keys.tables import api_keys
+from office.centre.api_keys.tables import ApiKey, api_keys
 from office.feedback import store
 from office.kit.acts import run_idempotent
+from office.kit.database.records import fetch_all, get_or_404
 from office.kit.formats import parse_id
 from office.kit.forms import ChoiceField, Form, NumberField, TextField
 from office.kit.forms.fields import Invalid
@@ -24,6 +25,12 @@ if TYPE_CHECKING:
 
 PATH = "/office/centre/keys"
 SHOWN = 500
+
+
+class _ListedKey(ApiKey, frozen=True):
+    maker: str | None
+    holder: str | None
+    has_lapsed: bool
 
 
 class KeyForm(Form):
@@ -40,12 +47,12 @@ class KeyForm(Form):
             raise Invalid(field, "api_keys.out_of_range", most=field.format(keys.MOST_AN_HOUR))
 
 
-def every(request: PageRequest, form: KeyForm | None = None, secret: str = "") -> Response:
+def list_page(request: PageRequest, form: KeyForm | None = None, secret: str = "") -> Response:
     order = api_keys.c.revoked_on.is_not(None), api_keys.c.id.desc()
     lapsed = keys.has_lapsed(request.today).label("has_lapsed")
     query = select(api_keys, keys.MAKER.label("maker"), keys.holder().label("holder"), lapsed)
     with request.site.office.connect() as connection:
-        rows = connection.execute(query.order_by(*order).limit(SHOWN)).all()
+        rows = fetch_all(connection, _ListedKey, query.order_by(*order).limit(SHOWN))
     again = "again" in request.query
     values = {"rows": rows, "secret": secret, "portal": request.site.auth.settings.portal_url}
     names = accounts.names(request.site.auth)
@@ -54,20 +61,20 @@ def every(request: PageRequest, form: KeyForm | None = None, secret: str = "") -
 
 
 def make(request: PageRequest) -> Response:
-    """The answer is the only place where the key ever stands."""
+    """Make a key and show its secret. This response is the only place where it ever appears."""
     form, secret = KeyForm(request.user.language, request.form), keys.new_secret()
     if not form.accepted():
-        return every(request, form)
+        return list_page(request, form)
     run_idempotent(request, lambda tx: keys.add(tx, secret, **form.data))
     with request.site.office.connect() as connection:
         is_new = keys.valid(connection, secret, form.data["purpose"])
-    return every(request, secret=secret) if is_new else request.redirect(f"{PATH}?again")
+    return list_page(request, secret=secret) if is_new else request.redirect(f"{PATH}?again")
 
 
 def revoke(request: PageRequest) -> Response:
     def work(tx: Change) -> bool:
-        row = store.read(tx.connection, parse_id(request.path["id"]), api_keys)
-        tx.update(api_keys, row["id"], revoked_on=row["revoked_on"] or store.today_of(tx))
+        key = get_or_404(tx.connection, ApiKey, parse_id(request.path["id"]))
+        tx.update(api_keys, key.id, revoked_on=key.revoked_on or store.today_of(tx))
         return True
 
     run_idempotent(request, work)

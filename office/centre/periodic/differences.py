@@ -39,8 +39,8 @@ def cases_behind(figures: Figures, work: Work, period: Period) -> Cases:
     """Return the ids behind each figure of a period."""
     id = shape_of(work, figures.today).id
     queries = {
-        str(klass): figures.cases(work, period, klass, id)
-        for klass in (Klass.RECEIVED, Klass.WAITING, *CLASSES)
+        str(category): figures.cases(work, period, category, id)
+        for category in (Klass.RECEIVED, Klass.WAITING, *CLASSES)
     }
     queries[EARLIER] = figures.earlier(work, period, id)
     found = {name: sorted(figures.connection.scalars(query)) for name, query in queries.items()}
@@ -75,13 +75,14 @@ def in_words(language: str, differences: Iterable[Difference]) -> str:
 
 
 def _figure_of_each(cases: Cases) -> dict[int, str]:
-    """A case that was received in the period and is also due in it goes by its class."""
+    """Return the figure under which each case counts. Its class wins over "received"."""
     received = dict.fromkeys(cases.get(Klass.RECEIVED, ()), str(Klass.RECEIVED))
     classes = {id: name for name, ids in cases.items() if name != Klass.RECEIVED for id in ids}
     return received | classes
 
 
 def _why_moved(old: str | None, new: str | None) -> str:
+    """Return the key of the reason why a case went from one figure to another."""
     if new is None:
         return "withdrawn"
     if old is None:
@@ -96,6 +97,7 @@ def _why_moved(old: str | None, new: str | None) -> str:
 
 
 def _why_gone(figures: Figures, work: Work, gone: dict[int, str]) -> Iterator[tuple[int, str]]:
+    """Yield the key of the reason for each case that has left the period's figures, if known."""
     shape = shape_of(work, figures.today)
     moved = (
         shape.id.in_(select(moved_to_petitions.c.feedback)) if work is Work.FEEDBACK else false()

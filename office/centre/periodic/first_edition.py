@@ -13,13 +13,13 @@ from office.kit.formats import format_number
 from office.petitions.report.paper import OFFICIAL
 
 if TYPE_CHECKING:
-    from office.centre.periodic.snapshot import Frozen
+    from office.centre.periodic.snapshot import FrozenReport
 
 _NAMED = 3
 _say = partial(text, OFFICIAL)
 
 
-def owing(frozen: Frozen) -> str:
+def owing(frozen: FrozenReport) -> str:
     """Name the pairs of body and kind of work with most overdue cases of the period."""
     owed = (
         (count.overdue, body, line.work)

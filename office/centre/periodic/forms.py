@@ -1,4 +1,4 @@
-"""On which days the reports go out, and to whom."""
+"""The form of the mailing plan: on which days the reports go out, and to whom."""
 
 from __future__ import annotations
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from datetime import timedelta
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from msgspec import Struct
 from sqlalchemy import select
@@ -15,9 +15,17 @@ from hub.clock import localtime
 from hub.errors import UserError
 from hub.web.download import MEDIA_TYPES
 from office.centre.periodic import paper, snapshot
-from office.centre.periodic.tables import mails, plans, reports
+from office.centre.periodic.tables import (
+    MailingPlan,
+    ReportMail,
+    StoredReport,
+    mails,
+    plans,
+    reports,
+)
 from office.centre.periods import MONTH, PROVINCE, QUARTER, YEAR, Period
 from office.kit.changes import change
+from office.kit.database.records import fetch_all, fetch_first
 from office.kit.jobs import JobKind, enqueue
 from office.kit.notices.mail import is_closed_address
 from office.kit.notices.rules import DIGEST_HOUR
@@ -28,7 +36,7 @@ if TYPE_CHECKING:
     from collections.abc import Iterator
     from datetime import date
 
-    from sqlalchemy import Connection, Row, RowMapping
+    from sqlalchemy import Connection
 
     from office.kit.jobs import Job
 
@@ -41,25 +49,35 @@ class SendArgs(Struct, frozen=True):
     address: str  # for the job's title
 
 
-def plan_of(connection: Connection) -> RowMapping | None:
-    return connection.execute(select(plans).order_by(plans.c.id.desc()).limit(1)).mappings().first()
+class _MailWithReport(ReportMail, frozen=True):
+    frozen: str
 
 
-def coming(connection: Connection, plan: RowMapping, today: date) -> Iterator[tuple[date, Period]]:
-    """Yield the next report of each kind with its day. Of those that were missed, the last goes."""
-    for kind, months in ((value, months) for value, months in KINDS.items() if plan[value]):
-        period, after = Period.around(today, months).before, timedelta(days=plan[kind])
-        if period.days[1] + after < plan["since"] or _has_gone(connection, period):
+def plan_of(connection: Connection) -> MailingPlan | None:
+    return fetch_first(connection, MailingPlan, select(plans).order_by(plans.c.id.desc()).limit(1))
+
+
+def coming(connection: Connection, plan: MailingPlan, today: date) -> Iterator[tuple[date, Period]]:
+    """Yield the day and period of the next report of each kind.
+
+    Of several missed reports, only the last is yielded.
+    """
+    for kind, months in (
+        (value, months) for value, months in KINDS.items() if getattr(plan, value)
+    ):
+        period, after = Period.around(today, months).before, timedelta(days=getattr(plan, kind))
+        if period.days[1] + after < plan.since or _was_mailed(connection, period):
             period = period.moved(1)
         yield period.days[1] + after, period
 
 
-def _has_gone(connection: Connection, period: Period) -> bool:
+def _was_mailed(connection: Connection, period: Period) -> bool:
     mailed = select(mails.c.id).join(reports).where(reports.c.period == str(period))
     return connection.scalar(mailed.limit(1)) is not None
 
 
 def _watch(job: Job) -> None:
+    """Queue the mails of every report whose day has come."""
     today = (localtime(job.now) - timedelta(hours=DIGEST_HOUR)).date()  # not at midnight
     with job.office.connect() as connection:
         plan = plan_of(connection)
@@ -70,40 +88,43 @@ def _watch(job: Job) -> None:
         )
     for period in due:
         assert plan is not None
-        _post(job, plan, period)
+        _queue_mails(job, plan, period)
 
 
-def _post(job: Job, plan: RowMapping, period: Period) -> None:
-    """A report that somebody has prepared since the period ended goes in place of a new one."""
+def _queue_mails(job: Job, plan: MailingPlan, period: Period) -> None:
+    """Queue a period's report for every address of the plan.
+
+    A report that somebody has prepared since the period ended goes in place of a new one.
+    """
     with job.office.connect() as connection:
         latest = (
             select(reports).filter_by(period=str(period), scope="").order_by(reports.c.id.desc())
         )
-        row = connection.execute(latest.limit(1)).first()
-        head = snapshot.Letterhead(plan["council"], plan["mark"])
+        prepared = fetch_first(connection, StoredReport, latest.limit(1))
+        head = snapshot.Letterhead(plan.council, plan.mark)
         fresh = snapshot.take(connection, period, PROVINCE, job.now, head, "")
     with change(job.office, BY_ITSELF, job.now) as tx:
-        if _has_gone(tx.connection, period):
+        if _was_mailed(tx.connection, period):
             return
         report = (
-            row.id
-            if row and snapshot.decode_report(row.frozen).is_over
+            prepared.id
+            if prepared and snapshot.decode_report(prepared.frozen).is_over
             else snapshot.keep(tx, fresh)
         )
-        for address in plan["addresses"].split():
+        for address in plan.addresses.split():
             added = mails.insert().values(report=report, address=address).returning(mails.c.id)
             args = SendArgs(tx.connection.execute(added).scalar_one(), address)
-            enqueue(tx.connection, SEND, args, owner=plan["owner"])
+            enqueue(tx.connection, SEND, args, owner=plan.owner)
 
 
 def _send_waiting(job: Job[SendArgs]) -> None:
     query = select(mails, reports.c.frozen).join(reports).where(mails.c.id == job.args.mail)
     with job.office.connect() as connection:
-        unsent = connection.execute(query.where(mails.c.sent_at.is_(None))).all()
+        unsent = fetch_all(connection, _MailWithReport, query.where(mails.c.sent_at.is_(None)))
     send_all(job, unsent, _send)
 
 
-def _send(job: Job, mail: Row[Any]) -> None:
+def _send(job: Job, mail: _MailWithReport) -> None:
     with job.office.connect() as connection:
         if is_closed_address(connection, mail.address):
             raise UserError("notices.account_closed")

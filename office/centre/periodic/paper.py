@@ -1,4 +1,4 @@
-"""A frozen report in the official form and as a workbook. It is always in Vietnamese."""
+"""Writes a frozen report as an official paper and as a workbook, always in Vietnamese."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ from office.petitions.report.workbook import Sheets, as_workbook
 if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping
 
-    from office.centre.periodic.snapshot import Frozen, Overdue, Revised
+    from office.centre.periodic.snapshot import FrozenReport, OverdueCase, Revised
     from office.official.document import Block
 
 FORMATS = ("pdf", "docx", "xlsx")
@@ -32,8 +32,8 @@ _say = partial(text, OFFICIAL)
 _figure = partial(format_number, OFFICIAL)
 
 
-def file_of(frozen: Frozen, kind: str) -> bytes:
-    """Run in a child process or a job."""
+def file_of(frozen: FrozenReport, kind: str) -> bytes:
+    """Return a report as PDF, DOCX or XLSX. Call it in a child process or a job."""
     if kind == "xlsx":
         note = f"{_method(frozen)} {frozen.head.mark}".strip()
         return as_workbook(frozen.title, note, sheets_of(frozen))
@@ -42,7 +42,8 @@ def file_of(frozen: Frozen, kind: str) -> bytes:
     )
 
 
-def bars_of(frozen: Frozen) -> list[tuple[str, Count, str]]:
+def bars_of(frozen: FrozenReport) -> list[tuple[str, Count, str]]:
+    """Return the label, counts and share of each kind of work that had due cases."""
     drawn = (line for line in frozen.lines if line.count.due)
     return [
         (_say(f"centre.work_{report_row.work}"), report_row.count, _stated(report_row.count))
@@ -50,7 +51,7 @@ def bars_of(frozen: Frozen) -> list[tuple[str, Count, str]]:
     ]
 
 
-def charts_in(frozen: Frozen) -> dict[str, str]:
+def charts_in(frozen: FrozenReport) -> dict[str, str]:
     """Return the names of a report's charts with their captions, in their order."""
     if frozen.edition == 1:
         return {"shares": _say("periodic.chart")} if frozen.total.due else {}
@@ -58,7 +59,8 @@ def charts_in(frozen: Frozen) -> dict[str, str]:
     return {name: _say(f"periodic.chart_{name}", place=at) for at, name in enumerate(names, 1)}
 
 
-def chart_of(frozen: Frozen, name: str) -> bytes:
+def chart_of(frozen: FrozenReport, name: str) -> bytes:
+    """Draw one of a report's charts as a PNG."""
     from office.centre.periodic.chart import debts_png, shares_png, trend_png
 
     caption = charts_in(frozen)[name]
@@ -69,15 +71,15 @@ def chart_of(frozen: Frozen, name: str) -> bytes:
         return trend_png(
             caption, trend, {line: _say(f"centre.line_{line}") for line in trend.lines}
         )
-    legend = [_say(f"centre.short_{klass}") for klass in CLASSES]
+    legend = [_say(f"centre.short_{category}") for category in CLASSES]
     return shares_png(caption, bars_of(frozen), legend)
 
 
-def name_of(frozen: Frozen, kind: str) -> str:
+def name_of(frozen: FrozenReport, kind: str) -> str:
     return f"bao-cao-{frozen.period}-{frozen.code.replace(' ', '')}.{kind}"
 
 
-def official_of(frozen: Frozen, charts: Mapping[str, bytes] | None = None) -> Official:
+def official_of(frozen: FrozenReport, charts: Mapping[str, bytes] | None = None) -> Official:
     """Return the paper. A page passes no charts, because it draws them itself."""
     return Official(
         kind=_say("outgoing.type_report").upper(),
@@ -94,17 +96,18 @@ def official_of(frozen: Frozen, charts: Mapping[str, bytes] | None = None) -> Of
 
 
 def share(count: Count) -> str:
+    """Return the share done on time as a percentage, or a dash for too few cases."""
     permille = count.permille
     return "–" if permille is None else f"{_tenths(permille)}\u00a0%"
 
 
 def _stated(count: Count) -> str:
-    """Too few cases for a share are given as numbers."""
+    """Return the share done on time, or two numbers if there are too few cases for a share."""
     few = count.due and count.permille is None
     return f"{count.on_time}/{count.due}" if few else share(count)
 
 
-def _table(frozen: Frozen, whole: Count) -> Table:
+def _table(frozen: FrozenReport, whole: Count) -> Table:
     # Shares of different kinds of work say nothing about each other.
     alike = all(bool(line.count.due) == bool(line.year_before.due) for line in frozen.lines)
     before = sum_of([line.year_before for line in frozen.lines if alike or frozen.edition == 1])
@@ -125,7 +128,7 @@ def _table(frozen: Frozen, whole: Count) -> Table:
     return Table(heads, (*rows, total), _WIDTHS, tuple(bold))
 
 
-def _body(frozen: Frozen, charts: Mapping[str, bytes]) -> Iterator[Block]:
+def _body(frozen: FrozenReport, charts: Mapping[str, bytes]) -> Iterator[Block]:
     pictures = {
         name: [Picture(charts.get(name, b""), caption)]
         for name, caption in charts_in(frozen).items()
@@ -141,7 +144,7 @@ def _body(frozen: Frozen, charts: Mapping[str, bytes]) -> Iterator[Block]:
     yield from pictures.get("shares", ())
     if trend := lay_out_trend(frozen.months):
         first_month, last_month = (
-            f"{it.month}/{it.year}" for it in (trend.months[0], trend.months[-1])
+            f"{month.month}/{month.year}" for month in (trend.months[0], trend.months[-1])
         )
         span = _say("periodic.months", first=first_month, last=last_month)
         yield Paragraph(f"{span} {trend.summary(OFFICIAL)}")
@@ -160,34 +163,44 @@ def _part(place: int, name: str, content: str) -> Paragraph:
     return Paragraph(f"{heading} {content}", bold=(heading,))
 
 
-def _results(frozen: Frozen, whole: Count) -> str:
+def _results(frozen: FrozenReport, whole: Count) -> str:
+    """Return the paragraph on the period's results."""
     counted = {name: _figure(entry) for name, entry in whole._asdict().items()}
     key = "none" if not whole.due else "few" if whole.permille is None else "many"
-    said = [_say(f"periodic.results_{key}", period=frozen.named, share=share(whole), **counted)]
+    sentences = [
+        _say(f"periodic.results_{key}", period=frozen.named, share=share(whole), **counted)
+    ]
     backlog = sum(line.backlog for line in frozen.lines)
     if frozen.edition == 1:
-        said += [_say("periodic.overdue_own", **counted)] if whole.due else []
-        said += _comparison(frozen)
-        said += [_say("periodic.backlog", count=_figure(backlog))] if backlog else []
+        sentences += [_say("periodic.overdue_own", **counted)] if whole.due else []
+        sentences += _comparison(frozen)
+        sentences += [_say("periodic.backlog", count=_figure(backlog))] if backlog else []
     else:
-        said += _comparison(frozen) if frozen.is_over else []  # a part is not like a whole period
+        sentences += (
+            _comparison(frozen) if frozen.is_over else []
+        )  # a part is not like a whole period
         owed = {"total": _figure(whole.overdue + backlog), "earlier": _figure(backlog)}
         key = "both" if backlog and whole.overdue else "earlier" if backlog else "own"
-        said += [_say(f"periodic.overdue_{key}", **counted, **owed)] if whole.due or backlog else []
-    return " ".join(said if frozen.is_over else [*said, _say("periodic.not_over")])
+        sentences += (
+            [_say(f"periodic.overdue_{key}", **counted, **owed)] if whole.due or backlog else []
+        )
+    return " ".join(sentences if frozen.is_over else [*sentences, _say("periodic.not_over")])
 
 
 def _revision(revised: Revised, whole: Count) -> str:
+    """Return the paragraph that explains why the figures differ from an earlier report's."""
     earlier = {"day": format_value(localtime(revised.at).date()), "code": revised.code}
     why = differences.in_words(OFFICIAL, revised.differences)
-    said = [_say("periodic.revised" if why else "periodic.revised_unknown", why=why, **earlier)]
+    sentences = [
+        _say("periodic.revised" if why else "periodic.revised_unknown", why=why, **earlier)
+    ]
     if (before := _stated(revised.count)) != _stated(whole):
-        said.append(_say("periodic.revised_share", before=before, now=_stated(whole)))
-    return " ".join(said)
+        sentences.append(_say("periodic.revised_share", before=before, now=_stated(whole)))
+    return " ".join(sentences)
 
 
 def compared(count: Count, before: Count) -> str:
-    """Subtract the shares as they are printed, so that a reader gets the same."""
+    """Return in words how a share has moved, from the rounded shares that a reader sees."""
     if count.permille is None or before.permille is None:
         return ""
     more = count.permille - before.permille
@@ -195,8 +208,11 @@ def compared(count: Count, before: Count) -> str:
     return _say(f"periodic.{key}", points=_tenths(abs(more)))
 
 
-def _comparison(frozen: Frozen) -> list[str]:
-    """Kind by kind: the total also moves when a kind of work is newly counted."""
+def _comparison(frozen: FrozenReport) -> list[str]:
+    """Return the sentence that compares each kind of work with the year before, if any.
+
+    The total is not compared, since it also moves when a kind of work is newly counted.
+    """
     each = ((line.work, compared(line.count, line.year_before)) for line in frozen.lines)
     content = ", ".join(f"{_say(f'centre.noun_{work}')} {moved}" for work, moved in each if moved)
     return [_say("periodic.compared", period=frozen.year_before, each=content)] if content else []
@@ -212,7 +228,7 @@ def _row(label: str, count: Count, before: Count) -> tuple[str, ...]:
     return label, *cells.values(), _stated(count), _stated(before)
 
 
-def _owing(frozen: Frozen) -> str:
+def _owing(frozen: FrozenReport) -> str:
     """Name the bodies that owe most in all, and those that owe as much as the last of them."""
     if not (debts := frozen.debts):
         return _say("periodic.nobody_owes", period=frozen.named)
@@ -223,17 +239,18 @@ def _owing(frozen: Frozen) -> str:
         _say("periodic.owes", body=_body_named(debt.name), count=_figure(debt.cases), noun=noun)
         for debt in named
     )
-    said = [f"{'; '.join(each)}."]
+    sentences = [f"{'; '.join(each)}."]
     if others := debts[len(named) :]:
         cases = _figure(sum(debt.cases for debt in others))
-        said.append(_say("periodic.others_owe", count=len(others), cases=cases))
+        sentences.append(_say("periodic.others_owe", count=len(others), cases=cases))
     listed = (overdue for line in frozen.lines for overdue in line.overdue)
     oldest = max(listed, key=lambda overdue: overdue.late)
-    said.append(_say("periodic.oldest", count=oldest.late, title=oldest.title.rstrip(".")))
-    return " ".join([*said, _say("periodic.held_then")] if frozen.is_over else said)
+    sentences.append(_say("periodic.oldest", count=oldest.late, title=oldest.title.rstrip(".")))
+    return " ".join([*sentences, _say("periodic.held_then")] if frozen.is_over else sentences)
 
 
-def _holder(overdue: Overdue) -> str:
+def _holder(overdue: OverdueCase) -> str:
+    """Return the body that owes a case, with its hand-over if there was one."""
     body, handover = _body_named(overdue.body), overdue.handover
     if handover is None:
         return body
@@ -251,13 +268,14 @@ def _body_named(body: str) -> str:
     return body or _say("periodic.no_body")
 
 
-def _method(frozen: Frozen) -> str:
+def _method(frozen: FrozenReport) -> str:
+    """Return the note on how and when the figures were counted, with the check code."""
     taken = localtime(frozen.at)
     payload = {"hour": f"{taken:%H:%M}", "day": format_value(taken.date()), "code": frozen.code}
     return _say("periodic.method", **payload)
 
 
-def _annexes(frozen: Frozen) -> Iterator[Annex]:
+def _annexes(frozen: FrozenReport) -> Iterator[Annex]:
     heads, blocks = [_say("periodic.place"), *_overdue_heads()[1:]], list["Block"]()
     if debts := frozen.debts:
         ranking = tuple(
@@ -267,7 +285,7 @@ def _annexes(frozen: Frozen) -> Iterator[Annex]:
         table = Table((heads[0], *_debt_heads()), ranking, (7, 57, 18, 18))
         blocks += [Paragraph(_say("periodic.sheet_debts"), Style.HEADING), table]
     for line in (report_row for report_row in frozen.lines if report_row.overdue):
-        owed = line.count.overdue if frozen.edition == 1 else sum(it.cases for it in line.debts)
+        owed = line.count.overdue if frozen.edition == 1 else sum(debt.cases for debt in line.debts)
         listed = {"listed": len(line.overdue), "count": _figure(owed)}
         title = _say("periodic.listed", work=_say(f"centre.work_{line.work}"), **listed)
         rows = tuple(
@@ -291,7 +309,7 @@ def _overdue_heads() -> list[str]:
     return [_say(f"centre.head_{value}") for value in named]
 
 
-def sheets_of(frozen: Frozen) -> Sheets:
+def sheets_of(frozen: FrozenReport) -> Sheets:
     counts = [_say(f"centre.klass_{field}") for field in Count._fields]
     work, tables = _say("periodic.work"), dict[str, list[list[Any]]]()
     for line in frozen.lines:
@@ -326,5 +344,7 @@ def sheets_of(frozen: Frozen) -> Sheets:
     }
     if frozen.edition > 1:
         heads["debts"] = _debt_heads()
-        tables["debts"] = [[_body_named(it.name), it.cases, it.longest] for it in frozen.debts]
+        tables["debts"] = [
+            [_body_named(debt.name), debt.cases, debt.longest] for debt in frozen.debts
+        ]
     return {_say(f"periodic.sheet_{value}"): (heads[value], tables[value]) for value in heads}

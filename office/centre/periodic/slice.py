@@ -14,10 +14,10 @@ SUBJECT = f"{draft.KIND}:{{id}}"
 
 SLICE = Slice(
     pages=[
-        Page(REPORTS, READ.allowed, views.every),
+        Page(REPORTS, READ.allowed, views.list_page),
         Page(NEW_REPORT, READ.allowed, views.freeze, views.freeze),
         Page(f"{REPORTS}/plan", OFFICE, redirect_to(f"{REPORTS}#form"), views.set_plan),
-        Page(f"{REPORTS}/{{id}}", READ.allowed, views.one),
+        Page(f"{REPORTS}/{{id}}", READ.allowed, views.report_page),
         Page(f"{REPORTS}/{{id}}/file", READ.allowed, views.as_file),
         Page(f"{REPORTS}/{{id}}/submit", OFFICE, post=moved("submit", SUBJECT, needs_seen=False)),
     ],

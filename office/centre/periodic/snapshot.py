@@ -11,7 +11,7 @@ from sqlalchemy import func, literal_column, select
 
 from hub.catalogue import text
 from hub.clock import localtime
-from office.centre.case_rows import openly
+from office.centre.case_rows import CaseLine, summarize_publicly
 from office.centre.figures import Figures
 from office.centre.holders import handovers_of
 from office.centre.overview import count_months
@@ -21,12 +21,13 @@ from office.centre.periods import Period
 from office.centre.rows import days_late, rows_of
 from office.centre.rules import Count, Debt, Handover, Klass, Month, Work, rank_debts, sum_of
 from office.centre.work_kinds import shape_of
+from office.kit.database.records import fetch_first
 from office.kit.text import gist
 from office.petitions.report.paper import OFFICIAL
-from office.places.tables import KINDS, communes
+from office.places.tables import KINDS, Commune, communes
 
 if TYPE_CHECKING:
-    from sqlalchemy import Connection, RowMapping
+    from sqlalchemy import Connection
 
     from office.centre.periods import Scope
     from office.kit.changes import Change
@@ -36,7 +37,7 @@ EDITION = 2  # of the wording; see `first_edition.py`
 COMPARED = 10  # earlier reports of the same period, the latest first
 
 
-class Overdue(Struct, frozen=True, omit_defaults=True):
+class OverdueCase(Struct, frozen=True, omit_defaults=True):
     code: str
     title: str
     body: str
@@ -52,7 +53,7 @@ class ReportRow(Struct, frozen=True, kw_only=True, omit_defaults=True):
     year_before: Count
     backlog: int  # overdue from earlier periods
     bodies: dict[str, Count]
-    overdue: list[Overdue]  # of earlier periods too, except in the first edition
+    overdue: list[OverdueCase]  # of earlier periods too, except in the first edition
     debts: tuple[Debt, ...] = ()  # all the overdue cases by body, listed or not
     cases: Cases | None = None
 
@@ -71,7 +72,9 @@ class Letterhead(Struct, frozen=True):
     mark: str
 
 
-class Frozen(Struct, frozen=True, kw_only=True, omit_defaults=True):
+class FrozenReport(Struct, frozen=True, kw_only=True, omit_defaults=True):
+    """All figures of a report as they were counted. Its check code is a digest of them."""
+
     period: str
     scope: str
     named: str  # the period in words
@@ -114,13 +117,16 @@ class Frozen(Struct, frozen=True, kw_only=True, omit_defaults=True):
 
 def take(
     connection: Connection, period: Period, scope: Scope, now: int, head: Letterhead, comment: str
-) -> Frozen:
-    """Read outside a change: a year's figures take longer than other writers should wait."""
+) -> FrozenReport:
+    """Count a period's figures for a report.
+
+    Call it outside a change: a year's figures take longer than other writers should wait.
+    """
     figures = Figures(connection, localtime(now).date(), scope)
-    commune = connection.execute(select(communes).filter_by(id=scope.commune)).first()
+    commune = fetch_first(connection, Commune, select(communes).filter_by(id=scope.commune))
     lines = [_line(figures, work, period) for work in figures.works]
     last_month = min(Period.around(period.days[1]), Period.around(figures.today).before)
-    return Frozen(
+    return FrozenReport(
         period=str(period),
         scope=str(scope),
         named=period.named(OFFICIAL),
@@ -137,16 +143,19 @@ def take(
     )
 
 
-def keep(tx: Change, frozen: Frozen) -> int:
+def keep(tx: Change, frozen: FrozenReport) -> int:
+    """Store a frozen report, and return its id."""
     named = {value: getattr(frozen, value) for value in ("period", "scope", "title", "code", "at")}
     return int(tx.insert(reports, **named, owner=tx.by.actor, frozen=json.encode(frozen).decode()))
 
 
-def decode_report(stored: str) -> Frozen:
-    return json.decode(stored, type=Frozen)
+def decode_report(stored: str) -> FrozenReport:
+    return json.decode(stored, type=FrozenReport)
 
 
-def differences_since(figures: Figures, period: Period, frozen: Frozen) -> list[Difference] | None:
+def differences_since(
+    figures: Figures, period: Period, frozen: FrozenReport
+) -> list[Difference] | None:
     """Return why today's figures are not a report's, or None if they are."""
     cases = {work: cases_behind(figures, work, period) for work in figures.works}
     return _compare(figures, period, frozen, figures.totals(period), cases)
@@ -155,10 +164,11 @@ def differences_since(figures: Figures, period: Period, frozen: Frozen) -> list[
 def _compare(
     figures: Figures,
     period: Period,
-    frozen: Frozen,
+    frozen: FrozenReport,
     counts: dict[Work, Count],
     cases: dict[Work, Cases],
 ) -> list[Difference] | None:
+    """Return why the given figures differ from a report's, or None if they do not."""
     lines = [line for line in frozen.lines if line.work in counts]
     differences = [
         difference
@@ -173,7 +183,10 @@ def _compare(
 
 
 def _find_revised(figures: Figures, period: Period, lines: list[ReportRow]) -> Revised | None:
-    """Skip reports with today's figures: preparing one twice must not lose the explanation."""
+    """Return the latest earlier report of this period whose figures differ, with the reasons.
+
+    Reports with today's figures are skipped: preparing one twice must not lose the explanation.
+    """
     query = select(reports.c.frozen).filter_by(period=str(period), scope=str(figures.scope))
     stored = figures.connection.scalars(query.order_by(reports.c.id.desc()).limit(COMPARED)).all()
     counts = {line.work: line.count for line in lines}
@@ -210,12 +223,16 @@ def _line(figures: Figures, work: Work, period: Period) -> ReportRow:
     )
 
 
-def _overdue(work: Work, period: Period, row: RowMapping, handovers: list[Handover]) -> Overdue:
-    """Note who got the case after the period, or else from whom its holder got it already late."""
-    own = [it for it in handovers if it.case == row["id"] and it.day > row["due"]]
-    given = [it for it in own if it.day > period.days[1]]
-    handover = given[0] if given else own[-1] if own else None
-    summary = openly(OFFICIAL, work, row)
-    return Overdue(
-        summary.code, gist(summary.title), row["body"], row["due"], row["days_late"], handover
+def _overdue(work: Work, period: Period, line: CaseLine, handovers: list[Handover]) -> OverdueCase:
+    """Describe an overdue case with the hand-over that matters.
+
+    That is the first one after the period, or else the last one by which it came already late.
+    """
+    assert line.due is not None  # it is overdue
+    while_late = [each for each in handovers if each.case == line.id and each.day > line.due]
+    after_period = [each for each in while_late if each.day > period.days[1]]
+    handover = after_period[0] if after_period else while_late[-1] if while_late else None
+    summary = summarize_publicly(OFFICIAL, work, line)
+    return OverdueCase(
+        summary.code, gist(summary.title), line.body, line.due, line.days_late, handover
     )

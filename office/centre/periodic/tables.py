@@ -1,9 +1,12 @@
-"""Frozen reports, the days on which they go out by themselves, and their mails."""
+"""The tables of frozen reports, of the plan by which they are mailed, and of those mails."""
+
+from datetime import date
 
 from sqlalchemy import BigInteger, Column, Date, ForeignKey, Integer, Table
 
 from db.tables import office
 from office.kit import citizen_words
+from office.kit.database.records import Record
 from office.kit.derived_columns import text_column, text_columns
 
 reports = Table(
@@ -16,6 +19,22 @@ reports = Table(
     Column("at", BigInteger, nullable=False),
     sqlite_autoincrement=True,
 )
+
+
+class StoredReport(Record, frozen=True):
+    """A frozen report. `frozen` holds its figures as JSON."""
+
+    stored_in = reports
+
+    id: int
+    period: str
+    scope: str
+    title: str
+    owner: str
+    code: str
+    frozen: str
+    at: int
+
 
 # The last row counts. A job knows no session, so it carries the council's name and mark.
 plans = Table(
@@ -37,5 +56,33 @@ mails = Table(
     Column("sent_at", BigInteger),
     sqlite_autoincrement=True,
 )
+
+
+class MailingPlan(Record, frozen=True):
+    """To whom the reports are mailed, and how many days after the end of each kind of period."""
+
+    stored_in = plans
+
+    id: int
+    month: int | None
+    quarter: int | None
+    year: int | None
+    addresses: str
+    owner: str
+    council: str
+    mark: str
+    since: date
+
+
+class ReportMail(Record, frozen=True):
+    """The mail that takes a report to one address."""
+
+    stored_in = mails
+
+    id: int
+    report: int
+    address: str
+    sent_at: int | None
+
 
 citizen_words.exempt(reports, "frozen")  # a record, whose check code is printed on the paper

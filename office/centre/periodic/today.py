@@ -1,4 +1,4 @@
-"""Tells the office of a report that will go out without its comment unless somebody prepares it."""
+"""Reminds the office of a report that will be mailed without a comment unless it is prepared."""
 
 from __future__ import annotations
 

@@ -15,16 +15,16 @@ from office.centre.links import DESK, REPORTS, desk_link
 from office.centre.periodic import draft, mail, paper, snapshot
 from office.centre.periodic.differences import in_words
 from office.centre.periodic.forms import PlanForm
-from office.centre.periodic.tables import mails, plans, reports
+from office.centre.periodic.tables import ReportMail, StoredReport, mails, plans, reports
 from office.centre.periods import parse_period, scope_in
 from office.kit.acts import run_idempotent
 from office.kit.changes import Change
+from office.kit.database.records import Record, fetch_all, get_or_404
 from office.kit.download import download, make_file
 from office.kit.formats import parse_id
 from office.kit.forms.views import render_form, save_form
 from office.kit.paging import paginate
 from office.kit.rendering import paper_mark, render
-from office.kit.shortcuts import get_row_or_404
 from office.kit.tables.cells import tidy
 from office.paperwork.store import last_editions
 from office.petitions.report.paper import OFFICIAL
@@ -44,29 +44,37 @@ _same = _other.c.period == reports.c.period, _other.c.scope == reports.c.scope
 LATER = select(func.max(_other.c.id)).where(*_same, _other.c.id > reports.c.id).scalar_subquery()
 
 
+class _ListedReport(Record, frozen=True):
+    id: int
+    title: str
+    owner: str
+    code: str
+    at: int
+    later: int | None  # the report that has replaced it
+
+
 def letterhead(site: Site) -> snapshot.Letterhead:
     return snapshot.Letterhead(site.council(), paper_mark(site.at_hand(), OFFICIAL))
 
 
-def every(request: PageRequest) -> Response:
+def list_page(request: PageRequest) -> Response:
     query = select(*reports.c["id", "title", "owner", "code", "at"], LATER.label("later"))
     query = query.order_by(reports.c.id.desc())
     with request.site.office.connect() as connection:
         rows, paginator = paginate(connection, request, query, ROWS, path=REPORTS)
         plan, form = mail.plan_of(connection), _plan_form(request, connection)
         coming = sorted(mail.coming(connection, plan, request.today)) if plan else []
-    values: dict[str, Any] = {"rows": rows, "paginator": paginator}
+    values: dict[str, Any] = {"rows": [*map(_ListedReport.from_row, rows)], "paginator": paginator}
     values |= {"plan": plan, "coming": coming, "names": accounts.names(request.site.auth)}
     return render_form(request, form, "periodic/every.html", **values)
 
 
 def freeze(request: PageRequest) -> Response:
+    """Count the submitted period, store it as a report, and go to that report."""
     if not request.form:
         return request.redirect(DESK)
-    period, scope = (
-        parse_period(request.form.get("period", ""), request.today),
-        scope_in(request.form.get("scope", "")),
-    )
+    period = parse_period(request.form.get("period", ""), request.today)
+    scope = scope_in(request.form.get("scope", ""))
     comment = "\n".join(map(tidy, request.form.get("comment", "").splitlines())).strip()
     if len(comment) > LONGEST_COMMENT:
         raise UserError("parts.too_long", count=len(comment), limit=LONGEST_COMMENT)
@@ -79,18 +87,21 @@ def freeze(request: PageRequest) -> Response:
     )
 
 
-def one(request: PageRequest) -> Response:
+def report_page(request: PageRequest) -> Response:
+    """Show a report, and whether today's figures still agree with it."""
     with request.site.office.connect() as connection:
-        row = get_row_or_404(connection, reports, parse_id(request.path["id"]))
-        frozen = snapshot.decode_report(row["frozen"])
+        report = get_or_404(connection, StoredReport, parse_id(request.path["id"]))
+        frozen = snapshot.decode_report(report.frozen)
         period, scope = parse_period(frozen.period, request.today), scope_in(frozen.scope)
         figures = Figures(connection, request.today, scope)
         changed = snapshot.differences_since(figures, period, frozen)
-        sent = connection.execute(select(mails).filter_by(report=row["id"]).order_by("id")).all()
-        later = connection.scalar(select(LATER).select_from(reports).filter_by(id=row["id"]))
-        subject = f"{draft.KIND}:{row['id']}"
+        sent = fetch_all(
+            connection, ReportMail, select(mails).filter_by(report=report.id).order_by("id")
+        )
+        later = connection.scalar(select(LATER).select_from(reports).filter_by(id=report.id))
+        subject = f"{draft.KIND}:{report.id}"
         editions = last_editions(connection, [subject])
-    values: dict[str, Any] = {"row": row, "official": paper.official_of(frozen), "sent": sent}
+    values: dict[str, Any] = {"row": report, "official": paper.official_of(frozen), "sent": sent}
     values |= {"period": period, "bars": paper.bars_of(frozen), "frozen": frozen}
     values |= {"later": later, "subject": subject, "editions": editions}
     values |= {"moved": changed is not None, "why": in_words(request.user.language, changed or ())}
@@ -105,7 +116,7 @@ def as_file(request: PageRequest) -> Response:
         raise NotFound
     with request.site.office.connect() as connection:
         frozen = snapshot.decode_report(
-            get_row_or_404(connection, reports, parse_id(request.path["id"]))["frozen"]
+            get_or_404(connection, StoredReport, parse_id(request.path["id"])).frozen
         )
     return download(request, make_file(paper.file_of, frozen, kind), paper.name_of(frozen, kind))
 
@@ -118,10 +129,11 @@ def set_plan(request: PageRequest) -> Response:
         return int(tx.insert(plans, **form.data, **own, since=request.today))
 
     saved = save_form(request, partial(_plan_form, request), save)
-    return request.redirect(REPORTS) if saved else every(request)
+    return request.redirect(REPORTS) if saved else list_page(request)
 
 
 def _plan_form(request: PageRequest, connection: Connection) -> PlanForm:
-    form = PlanForm(request.user.language, request.form or None, mail.plan_of(connection))
+    plan = mail.plan_of(connection)
+    form = PlanForm(request.user.language, request.form or None, plan.as_dict() if plan else None)
     form.addresses.required = any(form.data[kind] for kind in mail.KINDS)
     return form

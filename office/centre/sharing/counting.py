@@ -1,4 +1,4 @@
-"""Counts the four totals. The page that shows them and the job that sends them both ask here."""
+"""Counts the four shared totals, for the page that shows them and the job that sends them."""
 
 from __future__ import annotations
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from datetime import timedelta
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import TYPE_CHECKING, NamedTuple
 
 from sqlalchemy import select
 
@@ -24,30 +24,31 @@ from office.exchange.level_messages import (
 )
 from office.exchange.levels import superior_of
 from office.exchange.outbox import QUEUED
-from office.exchange.tables import outbox
+from office.exchange.tables import OutboxMessage, outbox
 from office.kit.changes import change
 from office.kit.council.profile import current_profile
+from office.kit.database.records import fetch_first
 from office.kit.jobs import JobKind
 from office.kit.tables.cells import format_value
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Mapping
 
-    from sqlalchemy import Connection, Row
+    from sqlalchemy import Connection
 
     from office.kit.changes import Change
     from office.kit.jobs import Job
 
-OURS = outbox.c.topic == "totals"
+IS_TOTALS = outbox.c.topic == "totals"
 
 
 class Sent(NamedTuple):
-    package: Row[Any]
+    package: OutboxMessage
     totals: Totals
 
 
 def shared_names(connection: Connection) -> list[str]:
-    """Consent holds only for the council that it was given to."""
+    """Return the totals that the commune has agreed to share with its present superior."""
     superior, given = superior_of(connection), connection.execute(select(consent)).first()
     return given.totals.split() if given and superior and given.superior == superior.code else []
 
@@ -55,8 +56,8 @@ def shared_names(connection: Connection) -> list[str]:
 def last_sent(connection: Connection) -> Sent | None:
     from office.exchange.edxml.reader import read
 
-    newest = select(outbox).where(OURS).order_by(outbox.c.id.desc()).limit(1)
-    if (package := connection.execute(newest).first()) is None:
+    newest = select(outbox).where(IS_TOTALS).order_by(outbox.c.id.desc()).limit(1)
+    if (package := fetch_first(connection, OutboxMessage, newest)) is None:
         return None
     data = read_data(read(package.envelope.encode()))
     return Sent(package, data) if isinstance(data, Totals) else None
@@ -75,10 +76,10 @@ def _send_if_changed(tx: Change, own_id: str, counted: Mapping[str, int]) -> Non
     superior, last = superior_of(tx.connection), last_sent(tx.connection)
     shared = {name: counted[name] for name in shared_names(tx.connection)}
     today = localtime(tx.now).date()
-    if superior is None or (_says(last, shared, today.year) if last else not shared):
+    if superior is None or (_is_up_to_date(last, shared, today.year) if last else not shared):
         return
     # What has not left yet is outdated, and may be what the commune has just withdrawn.
-    tx.connection.execute(outbox.delete().where(OURS, QUEUED, ~outbox.c.tried))
+    tx.connection.execute(outbox.delete().where(IS_TOTALS, QUEUED, ~outbox.c.tried))
     document = make_document(
         Organ(own_id, current_profile().name or own_id),
         Organ(superior.code, superior.name),
@@ -95,8 +96,8 @@ def _send_if_changed(tx: Change, own_id: str, counted: Mapping[str, int]) -> Non
     queue_data(tx, document, Totals(revision=revision, day=today, **shared), lines)
 
 
-def _says(last: Sent, shared: Mapping[str, int], year: int) -> bool:
-    """Say that the province has these totals, or will get them."""
+def _is_up_to_date(last: Sent, shared: Mapping[str, int], year: int) -> bool:
+    """Return whether the province has these totals already, or will get them."""
     same = all(getattr(last.totals, name) == shared.get(name) for name in TOTALS)
     return same and not last.package.fault and (last.totals.day.year == year or not shared)
 

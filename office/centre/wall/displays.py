@@ -28,7 +28,10 @@ ON_DISPLAY = "/display/centre"
 
 
 def may_show(site: Site, session: Session) -> bool:
-    """The guard knows only that it is a display. People it has judged by their roles."""
+    """Return whether a session may see the wall. A display needs a technician's permission.
+
+    People have already been checked by their roles.
+    """
     if not session.is_display:
         return True
     with site.office.connect() as connection:
@@ -36,7 +39,10 @@ def may_show(site: Site, session: Session) -> bool:
 
 
 def section(request: PageRequest, subject: str) -> dict[str, object] | None:
-    """Devices must be manageable in a sitting, even while the office's database fails."""
+    """Return the values for the wall's section of the devices page, or None to leave it out.
+
+    Devices must be manageable in a sitting, even while the office's database fails.
+    """
     if request.user.may(TECHNICAL):
         with suppress(SQLAlchemyError), request.site.office.connect() as connection:
             return {"allowed": _allowed(connection), "address": request.origin + ON_DISPLAY}
@@ -44,6 +50,7 @@ def section(request: PageRequest, subject: str) -> dict[str, object] | None:
 
 
 def choose(request: PageRequest) -> Response:
+    """Allow a display to show the wall, or withdraw that."""
     given, taken = request.form.get("allow"), request.form.get("withdraw")
     if (given or taken) not in {display.id for display in pairing.displays(request.site.auth)}:
         raise NotFound

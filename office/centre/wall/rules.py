@@ -12,7 +12,12 @@ NAMED = 4
 
 
 def wait_for(age: int, owed: int, changed: bool, voting: bool) -> int:
-    """Return the time to the next count. Deadlines pass unchanged, and a clock may be set back."""
+    """Return the microseconds until the figures may be counted again.
+
+    `age` is that of the last count, and `owed` the rest that earlier counts have earned. Even
+    without a change they are counted again, since deadlines pass. A clock that was set back gives
+    0.
+    """
     if changed and not voting:
         rest = max(SOONEST, owed - CREDIT)
     else:
@@ -32,5 +37,6 @@ class Where(NamedTuple):
 
 
 def where_of(counts: Mapping[int | None, int]) -> Where:
+    """Divide counts by commune into those that are named, the others, and those without one."""
     placed = [(commune, count) for commune, count in counts.items() if commune]
     return Where(dict(placed[:NAMED]), [value for _, value in placed[NAMED:]], counts.get(None, 0))

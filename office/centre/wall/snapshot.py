@@ -63,8 +63,8 @@ def board_of(connection: Connection, today: date) -> Board:
     )
 
 
-class Taker:
-    """While one wall waits for new figures, the others get the old ones."""
+class BoardCache:
+    """Keeps the latest figures. While one wall waits for new ones, the others get the old ones."""
 
     def __init__(self) -> None:
         self._lock = Lock()
@@ -82,7 +82,10 @@ class Taker:
         return self._last._replace(wait=wait)
 
     def _renew(self, site: Site) -> int:
-        """Return how long a change must still wait; 0 if none does."""
+        """Count again if it is time.
+
+        Return how long a change must still wait, or 0 if none does.
+        """
         now, last, voting = site.now(), self._last, has_open_vote(site.at_hand())
         age, owed = (now - last.at, last.owed) if last else (0, 0)
         with site.office.connect() as connection:
@@ -96,8 +99,8 @@ class Taker:
         return 0
 
 
-_takers: WeakKeyDictionary[Engine, Taker] = WeakKeyDictionary()
+_caches: WeakKeyDictionary[Engine, BoardCache] = WeakKeyDictionary()
 
 
 def latest(site: Site) -> BoardSnapshot:
-    return _takers.setdefault(site.office, Taker()).latest(site)
+    return _caches.setdefault(site.office, BoardCache()).latest(site)

@@ -11,9 +11,9 @@ from starlette.status import WS_1008_POLICY_VIOLATION
 
 from hub.clock import localtime
 from hub.web.rendering import render_to_string, with_cookies
-from office.centre.case_rows import openly
+from office.centre.case_rows import summarize_publicly
 from office.centre.charts import lay_out_trend
-from office.centre.filters import Choice
+from office.centre.filters import PageScope
 from office.centre.links import DESK, LIST, list_link
 from office.centre.lists import about, title_of
 from office.centre.rules import Work
@@ -44,8 +44,8 @@ def wall(request: PageRequest) -> Response:
         return _render_page(request, "refused", 403)
     board, at, *_, wait = latest(request.site)
 
-    def behind(work: str, period: str | None, klass: str, **filters: object) -> str:
-        return _on_wall(request, list_link(work, period, klass, **filters))
+    def behind(work: str, period: str | None, category: str, **filters: object) -> str:
+        return _on_wall(request, list_link(work, period, category, **filters))
 
     values = {
         "board": board,
@@ -68,7 +68,7 @@ def cases(request: PageRequest) -> Response:
     if not may_show(request.site, request.session):
         return _render_page(request, "refused", 403)
     with request.site.office.connect() as connection:
-        chosen = Selection(Choice(connection, request), request.query)
+        chosen = Selection(PageScope(connection, request), request.query)
         paginator = Paginator(request, chosen.count(), ROWS, path=request.user.path)
         rows = chosen.rows(paginator.offset, ROWS)
         values = {"heading": title_of(chosen, paginator.total), "about": list(about(chosen))}
@@ -85,9 +85,10 @@ def cases(request: PageRequest) -> Response:
     )
 
 
-async def listen(usual: Callable[[WebSocket], Awaitable[None]], socket: WebSocket) -> None:
+async def listen(serve: Callable[[WebSocket], Awaitable[None]], socket: WebSocket) -> None:
+    """Serve a wall's socket of changes, or close it if the display may not show the wall."""
     if await run_in_threadpool(may_show, socket.app.state.site, socket.state.user.session):
-        await usual(socket)
+        await serve(socket)
     else:
         await socket.close(WS_1008_POLICY_VIOLATION)
 
@@ -97,18 +98,19 @@ def _home(request: PageRequest) -> str:
 
 
 def _on_wall(request: PageRequest, path: str) -> str:
+    """Turn the URL of a list at the desk into that of the same list on the wall."""
     return path.replace(LIST, f"{_home(request)}/list", 1)
 
 
 def _render_page(
     request: PageRequest, name: str, status: int, at: int = 0, /, **values: object
 ) -> Response:
-    """Without the office's shell: a display has no account."""
+    """Render a page of the wall without the office's shell, since a display has no account."""
     language = request.user.language
     values |= {
         "home": _home(request),
         "place": place_of(request.site.council()),
-        "tell": lambda row: openly(language, Work(row["work"]), row),
+        "summarize": lambda row: summarize_publicly(language, Work(row.work), row),
         "now": request.now,
         "clock": localtime(request.now),
         "taken": at and localtime(at),

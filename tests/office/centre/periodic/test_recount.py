@@ -134,7 +134,7 @@ class History:
         still_open = self.open("feedback", "tasks", "petitions")
         return [it for it in still_open if it.due <= last and it.due < self.street.today]
 
-    def freeze(self, period: Period, scope: Scope = PROVINCE) -> snapshot.Frozen:
+    def freeze(self, period: Period, scope: Scope = PROVINCE) -> snapshot.FrozenReport:
         head = snapshot.Letterhead("HĐND tỉnh Thử", "")
         with self.street.change() as tx:
             frozen = snapshot.take(tx.connection, period, scope, tx.now, head, "")
@@ -147,11 +147,11 @@ def street(backoffice) -> Street:
     return Street(backoffice)
 
 
-def text_of(frozen: snapshot.Frozen) -> str:
+def text_of(frozen: snapshot.FrozenReport) -> str:
     return " ".join(getattr(block, "text", "") for block in paper.official_of(frozen).blocks)
 
 
-def annex_rows(frozen: snapshot.Frozen, columns: int) -> list[tuple[str, ...]]:
+def annex_rows(frozen: snapshot.FrozenReport, columns: int) -> list[tuple[str, ...]]:
     blocks = (block for annex in paper.official_of(frozen).annexes for block in annex.blocks)
     return [row for block in blocks for row in getattr(block, "rows", ()) if len(row) == columns]
 

@@ -143,7 +143,7 @@ def test_a_released_report_keeps_its_code_and_its_words(street):
 
 
 def test_only_like_is_compared_with_like():
-    def last_share_and_results(frozen: snapshot.Frozen) -> tuple[str, str]:
+    def last_share_and_results(frozen: snapshot.FrozenReport) -> tuple[str, str]:
         _, results, table, *_ = paper.official_of(frozen).blocks
         return table.rows[-1][-1], results.text
 
