@@ -17,36 +17,38 @@ from office.kit.lists import ListColumn
 from office.kit.register.history import format_history
 from office.kit.rendering import render
 from office.kit.rights import actor_of, may, require
+from office.kit.rights.tables import HeldPost, Unit
 from office.units import appointments
-from office.units.appointments import DEPUTY, POST, Kind, Values
+from office.units.appointments import DEPUTY, POST, Appointment, Kind
 from office.units.forms import AppointmentForm
 from office.units.permissions import SEE_UNIT, in_own_right
-from office.units.queries import accounts_by_name, colleagues, row_of
+from office.units.queries import accounts_by_name, colleagues, get_by_id
+from office.units.tables import DeputyAppointment
 
 
 class AppointmentContext(NamedTuple):
-    """What a form is about; a new appointment has no `row`."""
+    """What an appointment's form is about. `row` is None for a new appointment."""
 
-    unit: Values
-    parent: Values
-    row: Values | None
+    unit: Unit
+    parent: Unit | HeldPost
+    row: Appointment | None
     form: AppointmentForm
 
 
 def edit(kind: Kind, request: PageRequest) -> Response:
-    """Show the form with the row's history; one that was sent comes back with its errors."""
+    """Show an appointment's form and history. A submitted form is shown with its errors."""
     with request.site.office.connect() as connection:
-        opened = _open(connection, kind, request)
+        opened = _load(connection, kind, request)
         form, row = opened.form, opened.row
         columns = [
             ListColumn(field.name, field.key, getattr(field, "choices", {}))
             for field in form.fields.values()
         ]
-        story = format_history(connection, request, kind.table, row["id"], columns) if row else []
+        story = format_history(connection, request, kind.table, row.id, columns) if row else []
     if request.form:
         form.accepted()
     values = {"what": kind.table.name, "story": story, "names": accounts.names(request.site.auth)}
-    values["origin"] = _unit_path(request, opened.unit["id"])
+    values["origin"] = _unit_path(request, opened.unit.id)
     return render(request, "units/appointment.html", None, **opened._asdict(), **values)
 
 
@@ -54,35 +56,35 @@ def save(kind: Kind, request: PageRequest) -> Response:
     """Add, change or remove an appointment, and go back to its unit."""
 
     def work(tx: Change) -> int | None:
-        unit, parent, row, form = _open(tx.connection, kind, request)
+        unit, parent, row, form = _load(tx.connection, kind, request)
         if row and "remove" in request.form:
-            appointments.remove(tx, kind, row["id"])
+            appointments.remove(tx, kind, row.id)
         elif not form.accepted():
             return None
         elif row:
-            tx.update(kind.table, row["id"], **form.data)
+            tx.update(kind.table, row.id, **form.data)
         else:
-            appointments.appoint(tx, kind, form.data | {kind.parent.name: parent["id"]})
+            appointments.appoint(tx, kind, form.data | {kind.parent.name: parent.id})
         if row and tx.logged_id:
-            appointments.notify_of_change(tx, row["person"], unit)
-        if row and kind is POST and (day := _first_day_without(request, row, form)):
-            leave_posts(tx, row["person"], day)
-        return int(unit["id"])
+            appointments.notify_of_change(tx, row.person, unit)
+        if isinstance(row, HeldPost) and (day := _first_day_without(request, row, form)):
+            leave_posts(tx, row.person, day)
+        return unit.id
 
     unit = None if "check" in request.form else run_idempotent(request, work)
     return _to_unit(request, unit) if unit else edit(kind, request)
 
 
-def _first_day_without(request: PageRequest, row: Values, form: AppointmentForm) -> date | None:
+def _first_day_without(request: PageRequest, row: HeldPost, form: AppointmentForm) -> date | None:
     """Return the first day without a post, if the form removes, shortens or demotes it."""
-    if "remove" in request.form or (row["rank"] == "head" and form.data["rank"] != "head"):
+    if "remove" in request.form or (row.rank == "head" and form.data["rank"] != "head"):
         return request.today
     last: date | None = form.data["last_day"]
-    return last + timedelta(days=1) if last and last < (row["last_day"] or date.max) else None
+    return last + timedelta(days=1) if last and last < (row.last_day or date.max) else None
 
 
 def undo(request: PageRequest) -> Response:
-    """Take back one's own act, as long as one would still be allowed to do it."""
+    """Undo the user's own change of an appointment, if they still have the right to make it."""
     actor, kinds = in_own_right(request), {kind.table.name: kind for kind in (POST, DEPUTY)}
 
     def work(tx: Change) -> int:
@@ -90,13 +92,14 @@ def undo(request: PageRequest) -> Response:
         if not result:
             raise UserError("data.undone")
         done = tx.undo(result[0])[-1]  # a post is removed after its deputies
-        kind, row = kinds.get(done.table), done.after or done.before
-        if kind is None or row is None:
+        kind, logged = kinds.get(done.table), done.after or done.before
+        if kind is None or logged is None:
             raise NotFound
-        parent = row_of(tx.connection, kind.parent, row[kind.parent.name])
-        unit = appointments.unit_of(tx.connection, kind, require(actor, kind.policy, parent))
-        appointments.notify_of_change(tx, row["person"], unit)
-        return int(unit["id"])
+        parent = _get_parent(tx.connection, kind, logged[kind.parent.name])
+        require(actor, kind.policy, parent)
+        unit = appointments.unit_of(tx.connection, parent)
+        appointments.notify_of_change(tx, logged["person"], unit)
+        return unit.id
 
     return _to_unit(request, run_idempotent(request, work))
 
@@ -111,23 +114,39 @@ def _unit_path(request: PageRequest, unit: int | None, query: str = "") -> str:
     return f"/office/units/{unit}{query}" if is_open else "/office"
 
 
-def _open(connection: Connection, kind: Kind, request: PageRequest) -> AppointmentContext:
-    row = row_of(connection, kind.table, request.path["row"]) if "row" in request.path else None
-    parent = row_of(connection, kind.parent, (row or request.path)[kind.parent.name])
+def _load(connection: Connection, kind: Kind, request: PageRequest) -> AppointmentContext:
+    """Load the appointment or parent in the URL with its form, and check the user's right."""
+    row = _get_appointment(connection, kind, request.path["row"]) if "row" in request.path else None
+    parent_id = getattr(row, kind.parent.name) if row else request.path[kind.parent.name]
+    parent = _get_parent(connection, kind, parent_id)
     require(in_own_right(request), kind.policy, parent)
-    form = kind.form(request.user.language, request.form or None, row)
+    form = kind.form(request.user.language, request.form or None, row.as_dict() if row else None)
     if row:
         del form["person"]  # a successor gets an appointment of their own, with their own days
     else:
         form.person.choices = (
-            _everybody(request) if kind is POST else colleagues(connection, request, parent)
+            _open_accounts(request)
+            if kind is POST
+            else colleagues(connection, request, parent.as_dict())
         )
     if not row and not request.form:
         form.fields["first_day"].data = localtime(request.now).date()
-    return AppointmentContext(appointments.unit_of(connection, kind, parent), parent, row, form)
+    return AppointmentContext(appointments.unit_of(connection, parent), parent, row, form)
 
 
-def _everybody(request: PageRequest) -> dict[str, str]:
+def _get_appointment(connection: Connection, kind: Kind, id: str) -> Appointment:
+    if kind is POST:
+        return get_by_id(connection, HeldPost, id)
+    return get_by_id(connection, DeputyAppointment, id)
+
+
+def _get_parent(connection: Connection, kind: Kind, id: int | str) -> Unit | HeldPost:
+    if kind is POST:
+        return get_by_id(connection, Unit, id)
+    return get_by_id(connection, HeldPost, id)
+
+
+def _open_accounts(request: PageRequest) -> dict[str, str]:
     people = accounts_by_name(request).values()
     return {
         account.person: f"{account.name} ({account.login})"

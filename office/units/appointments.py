@@ -1,27 +1,31 @@
 """Giving, changing and removing an appointment: a post in a unit, or a deputyship for a post."""
 
-from collections.abc import Mapping
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 from sqlalchemy import Connection, Table, select
 
 from hub.clock import localtime
 from office.kit.changes import Change
+from office.kit.database.rows import Values
 from office.kit.notices import notify
 from office.kit.rights import Policy
 from office.kit.rights.ability import Action, require_able
 from office.kit.rights.actors import deputy_in_force, post_in_force
 from office.kit.rights.departures import notices_of
-from office.kit.rights.tables import deputy, post, unit
+from office.kit.rights.tables import HeldPost, Unit, deputy, post, unit
 from office.units.forms import AppointmentForm, DeputyForm, PostForm
 from office.units.permissions import KEEP, NAME_DEPUTY
-from office.units.queries import row_of
+from office.units.queries import get_by_id
+from office.units.tables import DeputyAppointment
 
-Values = Mapping[Any, Any]
+Appointment = HeldPost | DeputyAppointment
 
 
 class Kind(NamedTuple):
-    """`table` has a column named after `parent`; the policy is asked about the parent's row."""
+    """A kind of appointment, and the parent to which it belongs: a unit or a post.
+
+    Its table has a column named after the parent's table. The policy is checked on the parent.
+    """
 
     table: Table
     parent: Table
@@ -34,14 +38,16 @@ DEPUTY = Kind(deputy, post, DeputyForm, NAME_DEPUTY)
 
 
 def appoint(tx: Change, kind: Kind, values: Values) -> int:
-    """Add an appointment and tell the person; at once by mail if it holds from today."""
-    its_post = values if kind is POST else row_of(tx.connection, post, values["post"])
+    """Add an appointment and notify the person, at once by mail if it holds from today."""
+    if kind is POST:
+        unit_id, title = values["unit"], values["title"]
+    else:
+        held = get_by_id(tx.connection, HeldPost, values["post"])
+        unit_id, title = held.unit, held.title
     first, last = values["first_day"], values.get("last_day")
     today = localtime(tx.now).date()
     if kind is DEPUTY:
-        require_able(
-            tx.connection, Action.WORK, values["person"], max(first, today), its_post["unit"]
-        )
+        require_able(tx.connection, Action.WORK, values["person"], max(first, today), unit_id)
     id = int(tx.insert(kind.table, **values))
     holds = select(post.c.id).join(unit).where(post_in_force(today))
     if kind is DEPUTY:
@@ -52,12 +58,10 @@ def appoint(tx: Change, kind: Kind, values: Values) -> int:
         values["person"],
         f"units.{kind.table.name}_given",
         tx.now,
-        link=f"/office/units/{its_post['unit']}"
-        if opens_unit
-        else notices_of(tx, values["person"]),
+        link=f"/office/units/{unit_id}" if opens_unit else notices_of(tx, values["person"]),
         due=first,
-        title=its_post["title"],
-        unit=row_of(tx.connection, unit, its_post["unit"])["name"],
+        title=title,
+        unit=get_by_id(tx.connection, Unit, unit_id).name,
         days=" – ".join(f"{day:%d/%m/%Y}" for day in (first, last) if day),
     )
     return id
@@ -71,12 +75,12 @@ def remove(tx: Change, kind: Kind, id: int) -> None:
     tx.delete(kind.table, id)
 
 
-def notify_of_change(tx: Change, person: str, its_unit: Values) -> None:
-    """Tell somebody that what they were given is no longer as they were told."""
+def notify_of_change(tx: Change, person: str, its_unit: Unit) -> None:
+    """Notify somebody that their appointment in a unit was changed or removed."""
     link = notices_of(tx, person)
-    notify(tx.connection, person, "units.changed", tx.now, link=link, unit=its_unit["name"])
+    notify(tx.connection, person, "units.changed", tx.now, link=link, unit=its_unit.name)
 
 
-def unit_of(connection: Connection, kind: Kind, parent: Values) -> Values:
+def unit_of(connection: Connection, parent: Unit | HeldPost) -> Unit:
     """Return the unit in which an appointment under this parent is held."""
-    return parent if kind is POST else row_of(connection, unit, parent["unit"])
+    return parent if isinstance(parent, Unit) else get_by_id(connection, Unit, parent.unit)

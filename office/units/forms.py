@@ -1,4 +1,4 @@
-"""What is typed of a unit, a post and a deputy."""
+"""The forms of a unit, a post, a deputy and a merger."""
 
 from typing import Any
 
@@ -61,7 +61,7 @@ class UnitForm(DatedForm):
     last_day = DateField("units.last_day")
 
     def validate_name(self, field: Field) -> None:
-        """The kind "UBND" is a commune if the name says so, unless it is the council's own."""
+        """Decide what the kind "UBND" means for a commune's name: the council's own, or another."""
         kind, committee = self.fields["kind"], "^(ubnd|ủy ban nhân dân|uỷ ban nhân dân)"
         raw_value = " ".join(kind.raw_data or ())
         if search_words(f"{committee}$", raw_value) and search_words(

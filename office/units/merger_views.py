@@ -2,7 +2,7 @@
 
 import json
 
-from sqlalchemy import Connection, RowMapping
+from sqlalchemy import Connection
 from starlette.responses import Response
 
 from hub.catalogue import text
@@ -11,61 +11,61 @@ from hub.web.requests import PageRequest
 from office.kit.acts import run_idempotent
 from office.kit.changes import Change, history, version
 from office.kit.rendering import render
-from office.kit.rights.tables import unit
+from office.kit.rights.tables import Unit
 from office.units import mergers as unit_mergers
 from office.units.forms import MergerForm
-from office.units.queries import row_of
+from office.units.queries import get_by_id
 from office.units.tables import mergers
 
 
 def page(request: PageRequest) -> Response:
     """Show the form, or what went over to the heir."""
     with request.site.office.connect() as connection:
-        row = row_of(connection, unit, request.path["id"])
-        form, merger = (
-            _form(connection, request, row),
-            unit_mergers.merger_of(connection, row["id"]),
-        )
+        old = get_by_id(connection, Unit, request.path["id"])
+        form = _form(connection, request, old)
+        merger = unit_mergers.merger_of(connection, old.id)
         by = history(connection, mergers, merger.id)[-1].actor if merger else ""
     done = {
         "moved": json.loads(merger.moved) if merger else {},
         "own": by == request.session.person,
     }
-    return render(request, "units/merger.html", unit=row, form=form, merger=merger, **done)
+    return render(request, "units/merger.html", unit=old, form=form, merger=merger, **done)
 
 
 def save(request: PageRequest) -> Response:
+    """Merge the unit in the URL into the chosen heir, or undo its merger."""
+
     def work(tx: Change) -> int | None:
-        row = row_of(tx.connection, unit, request.path["id"])
-        merger = unit_mergers.merger_of(tx.connection, row["id"])
+        old = get_by_id(tx.connection, Unit, request.path["id"])
+        merger = unit_mergers.merger_of(tx.connection, old.id)
         if "undo" in request.form:
             if merger is None or str(merger.id) != request.form["undo"]:
                 raise UserError("data.undone")
             tx.undo(version(tx.connection, mergers, merger.id))
-            unit_mergers.notify_successor(tx, "units.notice_unmerged", row["name"], merger.heir)
-            return int(row["id"])
+            unit_mergers.notify_successor(tx, "units.notice_unmerged", old.name, merger.heir)
+            return old.id
         if merger:
             raise UserError("units.merged_already", heir=merger.heir_name)
-        form = _form(tx.connection, request, row)
+        form = _form(tx.connection, request, old)
         if form.errors or "use" in request.form:
             return None
         heir, follow = int(form.data["heir"]), form.data["people"] == "follow"
-        unit_mergers.merge(tx, row["id"], heir, form.data["day"], with_people=follow)
-        return int(row["id"])
+        unit_mergers.merge(tx, old.id, heir, form.data["day"], with_people=follow)
+        return old.id
 
     done = None if "check" in request.form else run_idempotent(request, work)
     return request.redirect(f"/office/units/{done}/merge") if done else page(request)
 
 
-def _form(connection: Connection, request: PageRequest, row: RowMapping) -> MergerForm:
-    """Return the form; one that was sent has its errors."""
+def _form(connection: Connection, request: PageRequest, old: Unit) -> MergerForm:
+    """Return the merger's form. If it was submitted, it has been validated."""
     form = MergerForm(request.user.language, request.form or None)
-    form.heir.choices = unit_mergers.heirs_for(connection, row["id"], row["kind"], request.today)
+    form.heir.choices = unit_mergers.heirs_for(connection, old.id, old.kind, request.today)
     if not request.form:
         form.day.data = request.today
     elif form.accepted():
         if form.day.data > request.today:
             form.day.errors = [text(form.language, "units.merger_to_come")]
-        elif row["first_day"] and form.day.data <= row["first_day"]:
+        elif old.first_day and form.day.data <= old.first_day:
             form.day.errors = [text(form.language, "units.merger_too_early")]
     return form

@@ -1,47 +1,55 @@
-"""Merges a unit into another in one change. Each slice hands over its own by the hook `merged`."""
+"""Merges a unit into another in one change. Each slice hands over its work in the hook `merged`."""
 
 from __future__ import annotations
 
 import json
 from collections import Counter
 from datetime import timedelta
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from sqlalchemy import func, select
 
 from hub.clock import localtime
+from office.kit.database.records import fetch_all
 from office.kit.notices import notify
 from office.kit.registry import slices
 from office.kit.rights.actors import people_in_units, post_is_held
-from office.kit.rights.tables import OUTSIDE_KINDS, post, unit
+from office.kit.rights.tables import OUTSIDE_KINDS, HeldPost, Unit, post, unit
 from office.units.appointments import POST, appoint
-from office.units.tables import mergers
+from office.units.tables import Merger, mergers
 
 if TYPE_CHECKING:
-    from collections.abc import Sequence
     from datetime import date
 
-    from sqlalchemy import Connection, Row
+    from sqlalchemy import Connection
 
     from office.kit.changes import Change
 
 
-def mergers_of(connection: Connection, id: int | None) -> Sequence[Row[Any]]:
+class NamedMerger(Merger, frozen=True):
+    old_name: str
+    heir_name: str
+
+
+def mergers_of(connection: Connection, id: int | None) -> list[NamedMerger]:
     """Return the mergers in which a unit took part, with both names."""
     old, heir = unit.alias(), unit.alias()
     query = select(mergers, old.c.name.label("old_name"), heir.c.name.label("heir_name"))
     query = query.join(old, old.c.id == mergers.c.unit).join(heir, heir.c.id == mergers.c.heir)
-    own = (mergers.c.unit == id) | (mergers.c.heir == id)
-    return connection.execute(query.where(own).order_by(mergers.c.id)).all()
+    took_part = (mergers.c.unit == id) | (mergers.c.heir == id)
+    return fetch_all(connection, NamedMerger, query.where(took_part).order_by(mergers.c.id))
 
 
-def merger_of(connection: Connection, id: int | None) -> Row[Any] | None:
+def merger_of(connection: Connection, id: int | None) -> NamedMerger | None:
     """Return the merger that ended a unit."""
     return next((merger for merger in mergers_of(connection, id) if merger.unit == id), None)
 
 
 def heirs_for(connection: Connection, id: int, kind: str, today: date) -> dict[str, str]:
-    """Return the units of a like kind that exist today: no body outside inherits a committee."""
+    """Return the names, by id, of the units of a like kind that exist today and can inherit.
+
+    No body outside the council inherits a committee.
+    """
     query = select(unit.c.id, unit.c.name).where(
         unit.c.kind.in_(OUTSIDE_KINDS if kind in OUTSIDE_KINDS else [kind]),
         unit.c.id != id,
@@ -54,14 +62,14 @@ def heirs_for(connection: Connection, id: int, kind: str, today: date) -> dict[s
 
 def merge(tx: Change, id: int, into: int, day: date, *, with_people: bool) -> None:
     """End a unit on the eve of `day`, which has come. The caller checks the heir."""
-    old, heir = (
-        tx.connection.execute(select(unit).filter_by(id=value)).one() for value in (id, into)
-    )
+    old_row = tx.connection.execute(select(unit).filter_by(id=id)).one()
+    heir_row = tx.connection.execute(select(unit).filter_by(id=into)).one()
+    old = Unit.from_row(old_row)
     eve = min(day - timedelta(days=1), old.last_day or day)
     moved = Counter({"units.moved_people": _carry_over(tx, old, into) if with_people else 0})
     tx.update(unit, id, last_day=eve)
     for entry in slices():
-        moved.update(entry.merged(tx, old, heir) if entry.merged else {})
+        moved.update(entry.merged(tx, old_row, heir_row) if entry.merged else {})
     tx.insert(mergers, unit=id, heir=into, day=day, moved=json.dumps(+moved))
     notify_successor(tx, "units.notice_merged", old.name, into)
 
@@ -71,16 +79,19 @@ def notify_successor(tx: Change, key: str, old: str, heir: int) -> None:
         notify(tx.connection, person, key, tx.now, link="/office", old=old)
 
 
-def _carry_over(tx: Change, old: Row[Any], heir: int) -> int:
-    """Give the unit's last people a member's post: who leads the heir is another decision."""
+def _carry_over(tx: Change, old: Unit, heir: int) -> int:
+    """Give the old unit's people a member's post in the heir, and return how many they are.
+
+    Who leads the heir is another decision.
+    """
     today = localtime(tx.now).date()
     last = min(today, old.last_day or today)
-    there = people_in_units(tx.connection, unit.c.id == heir, tx.now, include_closed=True)
+    already_there = people_in_units(tx.connection, unit.c.id == heir, tx.now, include_closed=True)
     query = select(post).join(unit).where(unit.c.id == old.id, post_is_held(last))
     lasting = func.coalesce(post.c.last_day, today) >= today
-    staying = query.where(post.c.person.not_in(there), lasting)
-    posts = {entry.person: entry for entry in tx.connection.execute(staying)}
-    for row in posts.values():
-        kept = {"person": row.person, "title": row.title, "last_day": row.last_day}
+    staying = query.where(post.c.person.not_in(already_there), lasting)
+    posts = {entry.person: entry for entry in fetch_all(tx.connection, HeldPost, staying)}
+    for held in posts.values():
+        kept = {"person": held.person, "title": held.title, "last_day": held.last_day}
         appoint(tx, POST, kept | {"unit": heir, "rank": "member", "first_day": today})
     return len(posts)

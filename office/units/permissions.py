@@ -12,6 +12,6 @@ NAME_DEPUTY = Policy(all=ADMINISTRATOR, unit=HEADS, mine=POST_HOLDERS, owner_col
 
 
 def in_own_right(request: PageRequest) -> Actor:
-    """Return the visitor without the posts they stand in for: a deputy names no deputy."""
+    """Return the user without the posts that they stand in for, since a deputy names no deputy."""
     actor = actor_of(request)
     return replace(actor, posts=tuple(post for post in actor.posts if post.holder == actor.person))

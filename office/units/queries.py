@@ -1,23 +1,22 @@
-"""Rows and names for the pages of units."""
+"""Loads units, posts and people for the pages of units."""
 
-from collections.abc import Mapping
-from typing import Any
-
-from sqlalchemy import Connection, RowMapping, Table, func, select
+from sqlalchemy import Connection, func, select
 
 from hub.auth import accounts
 from hub.meeting.sitting.names import sort_key
 from hub.web.requests import PageRequest
+from office.kit.database.records import RecordT, fetch_first
+from office.kit.database.rows import Values
 from office.kit.lists.page import parse_ids
 from office.kit.rights.ability import Action, can_act, only_able
 from office.kit.rights.tables import post
 from office.kit.shortcuts import or_404
 
 
-def row_of(connection: Connection, table: Table, id: int | str) -> RowMapping:
-    """Return a row by an id that may come from an address."""
-    query = select(table).where(table.c.id.in_(parse_ids([str(id)])))
-    return or_404(connection.execute(query).mappings().first())
+def get_by_id(connection: Connection, kind: type[RecordT], id: int | str) -> RecordT:
+    """Return a record by an id that may be text from a URL, or raise NotFound."""
+    query = select(kind.stored_in).where(kind.stored_in.c.id.in_(parse_ids([str(id)])))
+    return or_404(fetch_first(connection, kind, query))
 
 
 def accounts_by_name(request: PageRequest) -> dict[str, accounts.Account]:
@@ -28,10 +27,11 @@ def accounts_by_name(request: PageRequest) -> dict[str, accounts.Account]:
     return {account.person: account for account in results}
 
 
-def colleagues(
-    connection: Connection, request: PageRequest, held: Mapping[Any, Any]
-) -> dict[str, str]:
-    """Return who can stand in for a post, with name and title."""
+def colleagues(connection: Connection, request: PageRequest, held: Values) -> dict[str, str]:
+    """Return the labels, by person, of those who can stand in for a post.
+
+    `held` has the post's `unit` and `person`.
+    """
     other, today = post.alias(), request.today
     others = select(other).where(other.c.unit == held["unit"], other.c.person != held["person"])
     staying = others.where(func.coalesce(other.c.last_day, today) >= today)

@@ -4,6 +4,9 @@ from collections.abc import Mapping
 from functools import cached_property
 from typing import Any
 
+import msgspec
+from sqlalchemy import Select, func
+
 from office.kit.changes import Change
 from office.kit.imports.importer import Importer
 from office.kit.register import Register
@@ -11,9 +14,20 @@ from office.kit.rights import Actor
 from office.kit.rights.tables import INSIDE_KINDS, OUTSIDE_KINDS, unit
 from office.units.addresses import remember_address
 from office.units.forms import UnitForm, UnitRowForm
-from office.units.importer import UnitImporter
 from office.units.permissions import KEEP, SEE_UNIT
 from office.units.tables import contacts
+
+
+class UnitImporter(Importer):
+    """Imports units, and also takes each one's e-mail address."""
+
+    def select_existing(self, actor: Actor) -> Select[Any]:
+        query = super().select_existing(actor)
+        query = query.add_columns(func.coalesce(contacts.c.address, "").label("email"))
+        return query.outerjoin(contacts, contacts.c.name == self.table.c.name)
+
+    def decode(self, values: str) -> dict[str, Any]:
+        return super().decode(values) | {"email": msgspec.json.decode(values).get("email")}
 
 
 class Units(Register):

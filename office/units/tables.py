@@ -1,9 +1,12 @@
 """Mergers and e-mail addresses. Units, posts and deputies are in `office.kit.rights.tables`."""
 
+from datetime import date
+
 from sqlalchemy import Column, Date, ForeignKey, Integer, Table, Text
 
 from db.tables import office
-from office.kit.rights.tables import unit
+from office.kit.database.records import Record
+from office.kit.rights.tables import deputy, unit
 
 mergers = Table(
     "unit_merger",
@@ -25,3 +28,27 @@ contacts = Table(
     Column("address", Text, nullable=False),
     sqlite_autoincrement=True,
 )
+
+
+class DeputyAppointment(Record, frozen=True):
+    """The days on which a person stands in for the holder of a post."""
+
+    stored_in = deputy
+
+    id: int
+    post: int
+    person: str
+    first_day: date
+    last_day: date
+
+
+class Merger(Record, frozen=True):
+    """The merger of a unit into its heir."""
+
+    stored_in = mergers
+
+    id: int
+    unit: int
+    heir: int
+    day: date
+    moved: str

@@ -8,17 +8,27 @@ from starlette.responses import Response
 from hub.clock import localtime
 from hub.web.requests import PageRequest
 from office.kit.acts import get_action_summary
+from office.kit.database.records import fetch_all
 from office.kit.hooks import Slot
 from office.kit.register.history import format_history
 from office.kit.registry import load_sections
 from office.kit.rendering import render
 from office.kit.rights import actor_of, may, require
 from office.kit.rights.actors import deputy_in_force, post_in_force
-from office.kit.rights.tables import deputy, post, unit
+from office.kit.rights.tables import HeldPost, Unit, deputy, post, unit
 from office.units.mergers import mergers_of
 from office.units.permissions import KEEP, NAME_DEPUTY, SEE_UNIT, in_own_right
-from office.units.queries import accounts_by_name, row_of
+from office.units.queries import accounts_by_name, get_by_id
 from office.units.register import UNITS
+from office.units.tables import DeputyAppointment
+
+
+class _ListedPost(HeldPost, frozen=True):
+    holds: bool | None  # whether it gives rights today
+
+
+class _ListedDeputy(DeputyAppointment, frozen=True):
+    holds: bool | None
 
 
 def detail(request: PageRequest) -> Response:
@@ -29,19 +39,21 @@ def detail(request: PageRequest) -> Response:
     deputies = select(deputy, (post_in_force(today) & deputy_in_force(today)).label("holds"))
     deputies = deputies.select_from(deputy.join(post).join(unit)).order_by(deputy.c.first_day)
     with request.site.office.connect() as connection:
-        row = require(actor_of(request), SEE_UNIT, row_of(connection, unit, request.path["id"]))
+        shown = require(
+            actor_of(request), SEE_UNIT, get_by_id(connection, Unit, request.path["id"])
+        )
         values = {
-            "posts": connection.execute(posts.where(unit.c.id == row["id"])).all(),
-            "deputies": connection.execute(deputies.where(unit.c.id == row["id"])).all(),
+            "posts": fetch_all(connection, _ListedPost, posts.where(unit.c.id == shown.id)),
+            "deputies": fetch_all(connection, _ListedDeputy, deputies.where(unit.c.id == shown.id)),
             "done": {
                 table.name: get_action_summary(connection, request, table)
                 for table in (unit, post, deputy)
             },
-            "story": format_history(connection, request, unit, row["id"], UNITS.fields.values()),
-            "keeps": may(actor_of(request), KEEP, row),
+            "story": format_history(connection, request, unit, shown.id, UNITS.fields.values()),
+            "keeps": may(actor_of(request), KEEP, shown),
             "names_deputy": partial(may, in_own_right(request), NAME_DEPUTY),
-            "mergers": mergers_of(connection, row["id"]),
-            "sections": load_sections(request, Slot.UNIT, f"unit:{row['id']}"),
+            "mergers": mergers_of(connection, shown.id),
+            "sections": load_sections(request, Slot.UNIT, f"unit:{shown.id}"),
             "people": accounts_by_name(request),
         }
-    return render(request, "units/unit.html", 200, unit=row, today=today, **values)
+    return render(request, "units/unit.html", 200, unit=shown, today=today, **values)
