@@ -46,7 +46,7 @@ def doubtful_ballots(site: Site, person: str, day: date, until: int) -> Iterator
 
 
 def _could_decide(vote: Vote) -> bool | None:
-    """Say whether one ballot more or less in favour changes the result. It reveals no choice."""
+    """Return whether one ballot more or less in favour changes the result. It reveals no choice."""
     if not (vote.result and vote.tally):
         return None
     return vote.tally.in_favour in (vote.result.needed, vote.result.needed - 1)

@@ -6,13 +6,18 @@ from sqlalchemy import RowMapping, Table, select
 
 from hub.errors import UserError
 from office.kit.changes import Change
+from office.kit.database.records import fetch_all
 from office.kit.rights.tables import BODY_KINDS, post, suspension, unit
 from office.roster.operations import ONE_DAY
-from office.roster.tables import details, mandates
+from office.roster.queries import list_mandates
+from office.roster.tables import MandateDetail, details, mandates
 
 
 def split(tx: Change, earlier: str, later: str, day: date) -> None:
-    """Give `later` what `earlier` has from a day on. An older post outside the council stays."""
+    """Give `later` the mandates, posts and suspensions that `earlier` has from a day on.
+
+    A post outside the council that began before that day stays with `earlier`.
+    """
     bodies = set(tx.connection.scalars(select(unit.c.id).where(unit.c.kind.in_(BODY_KINDS))))
     for table in (mandates, post, suspension):
         lasting = table.c.last_day.is_(None) | (table.c.last_day >= day)
@@ -34,34 +39,39 @@ def _cut(tx: Change, table: Table, row: RowMapping, later: str, day: date) -> in
 
 
 def _split_details(tx: Change, old: int, new: int, day: date) -> None:
-    """Move the details from a day on. Of older ones, those of the seat are copied."""
-    rows = tx.connection.execute(
-        select(details).filter_by(mandate=old).order_by(details.c.first_day)
-    ).all()
-    current = {row.field: row for row in rows if row.first_day <= day}
-    for row in rows:
-        if row.first_day >= day:
-            tx.update(details, row.id, mandate=new)
-        elif row is current[row.field] and row.field != "born":
-            tx.insert(details, mandate=new, field=row.field, value=row.value, first_day=day)
+    """Move a mandate's details from a day on to its continuation.
+
+    Older ones that still apply are copied, except the date of birth.
+    """
+    query = select(details).filter_by(mandate=old).order_by(details.c.first_day)
+    dated = fetch_all(tx.connection, MandateDetail, query)
+    current = {detail.field: detail for detail in dated if detail.first_day <= day}
+    for detail in dated:
+        if detail.first_day >= day:
+            tx.update(details, detail.id, mandate=new)
+        elif detail is current[detail.field] and detail.field != "born":
+            tx.insert(details, mandate=new, field=detail.field, value=detail.value, first_day=day)
 
 
 def merge(tx: Change, earlier: str, later: str) -> None:
     """Give `earlier` all that `later` has. A mandate that was cut in two is one again."""
-    own = tx.connection.execute(select(mandates).filter_by(person=earlier)).all()
-    for row in tx.connection.execute(select(mandates).filter_by(person=later)).all():
-        last = row.last_day or date.max
-        if any(it.first_day <= last and row.first_day <= (it.last_day or date.max) for it in own):
+    kept = list_mandates(tx.connection, mandates.c.person == earlier)
+    for mandate in list_mandates(tx.connection, mandates.c.person == later):
+        last = mandate.last_day or date.max
+        if any(
+            other.first_day <= last and mandate.first_day <= (other.last_day or date.max)
+            for other in kept
+        ):
             raise UserError("parting.both_serve")
-        end = row.term, row.first_day - ONE_DAY
-        first_half = next((it for it in own if (it.term, it.last_day) == end), None)
+        end = mandate.term, mandate.first_day - ONE_DAY
+        first_half = next((other for other in kept if (other.term, other.last_day) == end), None)
         if first_half is None:
-            tx.update(mandates, row.id, person=earlier)
+            tx.update(mandates, mandate.id, person=earlier)
             continue
-        for id in tx.connection.scalars(select(details.c.id).filter_by(mandate=row.id)).all():
+        for id in tx.connection.scalars(select(details.c.id).filter_by(mandate=mandate.id)).all():
             tx.update(details, id, mandate=first_half.id)
-        tx.delete(mandates, row.id)
-        tx.update(mandates, first_half.id, last_day=row.last_day, reason=row.reason)
+        tx.delete(mandates, mandate.id)
+        tx.update(mandates, first_half.id, last_day=mandate.last_day, reason=mandate.reason)
     for table in (post, suspension):
         for id in tx.connection.scalars(select(table.c.id).filter_by(person=later)).all():
             tx.update(table, id, person=earlier)

@@ -45,8 +45,8 @@ def part(request: PageRequest, person: str, day: date) -> None:
         mandates.split(tx, person, later, day)
         values = {"earlier": person, "later": later, "day": day, "at": tx.now, "change": tx.id}
         id = int(tx.insert(partings, **values, needs_review=has_ballots, rejoined=False))
-        _notebook(request, person).lock(tx.connection, _nobody(id))
-        _withhold_messages(tx, person, day, _nobody(id))
+        _notebook(request, person).lock(tx.connection, _placeholder_owner(id))
+        _withhold_messages(tx, person, day, _placeholder_owner(id))
         save_contacts(tx, {person: Contact()}, auth.settings.language)
         _delete_notices(tx, person, day)
         consent.stop(tx.connection, [consent.person_recipient(person)])
@@ -61,10 +61,12 @@ def rejoin(request: PageRequest, parting: Parting) -> None:
     auth, earlier, later = request.site.auth, parting.earlier, parting.later
 
     def work(tx: Change) -> bool:
-        standing = [it for it in list_partings(tx.connection, earlier, later) if not it.rejoined]
-        if parting.id not in (it.id for it in standing):
+        in_force = [
+            other for other in list_partings(tx.connection, earlier, later) if not other.rejoined
+        ]
+        if parting.id not in (other.id for other in in_force):
             raise UserError("changed_meanwhile")
-        if standing[-1].id != parting.id:
+        if in_force[-1].id != parting.id:
             raise UserError("parting.later_first")
         mandates.merge(tx, earlier, later)
         for person in (earlier, later):
@@ -72,9 +74,9 @@ def rejoin(request: PageRequest, parting: Parting) -> None:
         handover.end_access(tx, departure_of(tx.connection, request, later, closing=True))
         tx.update(partings, parting.id, rejoined=True)
         notebook = _notebook(request, earlier)
-        notebook.unlock(tx.connection, _nobody(parting.id))
+        notebook.unlock(tx.connection, _placeholder_owner(parting.id))
         notebook.take_over(tx.connection, _notebook(request, later))
-        held = messages.c.delegate.in_((_nobody(parting.id), delegate_key(later)))
+        held = messages.c.delegate.in_((_placeholder_owner(parting.id), delegate_key(later)))
         for id in tx.connection.scalars(select(messages.c.id).where(held)).all():
             tx.update(messages, id, delegate=delegate_key(earlier))
         save_contacts(tx, {earlier: _contact(tx, parting)}, auth.settings.language)
@@ -88,8 +90,11 @@ def rejoin(request: PageRequest, parting: Parting) -> None:
     copy_closed(request)
 
 
-def _nobody(parting: int) -> str:
-    """Return the owner of what opens for neither. No person's key looks like it."""
+def _placeholder_owner(parting: int) -> str:
+    """Return the owner key for notes and messages that neither person may open.
+
+    No person's key looks like it.
+    """
     return f"parted-{parting}-"
 
 
@@ -117,7 +122,10 @@ def _delete_notices(tx: Change, person: str, day: date) -> None:
 
 def _contact(tx: Change, parting: Parting) -> Contact:
     """Return the details that were entered since a parting, or else those that it removed."""
-    removed = {it.table: it.before or {} for it in revisions(tx.connection, parting.change)}
+    removed = {
+        revision.table: revision.before or {}
+        for revision in revisions(tx.connection, parting.change)
+    }
     old = Contact(
         str(removed.get(mailbox.name, {}).get("address", "")),
         str(removed.get(phones.name, {}).get("phone", "")),

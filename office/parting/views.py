@@ -58,7 +58,7 @@ def part(request: PageRequest) -> Response:
 
 
 def detail(request: PageRequest, error: UserError | None = None) -> Response:
-    """Show a parting, and the doubtful ballots. A vote's title is for its own presidium."""
+    """Show a parting and its doubtful ballots. Only a session's own readers see a vote's title."""
     parting, site = _get_parting(request), request.site
     ballots = list(doubtful_ballots(site, parting.earlier, parting.day, parting.at))
     roles, hidden = request.user.roles_by_session(), request.user.hidden_meetings()
@@ -88,7 +88,7 @@ def detail(request: PageRequest, error: UserError | None = None) -> Response:
 
 
 def mark_reviewed(request: PageRequest) -> Response:
-    """Take the chair's to-do away. The list stays."""
+    """Note that the presidium has looked at the doubtful ballots, which ends its to-do."""
     parting = _get_parting(request)
     if request.session.person in (parting.earlier, parting.later):
         return detail(request, UserError("parting.own_ballots"))
@@ -109,7 +109,7 @@ def rejoin(request: PageRequest) -> Response:
 
 
 def _check_rights(request: PageRequest, *people: str) -> None:
-    """Refuse to end one's own sign-in, and a clerk's ending that of staff."""
+    """Refuse if the user is among these people, or if only an administrator may change them."""
     if request.session.person in people:
         raise UserError("parting.not_oneself")
     if protected_people(request, people):
