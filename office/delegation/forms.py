@@ -1,4 +1,4 @@
-"""What is typed of a member of the delegation."""
+"""The form of a member of the delegation."""
 
 from hub.catalogue import text
 from office.kit.forms import ChoiceField, DateField, TextField

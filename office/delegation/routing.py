@@ -21,6 +21,7 @@ from office.kit.formats import parse_id
 from office.kit.navigation import is_outside
 from office.kit.registry import shared_routes
 from office.kit.slice import Handler, Page
+from office.kit.subjects import Subject
 from office.kit.workspaces import (
     preferred_workspace,
     serves_delegation,
@@ -118,7 +119,10 @@ def allowed_at(page: Page) -> Allowed:
 
 
 def serve_in_workspace(page: Page, handler: Handler, request: PageRequest) -> Response:
-    """Run a handler for the right body. The delegation's name then stands for the council's."""
+    """Run a handler in the council's or the delegation's workspace.
+
+    In the latter, the delegation's name replaces the council's.
+    """
     if _choose(page, request) == COUNCIL_WORK:
         return handler(request)
     letterhead = Issuer(DELEGATION, "", request.site.council()).letterhead
@@ -127,6 +131,10 @@ def serve_in_workspace(page: Page, handler: Handler, request: PageRequest) -> Re
 
 
 def _choose(page: Page, request: PageRequest) -> str:
+    """Return the workspace of a request, and remember it.
+
+    Raise NotFound if it is not the user's.
+    """
     if page.path.startswith(OWN_PAGES):
         if not serves_delegation(request):
             raise NotFound
@@ -154,11 +162,12 @@ def _choose(page: Page, request: PageRequest) -> str:
 
 
 def _speaks_for_voters(page: Page, request: PageRequest) -> bool:
+    """Return whether somebody from outside the office confirms an answer for the voters."""
     return page.path == "/office/petitions/{id}/confirm" and is_outside(request)
 
 
 def _remember(request: PageRequest, workspace: str) -> None:
-    """Keep a page's own links, which name no workspace, in this one."""
+    """Store the workspace in a cookie, so that links which name none stay in it."""
     if workspace != (request.user.workspace or COUNCIL_WORK):
         _set_cookie(request, "workspace", workspace)
 
@@ -169,24 +178,23 @@ def _set_cookie(request: PageRequest, name: str, workspace: str) -> None:
 
 
 def _workspace_of_rows(page: Page, request: PageRequest) -> str | None:
-    """Return the workspace of the rows that a request names. It cannot name both bodies' rows."""
+    """Return the workspace of the rows that a request names. Refuse rows of both bodies."""
     if page.path.startswith(f"{PAPERS_PATH}/"):
         return _workspace_of_paper(request)
     prefix, has_id, _ = page.path.partition("/{id}")
     named = []
     if has_id:
-        named = [
-            (ROWS[prefix], request.path[key]) for key in ("id", "other") if key in request.path
-        ]
+        keys = (key for key in ("id", "other") if key in request.path)
+        named = [(ROWS[prefix], parse_id(request.path[key])) for key in keys]
     elif page.path == "/office/tasks/new" and request.query.get("subject"):
-        kind, _, key = request.query["subject"].partition(":")
-        if kind not in SUBJECTS:
+        subject = Subject.parse(request.query["subject"])
+        if subject.kind not in SUBJECTS:
             return COUNCIL_WORK
-        named = [(SUBJECTS[kind], key.partition(":")[0])]
+        named = [(SUBJECTS[subject.kind], subject.part_key.id)]
     if not named:
         return None
     with request.site.office.connect() as connection:
-        found = {connection.scalar(query, {"id": parse_id(key)}) for query, key in named} - {None}
+        found = {connection.scalar(query, {"id": id}) for query, id in named} - {None}
     if len(found) > 1:
         raise NotFound
     return next(iter(found), None)
@@ -194,13 +202,13 @@ def _workspace_of_rows(page: Page, request: PageRequest) -> str | None:
 
 def _workspace_of_paper(request: PageRequest) -> str:
     """Return the workspace of a paper's matter, or else of its editions, or else the council's."""
-    kind, key = request.path["kind"], request.path["key"]
-    matter, found = key.partition(":")[0], None
+    subject, found = Subject(request.path["kind"], request.path["key"]), None
     with request.site.office.connect() as connection:
-        if kind in PAPERS:
-            found = connection.scalar(PAPERS[kind], {"id": parse_id(matter)})
-        elif kind == REPORT_PAPER:
+        if subject.kind in PAPERS:
+            found = connection.scalar(PAPERS[subject.kind], {"id": subject.part_key.id})
+        elif subject.kind == REPORT_PAPER:
             rounds = call_in_workspace(DELEGATION_WORK, rounds_by_fingerprint, connection)
-            found = DELEGATION_WORK if matter in rounds else None
-        editions = select(_ISSUER).where(outgoing.c.subject == f"{kind}:{key}")
+            fingerprint = subject.key.partition(":")[0]
+            found = DELEGATION_WORK if fingerprint in rounds else None
+        editions = select(_ISSUER).where(outgoing.c.subject == str(subject))
         return found or connection.scalar(editions) or COUNCIL_WORK

@@ -2,9 +2,8 @@
 
 from functools import partial
 from itertools import count
-from typing import Any
 
-from sqlalchemy import Connection, Row, select
+from sqlalchemy import Connection, select
 from starlette.responses import Response
 
 from hub.auth import accounts
@@ -14,11 +13,12 @@ from hub.web.requests import PageRequest
 from office.delegation.forms import TITLES, MemberForm
 from office.invitations.rules import OUTSIDE_PREFIX
 from office.kit.changes import Change
+from office.kit.database.records import fetch_all, fetch_first
 from office.kit.doubles import check_new_name
 from office.kit.formats import parse_id
 from office.kit.forms.views import render_form, save_form
 from office.kit.rendering import render
-from office.kit.rights.tables import post
+from office.kit.rights.tables import HeldPost, post
 from office.kit.shortcuts import or_404
 from office.kit.tables.cells import format_value
 from office.kit.workspaces import (
@@ -33,15 +33,17 @@ PATH = "/office/delegation"
 
 def index(request: PageRequest) -> Response:
     with request.site.office.connect() as connection:
-        rows = _posts(connection)
+        posts = _posts(connection)
         members = members_on(connection, delegation_unit(connection) or 0, request.today)
     delegates = {member.person for member in members if member.delegate}
-    delegates |= {row.person for row in rows if Role.DELEGATE in request.site.roles_of(row.person)}
+    delegates |= {
+        held.person for held in posts if Role.DELEGATE in request.site.roles_of(held.person)
+    }
     names = accounts.names(request.site.auth)
     return render(
         request,
         "delegation/index.html",
-        rows=rows,
+        rows=posts,
         names=names,
         delegates=delegates,
         written=format_value,
@@ -49,6 +51,7 @@ def index(request: PageRequest) -> Response:
 
 
 def member(request: PageRequest) -> Response:
+    """Show the form that adds or edits a member, or save it."""
     new_accounts: list[accounts.NewAccount] = []
     if save_form(request, partial(_form, request), partial(_save, request, new_accounts)):
         if new_accounts:
@@ -57,10 +60,10 @@ def member(request: PageRequest) -> Response:
     t = partial(text, request.user.language)
     with request.site.office.connect() as connection:
         form = _form(request, connection)
-        row = _edited(request, connection)
+        held = _edited(request, connection)
     heading = (
-        accounts.names(request.site.auth).get(row.person, row.person)
-        if row
+        accounts.names(request.site.auth).get(held.person, held.person)
+        if held
         else t("delegation.add")
     )
     return render_form(
@@ -74,26 +77,28 @@ def member(request: PageRequest) -> Response:
     )
 
 
-def _posts(connection: Connection) -> list[Row[Any]]:
-    return sorted(
-        connection.execute(select(post).filter_by(unit=delegation_unit(connection))), key=seniority
-    )
+def _posts(connection: Connection) -> list[HeldPost]:
+    query = select(post).filter_by(unit=delegation_unit(connection))
+    return sorted(fetch_all(connection, HeldPost, query), key=seniority)
 
 
-def _edited(request: PageRequest, connection: Connection) -> Row[Any] | None:
+def _edited(request: PageRequest, connection: Connection) -> HeldPost | None:
+    """Return the post in the URL, or None for a new one. Nobody may edit their own."""
     if "id" not in request.path:
         return None
     query = select(post).filter_by(
         id=parse_id(request.path["id"]), unit=delegation_unit(connection)
     )
-    return or_404(connection.execute(query.where(post.c.person != request.session.person)).first())
+    return or_404(
+        fetch_first(connection, HeldPost, query.where(post.c.person != request.session.person))
+    )
 
 
 def _form(request: PageRequest, connection: Connection) -> MemberForm:
-    if row := _edited(request, connection):
-        position = "deputy" if seniority(row)[1] else row.rank
+    if held := _edited(request, connection):
+        position = "deputy" if seniority(held)[1] else held.rank
         form = MemberForm(
-            request.user.language, request.form or None, {**row._mapping, "position": position}
+            request.user.language, request.form or None, held.as_dict() | {"position": position}
         )
         del form["person"], form["name"]
         return form
@@ -103,9 +108,9 @@ def _form(request: PageRequest, connection: Connection) -> MemberForm:
         None if request.form else {"first_day": request.today},
     )
     serving = {
-        row.person
-        for row in _posts(connection)
-        if not row.last_day or row.last_day >= request.today
+        held.person
+        for held in _posts(connection)
+        if not held.last_day or held.last_day >= request.today
     }
     form.person.choices = {
         person: f"{account.name} ({person})"
@@ -120,15 +125,16 @@ def _form(request: PageRequest, connection: Connection) -> MemberForm:
 def _save(
     request: PageRequest, new_accounts: list[accounts.NewAccount], tx: Change, form: MemberForm
 ) -> int:
+    """Update or add a post, and return its id. A new person's account goes into `new_accounts`."""
     values = {
         "title": TITLES[form.position.data],
         "rank": "member" if form.position.data == "member" else "head",
         "first_day": form.first_day.data,
         "last_day": form.last_day.data,
     }
-    if row := _edited(request, tx.connection):
-        tx.update(post, row.id, **values)
-        return int(row.id)
+    if held := _edited(request, tx.connection):
+        tx.update(post, held.id, **values)
+        return held.id
     person = form.person.data
     if not person:
         names = accounts.names(request.site.auth)

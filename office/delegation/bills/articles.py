@@ -3,8 +3,7 @@
 import re
 from typing import NamedTuple, Self
 
-from sqlalchemy import RowMapping
-
+from office.delegation.bills.tables import BillComment
 from office.kit.derived_columns import text_key
 
 _TYPED = re.compile(r"(?:(?:điều|dieu|article) ?)?0*([1-9][0-9]{0,3}) ?([a-zđ]?)\.?")
@@ -23,13 +22,13 @@ class Article(NamedTuple):
         return f"{self.number}{self.letter}"
 
 
-def article_of(comment: RowMapping) -> Article | None:
+def article_of(comment: BillComment) -> Article | None:
     """Return a comment's article, or None if it is about the whole draft."""
-    number = comment["article"]
-    return Article(number, comment["article_letter"] or "") if number else None
+    number = comment.article
+    return Article(number, comment.article_letter or "") if number else None
 
 
-def article_order(comment: RowMapping) -> tuple[int, str]:
+def article_order(comment: BillComment) -> tuple[int, str]:
     """Return a sort key: general comments first, then 79, 79a … 79d, 79đ, 79e, 80."""
     number, letter = article_of(comment) or Article(0)
     return number, text_key(letter)

@@ -2,7 +2,7 @@
 
 from functools import partial
 
-from sqlalchemy import Connection, RowMapping, Text, cast, exists, select
+from sqlalchemy import Connection, Text, cast, exists, select
 from starlette.responses import Response
 
 from hub.auth import accounts
@@ -10,13 +10,14 @@ from hub.errors import UserError
 from hub.web.requests import PageRequest
 from office.delegation.bills.articles import article_of, article_order
 from office.delegation.bills.forms import CommentForm
-from office.delegation.bills.tables import bills, comments
+from office.delegation.bills.tables import Bill, BillComment, bills, comments
 from office.kit.acts import run_idempotent
 from office.kit.changes import Change
+from office.kit.database.records import fetch_all, fetch_first, get_or_404
 from office.kit.formats import parse_id
 from office.kit.forms.views import save_form
 from office.kit.rights.groups import OFFICE
-from office.kit.shortcuts import get_row_or_404, or_404
+from office.kit.shortcuts import or_404
 from office.outgoing.operations import STANDING, active_edition
 from office.outgoing.tables import outgoing
 
@@ -26,25 +27,26 @@ TAKES_COMMENTS = ~exists().where(
 )
 
 
-def subject_of(bill: RowMapping) -> str:
-    return f"bill:{bill['id']}"
+def subject_of(bill: Bill) -> str:
+    return f"bill:{bill.id}"
 
 
-def get_bill(request: PageRequest, connection: Connection) -> RowMapping:
-    return get_row_or_404(connection, bills, parse_id(request.path["id"]))
+def get_bill(request: PageRequest, connection: Connection) -> Bill:
+    return get_or_404(connection, Bill, parse_id(request.path["id"]))
 
 
-def get_open_bill(request: PageRequest, connection: Connection) -> RowMapping:
+def get_open_bill(request: PageRequest, connection: Connection) -> Bill:
+    """Return the draft law in the URL. Refuse if its report has been submitted."""
     bill = get_bill(request, connection)
     if active_edition(connection, subject_of(bill)):
         raise UserError("bills.locked")
     return bill
 
 
-def comments_on(connection: Connection, bill: RowMapping) -> list[RowMapping]:
+def comments_on(connection: Connection, bill: Bill) -> list[BillComment]:
     """Return a draft's comments in the order of its articles."""
-    query = select(comments).filter_by(bill=bill["id"]).order_by(comments.c.id)
-    return sorted(connection.execute(query).mappings(), key=article_order)
+    query = select(comments).filter_by(bill=bill.id).order_by(comments.c.id)
+    return sorted(fetch_all(connection, BillComment, query), key=article_order)
 
 
 def acts_for_office(request: PageRequest) -> bool:
@@ -52,14 +54,14 @@ def acts_for_office(request: PageRequest) -> bool:
     return request.user.path.startswith("/office") and request.user.may(OFFICE)
 
 
-def may_edit(request: PageRequest, comment: RowMapping) -> bool:
-    return acts_for_office(request) or comment["owner"] == request.session.person
+def may_edit(request: PageRequest, comment: BillComment) -> bool:
+    return acts_for_office(request) or comment.owner == request.session.person
 
 
 def build_form(request: PageRequest, connection: Connection) -> CommentForm:
     """Return the form for a new comment, or for the one in the query."""
-    row = _edited(request, connection)
-    stored = {**row, "article": article_of(row)} if row else None
+    comment = _edited(request, connection)
+    stored = comment.as_dict() | {"article": article_of(comment)} if comment else None
     form = CommentForm(request.user.language, request.form or None, stored)
     if not acts_for_office(request):
         del form["author"]
@@ -74,31 +76,35 @@ def save_comment(request: PageRequest) -> bool:
 def remove_comment(request: PageRequest) -> Response:
     def remove(tx: Change) -> bool:
         get_open_bill(request, tx.connection)
-        tx.delete(comments, or_404(_edited(request, tx.connection))["id"])
+        tx.delete(comments, or_404(_edited(request, tx.connection)).id)
         return True
 
     run_idempotent(request, remove)
     return request.redirect(request.user.path.removesuffix("/remove"))
 
 
-def _edited(request: PageRequest, connection: Connection) -> RowMapping | None:
+def _edited(request: PageRequest, connection: Connection) -> BillComment | None:
+    """Return the comment that the query names, if any.
+
+    Raise NotFound unless the user may edit it.
+    """
     if "comment" not in request.query:
         return None
     query = select(comments).filter_by(
         id=parse_id(request.query["comment"]), bill=parse_id(request.path["id"])
     )
-    row = connection.execute(query).mappings().first()
-    return or_404(row if row and may_edit(request, row) else None)
+    comment = fetch_first(connection, BillComment, query)
+    return or_404(comment if comment and may_edit(request, comment) else None)
 
 
 def _save(request: PageRequest, tx: Change, form: CommentForm) -> int:
     bill = get_open_bill(request, tx.connection)
     number, letter = form.article.data or (None, "")
     values = form.data | {"article": number, "article_letter": letter or None}
-    if row := _edited(request, tx.connection):
-        tx.update(comments, row["id"], **values)
-        return int(row["id"])
+    if comment := _edited(request, tx.connection):
+        tx.update(comments, comment.id, **values)
+        return comment.id
     if len(comments_on(tx.connection, bill)) >= MAX_COMMENTS:
         raise UserError("bills.too_many", limit=MAX_COMMENTS)
     values = {"author": accounts.find(request.site.auth, tx.by.actor).name} | values
-    return int(tx.insert(comments, bill=bill["id"], owner=tx.by.actor, **values))
+    return int(tx.insert(comments, bill=bill.id, owner=tx.by.actor, **values))

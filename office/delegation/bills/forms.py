@@ -1,4 +1,4 @@
-"""What is typed of a draft law and of a comment."""
+"""The forms of a draft law and of a comment."""
 
 from office.delegation.bills.articles import Article
 from office.kit.forms import DateField, Field, Form, Invalid, LongTextField, TextField

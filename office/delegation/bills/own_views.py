@@ -1,4 +1,4 @@
-"""A deputy's own pages, which a card and PIN open: the drafts, their files, and own comments."""
+"""The pages that a member opens with card and PIN: the drafts, their files and own comments."""
 
 from sqlalchemy import select
 from starlette.responses import Response
@@ -15,7 +15,8 @@ from office.delegation.bills.comments import (
     subject_of,
 )
 from office.delegation.bills.register import BILLS
-from office.delegation.bills.tables import bills, comments
+from office.delegation.bills.tables import Bill, bills, comments
+from office.kit.database.records import fetch_all
 from office.kit.files.content import send_file
 from office.kit.formats import parse_id
 from office.kit.forms.views import render_form
@@ -26,11 +27,15 @@ from office.outgoing.operations import active_edition
 MAX_LISTED = 100
 
 
+class _ListedBill(Bill, frozen=True):
+    is_open: bool  # for comments
+
+
 def index(request: PageRequest) -> Response:
     query = select(bills, TAKES_COMMENTS.label("is_open")).order_by(bills.c.due.desc())
     own = select(comments.c.bill).filter_by(owner=request.session.person)
     with request.site.office.connect() as connection:
-        rows = connection.execute(query.limit(MAX_LISTED)).all()
+        rows = fetch_all(connection, _ListedBill, query.limit(MAX_LISTED))
         answered = set(connection.scalars(own))
     return render(request, "bills/own_list.html", bills=rows, answered=answered)
 
@@ -52,13 +57,13 @@ def detail(request: PageRequest) -> Response:
         article_of=article_of,
         is_locked=is_locked,
         edited=parse_id(request.query.get("comment", "")),
-        files=BILLS.attachments.panel(request, bill).files,
+        files=BILLS.attachments.panel(request, bill.as_dict()).files,
     )
 
 
 def file(request: PageRequest) -> Response:
     with request.site.office.connect() as connection:
         bill = get_bill(request, connection)
-    files = {row.id: row for row in BILLS.attachments.panel(request, bill).files}
+    files = {row.id: row for row in BILLS.attachments.panel(request, bill.as_dict()).files}
     attachment = or_404(files.get(parse_id(request.path["file"])))
     return send_file(request, attachment.file, attachment.name)

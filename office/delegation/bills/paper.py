@@ -2,13 +2,12 @@
 
 from collections.abc import Iterator, Sequence
 
-from sqlalchemy import RowMapping
-
 from hub.web.requests import PageRequest
 from office.delegation.bills.articles import Article, article_of
 from office.delegation.bills.comments import comments_on
 from office.delegation.bills.register import BILLS
-from office.delegation.bills.tables import bills
+from office.delegation.bills.tables import Bill, BillComment, bills
+from office.kit.database.records import fetch_first
 from office.kit.formats import parse_id
 from office.kit.rights.groups import OFFICE
 from office.kit.workspaces import serves_delegation
@@ -20,40 +19,41 @@ from office.paperwork.drafts import Draft, say
 
 def load_report(request: PageRequest, key: str) -> Draft | None:
     with request.site.office.connect() as connection:
-        bill = connection.execute(bills.select().filter_by(id=parse_id(key))).mappings().first()
-        if bill is None or key != str(bill["id"]) or not serves_delegation(request):
+        bill = fetch_first(connection, Bill, bills.select().filter_by(id=parse_id(key)))
+        if bill is None or key != str(bill.id) or not serves_delegation(request):
             return None
         comments = comments_on(connection, bill)
     body = Issuer(DELEGATION, "", request.site.council()).letterhead
-    opening = say("bills.paper_opening", body=body, title=bill["title"], count=len(comments))
-    basis = bill["basis"] and say("bills.paper_basis", basis=bill["basis"].rstrip(".,;"))
-    lines = (f"{basis} {opening}".strip(), *bill["summary"].splitlines())
+    opening = say("bills.paper_opening", body=body, title=bill.title, count=len(comments))
+    basis = bill.basis and say("bills.paper_basis", basis=bill.basis.rstrip(".,;"))
+    lines = (f"{basis} {opening}".strip(), *bill.summary.splitlines())
     return Draft(
         type="report",
-        title=say("bills.paper_title", title=bill["title"]),
+        title=say("bills.paper_title", title=bill.title),
         issuer=DELEGATION,
         facts=(
-            Paragraph(say("sending.dear", body=bill["addressee"]), Style.CENTRED),
+            Paragraph(say("sending.dear", body=bill.addressee), Style.CENTRED),
             *map(Paragraph, filter(None, lines)),
             *_by_article(comments),
         ),
         text=say("bills.paper_end", body=body),
-        recipients=(bill["addressee"], *say("bills.paper_recipients").splitlines()),
-        parent=(bill["title"], f"{BILLS.path}/{key}"),
+        recipients=(bill.addressee, *say("bills.paper_recipients").splitlines()),
+        parent=(bill.title, f"{BILLS.path}/{key}"),
         may_edit=request.user.may(OFFICE),
         lacks="" if comments else "bills.no_comments",
     )
 
 
-def _by_article(comments: Sequence[RowMapping]) -> Iterator[Paragraph]:
-    articles: dict[Article | None, dict[str, list[RowMapping]]] = {}
-    for row in comments:
-        wording = row["text"].casefold().rstrip(".")
-        articles.setdefault(article_of(row), {}).setdefault(wording, []).append(row)
+def _by_article(comments: Sequence[BillComment]) -> Iterator[Paragraph]:
+    """Yield a heading for each article, and each distinct comment with all its authors."""
+    articles: dict[Article | None, dict[str, list[BillComment]]] = {}
+    for comment in comments:
+        wording = comment.text.casefold().rstrip(".")
+        articles.setdefault(article_of(comment), {}).setdefault(wording, []).append(comment)
     for number, article in enumerate(articles, 1):
         heading = say("bills.on_article", article=str(article)) if article else say("bills.general")
         yield Paragraph(f"{number}. {heading}", Style.HEADING)
         for alike in articles[article].values():
-            authors = "; ".join(dict.fromkeys(row["author"] for row in alike))
-            lines = f"- {alike[0]['text'].rstrip('.')} ({authors}).".splitlines()
+            authors = "; ".join(dict.fromkeys(comment.author for comment in alike))
+            lines = f"- {alike[0].text.rstrip('.')} ({authors}).".splitlines()
             yield from map(Paragraph, filter(None, lines))

@@ -1,8 +1,11 @@
 """Draft laws, and the comments that the delegation collects on them."""
 
+from datetime import date
+
 from sqlalchemy import Column, Date, ForeignKey, Integer, Table, Text
 
 from db.tables import office
+from office.kit.database.records import Record
 from office.kit.derived_columns import identity_column, order_column, text_columns, words_column
 from office.kit.doubles import listed_once
 
@@ -18,6 +21,21 @@ bills = Table(
     sqlite_autoincrement=True,
 )
 
+
+class Bill(Record, frozen=True):
+    """A draft law on which the delegation comments."""
+
+    stored_in = bills
+
+    id: int
+    owner: str
+    title: str
+    addressee: str
+    basis: str
+    summary: str
+    due: date
+
+
 comments = Table(
     "bill_comment",
     office,
@@ -29,3 +47,17 @@ comments = Table(
     sqlite_autoincrement=True,
     info=listed_once("text", same=("bill", "author", "article", "article_letter")),
 )
+
+
+class BillComment(Record, frozen=True):
+    """A comment on a draft law, or on one of its articles."""
+
+    stored_in = comments
+
+    id: int
+    bill: int
+    owner: str
+    author: str
+    text: str
+    article: int | None
+    article_letter: str | None

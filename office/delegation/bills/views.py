@@ -21,7 +21,8 @@ from office.delegation.bills.comments import (
     subject_of,
 )
 from office.delegation.bills.register import BILLS, OWN
-from office.delegation.bills.tables import bills, comments
+from office.delegation.bills.tables import Bill, bills, comments
+from office.kit.database.records import fetch_all
 from office.kit.formats import parse_id
 from office.kit.forms.views import render_form
 from office.kit.today import Todo
@@ -54,7 +55,7 @@ def detail(request: PageRequest) -> Response:
         edited=parse_id(request.query.get("comment", "")),
         may_edit=partial(may_edit, request),
         article_of=article_of,
-        files=BILLS.attachments.panel(request, bill),
+        files=BILLS.attachments.panel(request, bill.as_dict()),
     )
 
 
@@ -70,12 +71,12 @@ def today(request: PageRequest) -> Iterator[Todo]:
         answered = select(comments.c.bill).filter_by(owner=request.session.person)
         query = query.where(bills.c.id.not_in(answered), bills.c.due >= request.today)
     with request.site.office.connect() as connection:
-        rows = connection.execute(query.order_by(bills.c.due.desc()).limit(MAX_TODOS)).all()
+        rows = fetch_all(connection, Bill, query.order_by(bills.c.due.desc()).limit(MAX_TODOS))
     t = partial(text, request.user.language)
-    for row in rows:
+    for bill in rows:
         yield Todo(
-            title=t("bills.todo", title=row.title),
-            path=f"{BILLS.path if in_office else OWN}/{row.id}",
+            title=t("bills.todo", title=bill.title),
+            path=f"{BILLS.path if in_office else OWN}/{bill.id}",
             act=t("registers.open"),
-            due=row.due,
+            due=bill.due,
         )
