@@ -1,4 +1,4 @@
-"""What is typed of a commune, or read from a row of a file."""
+"""The form of a commune, which also reads the rows of a file."""
 
 from office.kit.forms import ChoiceField, DateField, Field, Invalid, TextField
 from office.places.rules import Commune, Gazetteer, split_kind
@@ -22,7 +22,7 @@ class CommuneForm(DatedForm):
     own_id = 0
 
     def validate_name(self, field: Field) -> None:
-        """Lists write `Xã Ưu Lộc` in one cell."""
+        """Move the kind out of a name such as `Xã Ưu Lộc`, as lists write it in one cell."""
         kind, (text, rest) = self.fields["kind"], split_kind(field.data)
         if text and field.data != field.object_data and kind.data in ("", text):
             kind.data, field.data = text, rest

@@ -29,6 +29,8 @@ _PARTS = re.compile(r"[,;()]| - |\s(?=(?:xã|phường|đặc khu|thị trấn|x
 
 
 class DayField(fields.DateField):
+    """A date. It also accepts the words for today, yesterday and tomorrow."""
+
     def __init__(self, label: str, **more: Any) -> None:
         super().__init__(label, **more)
         self.today: date = more["_form"].today
@@ -39,7 +41,7 @@ class DayField(fields.DateField):
 
 
 class HourField(Field):
-    """Kept as `14:00`; `14`, `14h` and `2 giờ chiều` mean the same."""
+    """A time of day, stored as `14:00`. It also accepts `14`, `14h` and `2 giờ chiều`."""
 
     placeholder = "7h30"
 
@@ -77,6 +79,7 @@ class PlaceForm(Form):
             raise Invalid(field, "places.place_unknown", likely)
 
     def _likely(self, raw_value: str, day: date) -> str:
+        """Return the title of the commune that a misspelt place most likely means, or ""."""
         alive = [commune for commune in self.places.by_id.values() if commune.exists(day)]
         known = {
             normalize_text(name): commune.title
@@ -92,6 +95,7 @@ class PlaceForm(Form):
         )
 
     def place_columns(self) -> dict[str, Any]:
+        """Return the columns `commune` and `place` for the validated place."""
         if self.commune:
             return {"commune": self.commune.id, "place": self.commune.title}
         return {"commune": None, "place": self.fields["place"].data}

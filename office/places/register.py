@@ -31,20 +31,22 @@ class Communes(Register):
         return form
 
     def add(self, tx: Change, actor: Actor, values: Mapping[str, Any]) -> int:
-        return _tie(tx, super().add(tx, actor, values), values["name"])
+        return _link_successors(tx, super().add(tx, actor, values), values["name"])
 
     def update(self, tx: Change, row: RowMapping, values: Mapping[str, Any]) -> int:
         loose = {"successor": None} if values["successor_name"] != row["successor_name"] else {}
-        return _tie(tx, super().update(tx, row, {**values, **loose}), values["name"])
+        return _link_successors(tx, super().update(tx, row, {**values, **loose}), values["name"])
 
 
-def _tie(tx: Change, written: int, name: str) -> int:
-    """Find the successor of the row just written, and of those that were waiting for it."""
-    it = communes.c
-    loose = select(it.id, it.successor_name).where(it.successor.is_(None), it.successor_name != "")
+def _link_successors(tx: Change, written: int, name: str) -> int:
+    """Link the row just written, and those that name it, to their successors. Return its id."""
+    columns = communes.c
+    untied = select(columns.id, columns.successor_name).where(
+        columns.successor.is_(None), columns.successor_name != ""
+    )
     waiting = [
         (id, named)
-        for id, named in tx.connection.execute(loose)
+        for id, named in tx.connection.execute(untied)
         if id == written or normalize_text(named).endswith(normalize_text(name))
     ]
     if waiting:

@@ -1,4 +1,4 @@
-"""Which commune is meant by what somebody wrote on some day."""
+"""Finds the commune that a written name meant on a day."""
 
 import re
 import unicodedata
@@ -24,10 +24,9 @@ def toned(name: str) -> str:
 def split_kind(raw_value: str) -> tuple[str, str]:
     """Return the kind that a name begins with, if any, and the rest."""
     for kind, word in KINDS.items():
-        if normalize_text(raw_value[: len(word)]) == normalize_text(word) and raw_value[
-            len(word) :
-        ].startswith(" "):
-            return kind, raw_value[len(word) + 1 :]
+        start, rest = raw_value[: len(word)], raw_value[len(word) :]
+        if normalize_text(start) == normalize_text(word) and rest.startswith(" "):
+            return kind, rest[1:]
     return "", raw_value
 
 
@@ -59,7 +58,10 @@ class Gazetteer:
             self._by_name[normalize_text(commune.name)].append(commune)
 
     def candidates(self, raw_value: str, day: date, district: str = "") -> list[Commune]:
-        """Return who may be meant. Marks, district, day and kind each narrow it if they can."""
+        """Return the communes that a name may mean.
+
+        Tone marks, district, day and kind each narrow the choice, unless they would leave none.
+        """
         raw_value, former = _FORMER.subn("", raw_value)
         bare = normalize_text(raw_value)
         kind = _KIND.match(bare)
@@ -80,7 +82,7 @@ class Gazetteer:
         return communes
 
     def find(self, raw_value: str, day: date, district: str = "") -> Commune | None:
-        """Return the commune, unless there is none or a person must choose."""
+        """Return the commune that a name means, or None if there is none or more than one."""
         communes = self.candidates(raw_value, day, district)
         return communes[0] if len(communes) == 1 else None
 
@@ -90,7 +92,10 @@ class Gazetteer:
         return next(filter(None, (self.find(part, day, raw_value) for part in parts)), None)
 
     def several(self, raw_value: str, day: date) -> list[Commune]:
-        """Return the communes of a list. A commune with its district or its heir is no list."""
+        """Return the communes that a text lists, or nothing if it names fewer than two.
+
+        A commune followed by its district or its successor counts as one.
+        """
         communes = [
             commune
             for part in re.split("[,;]| và ", raw_value)
