@@ -31,7 +31,7 @@ class Outlines(NamedTuple):
 
 
 def read_outlines(content: bytes, places: Gazetteer, today: date) -> Outlines:
-    """The parts of a former commune go to its successor."""
+    """Read the rings of each commune from a file. A former commune's go to its successor."""
     features = _features(content)
     names = _names(features, places, today)
     parts: dict[int, list[Rings]] = {}
@@ -67,12 +67,18 @@ def _features(content: bytes) -> list[dict[str, Any]]:
 
 
 def _names(features: list[dict[str, Any]], places: Gazetteer, today: date) -> list[str]:
-    """Every office calls the property something else: take the one that names most communes."""
-    said = [it if isinstance(it := feature.get("properties"), dict) else {} for feature in features]
+    """Return each feature's name, from the property that names the most communes.
+
+    Every office calls that property something else.
+    """
+    properties = [
+        given if isinstance(given := feature.get("properties"), dict) else {}
+        for feature in features
+    ]
     keys = dict.fromkeys(
-        key for element in said for key, entry in element.items() if isinstance(entry, str)
+        key for element in properties for key, entry in element.items() if isinstance(entry, str)
     )
-    columns = ([_tidy(entry.get(key)) for entry in said] for key in keys)
+    columns = ([_tidy(entry.get(key)) for entry in properties] for key in keys)
 
     def known(names: list[str]) -> int:
         return sum(bool(places.candidates(name, today)) for name in set(names))
@@ -112,6 +118,7 @@ def _has_area(ring: list[Position]) -> bool:
 
 
 def _require_islands_named(rings: Rings, name: str) -> None:
+    """Refuse an outline that reaches an archipelago without bearing its name."""
     for reached in {archipelago_at(*entry) for ring in rings for entry in ring}:
         if reached and not reached.is_named([name]):
             raise UserError("maps.islands_unnamed", islands=reached.name)

@@ -1,4 +1,4 @@
-"""Hoàng Sa and Trường Sa: where they lie, and the inset that every map of ours carries."""
+"""The archipelagos Hoàng Sa and Trường Sa, and the inset that shows them on every map."""
 
 from collections.abc import Iterable
 from typing import NamedTuple
@@ -43,7 +43,7 @@ def archipelago_at(lon: float, lat: float) -> Archipelago | None:
 
 
 def inset() -> Markup:
-    """Return SVG in the colour of the text around it. The names are the same in every language."""
+    """Return the inset as SVG in the colour of the text around it, always in Vietnamese."""
     frame = f'<rect x="1" y="1" width="{INSET_WIDTH - 2}" height="{INSET_HEIGHT - 2}" fill="none"'
     parts = (
         _drawn(archipelago, 10 + number * 104) for number, archipelago in enumerate(ARCHIPELAGOS)

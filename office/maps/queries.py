@@ -1,17 +1,18 @@
-"""What other parts ask about places."""
+"""Looks up villages, outlines and the vector map for other modules."""
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from sqlalchemy import select
 
+from office.kit.database.records import fetch_first
 from office.maps.shapes import contains
-from office.maps.tables import outlines, sources, villages
+from office.maps.tables import MapSource, outlines, sources, villages
 from office.places.tables import communes
 
 if TYPE_CHECKING:
-    from sqlalchemy import Connection, Row
+    from sqlalchemy import Connection
 
     from office.maps.shapes import Point
 
@@ -19,7 +20,7 @@ TILES, OUTLINES = "tiles", "outlines"
 
 
 def villages_of(connection: Connection, commune: int) -> list[str]:
-    """Return the names in Vietnamese order, with those of the communes that it took over."""
+    """Return a commune's villages in Vietnamese order, with those of communes that it absorbed."""
     former = select(communes.c.id).filter_by(successor=commune)
     within = (villages.c.commune == commune) | villages.c.commune.in_(former)
     names = select(villages.c.name).where(within).order_by(villages.c.name_order)
@@ -28,11 +29,11 @@ def villages_of(connection: Connection, commune: int) -> list[str]:
 
 def commune_at(connection: Connection, point: Point) -> int | None:
     """Return the commune whose outline holds a latitude and longitude."""
-    (lat, lon), it = point, outlines.c
-    near = select(it.commune, it.rings).where(
-        it.west <= lon, it.east >= lon, it.south <= lat, it.north >= lat
+    (lat, lon), outline = point, outlines.c
+    near = select(outline.commune, outline.rings).where(
+        outline.west <= lon, outline.east >= lon, outline.south <= lat, outline.north >= lat
     )
-    rows = connection.execute(near.order_by(it.commune)).all()
+    rows = connection.execute(near.order_by(outline.commune)).all()
     return next((int(id) for id, rings in rows if contains(rings, lon, lat)), None)
 
 
@@ -45,10 +46,10 @@ def middle_of(connection: Connection, commune: int | None = None) -> Point | Non
     return (tiles.facts["lat"], tiles.facts["lon"]) if tiles else None
 
 
-def source_of(connection: Connection, kind: str) -> Row[Any] | None:
-    return connection.execute(select(sources).filter_by(kind=kind)).first()
+def source_of(connection: Connection, kind: str) -> MapSource | None:
+    return fetch_first(connection, MapSource, select(sources).filter_by(kind=kind))
 
 
 def has_map(connection: Connection) -> bool:
-    """Say whether there is a vector map for `showMap`."""
+    """Return whether there is a vector map for `showMap`."""
     return source_of(connection, TILES) is not None

@@ -43,7 +43,10 @@ def contains(rings: Iterable[Ring], lon: float, lat: float) -> bool:
 
 
 def inner_point(rings: Sequence[Ring]) -> Position:
-    """Return the middle of the widest stretch: the centre of a bent commune lies outside it."""
+    """Return a point inside a shape: the middle of its widest stretch at half height.
+
+    The centre of a bent commune may lie outside it.
+    """
     largest = max((box_of([ring]) for ring in rings), key=lambda box: box.north - box.south)
     lat = (largest.south + largest.north) / 2
     results = crossings(rings, lat)

@@ -33,11 +33,12 @@ class Frame:
         self._scale = min(across, (HEIGHT - 2 * MARGIN) / (box.north - box.south))
 
     def place(self, lon: float, lat: float) -> tuple[int, int]:
+        """Return the pixel at which a position is drawn."""
         x = WIDTH / 2 + (lon - self._lon) * self._narrowed * self._scale
         return round(x), round(HEIGHT / 2 - (lat - self._lat) * self._scale)
 
     def path(self, rings: Iterable[Ring]) -> str:
-        """Rounding thins a line out, and does so alike for both communes at a border."""
+        """Return rings as an SVG path. Rounding thins a border out alike for both its communes."""
         drawn = []
         for ring in rings:
             points = [entry for entry, _ in groupby(self.place(*entry) for entry in ring)]
@@ -64,7 +65,9 @@ class Sketch(NamedTuple):
 
 def sketch_of(connection: Connection) -> Sketch | None:
     """Return the drawing, or nothing if the province has brought no outlines."""
-    it = outlines.c
-    drawn = select(it.commune, communes.c.name, it.path, it.x, it.y).join_from(outlines, communes)
-    rows = connection.execute(drawn.where(it.path != "").order_by(it.commune)).all()
+    outline = outlines.c
+    drawn = select(outline.commune, communes.c.name, outline.path, outline.x, outline.y).join_from(
+        outlines, communes
+    )
+    rows = connection.execute(drawn.where(outline.path != "").order_by(outline.commune)).all()
     return Sketch([Shape(*row) for row in rows], inset()) if rows else None

@@ -1,8 +1,11 @@
 """Villages, one outline for each commune, and the one vector map."""
 
+from typing import Any
+
 from sqlalchemy import JSON, BigInteger, Column, Double, ForeignKey, Integer, Table
 
 from db.tables import office
+from office.kit.database.records import Record
 from office.kit.derived_columns import identity_column, order_column, text_columns, words_column
 from office.kit.files.tables import files
 from office.places.tables import communes
@@ -42,3 +45,16 @@ sources = Table(
     Column("added_at", BigInteger, nullable=False),
     sqlite_autoincrement=True,
 )
+
+
+class MapSource(Record, frozen=True):
+    """The uploaded file of the vector map or of the outlines."""
+
+    stored_in = sources
+
+    id: int
+    kind: str
+    name: str
+    file: str
+    facts: dict[str, Any]
+    added_at: int

@@ -30,6 +30,7 @@ _GZIP = b"\x1f\x8b"
 
 
 def facts_of(file: IO[bytes]) -> dict[str, Any]:
+    """Return an archive's bounds, centre, zooms, layers and credit, or refuse the archive."""
     from pmtiles.reader import Reader
     from pmtiles.tile import SpecVersionUnsupported
 
@@ -50,6 +51,7 @@ def tile_at(zoom: int, lon: float, lat: float) -> tuple[float, float]:
 
 
 def tiles_over(zoom: int, box: Box) -> Iterator[tuple[int, int]]:
+    """Return the columns and rows of the tiles that cover a box."""
     (left, top), (right, bottom) = (
         map(int, tile_at(zoom, *entry)) for entry in ((box.west, box.north), (box.east, box.south))
     )
@@ -64,15 +66,15 @@ def _facts(reader: Any, size: int) -> dict[str, Any]:
     if not (box.meets(VIETNAM) and box.meets(box)):
         raise UserError("maps.elsewhere")
     _require_islands_named(reader, box)
-    said = reader.metadata()
-    layers = [str(entry["id"]) for entry in said.get("vector_layers", ())][:MOST_LAYERS]
+    metadata = reader.metadata()
+    layers = [str(entry["id"]) for entry in metadata.get("vector_layers", ())][:MOST_LAYERS]
     if not layers:
         raise UserError("maps.no_layers")
     lon, lat = header["center_lon_e7"] / 1e7, header["center_lat_e7"] / 1e7
     if not box.holds(lon, lat):
         lon, lat = (box.west + box.east) / 2, (box.south + box.north) / 2
     reader.get(header["min_zoom"], *map(int, tile_at(header["min_zoom"], lon, lat)))
-    credit = unescape(re.sub(r"<[^>]*>", "", str(said.get("attribution", ""))[:2000]))[:120]
+    credit = unescape(re.sub(r"<[^>]*>", "", str(metadata.get("attribution", ""))[:2000]))[:120]
     zooms = [header["min_zoom"], header["max_zoom"]]
     return {"box": box, "lon": lon, "lat": lat, "zooms": zooms, "layers": layers, "credit": credit}
 
@@ -90,20 +92,21 @@ def _require_usable(header: dict[str, Any], size: int) -> None:
 
 
 def _require_islands_named(reader: Reader, box: Box) -> None:
-    """The map never shows more than the archive's own bounds, so these say what it reaches."""
+    """Refuse a map whose bounds reach an archipelago that it does not name."""
     for archipelago in ARCHIPELAGOS:
         if box.meets(archipelago.box) and not archipelago.is_named(_texts(reader, archipelago.box)):
             raise UserError("maps.islands_unnamed", islands=archipelago.name)
 
 
 def _texts(reader: Any, box: Box) -> Iterator[str]:
-    """A vector tile holds its names as plain UTF-8."""
+    """Yield the tiles over a box as text. A vector tile holds its names as plain UTF-8."""
     for zoom in AT_SEA:
         for column, row in tiles_over(zoom, box):
             yield _unpacked(reader.get(zoom, column, row) or b"").decode(errors="replace")
 
 
 def _piece(file: IO[bytes], offset: int, length: int) -> bytes:
+    """Read a part of the archive, and refuse one that would unpack to more than `PIECE`."""
     file.seek(offset)
     piece = file.read(min(length, PIECE))
     with suppress(zlib.error):  # whoever uses it says so

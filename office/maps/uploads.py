@@ -30,7 +30,7 @@ NAMED_FAULTS = 200
 
 
 class Arrival:
-    """Is read before the file is stored and outside any transaction, and then kept."""
+    """An uploaded file. It is read outside any transaction, and then stored with `keep`."""
 
     def __init__(self) -> None:
         self._kind = self._name = ""
@@ -76,7 +76,10 @@ def remove(tx: Change, kind: str) -> None:
 
 
 def _rows(result: dict[int, Rings]) -> list[dict[str, Any]]:
-    """The archipelagos are drawn in the inset: at their distance the communes would be specks."""
+    """Return the rows of `outlines` for the communes' rings.
+
+    The archipelagos are left to the inset: at their distance the communes would be specks.
+    """
     near = {
         id: [ring for ring in rings if not archipelago_at(*ring[0])] for id, rings in result.items()
     }

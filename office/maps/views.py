@@ -1,4 +1,4 @@
-"""The page on which the office brings its map and its outlines, and sees what they lack."""
+"""The page on which the office uploads its map and outlines, and sees what they lack."""
 
 from __future__ import annotations
 

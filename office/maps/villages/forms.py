@@ -1,4 +1,4 @@
-"""What is typed of a village, or read from a row of a file."""
+"""The form of a village, and the reader of a file of villages."""
 
 from __future__ import annotations
 

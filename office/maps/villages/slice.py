@@ -54,6 +54,7 @@ class Villages(Register):
 
 
 def _tied(tx: Change, values: Mapping[str, Any]) -> dict[str, Any]:
+    """Return a village's values with the id of the commune that its place names."""
     commune = gazetteer(tx.connection).find(values["place"], localtime(tx.now).date())
     if commune is None:  # renamed since the preview of an import
         raise UserError("villages.place_unknown")
