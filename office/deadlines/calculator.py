@@ -1,4 +1,4 @@
-"""The one place that works out a deadline, and says how."""
+"""Calculates every deadline, and describes how it was counted."""
 
 from __future__ import annotations
 
@@ -34,10 +34,10 @@ _UPGRADED_ON = select(upgrades.c.day)
 
 
 class Deadlines:
-    """The rules and the calendar as they stand; read them once for many deadlines."""
+    """The time limits and the calendar of working days. Load them once for many deadlines."""
 
     def __init__(self, connection: Connection | None) -> None:
-        """Without a connection they are the usual rules and the national calendar."""
+        """Load the council's entries. Without a connection, use only the defaults."""
         entered = connection.execute(_RULES) if connection else ()
         own = (
             Rule(row.code, row.days, row.working, row.basis, row.first_day, entered=True)
@@ -58,24 +58,30 @@ class Deadlines:
         return former
 
     def as_on(self, day: date) -> Deadlines:
+        """Return the rules and calendar that applied on a day, before or after the upgrade."""
         return self.before_upgrade() if day < self.upgraded_on else self
 
     def works(self, day: date) -> bool:
+        """Return whether a day is a working day."""
         if day in self._days:
             return self._days[day]
         return self._calendar(day.year).is_working_day(day)
 
     def is_entered(self, day: date) -> bool:
+        """Return whether the council has itself made a day a working day or a day off."""
         return day in self._days
 
     def due(self, code: str, start: date) -> Due:
+        """Return the deadline of the limit `code` when it starts on a day."""
         return self.by(rule_on(self.rules, code, start), start)
 
     def before(self, code: str, event: date) -> Due:
+        """Return the last day that still gives the notice `code` before an event."""
         rule = rule_on(self.rules, code, event)
         return Due(last_day_before(event, rule.days, working=rule.working, works=self.works), rule)
 
     def by(self, rule: Rule, start: date) -> Due:
+        """Return the deadline of a given rule that starts on a day."""
         works = self.as_on(start).works
         return Due(last_day(start, rule.days, working=rule.working, works=works), rule)
 
@@ -106,6 +112,7 @@ def national(year: int, language: str = "vi") -> HolidayBase:
 
 @lru_cache(maxsize=64)
 def _packaged(year: int, language: str = "vi") -> HolidayBase:
+    """Return a year's holidays as the `holidays` package has them."""
     import holidays
 
     names = "vi" if language == "vi" else "en_US"
@@ -113,13 +120,13 @@ def _packaged(year: int, language: str = "vi") -> HolidayBase:
 
 
 def has_announced_swaps(year: int) -> bool:
-    """Say whether this release knows which days the government swaps in a year."""
+    """Return whether this release knows which days the government swaps in a year."""
     packaged = getattr(national(year), "special_public_holidays", ())
     return year <= LAST_CHECKED_YEAR or any(year <= known for known in packaged)
 
 
 def describe_deadline(language: str, due: Due) -> str:
-    """Say a deadline with its count: `5 ngày làm việc, hết Thứ Tư 2/12/2026`."""
+    """Return a deadline with its count: `5 ngày làm việc, hết Thứ Tư 2/12/2026`."""
     key = "deadlines.told_working" if due.rule.working else "deadlines.told_calendar"
     return text(
         language, key, count=due.rule.days, day=format_weekday(language, due.day, ANY_OTHER_YEAR)

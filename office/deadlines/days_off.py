@@ -35,7 +35,7 @@ def day_off_note(office: Engine, language: str, day: date) -> str:
 
 
 def _may_join_tet(deadlines: Deadlines, day: date) -> bool:
-    """The government fixes the days around Tết year by year."""
+    """Return whether a day next to Tết may yet become a day off. The government decides yearly."""
     if has_announced_swaps(day.year) or any(
         map(deadlines.is_entered, stretch(day - 14 * DAY, day + 14 * DAY))
     ):

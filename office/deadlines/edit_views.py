@@ -1,4 +1,4 @@
-"""What the forms of limits and of days share: saving once, and taking back."""
+"""Saves and undoes the forms of limits and of days off."""
 
 from __future__ import annotations
 
@@ -25,15 +25,15 @@ CALENDAR_PATH = "/office/deadlines/calendar"
 def edit(
     request: PageRequest,
     kind: type[Form],
-    begun: Mapping[str, object],
+    defaults: Mapping[str, object],
     save: Callable[[Change, Form], str],
     what: str,
 ) -> Response:
-    """Show a form, or save it; `save` returns the address to go to, open for one more value."""
+    """Show a form, or save it. `save` returns the next URL, ending in `?` or `&`."""
     form = (
         kind(request.user.language, request.form)
         if request.form
-        else kind(request.user.language, None, begun)
+        else kind(request.user.language, None, defaults)
     )
     if request.form and form.accepted():
         return request.redirect(
@@ -43,7 +43,7 @@ def edit(
 
 
 def undo(request: PageRequest) -> Response:
-    """`query` is the year of the calendar, or empty for a limit."""
+    """Undo a change of a limit or of days. The field `query` has the calendar's year, if any."""
     undo_action(request, rules, days)
     year = parse_id(request.form.get("query", ""))
     back = f"{LIMITS_PATH}?year={year}&" if year else f"{LIMITS_PATH}?"

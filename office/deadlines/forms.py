@@ -1,4 +1,4 @@
-"""What is typed of a council's own limit, and of its own days."""
+"""The forms of a council's own time limit, and of its own days off."""
 
 from typing import Any
 

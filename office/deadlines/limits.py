@@ -26,7 +26,7 @@ if TYPE_CHECKING:
 
 
 class RuleRow(NamedTuple):
-    """`standing` is `now`, `later`, `earlier`, or `replaced` by a rule of the council."""
+    """A rule with its standing: `now`, `later`, `earlier`, or `replaced` by the council's."""
 
     rule: Rule
     standing: str
@@ -55,29 +55,27 @@ def index(request: PageRequest) -> Response:
 
 def _lines(deadlines: Deadlines, code: str, today: date) -> list[RuleRow]:
     """Return a limit's rules: the one in force, then the others from the latest."""
-    own, now = (
-        [entry for entry in deadlines.rules if entry.code == code],
-        deadlines.due(code, today).rule,
-    )
+    versions = [entry for entry in deadlines.rules if entry.code == code]
+    in_force = deadlines.due(code, today).rule
     lines = []
-    for rule in own:
-        standing = "now" if rule is now else "later" if rule.first_day > today else "earlier"
-        if rule is not rule_on(own, code, rule.first_day):
+    for rule in versions:
+        standing = "now" if rule is in_force else "later" if rule.first_day > today else "earlier"
+        if rule is not rule_on(versions, code, rule.first_day):
             standing = "replaced"
         lines.append(RuleRow(rule, standing))
-    lines.sort(key=lambda rule_row: (rule_row.rule is now, rule_row.rule.first_day))
+    lines.sort(key=lambda rule_row: (rule_row.rule is in_force, rule_row.rule.first_day))
     return lines[::-1]
 
 
 def add(request: PageRequest) -> Response:
     code, today = request.query.get("code", ""), localtime(request.now).date()
-    begun: dict[str, object] = {"first_day": today}
+    defaults: dict[str, object] = {"first_day": today}
     if code in limits_in_use():
         with request.site.office.connect() as connection:
             rule = Deadlines(connection).due(code, today).rule
         unit = "working" if rule.working else "calendar"
-        begun |= {"code": code, "days": rule.days, "unit": unit}
-    return edit(request, RuleForm, begun, _add, "rule")
+        defaults |= {"code": code, "days": rule.days, "unit": unit}
+    return edit(request, RuleForm, defaults, _add, "rule")
 
 
 def _add(tx: Change, form: Form) -> str:

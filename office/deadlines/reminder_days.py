@@ -1,4 +1,7 @@
-"""The days on which an office has bodies reminded. A step counts days after a deadline."""
+"""Reads and applies the days on which bodies are reminded.
+
+A step is a number of days after a deadline, or before it if negative.
+"""
 
 import re
 from collections.abc import Iterable, Mapping
@@ -44,9 +47,10 @@ def step_due(
     works: Works,
     last: int | None = None,
 ) -> int | None:
-    """Return the latest step that has come since the body was told; missed ones are not made up.
+    """Return the latest step that has come since `told_on`, when the body got the work.
 
-    `last` is the latest that was given for this deadline. No step is due on a day off.
+    Missed steps are not made up. `last` is the latest that was already given for this deadline. No
+    step is due on a day off.
     """
     if not works(today):
         return None

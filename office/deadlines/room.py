@@ -40,12 +40,15 @@ def compare(works: Works, days_off: str, today: date) -> Comparison:
         missing=_listed([day for day in differing if not works(day)]),
         extra=_listed([day for day in differing if works(day) and not is_weekend(day)]),
         worked=_listed([day for day in differing if is_weekend(day)]),
-        offered=_listed([year for year in both_years if not (works(year) or is_weekend(year))]),
+        offered=_listed([day for day in both_years if not (works(day) or is_weekend(day))]),
     )
 
 
 def compare_days_off(request: PageRequest, days_off: str) -> Comparison | None:
-    """None if the office's database is away: a session's settings must open all the same."""
+    """Compare a session's days off with the calendar.
+
+    Return None if the office's database is away: the session's settings must open all the same.
+    """
     try:
         with request.site.office.connect() as connection:
             deadlines = Deadlines(connection)

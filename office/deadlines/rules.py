@@ -1,4 +1,4 @@
-"""Which rule applied on a day, and when a limit that starts then runs out. Its start is day 0."""
+"""Finds the rule that applied on a day, and counts its days. The start is day 0."""
 
 from collections.abc import Callable, Iterable
 from datetime import date, timedelta
@@ -39,7 +39,7 @@ def rule_on(rules: Iterable[Rule], code: str, day: date) -> Rule:
 
 
 def last_day(start: date, days: int, *, working: bool, works: Works) -> date:
-    """Count the days; a limit that ends on a day off ends on the next working day."""
+    """Return a limit's last day. One that would end on a day off ends on the next working day."""
     if not working:
         return _working_from(start + days * DAY, works)
     for _ in range(days):
@@ -48,7 +48,7 @@ def last_day(start: date, days: int, *, working: bool, works: Works) -> date:
 
 
 def last_day_before(event: date, days: int, *, working: bool, works: Works) -> date:
-    """Count back from an event: the last working day that still gives so much notice."""
+    """Return the last working day that still gives so many days' notice of an event."""
     for step in [1] * days if working else [days]:
         event -= step * DAY
         while not works(event):
@@ -80,7 +80,7 @@ def _working_from(day: date, works: Works) -> date:
 
 
 def stretch(first: date, last: date) -> list[date]:
-    """Return the days from one to another, with both."""
+    """Return the days from `first` to `last`, both included."""
     return [first + at * DAY for at in range((last - first).days + 1)]
 
 

@@ -1,4 +1,4 @@
-"""What a council has entered over the usual limits and the national calendar."""
+"""The time limits and days off that a council has entered in place of the defaults."""
 
 from sqlalchemy import BigInteger, Boolean, Column, Date, Integer, Table, Text
 

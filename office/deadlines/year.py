@@ -31,8 +31,8 @@ if TYPE_CHECKING:
     from office.kit.forms import Form
 
 
-class Special(NamedTuple):
-    """A day that is more than its weekday says; `own` is the id of the council's row."""
+class SpecialDay(NamedTuple):
+    """A holiday or a swapped day. `own` is the id of the council's row for it, or 0."""
 
     label: str
     works: bool
@@ -69,22 +69,25 @@ def _year(raw_value: str, today: date) -> int:
     return parse_id(raw_value) if parse_id(raw_value) in YEARS else today.year
 
 
-def _national(language: str, year: int) -> Iterator[tuple[date, Special]]:
+def _national(language: str, year: int) -> Iterator[tuple[date, SpecialDay]]:
     holidays = national(year, language)
     for day in stretch(date(year, 1, 1), date(year, 12, 31)):
         if day in holidays:
-            yield day, Special(format_weekday(language, day, year), False, holidays[day], 0)
+            yield day, SpecialDay(format_weekday(language, day, year), False, holidays[day], 0)
         elif is_weekend(day) and holidays.is_working_day(day):
             reason = text(language, "deadlines.swapped")
-            yield day, Special(format_weekday(language, day, year), True, reason, 0)
+            yield day, SpecialDay(format_weekday(language, day, year), True, reason, 0)
 
 
 def _custom_days(
     connection: Connection, language: str, year: int
-) -> Iterator[tuple[date, Special]]:
+) -> Iterator[tuple[date, SpecialDay]]:
     within = days.c.day.between(date(year, 1, 1), date(year, 12, 31))
     for row in connection.execute(select(days).where(within)):
-        yield row.day, Special(format_weekday(language, row.day, year), row.works, row.note, row.id)
+        yield (
+            row.day,
+            SpecialDay(format_weekday(language, row.day, year), row.works, row.note, row.id),
+        )
 
 
 def add(request: PageRequest) -> Response:
@@ -92,15 +95,17 @@ def add(request: PageRequest) -> Response:
 
 
 def _add(tx: Change, form: Form) -> str:
-    """A day that was entered before takes the new word."""
-    said = form.data
-    values = {"works": said["kind"] == "works", "note": said["note"]}
-    for day in stretch(said["first_day"], said["last_day"] or said["first_day"]):
+    """Store the form's days, replacing earlier entries, and return the calendar's URL."""
+    typed = form.data
+    values = {"works": typed["kind"] == "works", "note": typed["note"]}
+    for day in stretch(typed["first_day"], typed["last_day"] or typed["first_day"]):
         tx.update_or_insert(days, {"day": day}, **values)
-    return f"{LIMITS_PATH}?year={said['first_day'].year}&"
+    return f"{LIMITS_PATH}?year={typed['first_day'].year}&"
 
 
 def drop(request: PageRequest) -> Response:
+    """Delete one of the council's own days."""
+
     def delete(tx: Change) -> bool:
         tx.delete(days, parse_id(request.form.get("day", "")))
         return True
