@@ -1,4 +1,4 @@
-"""The administrator's pages: everybody's account, and what to do when somebody can't get in."""
+"""What an administrator can do to an account: duties, credentials, locks and closing."""
 
 from collections.abc import Callable
 from contextlib import suppress
@@ -30,120 +30,135 @@ from office.kit.shortcuts import or_404
 
 
 def act(request: PageRequest) -> Response:
-    """Do one of the acts an administrator has for an account."""
-    doing = or_404(_ACTS.get(request.path["act"]))
+    """Carry out the action that the URL names on a person's account."""
+    action = or_404(_ACTS.get(request.path["act"]))
     person = request.path["person"]
-    handler = handover.with_review(lambda sent: doing(sent, person))
-    if doing in (
-        _set_up,
-        _set_standing,
-        _unlock,
-    ):  # each could lead to an administrator's fresh sign-in
+    handler = handover.with_review(lambda sent: action(sent, person))
+    # Each of these could lead to a fresh sign-in as an administrator.
+    if action in (_set_up, _set_standing, _unlock):
         return reauthenticated(handler)(request)
     return handler(request)
 
 
-def _set_standing(request: PageRequest, who: str) -> Response:
-    held = accounts.find(request.site.auth, who).standing
+def _set_standing(request: PageRequest, person: str) -> Response:
+    """Save an account's duties, and hand over the work of those that it loses."""
+    held = accounts.find(request.site.auth, person).standing
     ticked = merged_ticks(request.form, "standing", selected_roles(request), held)
     roles = frozenset(role for role in STANDING if role in ticked)
-    if who == request.session.person and Role.ADMINISTRATOR not in roles:
+    if person == request.session.person and Role.ADMINISTRATOR not in roles:
         raise UserError("doors.not_oneself")
     if held - roles:
-        _review(request, who, roles=roles | request.site.roles_of(who))
-    accounts.set_standing(request.site.auth, who, roles, request.acting_user, request.now)
+        _review(request, person, roles=roles | request.site.roles_of(person))
+    accounts.set_standing(request.site.auth, person, roles, request.acting_user, request.now)
     if held - roles:
-        hand_over(request, who, former_roles=held)
-    return request.redirect(f"/office/people/{who}")
+        hand_over(request, person, former_roles=held)
+    return request.redirect(f"/office/people/{person}")
 
 
-def _new_pin(request: PageRequest, who: str) -> Response:
-    pin = accounts.new_pin(request.site.auth, who, request.acting_user, request.now)
+def _new_pin(request: PageRequest, person: str) -> Response:
+    pin = accounts.new_pin(request.site.auth, person, request.acting_user, request.now)
     if "sign_out" in request.form:
-        handover.sign_out_devices(request, who)
-    return _issued(request, who, "doors.new_pin", pin=pin)
+        handover.sign_out_devices(request, person)
+    return _issued(request, person, "doors.new_pin", pin=pin)
 
 
-def _new_card(request: PageRequest, who: str) -> Response:
-    card = accounts.new_card(request.site.auth, who, request.acting_user, request.now)
-    return _issued(request, who, "doors.new_card", card=card)
+def _new_card(request: PageRequest, person: str) -> Response:
+    card = accounts.new_card(request.site.auth, person, request.acting_user, request.now)
+    return _issued(request, person, "doors.new_card", card=card)
 
 
-def _set_up(request: PageRequest, who: str) -> Response:
-    token = links.issue(request.site.auth, who, Purpose.SET_UP, request.acting_user, request.now)
-    return _issued(request, who, "doors.new_set_up", link=f"{request.origin}/set-up/{token}")
+def _set_up(request: PageRequest, person: str) -> Response:
+    """Issue a link with which a person sets up their password."""
+    token = links.issue(request.site.auth, person, Purpose.SET_UP, request.acting_user, request.now)
+    return _issued(request, person, "doors.new_set_up", link=f"{request.origin}/set-up/{token}")
 
 
-def _sign_in_link(request: PageRequest, who: str) -> Response:
+def _sign_in_link(request: PageRequest, person: str) -> Response:
     """Issue a link to a seat, or to an operator's room; all other duties need the password."""
     purpose = (
         Purpose.ROOM
-        if rights.is_only_room_operator(roles_expected(request.site, who))
+        if rights.is_only_room_operator(roles_expected(request.site, person))
         else Purpose.SEAT
     )
-    token = links.issue(request.site.auth, who, purpose, request.acting_user, request.now)
-    return _issued(request, who, "doors.new_link", link=f"{request.origin}/in/{token}")
+    token = links.issue(request.site.auth, person, purpose, request.acting_user, request.now)
+    return _issued(request, person, "doors.new_link", link=f"{request.origin}/in/{token}")
 
 
-def _close(request: PageRequest, who: str) -> Response:
-    if accounts.find(request.site.auth, who).person != request.session.person:
-        _review(request, who, closing=True)
-    close_account(request, who)
-    return request.redirect(f"/office/people/{who}")
+def _close(request: PageRequest, person: str) -> Response:
+    if accounts.find(request.site.auth, person).person != request.session.person:
+        _review(request, person, closing=True)
+    close_account(request, person)
+    return request.redirect(f"/office/people/{person}")
 
 
-def _open(request: PageRequest, who: str) -> Response:
-    if accounts.find(request.site.auth, who).closed:  # an older version ended nothing on closing
+def _open(request: PageRequest, person: str) -> Response:
+    """Reopen a closed account."""
+    if accounts.find(request.site.auth, person).closed:  # an older version ended nothing on closing
         site, by = request.site, request.acting_user
         with suppress(SQLAlchemyError), change(site.office, by, request.now) as tx:
-            handover.end_access(tx, departure_of(tx.connection, request, who))
-    accounts.set_closed(request.site.auth, who, False, request.acting_user, request.now)
+            handover.end_access(tx, departure_of(tx.connection, request, person))
+    accounts.set_closed(request.site.auth, person, False, request.acting_user, request.now)
     copy_closed(request)
-    return request.redirect(f"/office/people/{who}")
+    return request.redirect(f"/office/people/{person}")
 
 
 def _review(
-    request: PageRequest, who: str, *, roles: frozenset[Role] | None = None, closing: bool = False
+    request: PageRequest,
+    person: str,
+    *,
+    roles: frozenset[Role] | None = None,
+    closing: bool = False,
 ) -> None:
-    """Show first what somebody holds, if the form asks for that and the office's database works."""
+    """Ask first what becomes of somebody's holdings, if the form wants that.
+
+    The question is skipped if the office's database fails.
+    """
     with suppress(SQLAlchemyError), request.site.office.connect() as connection:
-        departure = departure_of(connection, request, who, roles=roles, closing=closing)
+        departure = departure_of(connection, request, person, roles=roles, closing=closing)
         handover.review(connection, departure)
 
 
-def _unlock(request: PageRequest, who: str) -> Response:
-    lockout.unlock(request.site.auth, who, request.acting_user, request.now)
-    return request.redirect(f"/office/people/{who}")
+def _unlock(request: PageRequest, person: str) -> Response:
+    lockout.unlock(request.site.auth, person, request.acting_user, request.now)
+    return request.redirect(f"/office/people/{person}")
 
 
-def _unlink(request: PageRequest, who: str) -> Response:
-    identities.unlink(request.site.auth, who, request.acting_user, request.now)
-    return request.redirect(f"/office/people/{who}")
+def _unlink(request: PageRequest, person: str) -> Response:
+    """Remove an account's link to single sign-on."""
+    identities.unlink(request.site.auth, person, request.acting_user, request.now)
+    return request.redirect(f"/office/people/{person}")
 
 
-def _sign_out(request: PageRequest, who: str) -> Response:
-    keep = request.session.id if who == request.session.person else ""
-    sessions.revoke_person(request.site.auth, who, request.acting_user, request.now, keep=keep)
-    return request.redirect(f"/office/people/{who}")
+def _sign_out(request: PageRequest, person: str) -> Response:
+    """End all of a person's sign-ins, except the one that makes this request."""
+    keep = request.session.id if person == request.session.person else ""
+    sessions.revoke_person(request.site.auth, person, request.acting_user, request.now, keep=keep)
+    return request.redirect(f"/office/people/{person}")
 
 
-def _end_session(request: PageRequest, who: str) -> Response:
-    theirs = {session.id for session in sessions.of_person(request.site.auth, who, request.now)}
+def _end_session(request: PageRequest, person: str) -> Response:
+    theirs = {session.id for session in sessions.of_person(request.site.auth, person, request.now)}
     wanted = request.form.get("session", "")
     if wanted not in theirs:
         raise UserError("doors.session_gone")
     sessions.revoke(request.site.auth, wanted, request.acting_user, request.now)
-    return request.redirect(f"/office/people/{who}")
+    return request.redirect(f"/office/people/{person}")
 
 
 def _issued(
-    request: PageRequest, who: str, heading: str, *, pin: str = "", card: str = "", link: str = ""
+    request: PageRequest,
+    person: str,
+    heading: str,
+    *,
+    pin: str = "",
+    card: str = "",
+    link: str = "",
 ) -> Response:
-    """Show a secret the only time it can be read; the page is kept nowhere."""
+    """Show a newly issued secret. This is the only time that it can be read."""
     return render(
         request,
         "accounts/issued.html",
-        account=accounts.find(request.site.auth, who),
+        account=accounts.find(request.site.auth, person),
         heading=heading,
         pin=pin,
         card=card,

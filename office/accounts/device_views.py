@@ -37,7 +37,9 @@ def index(request: PageRequest, error: UserError | None = None) -> Response:
         enrols=operates and auth.settings.has_security_level,
         desks={id: devices.short_id(id) for id in desks.list_desks(auth)},
         mark=devices.short_id(request.user.visit.device),
-        displays=[(one, sessions.of_person(auth, one.id, request.now)) for one in displays],
+        displays=[
+            (display, sessions.of_person(auth, display.id, request.now)) for display in displays
+        ],
         sections=load_sections(request, Slot.DISPLAYS, ""),
         rooms=_rooms(request),
         devices=devices.list_devices(auth) if operates else [],
@@ -47,25 +49,31 @@ def index(request: PageRequest, error: UserError | None = None) -> Response:
 
 
 def make_desk(request: PageRequest) -> Response:
-    """Make the machine with a mark a desk, or this one, which then waits for the chair."""
+    """Make the machine with the typed mark a desk. Without a mark, make this one a desk."""
     auth = request.site.auth
-    own = request.user.visit.device
+    this_device = request.user.visit.device
     devices.record_seen(auth, request.user.visit, request.now)
     try:
-        id = desks.find_by_short_id(auth, request.form["mark"]) if "mark" in request.form else own
+        id = (
+            desks.find_by_short_id(auth, request.form["mark"])
+            if "mark" in request.form
+            else this_device
+        )
     except UserError as error:
         return index(request, error)
     desks.set_desk(auth, id, request.acting_user, request.now, desk=True)
-    return request.redirect("/sign-in" if id == own else DEVICES)
+    return request.redirect("/sign-in" if id == this_device else DEVICES)
 
 
 def end_desk(request: PageRequest) -> Response:
+    """Make a desk an ordinary machine again."""
     device = request.form.get("device", "")
     desks.set_desk(request.site.auth, device, request.acting_user, request.now, desk=False)
     return request.redirect(DEVICES)
 
 
 def pair_display(request: PageRequest) -> Response:
+    """Pair the hall display that shows the typed digits, and give it a name and a room."""
     name = within(" ".join(request.form.get("name", "").split()), NAME_LENGTH)
     digits = request.form.get("digits", "")
     room = request.form.get("room") or HALL
@@ -95,7 +103,7 @@ def _rooms(request: PageRequest) -> dict[str, str]:
 
 
 def unlock(request: PageRequest) -> Response:
-    """Let a device try again: one touch."""
+    """Unlock a device, so that somebody can try to sign in on it again."""
     devices.unlock(
         request.site.auth, request.form.get("device", ""), request.acting_user, request.now
     )
@@ -103,10 +111,10 @@ def unlock(request: PageRequest) -> Response:
 
 
 def bind(request: PageRequest) -> Response:
-    """Say on whose seat a tablet stands, or on nobody's."""
+    """Bind a tablet to the person on whose seat it stands, or unbind it."""
     raw_value = request.form.get("person", "").strip()
     try:
-        person = _whose(request, raw_value) if raw_value else None
+        person = _find_person(request, raw_value) if raw_value else None
     except UserError as error:
         return index(request, error)
     devices.bind(
@@ -120,19 +128,19 @@ def enrol(request: PageRequest) -> Response:
     auth = request.site.auth
     try:
         id = desks.find_by_short_id(auth, request.form.get("device_mark", ""))
-        person = _whose(request, request.form.get("owner", "").strip())
+        person = _find_person(request, request.form.get("owner", "").strip())
     except UserError as error:
         return index(request, error)
     devices.bind(auth, id, person, request.acting_user, request.now, enrolled=True)
     return request.redirect(f"{DEVICES}#tablets")
 
 
-def _whose(request: PageRequest, raw_value: str) -> str:
-    """Return whom a number or sign-in name means, else a seat or a name."""
+def _find_person(request: PageRequest, raw_value: str) -> str:
+    """Return the person whom a number, sign-in name, seat or name means. Refuse if unclear."""
     with suppress(UserError):
         return accounts.find_by_identifier(request.site.auth, raw_value).person
     meeting = request.site.council_session()
-    results = lookup.find_by_seat(meeting, raw_value) or lookup.called(meeting, raw_value)
+    results = lookup.find_by_seat(meeting, raw_value) or lookup.find_by_name(meeting, raw_value)
     if len(results) != 1:
         raise UserError("doors.seat_several" if results else "doors.seat_nobody", typed=raw_value)
     return results[0]

@@ -1,4 +1,4 @@
-"""The page of what a person holds. A clerk sees only the work that they cannot attend to."""
+"""The page of the work and access that a person holds. Clerks see only unattended work."""
 
 from msgspec.structs import replace
 from sqlalchemy import Connection

@@ -17,17 +17,20 @@ from hub.meeting.sitting.schedule import DUTIES, Timing
 from hub.web.rendering import format_timestamp
 from office.kit.changes import Change
 from office.kit.holdings import Departure, Held, Holding
+from office.kit.notices.tables import Notice
 from office.kit.rights.departures import has_left
 
 
-def notice_outdated(connection: Connection, notice: Row[Any], now: int) -> bool:
-    """Mail nothing about the office's work to somebody whose last post has run out since."""
+def notice_outdated(connection: Connection, row: Row[Any], now: int) -> bool:
+    """Return whether a notice is about office work, and its person has left their last post."""
+    notice = Notice.from_row(row)
     left = has_left(literal(notice.person), localtime(notice.at).date(), localtime(now).date())
     is_work = notice.link.startswith("/office") and not notice.key.startswith("units.")
     return bool(is_work and connection.scalar(select(left)))
 
 
 def _duties(_: Connection, departure: Departure) -> Iterator[Held]:
+    """Yield the duties that end when somebody leaves the staff. Only administrators see them."""
     request = departure.request
     if departure.leaves_staff and Role.ADMINISTRATOR in request.user.roles:
         for role in sorted(accounts.standing_roles(request.site.auth, departure.person) & DUTIES):

@@ -1,4 +1,4 @@
-"""Finds people by what staff have before their eyes: a seat's label, a number, a name."""
+"""Finds people by the label of their seat or by their name."""
 
 import re
 from collections.abc import Iterable
@@ -23,8 +23,8 @@ def find_by_seat(meeting: Meeting, raw_value: str) -> list[str]:
     ]
 
 
-def called(meeting: Meeting, raw_value: str) -> list[str]:
-    """Return everybody of just this name, marks aside."""
+def find_by_name(meeting: Meeting, raw_value: str) -> list[str]:
+    """Return everybody who has exactly this name, ignoring accents."""
     wanted = names.fold(raw_value).split()
     return [
         person.id for person in meeting.people.values() if names.fold(person.name).split() == wanted
@@ -32,7 +32,7 @@ def called(meeting: Meeting, raw_value: str) -> list[str]:
 
 
 def accounts_apart(meeting: Meeting, accounts: Iterable[Account]) -> list[Account]:
-    """Return accounts as pages show them: namesakes told apart as on every screen."""
+    """Return accounts with the words that tell namesakes apart added to their names."""
     words = apart(meeting)
     return [
         replace(account, name=with_words(account.name, words.get(account.person)))
@@ -41,5 +41,6 @@ def accounts_apart(meeting: Meeting, accounts: Iterable[Account]) -> list[Accoun
 
 
 def _seat(text: str) -> list[str]:
+    """Split a seat's label into its letters and numbers, without leading zeros."""
     parts = re.findall(r"[a-z]+|[0-9]+", names.fold(text))
     return [part.lstrip("0") for part in parts if part not in ("ghe", "seat")]

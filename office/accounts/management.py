@@ -60,19 +60,19 @@ def selected_roles(request: PageRequest) -> frozenset[Role]:
     return frozenset(role for role in STANDING if f"role-{role}" in request.form)
 
 
-def close_account(request: PageRequest, who: str) -> None:
+def close_account(request: PageRequest, person: str) -> None:
     """Close an account, and hand over or end what it holds. The caller checks the user's rights."""
-    if who == request.session.person:
+    if person == request.session.person:
         raise UserError("doors.not_oneself")
-    accounts.set_closed(request.site.auth, who, True, request.acting_user, request.now)
-    links.revoke_links(request.site.auth, who, request.acting_user, request.now)
-    sessions.revoke_person(request.site.auth, who, request.acting_user, request.now)
+    accounts.set_closed(request.site.auth, person, True, request.acting_user, request.now)
+    links.revoke_links(request.site.auth, person, request.acting_user, request.now)
+    sessions.revoke_person(request.site.auth, person, request.acting_user, request.now)
     copy_closed(request)
-    hand_over(request, who)
+    hand_over(request, person)
 
 
 def hand_over(
-    request: PageRequest, who: str, *, former_roles: frozenset[Role] = frozenset()
+    request: PageRequest, person: str, *, former_roles: frozenset[Role] = frozenset()
 ) -> None:
     """Hand over what an account holds.
 
@@ -81,7 +81,7 @@ def hand_over(
     try:
         with change(request.site.office, request.acting_user, request.now) as tx:
             tx.request = request
-            departure = departure_of(tx.connection, request, who)
+            departure = departure_of(tx.connection, request, person)
             before = replace(departure.before, roles=departure.before.roles | former_roles)
             handover.hand_over(tx, replace(departure, before=before))
     except SQLAlchemyError:

@@ -28,7 +28,10 @@ class PendingForm(Struct, frozen=True):
 
 
 def reauthenticated(handler: Handler) -> Handler:
-    """Guard a handler. The answer is posted to the same URL, so guard its POST handler too."""
+    """Wrap a handler so that it first asks for the second factor again.
+
+    The answer is posted to the same URL, so wrap the page's POST handler too.
+    """
 
     def guarded(request: PageRequest) -> Response:
         if PENDING in request.form:
@@ -55,6 +58,7 @@ def is_confirmed(request: PageRequest) -> bool:
 
 
 def _resume(request: PageRequest, handler: Handler) -> Response:
+    """Check the submitted answer, and then continue the interrupted request."""
     try:
         content = _key(request).unseal(urlsafe_b64decode(request.form[PENDING]))
     except ValueError:
@@ -73,6 +77,7 @@ def _resume(request: PageRequest, handler: Handler) -> Response:
 
 
 def _continue(request: PageRequest, handler: Handler, pending: PendingForm) -> Response:
+    """Run the handler with the interrupted form. Without one, redirect to the same URL."""
     if not pending.fields:
         return request.redirect(_url(request))
     form = {name: values[-1] for name, values in pending.fields.items()}
@@ -82,6 +87,7 @@ def _continue(request: PageRequest, handler: Handler, pending: PendingForm) -> R
 
 
 def _ask(request: PageRequest, pending: PendingForm, error: UserError | None = None) -> Response:
+    """Show the page that asks for the second factor, with the interrupted form sealed in it."""
     status = 200
     if error:
         status = 429 if error.reason in RATE_LIMIT_REASONS else 400

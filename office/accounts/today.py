@@ -52,11 +52,12 @@ def _unattended_work(request: PageRequest) -> Iterator[Todo]:
 
 @cached_sql
 def _holders(day: date) -> CompoundSelect[str]:
+    """Select everybody who holds open work that they cannot attend to on a day."""
     return union(*(holding.unattended(day) for holding in holdings() if holding.unattended))
 
 
 def _locked_devices(request: PageRequest) -> Iterator[Todo]:
-    """Yield one line for all that are locked: somebody sits before each and can't sign in."""
+    """Yield one to-do for all locked devices. Somebody sits before each and cannot sign in."""
     if marks := devices.locked_short_ids(request.site.auth, request.now):
         yield Todo(
             title=text(request.user.language, "accounts.unlock", count=len(marks)),
