@@ -1,8 +1,6 @@
 """Sign-ins in progress. They are in the database, so they survive a restart or a change of hub."""
 
-from typing import Any
-
-from sqlalchemy import ColumnElement, Row, delete, insert, select
+from sqlalchemy import ColumnElement, delete, insert, select
 
 from db.accounts import sso_attempt
 from db.engine import write
@@ -10,14 +8,22 @@ from hub.auth.keys import new_token, token_digest
 from hub.auth.service import MINUTE
 from hub.errors import UserError
 from hub.web.requests import PageRequest
+from office.kit.database.records import Record, fetch_first
 
 LIFETIME = 10 * MINUTE
+
+
+class Attempt(Record, frozen=True):
+    issuer: str
+    session: str | None  # the sign-in to whose account the identity is to be linked
+    subject: str | None  # set once the provider has verified who it is
+    expires_at: int
 
 
 def begin(
     request: PageRequest, issuer: str, *, session: str | None = None, subject: str | None = None
 ) -> str:
-    """Return the `state` of a new attempt, which only this browser can continue."""
+    """Store a new attempt, which only this browser can continue, and return its `state`."""
     state = new_token()
     row = {
         "state": token_digest(state),
@@ -33,14 +39,14 @@ def begin(
     return state
 
 
-def find(request: PageRequest, issuer: str, *, verified: bool) -> Row[*tuple[Any, ...]]:
+def find(request: PageRequest, issuer: str, *, verified: bool) -> Attempt:
     """Return the attempt that the URL names. A `verified` one lacks only the TOTP code."""
     query = select(sso_attempt).where(_named(request)).filter_by(issuer=issuer)
     with request.site.auth.engine.connect() as connection:
-        row = connection.execute(query).first()
-    if row is None or verified != (row.subject is not None):
+        attempt = fetch_first(connection, Attempt, query)
+    if attempt is None or verified != (attempt.subject is not None):
         raise UserError("sso.expired")
-    return row
+    return attempt
 
 
 def end(request: PageRequest) -> bool:
@@ -50,6 +56,7 @@ def end(request: PageRequest) -> bool:
 
 
 def _named(request: PageRequest) -> ColumnElement[bool]:
+    """Return the condition for the unexpired attempt of this browser that the URL names."""
     return (
         (sso_attempt.c.state == token_digest(request.query.get("state", "")))
         & (sso_attempt.c.device == request.user.visit.device)

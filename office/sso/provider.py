@@ -130,7 +130,10 @@ class Provider:
         return identity, by_method or claims.acr in self._acr_values
 
     def check(self) -> None:
-        """Try the keys and the secret. A provider checks the client before a made-up code."""
+        """Test the keys and the client's secret.
+
+        A provider checks the latter before a made-up code.
+        """
         self._keys()
         self._exchange(new_token(), new_token())
 
@@ -178,6 +181,7 @@ class Provider:
         return tokens
 
     def _keys(self) -> list[jwk.Key]:
+        """Fetch the provider's usable signing keys."""
         reply = http.request("GET", self._metadata.jwks_uri, timeout=TIMEOUT)
         keys: list[jwk.Key] = []
         for entry in reply.check().json(_Keys).keys:
@@ -189,6 +193,7 @@ class Provider:
         return keys
 
     def _verify(self, tokens: _Tokens, nonce: str, seconds: int) -> _Claims:
+        """Check the ID token's signature, issuer, audience, nonce and times. Return its claims."""
         keys = partial(_signing_keys, self._keys())
         registry = jws.JWSRegistry(algorithms=ALGORITHMS, strict_check_header=False)
         registry.max_header_length = 16_384  # a header may carry certificates
@@ -211,7 +216,10 @@ class Provider:
 
 
 def _signing_keys(keys: list[jwk.Key], token: jwk.GuestProtocol) -> jwk.Key | jwk.KeySet:
-    """Some builds of WSO2 5.7 append the algorithm to a key's id in tokens, but not in the list."""
+    """Return the key or keys against which a token is checked.
+
+    Some builds of WSO2 5.7 append the algorithm to a key's id in tokens, but not in the list.
+    """
     header = token.headers()
     suffixed = {f"{key.kid}_{header.get('alg')}": key for key in keys}
     if header.get("kid") in suffixed.keys() - {key.kid for key in keys}:
@@ -220,6 +228,7 @@ def _signing_keys(keys: list[jwk.Key], token: jwk.GuestProtocol) -> jwk.Key | jw
 
 
 def _discover(issuer: str) -> Metadata:
+    """Fetch the discovery document. Refuse one of another issuer or with unsafe endpoints."""
     metadata = http.request("GET", issuer + DISCOVERY, timeout=TIMEOUT).check().json(Metadata)
     if metadata.issuer.rstrip("/") != issuer:
         raise ServiceError("sso.other_issuer", metadata.issuer)

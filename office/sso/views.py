@@ -40,7 +40,7 @@ _waiting = BoundedSemaphore(MAX_WAITING)
 
 
 def or_password_form(handler: Handler) -> Handler:
-    """Show a failed sign-in on the form that works without the provider."""
+    """Wrap a handler so that a failed sign-in shows the password form with the error."""
 
     def wrapper(request: PageRequest) -> Response:
         try:
@@ -55,12 +55,15 @@ def or_password_form(handler: Handler) -> Handler:
 
 @or_password_form
 def start(request: PageRequest) -> Response:
-    return _leave(request, None)
+    return _send_to_provider(request, None)
 
 
 def link(request: PageRequest) -> Response:
+    """Begin to link the user's account with their identity at the provider."""
     _require_staff(request)
-    return reauthenticated(lambda confirmed: _leave(confirmed, confirmed.session.id))(request)
+    return reauthenticated(lambda confirmed: _send_to_provider(confirmed, confirmed.session.id))(
+        request
+    )
 
 
 def unlink(request: PageRequest) -> Response:
@@ -75,13 +78,17 @@ def _unlink(request: PageRequest) -> Response:
 
 
 def callback(request: PageRequest) -> Response:
-    """Continue from our own site: a request from the provider's has no SameSite cookies."""
+    """Forward the provider's answer to `finish` from a page of our own.
+
+    A request that comes from the provider's site has no SameSite cookies.
+    """
     request.user.cookies.clear()  # a new device cookie would replace the one that was not sent
     return _forward(request, f"{FINISH}?{urlencode(request.query)}")
 
 
 @or_password_form
 def finish(request: PageRequest) -> Response:
+    """Redeem the provider's code, and then sign in, link the account or ask for a TOTP code."""
     auth = request.site.auth
     settings = _settings(request)
     attempt = attempts.find(request, issuer_of(settings), verified=False)
@@ -137,7 +144,7 @@ def submit_code(request: PageRequest) -> Response:
     return complete_staff_sign_in(request, new_session)
 
 
-def _leave(request: PageRequest, linking_session: str | None) -> Response:
+def _send_to_provider(request: PageRequest, linking_session: str | None) -> Response:
     settings = _settings(request)
     fresh = _must_ask_again(request, settings, linking=linking_session is not None)
     with _connect(request, settings) as provider:
@@ -147,7 +154,10 @@ def _leave(request: PageRequest, linking_session: str | None) -> Response:
 
 
 def _must_ask_again(request: PageRequest, settings: Settings, *, linking: bool) -> bool:
-    """Return whether the provider's own session will not do: another person may sit there now."""
+    """Return whether the provider must check the credentials anew.
+
+    Its own session will not do where another person may be at the machine by now.
+    """
     return (
         linking
         or policy.requires_fresh_sign_on(settings)
@@ -193,13 +203,14 @@ def _settings(request: PageRequest) -> Settings:
 
 
 def _require_staff(request: PageRequest) -> None:
-    """A PIN or a room's link must not lead to a full staff sign-in."""
+    """Refuse a sign-in by PIN or by a room's link. It must not lead to a full staff sign-in."""
     if not rights.grants_posts(request.session):
         raise UserError("doors.not_allowed")
 
 
 def _verified_identity(request: PageRequest) -> Identity:
     attempt = attempts.find(request, issuer_of(_settings(request)), verified=True)
+    assert attempt.subject is not None  # it is verified
     return Identity(attempt.issuer, attempt.subject)
 
 
@@ -211,4 +222,5 @@ def _render_code_form(
 
 
 def _forward(request: PageRequest, url: str) -> Response:
+    """Return a page that sends the browser on to a URL, in place of a redirect."""
     return request.render("again.html", target=url)
