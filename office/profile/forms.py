@@ -8,7 +8,7 @@ LEVELS = {str(level): f"profile.level_{level}" for level in CouncilLevel}
 
 
 class ProfileForm(Form):
-    """The level may be left out if the name states it."""
+    """The council's name, level and places. The level may be left out if the name states it."""
 
     name = TextField("profile.name", required=True, longest=120)
     level = ChoiceField("profile.level", LEVELS)

@@ -8,8 +8,9 @@ from sqlalchemy import select
 
 from office.kit.council import store
 from office.kit.council.profile import CouncilLevel, Profile
+from office.kit.database.records import fetch_all
 from office.kit.derived_columns import derived_values
-from office.places.tables import communes
+from office.places.tables import Commune, communes
 from office.profile import rules
 from office.profile.queries import modules_with_data
 from office.roster.bodies import add_default_bodies
@@ -39,19 +40,29 @@ def save_profile(tx: Change, form: ProfileForm) -> int:
 
 
 def _list_as_place(tx: Change, old: Profile, new: Profile) -> None:
-    """Petitions and voter meetings need a place, and a commune's only place is itself."""
+    """Add a commune's council to the list of communes, or rename its entry.
+
+    Petitions and voter meetings need a place, and a commune's only place is itself.
+    """
     current = select(communes).where(communes.c.last_day.is_(None))
-    listed = {(row.kind, row.name): row for row in tx.connection.execute(current)}
+    listed = {
+        (commune.kind, commune.name): commune
+        for commune in fetch_all(tx.connection, Commune, current)
+    }
     if (new.level, new.short_name) in listed:
         return
     values = {"kind": str(new.level), "name": new.short_name}
-    if row := listed.get((old.level, old.short_name)):
-        tx.update(communes, row.id, **values, **derived_values(communes, row._asdict() | values))
+    commune = listed.get((old.level, old.short_name)) if old.level else None
+    if commune:
+        tx.update(
+            communes, commune.id, **values, **derived_values(communes, commune.as_dict() | values)
+        )
     elif not listed:
         added = {**values, "district": "", "group_name": "", "first_day": None}
         tx.insert(communes, **added, **derived_values(communes, added))
 
 
 def switch_modules(tx: Change, *, on: Iterable[str] = (), off: Iterable[str] = ()) -> None:
+    """Switch modules on and off, and note that the council has now chosen them itself."""
     modules_off = store.read_profile(tx.connection).modules_off.difference(on).union(off)
     store.save(tx, modules_off=" ".join(sorted(modules_off)), modules_chosen=True)

@@ -1,4 +1,4 @@
-"""What each module holds: any data at all, and work whose deadline is running."""
+"""Finds which modules hold any data, and which hold unfinished work."""
 
 from sqlalchemy import ColumnElement, Connection, exists, func, select
 

@@ -53,6 +53,7 @@ def parse_name(typed: str) -> tuple[CouncilLevel | None, str]:
 
 
 def _proper_name(typed: str) -> str:
+    """Return a name without what follows it, such as a term or a province, and capitalised."""
     name = _AFTER_NAME.split(typed)[0].strip(" .:–-")
     if name.lower() == "hcm":
         return "Hồ Chí Minh"
@@ -60,7 +61,10 @@ def _proper_name(typed: str) -> str:
 
 
 def _capitalized(word: str) -> str:
-    """Keep a deliberate mixture, as in `M'Drắk`. `Vi` is a word rather than a numeral."""
+    """Capitalise a word of a name, keeping Roman numerals and mixed case as in `M'Drắk`.
+
+    `Vi` is taken for a word rather than a numeral.
+    """
     if word.lower() in ("ii", "iii", "iv"):
         return word.upper()
     return word if re.search("['’]", word) and word.istitle() else word.capitalize()
