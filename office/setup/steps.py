@@ -13,37 +13,37 @@ from office.roster.bodies import DEFAULT_KINDS, proposed_heads
 from office.session.start.rules import has_both
 
 
-class Step(Struct, frozen=True):
+class SetupStep(Struct, frozen=True):
     key: str
     done: bool
     path: str  # empty while the step waits for a session
     detail: str = ""  # what was entered
 
 
-def load_steps(request: PageRequest) -> list[Step]:
+def load_steps(request: PageRequest) -> list[SetupStep]:
     """Return the steps in order. The chair comes last, and may take over this browser."""
     settings = request.site.auth.settings
     disk = disks.chosen_disk(settings)
-    backup = Step("backup", disk is not None, BACKUPS_PATH, disk.name if disk else "")
+    backup = SetupStep("backup", disk is not None, BACKUPS_PATH, disk.name if disk else "")
     sheet = shared_recovery.read_state(settings, request.site.auth.engine)
     *preparing, chair = _session_steps(request)
     return [
         *_council_steps(request),
         *preparing,
         *([] if settings.on_province_server else [backup]),
-        Step("recovery", sheet.is_printed, RECOVERY_PATH),
+        SetupStep("recovery", sheet.is_printed, RECOVERY_PATH),
         chair,
     ]
 
 
-def next_step(steps: list[Step], skipped: frozenset[str]) -> Step | None:
+def next_step(steps: list[SetupStep], skipped: frozenset[str]) -> SetupStep | None:
     """Return the first step that can be done and was not skipped."""
     return next(
         (step for step in steps if step.path and not step.done and step.key not in skipped), None
     )
 
 
-def _council_steps(request: PageRequest) -> list[Step]:
+def _council_steps(request: PageRequest) -> list[SetupStep]:
     account = accounts.find(request.site.auth, request.session.person)
     profile = current_profile()
     with request.site.office.connect() as connection:
@@ -52,41 +52,41 @@ def _council_steps(request: PageRequest) -> list[Step]:
         kinds = {"committee", *DEFAULT_KINDS}
         bodies = roster.bodies_on(connection, request.today, *kinds)
         unconfirmed = proposed_heads(connection, request.today)
-    has_bodies = {row.kind for row in bodies} == kinds and not unconfirmed
+    has_bodies = {body.kind for body in bodies} == kinds and not unconfirmed
     return [
-        Step(
+        SetupStep(
             "account", True, f"/office/people/{account.person}", f"{account.name} ({account.login})"
         ),
-        Step("council", profile.level is not None, PROFILE_PAGE, profile.name),
-        Step(
+        SetupStep("council", profile.level is not None, PROFILE_PAGE, profile.name),
+        SetupStep(
             "members",
             has_delegates,
             "/office/roster" if has_delegates else "/office/roster/import",
             term.label if term else "",
         ),
-        Step("bodies", has_bodies, "/office/units", ", ".join(row.name for row in bodies)),
+        SetupStep("bodies", has_bodies, "/office/units", ", ".join(body.name for body in bodies)),
     ]
 
 
-def _session_steps(request: PageRequest) -> list[Step]:
+def _session_steps(request: PageRequest) -> list[SetupStep]:
     auth = request.site.auth
     schedule = request.site.sessions.schedule()
-    desk = Step("desk", bool(desks.list_desks(auth)), "/office/devices")
+    desk = SetupStep("desk", bool(desks.list_desks(auth)), "/office/devices")
     if schedule.council is None:
-        session = Step("session", False, "/office/next-session")
-        return [session, Step("cards", False, ""), desk, Step("sitting", False, "")]
+        session = SetupStep("session", False, "/office/next-session")
+        return [session, SetupStep("cards", False, ""), desk, SetupStep("sitting", False, "")]
     path = f"/office/sessions/{schedule.council}"
     meeting = request.site.council_session()
     known = {account.person: account for account in accounts.list_accounts(auth)}
     cards = [has_both(known, person.id) for person in meeting.people.values() if person.mandate]
     held = schedule.last_held() is not None
     if is_desk(request) and not held:
-        chair = Step("chair", False, "/sign-in")
+        chair = SetupStep("chair", False, "/sign-in")
     else:
-        chair = Step("sitting", held, path)
+        chair = SetupStep("sitting", held, path)
     return [
-        Step("session", True, path, meeting.session.name),
-        Step("cards", held or (bool(cards) and all(cards)), f"{path}/people"),
+        SetupStep("session", True, path, meeting.session.name),
+        SetupStep("cards", held or (bool(cards) and all(cards)), f"{path}/people"),
         desk,
         chair,
     ]

@@ -57,7 +57,7 @@ def end(request: PageRequest) -> Response:
 
 
 def today(request: PageRequest) -> Iterator[Todo]:
-    """Name the open steps, skipped ones too, until the administrator ends the guide."""
+    """Yield a to-do with the open steps, skipped ones too, until the guide is ended."""
     if not first_run.is_guided(request.site.auth, request.user.roles):
         return
     language = request.user.language
