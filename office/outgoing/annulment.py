@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from functools import partial
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from hub.auth import accounts
 from hub.catalogue import LANGUAGES, text
@@ -17,67 +17,79 @@ from office.official.files import official_pdf, place_of
 from office.outgoing.issuers import get_issuer
 from office.outgoing.operations import State
 from office.outgoing.queries import get_paper, heading_of
-from office.outgoing.recipients import deliveries_of
+from office.outgoing.recipients import recipients_of
 from office.outgoing.series import body_of
-from office.outgoing.tables import outgoing
+from office.outgoing.tables import OutgoingPaper, outgoing
 from office.registers.books import paper_mark
 
 if TYPE_CHECKING:
-    from sqlalchemy import Row
     from starlette.responses import Response
 
     from hub.web.requests import PageRequest
     from office.kit.changes import Revision
 
-say = partial(text, LANGUAGES[0])  # it is filed with the register, whoever prints it
+_text = partial(text, LANGUAGES[0])  # it is filed with the register, whoever prints it
 
 
-def record(request: PageRequest) -> Response:
+def download_record(request: PageRequest) -> Response:
+    """Respond with the record as a PDF, or with 404 if the paper's number was never annulled."""
     with request.site.office.connect() as connection:
-        row = get_paper(connection, request)
-        sent = [
-            entry.name for entry in deliveries_of(connection, [row.id])[row.id] if entry.sent_on
+        paper = get_paper(connection, request)
+        sent_to = [
+            recipient.name for recipient in recipients_of(connection, paper.id) if recipient.sent_on
         ]
-        past = history(connection, outgoing, row.id)
-    action = next(
+        revisions = history(connection, outgoing, paper.id)
+    annulment = next(
         (
             revision
-            for revision in past
+            for revision in revisions
             if revision.after and revision.after["state"] == State.ANNULLED
         ),
         None,
     )
-    if action is None:
+    if annulment is None:
         raise NotFound
-    paper = _official(request, row, action, sent)
-    name = f"{say('outgoing.record_name')} {row.notation.replace('/', '-')}.pdf"
-    return download(request, make_file(official_pdf, paper), name)
+    document = _compose_record(request, paper, annulment, sent_to)
+    name = f"{_text('outgoing.record_name')} {paper.notation.replace('/', '-')}.pdf"
+    return download(request, make_file(official_pdf, document), name)
 
 
-def _official(request: PageRequest, row: Row[Any], action: Revision, sent: list[str]) -> Official:
+def _compose_record(
+    request: PageRequest, paper: OutgoingPaper, annulment: Revision, sent_to: list[str]
+) -> Official:
+    """Compose the record. `annulment` is the change that annulled the number.
+
+    `sent_to` names the recipients to whom the paper had already been sent.
+    """
     who, when = (
-        accounts.names(request.site.auth).get(action.actor, action.actor),
-        localtime(action.at),
+        accounts.names(request.site.auth).get(annulment.actor, annulment.actor),
+        localtime(annulment.at),
     )
-    facts = {"number": row.notation, "day": format_value(row.day), "signer": row.signer or "…"}
+    facts = {
+        "number": paper.notation,
+        "day": format_value(paper.day),
+        "signer": paper.signer or "…",
+    }
     lines = (
-        say("outgoing.record_act", time=f"{when:%H:%M}", day=format_value(when.date()), who=who),
-        say("outgoing.record_paper", title=heading_of(row.series, row.title), **facts),
-        say("outgoing.record_reason", reason=row.reason.rstrip(".")),
-        say("outgoing.record_sent", to="; ".join(sent)) if sent else say("outgoing.record_unsent"),
-        say("outgoing.record_end", number=row.notation, year=row.year),
+        _text("outgoing.record_act", time=f"{when:%H:%M}", day=format_value(when.date()), who=who),
+        _text("outgoing.record_paper", title=heading_of(paper.series, paper.title), **facts),
+        _text("outgoing.record_reason", reason=paper.reason.rstrip(".")),
+        _text("outgoing.record_sent", to="; ".join(sent_to))
+        if sent_to
+        else _text("outgoing.record_unsent"),
+        _text("outgoing.record_end", number=paper.notation, year=paper.year),
     )
     with request.site.office.connect() as connection:
-        issuer = get_issuer(connection, body_of(row.series), request.site.council())
-    head = Signer("head", say("outgoing.record_head"), "")
+        issuer = get_issuer(connection, body_of(paper.series), request.site.council())
+    head = Signer("head", _text("outgoing.record_head"), "")
     return Official(
-        kind=say("outgoing.type_minutes").upper(),
-        title=say("outgoing.record_title", number=row.notation),
+        kind=_text("outgoing.type_minutes").upper(),
+        title=_text("outgoing.record_title", number=paper.notation),
         council=issuer.letterhead,
         blocks=tuple(map(Paragraph, lines)),
-        signers=(Signer("clerk", say("outgoing.record_clerk"), who), head),
-        place=row.place or place_of(request.site.council()),
+        signers=(Signer("clerk", _text("outgoing.record_clerk"), who), head),
+        place=paper.place or place_of(request.site.council()),
         day=when.date().isoformat(),
         mark=paper_mark(request),
-        made_at=action.at,
+        made_at=annulment.at,
     )

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from functools import partial
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from hub.catalogue import text
 from hub.errors import NotFound, UserError
@@ -21,41 +21,46 @@ from office.registers.forms import NOT_SECRET
 if TYPE_CHECKING:
     from collections.abc import Callable
 
-    from sqlalchemy import Connection, Row
+    from sqlalchemy import Connection
     from starlette.responses import Response
 
     from hub.web.requests import PageRequest
     from office.kit.changes import Change
+    from office.kit.database.rows import Values
+    from office.outgoing.tables import OutgoingPaper
 
 FIXED_BY_NUMBER = ("type", "body", "drafter", "recipients")
 FIXED_BY_SIGNERS = ("title", "signer", "secrecy")
 
 
 def form(request: PageRequest) -> Response:
-    if paper := save_form(request, partial(_form, request), partial(_save, request)):
-        return request.redirect(f"{OUT}/{paper}")
+    """Show or save the form that enters a new paper, or edits the one in the path."""
+    if paper_id := save_form(request, partial(_entry_form, request), partial(_save, request)):
+        return request.redirect(f"{OUT}/{paper_id}")
     if "id" in request.path:
-        return _render(request, partial(_form, request), "registers.edit", "parts.fill_in")
-    return _render(request, partial(_form, request), "outgoing.enter", "outgoing.enter_how")
+        return _render(request, partial(_entry_form, request), "registers.edit", "parts.fill_in")
+    return _render(request, partial(_entry_form, request), "outgoing.enter", "outgoing.enter_how")
 
 
 def correct(request: PageRequest) -> Response:
-    """Type in the paper that replaces an issued one, starting from that one's entry."""
+    """Show or save the form for a paper that replaces an issued one, filled from that one."""
 
     def build_form(connection: Connection) -> PaperForm:
-        row = get_paper(connection, request)
-        if not is_typed(row):
+        paper = get_paper(connection, request)
+        if not is_typed(paper):
             raise NotFound
-        if row.state != State.ISSUED or correction_of(connection, row.id):
+        if paper.state != State.ISSUED or correction_of(connection, paper.id):
             raise UserError("outgoing.moved_on")
-        return _filled(request, connection, row)
+        return _build_form(request, connection, paper)
 
     def save(tx: Change, filled: PaperForm) -> int:
         subject = f"{CORRECTION}:{parse_id(request.path['id'])}"
-        return operations.enter(tx, _values(filled) | {"subject": subject}, request.session.person)
+        return operations.enter(
+            tx, _columns_from(filled) | {"subject": subject}, request.session.person
+        )
 
-    if paper := save_form(request, build_form, save):
-        return request.redirect(f"{OUT}/{paper}")
+    if paper_id := save_form(request, build_form, save):
+        return request.redirect(f"{OUT}/{paper_id}")
     return _render(request, build_form, "outgoing.correct", "outgoing.correct_how")
 
 
@@ -75,31 +80,37 @@ def _render(
         )
 
 
-def _filled(request: PageRequest, connection: Connection, row: Row[Any] | None) -> PaperForm:
+def _build_form(
+    request: PageRequest, connection: Connection, paper: OutgoingPaper | None
+) -> PaperForm:
+    """Build the form with what was posted, or else with the paper's stored values."""
     issuers, stored = issuer_names(connection, request.user.language, request.today), None
-    if row:
-        series = {"type": type_of(row.series), "body": body_of(row.series)}
-        stored = {**row._mapping, **series, "secrecy": NOT_SECRET}
+    if paper:
+        series = {"type": type_of(paper.series), "body": body_of(paper.series)}
+        stored = {**paper.as_dict(), **series, "secrecy": NOT_SECRET}
     return PaperForm(request.user.language, request.form or None, stored, issuers=issuers)
 
 
-def _form(request: PageRequest, connection: Connection) -> PaperForm:
+def _entry_form(request: PageRequest, connection: Connection) -> PaperForm:
+    """Build the form for a new paper, or for the path's paper without its fixed fields."""
     if "id" not in request.path:
-        return _filled(request, connection, None)
-    row = get_paper(connection, request)
-    paper_form = _filled(request, connection, row)
-    for name in _fixed(row):
+        return _build_form(request, connection, None)
+    paper = get_paper(connection, request)
+    paper_form = _build_form(request, connection, paper)
+    for name in _fixed_fields(paper):
         del paper_form[name]
     return paper_form
 
 
-def _fixed(row: Row[Any]) -> tuple[str, ...]:
-    if row.state == State.ENTERED and is_typed(row):
+def _fixed_fields(paper: OutgoingPaper) -> tuple[str, ...]:
+    """Return the fields that can no longer be edited, because the paper is numbered or signed."""
+    if paper.state == State.ENTERED and is_typed(paper):
         return ()
-    return FIXED_BY_NUMBER if is_entered(row) else FIXED_BY_NUMBER + FIXED_BY_SIGNERS
+    return FIXED_BY_NUMBER if is_entered(paper) else FIXED_BY_NUMBER + FIXED_BY_SIGNERS
 
 
-def _values(filled: PaperForm) -> dict[str, Any]:
+def _columns_from(filled: PaperForm) -> Values:
+    """Return the columns that a form sets. Its body and type together make the series."""
     values = {name: value for name, value in filled.data.items() if name != "secrecy"}
     if "type" in values:
         values["series"] = series_of(values.pop("body"), values.pop("type"))
@@ -107,9 +118,10 @@ def _values(filled: PaperForm) -> dict[str, Any]:
 
 
 def _save(request: PageRequest, tx: Change, filled: PaperForm) -> int:
-    values = _values(filled)
+    """Enter a new paper or amend the one in the path, and return its id."""
+    values = _columns_from(filled)
     if "id" not in request.path:
         return operations.enter(tx, values, request.session.person)
-    row = get_paper(tx.connection, request)
-    operations.amend(tx, row, **values)
-    return int(row.id)
+    paper = get_paper(tx.connection, request)
+    operations.amend(tx, paper, **values)
+    return paper.id

@@ -1,4 +1,4 @@
-"""Finds the letters of correction that have nothing left to correct, and so are not sent."""
+"""Finds the letters of correction that need not be sent, because their paper was annulled."""
 
 from sqlalchemy import Connection, Text, cast, select
 

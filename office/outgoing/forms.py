@@ -1,4 +1,4 @@
-"""What is typed of an outgoing paper, and of the council's numbers."""
+"""The forms for an outgoing paper, for the start of a number series, and for bodies' codes."""
 
 import re
 from collections.abc import Mapping
@@ -25,6 +25,8 @@ HIGHEST = 99_999
 
 
 class CodeField(TextField):
+    """The code of a body or a drafter in a notation, such as `HĐND` or `VP`."""
+
     longest = 30
 
     def parse(self, raw_value: str) -> str:
@@ -34,6 +36,8 @@ class CodeField(TextField):
 
 
 class CountField(NumberField):
+    """A number of at most `HIGHEST`."""
+
     def parse(self, raw_value: str) -> int:
         if (count := super().parse(raw_value)) > HIGHEST:
             raise Invalid(self, "outgoing.too_high", limit=HIGHEST)
@@ -41,7 +45,7 @@ class CountField(NumberField):
 
 
 class LinesField(LongTextField):
-    """One name a line, or parted by semicolons as on paper."""
+    """A list of recipients: one on each line, or separated by semicolons as on paper."""
 
     empty: Any = ()
     longest = 12_000
@@ -57,7 +61,10 @@ class LinesField(LongTextField):
 
 
 class IssuerField(ChoiceField):
-    """Also offers the form's `issuers`, which have names instead of catalogue keys."""
+    """A choice of issuing body: the council, its office, or one of the form's `issuers`.
+
+    Those have names instead of catalogue keys.
+    """
 
     def __init__(self, label: str, **more: Any) -> None:
         self.names: Mapping[str, str] = more["_form"].issuers
@@ -70,6 +77,8 @@ class IssuerField(ChoiceField):
 
 
 class SeriesForm(Form):
+    """Chooses a number series by the type of paper and the issuing body."""
+
     type = ChoiceField("outgoing.type", TYPES, required=True)
     body = IssuerField("outgoing.body", default=COUNCIL)
 
@@ -94,6 +103,8 @@ class PaperForm(SeriesForm):
 
 
 class StartForm(SeriesForm):
+    """Sets the last number that a series had before this register took over."""
+
     last = CountField("outgoing.last", required=True)
     in_use = frozenset[str]()  # series that have a standing number this year
 
@@ -103,6 +114,8 @@ class StartForm(SeriesForm):
 
 
 class CodesForm(Form):
+    """Sets the codes of the council and its office, which must differ."""
+
     council = CodeField("outgoing.code_council", required=True)
     office = CodeField("outgoing.code_office", required=True)
 
@@ -112,6 +125,8 @@ class CodesForm(Form):
 
 
 class IssuerCodeField(CodeField):
+    """A further body's code. If it is changed, it must differ from all others in the form."""
+
     def pre_validate(self, form: Any) -> None:
         super().pre_validate(form)
         others = (normalize_text(field.data or "") for field in form if field is not self)
@@ -120,12 +135,15 @@ class IssuerCodeField(CodeField):
 
 
 def codes_form(
-    language: str, sent: Mapping[str, str], stored: Mapping[str, str], issuers: Mapping[str, str]
+    language: str, posted: Mapping[str, str], stored: Mapping[str, str], issuers: Mapping[str, str]
 ) -> CodesForm:
-    """Return the form with a field for each further body. One that was not sent keeps its code."""
-    others = [key for key in issuers if key not in BODIES and (not sent or key in sent)]
+    """Return a `CodesForm` with a field for each further issuing body.
+
+    A body that is missing from the posted form gets no field, and so keeps its code.
+    """
+    others = [key for key in issuers if key not in BODIES and (not posted or key in posted)]
     fields = {key: IssuerCodeField("outgoing.body", required=True) for key in others}
-    form: CodesForm = type("AllCodesForm", (CodesForm,), fields)(language, sent or None, stored)
+    form: CodesForm = type("AllCodesForm", (CodesForm,), fields)(language, posted or None, stored)
     for key in others:
         form[key].label.text = issuers[key]
     return form

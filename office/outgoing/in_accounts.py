@@ -25,9 +25,10 @@ from office.outgoing.operations import State
 from office.outgoing.own_people import OwnPeople
 from office.outgoing.queries import IN_THE_OPEN, ON_SECRET_ITEM, known, not_withheld
 from office.outgoing.reached import note_sent
-from office.outgoing.recipients import Delivery, deliveries_of
+from office.outgoing.recipients import Delivery, recipients_of
 from office.outgoing.series import DELEGATION, EXTRACT, MINUTES, SUMMONS
-from office.outgoing.tables import outgoing
+from office.outgoing.store import find_paper
+from office.outgoing.tables import OutgoingPaper, outgoing
 
 if TYPE_CHECKING:
     from collections.abc import Iterable
@@ -41,25 +42,30 @@ if TYPE_CHECKING:
     from office.kit.changes import Change
 
 OWN_PAPER = "/my/outgoing/{id}"
-# Minutes may tell of a closed sitting, and a convening notice has its own sending.
-KEPT_KINDS = (MINUTES, EXTRACT, SUMMONS)
+# Never delivered here: minutes may cover a closed sitting, and a convening notice is sent apart.
+EXCLUDED_KINDS = (MINUTES, EXTRACT, SUMMONS)
 _CORRECTION = re.compile(r"correction:(\d+)")
 
 
 class Reach(NamedTuple):
-    """Who can open a paper in their account, and the lines of "Nơi nhận" that this serves."""
+    """The people who can open a paper in their account, and the lines of "Nơi nhận" they cover."""
 
     people: set[str]
     lines: list[str]
 
 
 def may_follow(connection: Connection, paper: int) -> bool:
-    """Return whether a paper may go to its recipients without the clerk sending it."""
+    """Return whether a paper may go to its recipients without the clerk sending it.
+
+    A correction may only if the paper that it corrects may too.
+    """
     query = select(outgoing.c.subject).filter_by(id=paper).where(*not_withheld())
     query = query.where(outgoing.c.pdf.is_not(None), IN_THE_OPEN, ~ON_SECRET_ITEM)
     query = query.where(outgoing.c.id.not_in(NEEDLESS_ERRATA))
-    own = outgoing.c.kind.not_in(KEPT_KINDS) & ~outgoing.c.series.startswith(f"{DELEGATION}/")
-    if (subject := connection.scalar(query.where(own))) is None:
+    is_deliverable_kind = outgoing.c.kind.not_in(EXCLUDED_KINDS) & ~outgoing.c.series.startswith(
+        f"{DELEGATION}/"
+    )
+    if (subject := connection.scalar(query.where(is_deliverable_kind))) is None:
         return False
     corrected = _CORRECTION.match(subject)
     return not corrected or may_follow(connection, int(corrected[1]))
@@ -68,27 +74,40 @@ def may_follow(connection: Connection, paper: int) -> bool:
 def find_reach(
     connection: Connection, settings: Settings, paper: int, lines: Iterable[str], now: int
 ) -> Reach:
+    """Return whom among these lines of "Nơi nhận" the paper reaches through their accounts.
+
+    A line is skipped if anybody whom it means may not have the paper. It is covered once each of
+    its addressees has a member who can sign in.
+    """
     reach = Reach(set(), [])
     if not may_follow(connection, paper):
         return reach
-    own = OwnPeople(connection, now)
-    meant = {line: own.meant_by(line) for line in lines}
-    people = {person for found in meant.values() for addressee in found for person in addressee}
+    council = OwnPeople(connection, now)
+    addressees_by_line = {line: council.meant_by(line) for line in lines}
+    people = {
+        person
+        for addressees in addressees_by_line.values()
+        for addressee in addressees
+        for person in addressee
+    }
     if not people:
         return reach
     session = connection.scalar(select(outgoing.c.session).filter_by(id=paper))
-    allowed = _allowed(settings, session, people) if session else people
-    able = able_to_sign_in(settings, allowed, own.delegates)
-    for line, found in meant.items():
-        if found and all(addressee <= allowed for addressee in found):
-            reach.people.update(*(addressee & able for addressee in found))
-            if all(addressee & able for addressee in found):
+    allowed = _allowed_readers(settings, session, people) if session else people
+    able = able_to_sign_in(settings, allowed, council.delegates)
+    for line, addressees in addressees_by_line.items():
+        if addressees and all(addressee <= allowed for addressee in addressees):
+            reach.people.update(*(addressee & able for addressee in addressees))
+            if all(addressee & able for addressee in addressees):
                 reach.lines.append(line)
     return reach
 
 
-def _allowed(settings: Settings, session: int, people: set[str]) -> set[str]:
-    """Keep a private meeting's papers to its own list, and a rehearsal's from everybody."""
+def _allowed_readers(settings: Settings, session: int, people: set[str]) -> set[str]:
+    """Return those of the people who may have a paper of this session.
+
+    A private meeting's papers go only to those on its list, and a rehearsal's to nobody.
+    """
     with read_live(settings) as connection:
         outline = outline_from_rows(read_outline_rows(connection, session))
     if not outline.roles or outline.deleted or outline.mark is Mark.REHEARSAL:
@@ -96,20 +115,26 @@ def _allowed(settings: Settings, session: int, people: set[str]) -> set[str]:
     return people & outline.roles.keys() if outline.host else people
 
 
-def queue_delivery(tx: Change, paper: Row[Any]) -> None:
+def on_issued(tx: Change, row: Row[Any]) -> None:
+    queue_delivery(tx, OutgoingPaper.from_row(row))
+
+
+def queue_delivery(tx: Change, paper: OutgoingPaper) -> None:
     """Have a job deliver an issued paper, if it is still owed to any of the council's people."""
     if may_follow(tx.connection, paper.id):
-        own = OwnPeople(tx.connection, tx.now)
-        if any(map(own.meant_by, _unsent(tx.connection, paper.id))):
+        council = OwnPeople(tx.connection, tx.now)
+        if any(map(council.meant_by, _unsent_ids(tx.connection, paper.id))):
             enqueue(tx.connection, DELIVER, PaperArgs(paper.id))
 
 
-def _unsent(connection: Connection, paper: int) -> dict[str, int]:
-    copies = deliveries_of(connection, [paper])[paper]
+def _unsent_ids(connection: Connection, paper: int) -> dict[str, int]:
+    """Return the ids of the recipients to whom the paper is still unsent, by name."""
+    copies = recipients_of(connection, paper)
     return {copy.name: copy.id for copy in copies if copy.state == Delivery.UNSENT}
 
 
 def _deliver(job: Job[PaperArgs]) -> None:
+    """Notify the council's people of an issued paper, and record their copies as sent."""
     paper, link = job.args.paper, OWN_PAPER.format(id=job.args.paper)
     issued = select(outgoing.c.notation).filter_by(id=paper, state=State.ISSUED)
     with change(job.office, HUB, job.now) as tx:
@@ -117,26 +142,27 @@ def _deliver(job: Job[PaperArgs]) -> None:
         if not (number := connection.scalar(issued)):
             return
         # Those who got a printed copy meanwhile, or read it in a dossier, are told as well.
-        lines = [copy.name for copy in deliveries_of(connection, [paper])[paper]]
+        lines = [copy.name for copy in recipients_of(connection, paper)]
         reach = find_reach(connection, job.settings, paper, lines, tx.now)
         for person in sorted(reach.people):
             if not has_notice(connection, person, link):
                 # Without its title, which may yet become a secret.
                 notify(connection, person, "outgoing.notice_sent", tx.now, link=link, number=number)
-        unsent = _unsent(connection, paper)
+        unsent = _unsent_ids(connection, paper)
         served = [unsent[line] for line in reach.lines if line in unsent]
         note_sent(tx, served, "outgoing.sent_to_account")
 
 
 def download(request: PageRequest) -> Response:
-    """Respond with a paper that was delivered to this user, as long as it stands."""
+    """Respond with a paper that was delivered to this user, unless it was annulled since."""
     id = parse_id(request.path["id"])
-    issued = select(outgoing).filter_by(id=id, state=State.ISSUED).where(known(request))
+    conditions = outgoing.c.state == State.ISSUED, known(request)
     with request.site.office.connect() as connection:
-        is_told = has_notice(connection, request.session.person, OWN_PAPER.format(id=id))
-        paper = connection.execute(issued).first()
-        if not (is_told and paper and may_follow(connection, id)):
+        was_notified = has_notice(connection, request.session.person, OWN_PAPER.format(id=id))
+        paper = find_paper(connection, id, *conditions)
+        if not (was_notified and paper and may_follow(connection, id)):
             raise NotFound
+    assert paper.pdf, "may_follow requires a PDF"
     return send_file(request, paper.pdf, f"{paper.notation.replace('/', '-')}.pdf", inline=True)
 
 

@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from msgspec import Struct
 
 from hub.catalogue import LANGUAGES, text
+from office.kit.subjects import Subject
 from office.kit.tables.words import normalize_text
 from office.official.document import Signer
 from office.official.texts import place_of, territory_of
@@ -16,9 +17,10 @@ if TYPE_CHECKING:
     from collections.abc import Mapping
     from datetime import date
 
-    from sqlalchemy import Connection, Row
+    from sqlalchemy import Connection
 
     from hub.meeting.state.host_state import Body
+    from office.kit.rights.tables import Unit
 
 OWN_SEAL = (OFFICE, DELEGATION)  # all other bodies use the council's
 
@@ -32,11 +34,15 @@ class Issuer(Struct, frozen=True):
 
     @property
     def kind(self) -> str:
-        return self.key.partition(":")[0]
+        """The kind of body, such as `committee` for the key `committee:3`."""
+        return Subject.parse(self.key).kind
 
     @property
     def letterhead(self) -> str:
-        """The value for `Official.council`. A body of the council stands below its name."""
+        """The body's name as `Official.council` takes it.
+
+        A body of the council is named on a second line, below the council.
+        """
         territory = territory_of(self.council)
         if self.key == COUNCIL:
             return self.council
@@ -49,17 +55,19 @@ class Issuer(Struct, frozen=True):
 
     @property
     def place(self) -> str:
+        """The place name that stands before a paper's date."""
         return place_of(self.council)
 
     def series(self, type: str) -> str:
+        """Return the key of this body's number series for a type of paper."""
         return series_of(self.key, type)
 
     def signer(self, name: str, person: str = "", *, deputy: bool = False) -> Signer:
         """Return the body's head as signer, or a deputy who signs for the head."""
-        head = _say(f"outgoing.head_{self.kind}")
+        head = _vietnamese(f"outgoing.head_{self.kind}")
         lines = [f"KT. {head}", f"PHÓ {head}"] if deputy else [head]
         if self.key != OFFICE:  # its head signs in their own name
-            body = self.name if ":" in self.key else _say(f"outgoing.body_{self.kind}")
+            body = self.name if ":" in self.key else _vietnamese(f"outgoing.body_{self.kind}")
             lines.insert(0, f"TM. {body.upper()}")
         return Signer("chair", "\n".join(lines), name, person)
 
@@ -69,7 +77,7 @@ def issuer_of(body: Body | None, council: str) -> Issuer:
     if body is None:
         return Issuer(COUNCIL, council, council)
     if body.kind == "team":
-        return Issuer("team", _say("outgoing.body_team"), council)
+        return Issuer("team", _vietnamese("outgoing.body_team"), council)
     key = body.key if body.kind in ("committee", "group") else body.kind.value
     return Issuer(key, body.name, council)
 
@@ -82,17 +90,18 @@ def issuer_name(connection: Connection, key: str, language: str) -> str:
     return name_among(issuing_units(connection), key, language)
 
 
-def name_among(units: Mapping[str, Row[Any]], key: str, language: str) -> str:
-    row = units.get(key)
-    return str(row.name) if row else text(language, f"outgoing.body_{key.partition(':')[0]}")
+def name_among(units: Mapping[str, Unit], key: str, language: str) -> str:
+    """Return an issuing body's name: that of its unit, or else the usual one for its kind."""
+    unit = units.get(key)
+    return unit.name if unit else text(language, f"outgoing.body_{Subject.parse(key).kind}")
 
 
 def issuer_names(connection: Connection, language: str, day: date) -> dict[str, str]:
     """Return the bodies that a form offers: those that have not ended before this year."""
     names = {key: text(language, f"outgoing.body_{key}") for key in (COUNCIL, OFFICE)}
-    for key, row in issuing_units(connection).items():
-        if row.last_day is None or row.last_day.year >= day.year:
-            names.setdefault(key, row.name)
+    for key, unit in issuing_units(connection).items():
+        if unit.last_day is None or unit.last_day.year >= day.year:
+            names.setdefault(key, unit.name)
     return names | {"team": text(language, "outgoing.body_team")}
 
 
@@ -101,5 +110,5 @@ def seal_of(key: str) -> str:
     return key if key in OWN_SEAL else COUNCIL
 
 
-def _say(key: str) -> str:
+def _vietnamese(key: str) -> str:
     return text(LANGUAGES[0], key)

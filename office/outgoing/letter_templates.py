@@ -24,7 +24,12 @@ if TYPE_CHECKING:
 
 
 class Wording(Struct, frozen=True):
-    """The words are `<area>.slot_<slot>` and `<area>.usual_<name>`; `table` keeps what differs."""
+    """A module's letter templates, which the office can reword.
+
+    `slots` are the placeholders, named by the catalogue keys `<area>.slot_<slot>`. `worded` are the
+    templates, whose default texts are `<area>.usual_<name>`. `table` stores those that differ from
+    the default.
+    """
 
     area: str
     table: Table
@@ -32,27 +37,31 @@ class Wording(Struct, frozen=True):
     worded: tuple[str, ...]
 
     def spelled(self, language: str) -> dict[str, str]:
+        """Return each placeholder as it is written in a language, with its brackets."""
         return {slot: f"[{text(language, f'{self.area}.slot_{slot}')}]" for slot in self.slots}
 
     def slot(self, written: str) -> str | None:
+        """Return the placeholder that this text names in any language, or None."""
         spellings = (pair for language in LANGUAGES for pair in self.spelled(language).items())
         return {normalize_text(value[1:-1]): slot for slot, value in spellings}.get(
             normalize_text(written)
         )
 
     def filled(self, words: str, values: Mapping[str, str]) -> str:
+        """Return a template's text with values for its placeholders. Others stay as written."""
         return BRACKETS.sub(lambda match: values.get(self.slot(match[1]) or "", match[0]), words)
 
     def read(self, connection: Connection) -> dict[str, str]:
+        """Return the current workspace's templates by name: as reworded, or else the default."""
         stored = {row.id: row.words for row in connection.execute(select(self.table))}
         return {
-            name: stored.get(workspace_key(name), usual) for name, usual in self._usual().items()
+            name: stored.get(workspace_key(name), usual) for name, usual in self._defaults().items()
         }
 
     def save(self, tx: Change, typed: Mapping[str, str]) -> None:
-        """A template that is emptied becomes the usual one again."""
+        """Store the templates that differ from the default. An emptied one is reset to it."""
         kept = set(tx.connection.scalars(select(self.table.c.id)))
-        for name, usual in self._usual().items():
+        for name, usual in self._defaults().items():
             key = workspace_key(name)
             if typed[name] in ("", usual):
                 if key in kept:
@@ -62,12 +71,14 @@ class Wording(Struct, frozen=True):
             else:
                 tx.insert(self.table, id=key, words=typed[name])
 
-    def _usual(self) -> dict[str, str]:
+    def _defaults(self) -> dict[str, str]:
         usual = {name: text(LANGUAGES[0], f"{self.area}.usual_{name}") for name in self.worded}
         return {"signer": ""} | usual
 
 
 class TemplateField(LongTextField):
+    """A template's text. It refuses an unknown placeholder."""
+
     def __init__(self, label: str, wording: Wording, **more: Any) -> None:
         super().__init__(label, **more)
         self.wording = wording

@@ -10,6 +10,7 @@ from sqlalchemy import case, func, select
 
 from hub.clock import localtime
 from hub.web.rendering import may_see
+from office.kit.database.records import Record, fetch_all
 from office.kit.hooks import Tab
 from office.kit.lists import ListColumn
 from office.kit.lists.listing import TitledColumn
@@ -28,7 +29,7 @@ from office.outgoing.series import (
     next_number,
     series_of,
 )
-from office.outgoing.tables import outgoing
+from office.outgoing.tables import OutgoingPaper, outgoing
 from office.registers.books import OUT, REFUSED, WAITING, Book, count_of, page_of, path_of, year_of
 from office.registers.exports import Printer
 from office.registers.permissions import OVERSEE
@@ -46,7 +47,7 @@ ISSUER = TitledColumn("series", "outgoing.body")
 
 
 class OutgoingBook(Book):
-    """Its filter `series` takes issuing bodies, and matches all their series."""
+    """The register's list. Its filter `series` takes issuing bodies, and matches their series."""
 
     def condition(self, name: str, values: tuple[str, ...]) -> ColumnElement[bool]:
         if name == ISSUER.name:
@@ -80,6 +81,7 @@ PRINTER = Printer(
     tuple(ListColumn(value, f"outgoing.printed_{value}") for value in PRINTED),
     OVERSEE,
     widths=tuple(PRINTED.values()),
+    record=OutgoingPaper,
     hidden=hidden,
     lines=lines_of,
 )
@@ -87,10 +89,12 @@ NAMED_SERIES = 3
 
 
 def numbered_in(year: int) -> ColumnElement[bool]:
+    """Match the papers that got a number in this year, annulled or not."""
     return outgoing.c.state.in_(IN_BOOK) & (outgoing.c.year == year)
 
 
 def tabs(connection: Connection, request: PageRequest, year: int) -> Iterator[Tab]:
+    """Yield the register's three tabs with their counts, if the user may read it."""
     if not may(actor_of(request), OVERSEE, None):
         return
     listed = known(request)
@@ -103,22 +107,32 @@ def tabs(connection: Connection, request: PageRequest, year: int) -> Iterator[Ta
 
 
 def book(request: PageRequest) -> Response:
+    """Show the papers that were numbered in the chosen year."""
     return _render_page(request, BOOK, numbered_in(year_of(request)), "book")
 
 
 def waiting_context(
     request: PageRequest, signable: Collection[int], first: Collection[int]
 ) -> dict[str, Any]:
-    """List the unissued papers that the user sees in the register or, by these ids, as a signer."""
-    own = outgoing.c.id.in_(signable)
+    """Return the template values for the list of unissued papers.
+
+    It has those that the user sees in the register, and the ids in `signable`, which they see as a
+    signer. The ids in `first` come first.
+    """
+    as_signer = outgoing.c.id.in_(signable)
     queue = replace(QUEUE, order=(case((outgoing.c.id.in_(first), 0), else_=1), *QUEUE.order))
     if may_see(request.site, request.user, OUT):
-        which = (outgoing.c.state.in_(UNISSUED) & known(request)) | own
-        return _context(request, queue, which, hidden(request) & ~own)
-    return _context(request, queue, own, ~own) | {"tabs": [], "years": {}, "keeps": False}
+        which = (outgoing.c.state.in_(UNISSUED) & known(request)) | as_signer
+        return _context(request, queue, which, hidden(request) & ~as_signer)
+    return _context(request, queue, as_signer, ~as_signer) | {
+        "tabs": [],
+        "years": {},
+        "keeps": False,
+    }
 
 
 def refused(request: PageRequest) -> Response:
+    """Show the issued papers that a recipient has refused."""
     return _render_page(request, BOOK, with_delivery(Delivery.REFUSED) & known(request), "refused")
 
 
@@ -130,48 +144,71 @@ def _render_page(
 
 
 def _context(
-    request: PageRequest, listed: Book, which: ColumnElement[bool], unseen: ColumnElement[bool]
+    request: PageRequest, listed: Book, which: ColumnElement[bool], withheld: ColumnElement[bool]
 ) -> dict[str, Any]:
-    visible = which & ~unseen if listed.selection(request.query).words else which
+    """Return the template values for a list of the papers that match `which`.
+
+    A paper that matches `withheld` shows only its number, and no search for words finds it.
+    """
+    visible = which & ~withheld if listed.selection(request.query).words else which
     with request.site.office.connect() as connection:
         values = page_of(
             connection, request, _with_issuers(connection, request, listed), visible, [PRINTER.job]
         )
-        rows = values["list"].rows
-        among = outgoing.c.id.in_([row["id"] for row in rows])
-        withheld = set(connection.scalars(select(outgoing.c.id).where(among, unseen)))
-        values["lines"] = lines_of(connection, rows, withheld, request.user.language)
-        values |= _strip(connection, request, ~unseen)
+        papers = [OutgoingPaper.from_mapping(row) for row in values["list"].rows]
+        among = outgoing.c.id.in_([paper.id for paper in papers])
+        withheld_ids = set(connection.scalars(select(outgoing.c.id).where(among, withheld)))
+        values["lines"] = lines_of(connection, papers, withheld_ids, request.user.language)
+        values |= _next_step_values(connection, request, ~withheld)
     return values
 
 
 def _with_issuers(connection: Connection, request: PageRequest, listed: Book) -> Book:
+    """Return the list with the names of all issuing bodies in its filter."""
     named = replace(ISSUER, titles=issuer_names(connection, request.user.language, date.min))
-    return replace(listed, filters=tuple(named if one is ISSUER else one for one in listed.filters))
+    return replace(
+        listed, filters=tuple(named if column is ISSUER else column for column in listed.filters)
+    )
 
 
 def print_book(request: PageRequest) -> Response:
+    """Start the job that prints a year of the register."""
     with request.site.office.connect() as connection:
         listing = _with_issuers(connection, request, BOOK)
     return replace(PRINTER, listing=listing).start(request)
 
 
-def _strip(
-    connection: Connection, request: PageRequest, seen: ColumnElement[bool]
+class _ReadyCount(Record, frozen=True):
+    """How many papers of one state and series wait for a number."""
+
+    state: str
+    series: str
+    papers: int
+    first_id: int
+
+
+def _next_step_values(
+    connection: Connection, request: PageRequest, visible: ColumnElement[bool]
 ) -> dict[str, Any]:
+    """Return the template values that say how many papers wait for a number, and which is next.
+
+    Signed papers come first. Entered ones are offered only when none of those waits.
+    """
     today, state, series = localtime(request.now).date(), outgoing.c.state, outgoing.c.series
-    ready = select(state, series, func.count(), func.min(outgoing.c.id)).group_by(state, series)
-    rows = connection.execute(ready.where(seen, state.in_((State.SIGNED, State.ENTERED)))).all()
-    signed = [row for row in rows if row.state == State.SIGNED]
-    named = sorted({row.series for row in signed or rows}) or [NORMATIVE, RESOLUTION]
-    doubts = (clock_doubt(connection, entry, today) for entry in named)
+    query = select(
+        state, series, func.count().label("papers"), func.min(outgoing.c.id).label("first_id")
+    )
+    query = query.where(visible, state.in_((State.SIGNED, State.ENTERED))).group_by(state, series)
+    groups = fetch_all(connection, _ReadyCount, query)
+    signed = [group for group in groups if group.state == State.SIGNED]
+    offered = signed or groups
+    named = sorted({group.series for group in offered}) or [NORMATIVE, RESOLUTION]
+    doubts = (clock_doubt(connection, key, today) for key in named)
     return {
         "signed": bool(signed),
-        "ready": sum(row[2] for row in signed or rows),
-        "entered": sum(row[2] for row in rows if row not in signed) if signed else 0,
-        "first": min((row[3] for row in rows), default=0),
-        "numbers": [
-            next_number(connection, entry, today).notation for entry in named[:NAMED_SERIES]
-        ],
+        "ready": sum(group.papers for group in offered),
+        "entered": sum(group.papers for group in groups if group not in offered),
+        "first": min((group.first_id for group in groups), default=0),
+        "numbers": [next_number(connection, key, today).notation for key in named[:NAMED_SERIES]],
         "doubt": next(filter(None, doubts), None),
     }

@@ -1,4 +1,4 @@
-"""The codes in the council's notations, and the numbers that its series go on from."""
+"""The pages that set the bodies' codes, and the number from which each series continues."""
 
 from __future__ import annotations
 
@@ -41,6 +41,7 @@ IN_USE = (outgoing.c.number > 0) & (outgoing.c.state != State.ANNULLED)
 
 
 def go_on_from(tx: Change, series: str, year: int, last: int) -> None:
+    """Record the last number that a series had in a year before this register took over."""
     if id := tx.connection.scalar(select(starts.c.id).filter_by(series=series, year=year)):
         tx.update(starts, id, last=last)
     else:
@@ -50,7 +51,10 @@ def go_on_from(tx: Change, series: str, year: int, last: int) -> None:
 def unused_series(
     connection: Connection, request: PageRequest, among: Iterable[str]
 ) -> dict[str, str]:
-    """Name the series that were never used here, and so may have begun in a register on paper."""
+    """Return labels for those of the series that were never used here.
+
+    They may have begun in a register on paper, so the clerk is asked for their last number.
+    """
     return {
         series: text(request.user.language, f"outgoing.type_{type_of(series)}")
         + f" (…/{symbol_of(connection, series, request.today)})"
@@ -68,15 +72,18 @@ def save_starts(tx: Change, request: PageRequest, among: Iterable[str]) -> None:
         # Clerks copy the whole notation, such as 14/NQ-HĐND.
         if not (match := re.fullmatch(r"(\d{1,5})(?:\s*/(?:\d{4}/)?\s*[^\W\d].*)?", typed)):
             raise UserError("outgoing.last_unreadable", limit=HIGHEST)
-        last, own = int(match[1]), {"series": series, "year": request.today.year}
-        if last == tx.connection.scalar(select(starts.c.last).filter_by(**own)):
+        last, this_series = int(match[1]), {"series": series, "year": request.today.year}
+        if last == tx.connection.scalar(select(starts.c.last).filter_by(**this_series)):
             continue
-        if tx.connection.scalar(select(outgoing.c.id).filter_by(**own).where(IN_USE).limit(1)):
+        if tx.connection.scalar(
+            select(outgoing.c.id).filter_by(**this_series).where(IN_USE).limit(1)
+        ):
             raise UserError("outgoing.series_in_use")
         go_on_from(tx, series, request.today.year, last)
 
 
 def numbers(request: PageRequest) -> Response:
+    """Show the next number of each series, and save where a series continues."""
     today = localtime(request.now).date()
     numbered = select(outgoing.c.series).filter_by(year=today.year).where(outgoing.c.number > 0)
 
@@ -95,7 +102,9 @@ def numbers(request: PageRequest) -> Response:
         return request.redirect(f"{NUMBERS}?saved")
     with request.site.office.connect() as connection:
         begun = numbered.union(select(starts.c.series).filter_by(year=today.year))
-        each = sorted(connection.scalars(begun), key=lambda entry: (body_of(entry), entry))
+        series_keys = sorted(
+            connection.scalars(begun), key=lambda series: (body_of(series), series)
+        )
         units = issuing_units(connection)
         rows = [
             (
@@ -103,7 +112,7 @@ def numbers(request: PageRequest) -> Response:
                 type_of(free.series),
                 free.notation,
             )
-            for free in next_numbers(connection, each, today)
+            for free in next_numbers(connection, series_keys, today)
         ]
         values = {"rows": rows, "codes": codes_of(connection), "year": today.year}
         values["saved"] = "saved" in request.query
@@ -111,11 +120,13 @@ def numbers(request: PageRequest) -> Response:
 
 
 def body_codes(request: PageRequest) -> Response:
+    """Show or save the codes that the issuing bodies have in notations."""
+
     def read(connection: Connection) -> CodesForm:
         issuers = issuer_names(connection, request.user.language, request.today)
         return codes_form(request.user.language, request.form, codes_of(connection), issuers)
 
-    if save_form(request, read, _keep_codes):
+    if save_form(request, read, _save_codes):
         return request.redirect(NUMBERS)
     t = partial(text, request.user.language)
     words = {"heading": t("outgoing.codes"), "what": t("outgoing.codes_how")}
@@ -130,7 +141,7 @@ def body_codes(request: PageRequest) -> Response:
         )
 
 
-def _keep_codes(tx: Change, form: CodesForm) -> int:
+def _save_codes(tx: Change, form: CodesForm) -> int:
     for body, code in form.data.items():
         if count_of(tx.connection, codes, codes.c.id == body):
             tx.update(codes, body, code=code)

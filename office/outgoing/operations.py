@@ -11,6 +11,7 @@ from hub.errors import UserError
 from office.kit.council.workspace import (
     call_in_workspace,
 )
+from office.kit.database.records import fetch_all, fetch_first
 from office.kit.derived_columns import derived_values
 from office.kit.notices import notify
 from office.kit.notices.inbox import mark_read
@@ -25,17 +26,19 @@ from office.outgoing.series import (
     title_of,
     workspace_of,
 )
-from office.outgoing.tables import outgoing, signers
+from office.outgoing.store import find_paper, paper_row
+from office.outgoing.tables import OutgoingPaper, PaperSigner, outgoing, signers
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
     from datetime import date
 
-    from sqlalchemy import Connection, Engine, Row
+    from sqlalchemy import Connection, Engine
 
     from hub.settings import Settings
     from hub.web.requests import PageRequest
     from office.kit.changes import Change
+    from office.kit.database.rows import Values
     from office.kit.slice import SigningNote
     from office.outgoing.series import Allotment
 
@@ -53,28 +56,32 @@ class State(StrEnum):
 STANDING = (State.SIGNING, State.SIGNED, State.NUMBERED, State.ISSUED)
 UNISSUED = (State.SIGNING, State.SIGNED, State.ENTERED, State.NUMBERED)
 IN_BOOK = (State.NUMBERED, State.ISSUED, State.ANNULLED)
-TURN = "signing.notice_turn"
-VOID = "signing.notice_void"
+TURN_NOTICE = "signing.notice_turn"
+VOID_NOTICE = "signing.notice_void"
 CORRECTION = "correction"  # `correction:12` is the subject of the paper that replaces row 12
 
 
-def active_edition(connection: Connection, subject: str) -> Row[Any] | None:
-    """Return the edition that is on its way or issued. While there is one, its source is locked."""
+def active_edition(connection: Connection, subject: str) -> OutgoingPaper | None:
+    """Return the subject's paper that is being signed, numbered or issued, if there is one.
+
+    While there is one, its source is locked.
+    """
     query = select(outgoing).filter_by(subject=subject).where(outgoing.c.state.in_(STANDING))
-    return connection.execute(query).first()
+    return fetch_first(connection, OutgoingPaper, query)
 
 
-def awaits_seal(row: Row[Any]) -> bool:
+def awaits_seal(paper: OutgoingPaper) -> bool:
     """Return whether everybody has signed a paper digitally, and it is not issued yet."""
-    return bool(row.state == State.SIGNED or (row.state == State.NUMBERED and not row.by_hand))
+    return paper.state == State.SIGNED or (paper.state == State.NUMBERED and not paper.by_hand)
 
 
-def waiting_signers(connection: Connection, paper: int) -> Sequence[Row[Any]]:
+def waiting_signers(connection: Connection, paper: int) -> list[PaperSigner]:
+    """Return those who have yet to sign a paper, in the order in which they sign."""
     waiting = select(signers).filter_by(outgoing=paper, signed_at=None).order_by(signers.c.id)
-    return connection.execute(waiting).all()
+    return fetch_all(connection, PaperSigner, waiting)
 
 
-def next_signer(connection: Connection, paper: int) -> Row[Any] | None:
+def next_signer(connection: Connection, paper: int) -> PaperSigner | None:
     return next(iter(waiting_signers(connection, paper)), None)
 
 
@@ -85,141 +92,164 @@ def signed_by(connection: Connection, paper: int) -> set[str]:
 
 
 def enter(tx: Change, values: Mapping[str, Any], owner: str) -> int:
-    """Take in a paper that was written and signed elsewhere; it needs `series` and `title`."""
+    """Enter a paper that was written and signed elsewhere, and return its id.
+
+    `values` must have `series` and `title`.
+    """
     blank = dict.fromkeys(("subject", "place", "link", "head", "signer"), "")
-    own = {"state": State.ENTERED, "owner": owner, "by_hand": True}
-    return insert_paper(tx, {**blank, "recipients": [], **values, **own})
+    entered = {"state": State.ENTERED, "owner": owner, "by_hand": True}
+    return insert_paper(tx, {**blank, "recipients": [], **values, **entered})
 
 
-def amend(tx: Change, row: Row[Any], /, **values: Any) -> None:
-    """Set columns of a paper, and those that follow from them."""
-    tx.update(outgoing, row.id, **values, **_derived({**row._mapping, **values}))
+def amend(tx: Change, paper: OutgoingPaper, /, **values: Any) -> None:
+    """Update columns of a paper, together with the columns derived from them."""
+    tx.update(outgoing, paper.id, **values, **_derived_columns({**paper.as_dict(), **values}))
 
 
 def check_signing(office: Engine, settings: Settings, paper: int) -> None:
-    """Let the paper's source refuse. It may take seconds, so call it outside a change."""
-    for entry in slices():
-        if entry.before_signing:
-            entry.before_signing(office, settings, paper)
+    """Call each slice's `before_signing`, which may refuse the paper with a UserError.
+
+    It may take seconds, so call it outside a change.
+    """
+    for office_slice in slices():
+        if office_slice.before_signing:
+            office_slice.before_signing(office, settings, paper)
 
 
 def signing_notes(request: PageRequest, paper: int) -> list[SigningNote]:
+    """Return what the slices want a signer to know about a paper."""
     return [
         note
-        for entry in slices()
-        if entry.signing_notes
-        for note in entry.signing_notes(request, paper)
+        for office_slice in slices()
+        if office_slice.signing_notes
+        for note in office_slice.signing_notes(request, paper)
     ]
 
 
 def add_signature(tx: Change, paper: int, field: str, before: str, after: str) -> None:
     """Replace the PDF `before` by `after`, which the next signer has signed."""
-    _in_state(tx, paper, State.SIGNING)
+    _require_state(tx, paper, State.SIGNING)
     add_signatures(tx, paper, [field], before, after)
 
 
-def add_signatures(tx: Change, paper: int, fields: Sequence[str], before: str, after: str) -> None:
-    """The same for the next signers. All those of a numbered paper must have signed."""
-    row = _in_state(tx, paper, State.SIGNING, State.NUMBERED)
-    waiting, is_numbered = waiting_signers(tx.connection, paper), row.state == State.NUMBERED
+def add_signatures(
+    tx: Change, paper_id: int, fields: Sequence[str], before: str, after: str
+) -> None:
+    """Replace the PDF `before` by `after`, in which the next signers have signed `fields`.
+
+    If the paper is already numbered, all its remaining signers must have signed.
+    """
+    paper = _require_state(tx, paper_id, State.SIGNING, State.NUMBERED)
+    waiting, is_numbered = waiting_signers(tx.connection, paper_id), paper.state == State.NUMBERED
     due = waiting if is_numbered else waiting[: len(fields)]
-    if row.pdf != before or [signer.field for signer in due] != list(fields):
+    if paper.pdf != before or [signer.field for signer in due] != list(fields):
         raise UserError("outgoing.moved_on")
     for signer in due:
         tx.update(signers, signer.id, signed_at=tx.now)
     if is_numbered:
-        tx.update(outgoing, paper, pdf=after, by_hand=False)
+        tx.update(outgoing, paper_id, pdf=after, by_hand=False)
         return
-    state = State.SIGNING if next_signer(tx.connection, paper) else State.SIGNED
-    tx.update(outgoing, paper, pdf=after, state=state)
-    notify_next_signer(tx, paper, title_of(row.series, row.title))
+    state = State.SIGNING if next_signer(tx.connection, paper_id) else State.SIGNED
+    tx.update(outgoing, paper_id, pdf=after, state=state)
+    notify_next_signer(tx, paper_id, title_of(paper.series, paper.title))
 
 
 def notify_next_signer(tx: Change, paper: int, title: str) -> None:
-    _end_turn(tx, paper)
+    """Tell the next signer that it is their turn, and clear the earlier notices."""
+    _clear_turn_notices(tx, paper)
     signer, link = next_signer(tx.connection, paper), f"/office/signing/{paper}"
     if signer and signer.person:
-        notify(tx.connection, signer.person, TURN, tx.now, link=link, title=title)
+        notify(tx.connection, signer.person, TURN_NOTICE, tx.now, link=link, title=title)
 
 
-def _end_turn(tx: Change, paper: int) -> None:
-    """Let no unread notice or mail ask for a signature that is given or no longer wanted."""
-    asking = select(notice).filter_by(key=TURN, link=f"/office/signing/{paper}", read_at=None)
+def _clear_turn_notices(tx: Change, paper: int) -> None:
+    """Mark the notices that ask for a signature as read, so that none is mailed any more."""
+    asking = select(notice.c.id, notice.c.person).filter_by(
+        key=TURN_NOTICE, link=f"/office/signing/{paper}", read_at=None
+    )
     theirs = notice.c.person.in_(select(signers.c.person).filter_by(outgoing=paper))
-    for row in tx.connection.execute(asking.where(theirs)).all():
-        mark_read(tx.connection, row.person, row.id, row.id, tx.now)
+    for id, person in tx.connection.execute(asking.where(theirs)).all():
+        mark_read(tx.connection, person, id, id, tx.now)
 
 
 def give_back(tx: Change, paper: int, reason: str) -> None:
-    """Stop a paper that has no number yet, and tell whoever has signed it."""
-    _in_state(tx, paper, State.SIGNING, State.SIGNED, State.ENTERED)
-    tx.update(outgoing, paper, state=State.RETURNED, reason=_needed(reason))
-    _end_turn(tx, paper)
-    withdrawn = _in_state(tx, paper, State.RETURNED)
+    """Return a paper that has no number yet to its author, and notify those who have signed."""
+    _require_state(tx, paper, State.SIGNING, State.SIGNED, State.ENTERED)
+    tx.update(outgoing, paper, state=State.RETURNED, reason=_require_reason(reason))
+    _clear_turn_notices(tx, paper)
+    row = paper_row(tx.connection, paper)
+    withdrawn = OutgoingPaper.from_row(row)
     # Its page gives the reason, unless a state secret has taken its file.
     link = f"/office/signing/{paper}" if withdrawn.pdf else "/office"
     title = title_of(withdrawn.series, withdrawn.title)
     for person in sorted(signed_by(tx.connection, paper) - {tx.by.actor}):
-        notify(tx.connection, person, VOID, tx.now, link=link, title=title)
-    for entry in slices():
-        if entry.withdrawn:
-            call_in_workspace(workspace_of(withdrawn.series), entry.withdrawn, tx, withdrawn)
+        notify(tx.connection, person, VOID_NOTICE, tx.now, link=link, title=title)
+    for office_slice in slices():
+        if office_slice.withdrawn:
+            call_in_workspace(workspace_of(withdrawn.series), office_slice.withdrawn, tx, row)
 
 
-def issue(tx: Change, paper: int, allotment: Allotment, sealed: str | None) -> None:
-    """Take the number that the PDF `sealed` shows, unless another office was quicker."""
+def issue(tx: Change, paper_id: int, allotment: Allotment, sealed: str | None) -> None:
+    """Issue a paper under the allotted number, which the PDF `sealed` shows.
+
+    It refuses if somebody else has taken that number meanwhile.
+    """
     if allotment.taken_as:
-        _issue(tx, _in_state(tx, paper, State.NUMBERED), pdf=sealed)
+        _issue(tx, _require_state(tx, paper_id, State.NUMBERED), pdf=sealed)
         return
-    row = _in_state(tx, paper, State.SIGNED, State.ENTERED)
-    _issue(tx, row, pdf=sealed, **_taken(tx, row, allotment))
+    paper = _require_state(tx, paper_id, State.SIGNED, State.ENTERED)
+    _issue(tx, paper, pdf=sealed, **_number_columns(tx, paper, allotment))
 
 
-def number_on_paper(tx: Change, paper: int, allotment: Allotment) -> None:
-    """Take the number of a submitted paper that was signed in ink, to be written on it."""
-    row = _in_state(tx, paper, State.SIGNING, State.SIGNED)
-    amend(tx, row, state=State.NUMBERED, by_hand=True, **_taken(tx, row, allotment))
-    _end_turn(tx, paper)
+def number_on_paper(tx: Change, paper_id: int, allotment: Allotment) -> None:
+    """Give a number to a submitted paper that was signed in ink. It then waits for its scan."""
+    paper = _require_state(tx, paper_id, State.SIGNING, State.SIGNED)
+    amend(tx, paper, state=State.NUMBERED, by_hand=True, **_number_columns(tx, paper, allotment))
+    _clear_turn_notices(tx, paper_id)
 
 
 def issue_scan(tx: Change, paper: int, scan: str) -> None:
-    _issue(tx, _in_state(tx, paper, State.NUMBERED), pdf=scan, by_hand=True)
+    """Issue a numbered paper with the scan that has this digest."""
+    _issue(tx, _require_state(tx, paper, State.NUMBERED), pdf=scan, by_hand=True)
 
 
-def issue_as_written(tx: Change, paper: int, notation: str, day: date) -> None:
-    """Record a paper that got its number outside the register; its series will pass over it."""
-    row = _in_state(tx, paper, State.ENTERED)
+def issue_as_written(tx: Change, paper_id: int, notation: str, day: date) -> None:
+    """Issue a paper under a number that it got outside the register. Its series skips that."""
+    paper = _require_state(tx, paper_id, State.ENTERED)
     used = UsedNumbers(tx.connection, day)
-    if others := used.papers_with(notation, row.series):
+    if others := used.papers_with(notation, paper.series):
         raise UserError("outgoing.number_used", number=others[0].notation)
-    if used.is_typed(notation, row.series):
+    if used.is_typed(notation, paper.series):
         raise UserError("outgoing.number_typed", number=notation)
-    _issue(tx, row, notation=notation, year=day.year, day=day)
+    _issue(tx, paper, notation=notation, year=day.year, day=day)
 
 
 def annul(tx: Change, paper: int, reason: str) -> None:
-    _in_state(tx, paper, State.ISSUED, State.NUMBERED)
-    tx.update(outgoing, paper, state=State.ANNULLED, reason=_needed(reason))
-    annulled = _in_state(tx, paper, State.ANNULLED)
-    for entry in slices():
-        if entry.annulled:
-            call_in_workspace(workspace_of(annulled.series), entry.annulled, tx, annulled)
+    """Annul a paper's number, which stays taken, and call each slice's `annulled`."""
+    series = _require_state(tx, paper, State.ISSUED, State.NUMBERED).series
+    tx.update(outgoing, paper, state=State.ANNULLED, reason=_require_reason(reason))
+    annulled = paper_row(tx.connection, paper)
+    for office_slice in slices():
+        if office_slice.annulled:
+            call_in_workspace(workspace_of(series), office_slice.annulled, tx, annulled)
 
 
-def insert_paper(tx: Change, values: dict[str, Any]) -> int:
-    derived = _derived({"notation": "", "note": "", **values})
+def insert_paper(tx: Change, values: Values) -> int:
+    derived = _derived_columns({"notation": "", "note": "", **values})
     return int(tx.insert(outgoing, **values, **derived, submitted_at=tx.now))
 
 
-def _derived(row: Mapping[Any, Any]) -> dict[str, str]:
-    return derived_values(outgoing, row) | {"kind": kind_of(row["series"])}
+def _derived_columns(values: Values) -> dict[str, str]:
+    """Compute the columns that follow from a paper's others."""
+    return derived_values(outgoing, values) | {"kind": kind_of(values["series"])}
 
 
-def _taken(tx: Change, row: Row[Any], allotment: Allotment) -> dict[str, Any]:
+def _number_columns(tx: Change, paper: OutgoingPaper, allotment: Allotment) -> Values:
+    """Return the columns that give a paper its number, or refuse if that is no longer the next."""
     day = allotment.day
-    if doubt := clock_doubt(tx.connection, row.series, day):
+    if doubt := clock_doubt(tx.connection, paper.series, day):
         raise doubt
-    if next_number(tx.connection, row.series, day, row.drafter) != allotment:
+    if next_number(tx.connection, paper.series, day, paper.drafter) != allotment:
         raise UserError("outgoing.number_taken", number=allotment.notation)
     return {
         "number": allotment.number,
@@ -229,24 +259,26 @@ def _taken(tx: Change, row: Row[Any], allotment: Allotment) -> dict[str, Any]:
     }
 
 
-def _issue(tx: Change, row: Row[Any], **values: Any) -> None:
-    names, kept_by = addressees(row.recipients)
-    amend(tx, row, state=State.ISSUED, kept_by=row.kept_by or kept_by, **values)
-    add_recipients(tx, row.id, names)
-    issued = _in_state(tx, row.id, State.ISSUED)
-    for entry in slices():
-        if entry.issued:
-            call_in_workspace(workspace_of(row.series), entry.issued, tx, issued)
+def _issue(tx: Change, paper: OutgoingPaper, **values: Any) -> None:
+    """Mark a paper as issued, list its recipients, and call each slice's `issued`."""
+    names, kept_by = addressees(paper.recipients)
+    amend(tx, paper, state=State.ISSUED, kept_by=paper.kept_by or kept_by, **values)
+    add_recipients(tx, paper.id, names)
+    issued = paper_row(tx.connection, paper.id)
+    for office_slice in slices():
+        if office_slice.issued:
+            call_in_workspace(workspace_of(paper.series), office_slice.issued, tx, issued)
 
 
-def _in_state(tx: Change, paper: int, *states: State) -> Row[Any]:
-    row = tx.connection.execute(select(outgoing).filter_by(id=paper)).first()
-    if row is None or row.state not in states:
+def _require_state(tx: Change, paper_id: int, *states: State) -> OutgoingPaper:
+    """Return a paper, or refuse if it has meanwhile left these states."""
+    paper = find_paper(tx.connection, paper_id)
+    if paper is None or paper.state not in states:
         raise UserError("outgoing.moved_on")
-    return row
+    return paper
 
 
-def _needed(reason: str) -> str:
+def _require_reason(reason: str) -> str:
     if not reason.strip():
         raise UserError("outgoing.reason_needed")
     return reason.strip()

@@ -50,17 +50,18 @@ class OwnPeople:
             people = frozenset(people_in_units(connection, unit.c.id == id, now))
             named[_key(name)].append(people)
             kinds[KIND_NAMES[kind]].append(people)
-        # A name that two bear means neither of them.
+        # A name that two people or bodies share means neither of them.
         self._meant = {key: found for key, found in named.items() if len(found) == 1} | kinds
 
     def meant_by(self, line: str) -> list[Addressee]:
-        """Return whom a line means, or nobody if it names anybody from outside too."""
-        if whole := self._one(line):
+        """Return the addressees that a line means, or none if it also names an outsider."""
+        if whole := self._look_up(line):
             return whole
-        parts = [self._one(part) for part in line.split(",")]
+        parts = [self._look_up(part) for part in line.split(",")]
         return [addressee for part in parts for addressee in part] if all(parts) else []
 
-    def _one(self, name: str) -> list[Addressee]:
+    def _look_up(self, name: str) -> list[Addressee]:
+        """Return the addressees that a single name means. "Thành viên …" means each member."""
         key = _key(name)
         found = self._meant.get(key.removeprefix(MEMBERS), [])
         if key.startswith(MEMBERS):
@@ -69,8 +70,15 @@ class OwnPeople:
 
 
 def _key(name: str) -> str:
-    """Shorten "Các Ban của HĐND tỉnh" to "ban". The name of any other council stays."""
+    """Return the key by which a name is looked up: "ban" for "Các Ban của HĐND tỉnh".
+
+    Only this council's name is dropped; that of any other stays.
+    """
     profile = current_profile()
-    own = ("hdnd", comparable(f"HĐND {profile.level_word}"), comparable(profile.name) or "hdnd")
-    suffix = rf" (?:cua )?(?:{'|'.join(map(re.escape, own))})$"
+    council_names = (
+        "hdnd",
+        comparable(f"HĐND {profile.level_word}"),
+        comparable(profile.name) or "hdnd",
+    )
+    suffix = rf" (?:cua )?(?:{'|'.join(map(re.escape, council_names))})$"
     return re.sub(suffix, "", comparable(name).removeprefix("cac "))

@@ -1,9 +1,9 @@
-"""What the clerk does to a paper in the register."""
+"""The clerk's actions on a paper in the register: number, issue, send, annul, withdraw, erase."""
 
 from __future__ import annotations
 
 from datetime import date
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from sqlalchemy import select
 
@@ -36,13 +36,14 @@ from office.outgoing.recipients import (
     Delivery,
     add_recipients,
     addressees,
-    deliveries_of,
     note_delivery,
+    recipients_of,
 )
 from office.outgoing.scans import RECEIVE, issue_attached
 from office.outgoing.sending import send_as_ticked
 from office.outgoing.series import next_number
-from office.outgoing.tables import deliveries, outgoing
+from office.outgoing.store import list_papers
+from office.outgoing.tables import OutgoingPaper, deliveries, outgoing
 from office.registers.books import OUT
 from office.registers.permissions import KEEP, OVERSEE
 from office.registers.secrecy import erase_entry
@@ -50,7 +51,6 @@ from office.registers.secrecy import erase_entry
 if TYPE_CHECKING:
     from collections.abc import Callable, Collection
 
-    from sqlalchemy import Row
     from starlette.responses import Response
 
     from hub.web.requests import PageRequest
@@ -62,11 +62,14 @@ FILES = Attachments(
 
 
 def run_step(request: PageRequest) -> None:
-    """Take the step that the path names, for this paper and the form's `others`, or for none."""
+    """Run the step that the path names, for this paper and those in the form's `others`.
+
+    If it is refused for one of them, none changes.
+    """
     step = or_404(STEPS.get(request.path["step"]))
     with request.site.office.connect() as connection:
         paper = get_paper(connection, request)
-        waiting = {row.id for row in at_same_step(connection, request, paper)}
+        waiting = {each.id for each in at_same_step(connection, request, paper)}
     others = set(map(parse_id, request.form.get("others", "").split(","))) - {0}
     if step is _number:
         for paper_id in (paper.id, *others & waiting):
@@ -75,96 +78,104 @@ def run_step(request: PageRequest) -> None:
     def work(tx: Change) -> bool:
         if not others <= waiting:
             raise UserError("outgoing.moved_on")
-        chosen = select(outgoing).where(outgoing.c.id.in_([paper.id, *others]), ~hidden(request))
-        rows = tx.connection.execute(chosen.order_by(outgoing.c.id)).all()
-        save_starts(tx, request, {row.series for row in rows})
-        for row in rows:
-            step(tx, request, row)
+        chosen = list_papers(
+            tx.connection, outgoing.c.id.in_([paper.id, *others]), ~hidden(request)
+        )
+        save_starts(tx, request, {each.series for each in chosen})
+        for each in chosen:
+            step(tx, request, each)
         return True
 
     run_idempotent(request, work)
 
 
-def _number(tx: Change, request: PageRequest, row: Row[Any]) -> None:
-    """Take whichever number is next by now: nothing is written on the paper before this."""
-    allotment = next_number(tx.connection, row.series, localtime(tx.now).date(), row.drafter)
-    if row.state == State.ENTERED:
-        operations.issue(tx, row.id, allotment, None)
+def _number(tx: Change, request: PageRequest, paper: OutgoingPaper) -> None:
+    """Give the paper whichever number is next by now. Nothing is written on it before this."""
+    allotment = next_number(tx.connection, paper.series, localtime(tx.now).date(), paper.drafter)
+    if paper.state == State.ENTERED:
+        operations.issue(tx, paper.id, allotment, None)
     else:
-        operations.number_on_paper(tx, row.id, allotment)
+        operations.number_on_paper(tx, paper.id, allotment)
 
 
-def _scan(tx: Change, request: PageRequest, row: Row[Any]) -> None:
-    issue_attached(tx, request.site.auth.settings, row.id, row.notation)
-    send_as_ticked(tx, request.site.auth.settings, row.id, read_ticks(request))
+def _issue_with_scan(tx: Change, request: PageRequest, paper: OutgoingPaper) -> None:
+    """Issue the paper with its attached scan, and send it in the ways that were ticked."""
+    issue_attached(tx, request.site.auth.settings, paper.id, paper.notation)
+    send_as_ticked(tx, request.site.auth.settings, paper.id, read_ticks(request))
 
 
-def _deliver(tx: Change, request: PageRequest, row: Row[Any]) -> None:
+def _record_delivery(tx: Change, request: PageRequest, paper: OutgoingPaper) -> None:
+    """Record the posted state and day for the ticked recipients."""
     ticked, today = parse_ids(request.form_lists.get("row", ())), localtime(tx.now).date()
     copies = [
-        entry for entry in deliveries_of(tx.connection, [row.id])[row.id] if entry.id in ticked
+        recipient for recipient in recipients_of(tx.connection, paper.id) if recipient.id in ticked
     ]
-    if row.state != State.ISSUED or request.form.get("state") not in tuple(Delivery):
+    if paper.state != State.ISSUED or request.form.get("state") not in tuple(Delivery):
         raise UserError("outgoing.moved_on")
     if not copies:
         raise UserError("outgoing.tick_first")
     day = date.fromisoformat(to_iso_date(request.form.get("day", "")) or today.isoformat())
-    if not row.day <= day <= today:
-        raise UserError("outgoing.day_outside", first=format_value(row.day))
+    assert paper.day, "an issued paper has its day"
+    if not paper.day <= day <= today:
+        raise UserError("outgoing.day_outside", first=format_value(paper.day))
     for copy in copies:
         note_delivery(
             tx, copy, Delivery(request.form["state"]), day, read_remark(request, "remark")
         )
 
 
-def _address(tx: Change, request: PageRequest, row: Row[Any]) -> None:
-    if row.state != State.ISSUED:
+def _add_recipients(tx: Change, request: PageRequest, paper: OutgoingPaper) -> None:
+    """Add the typed recipients to an issued paper."""
+    if paper.state != State.ISSUED:
         raise UserError("outgoing.moved_on")
-    add_recipients(tx, row.id, addressees(read_remark(request, "name").split(";"))[0])
-    queue_delivery(tx, row)
+    add_recipients(tx, paper.id, addressees(read_remark(request, "name").split(";"))[0])
+    queue_delivery(tx, paper)
 
 
-STEPS: dict[str, Callable[[Change, PageRequest, Row[Any]], None]] = {
+STEPS: dict[str, Callable[[Change, PageRequest, OutgoingPaper], None]] = {
     "number": _number,
-    "scan": _scan,
-    "deliver": _deliver,
-    "address": _address,
+    "scan": _issue_with_scan,
+    "deliver": _record_delivery,
+    "address": _add_recipients,
 }
 
 
 def annul(request: PageRequest) -> Response:
-    row, about = _get_paper(request)
+    """Ask for a reason, then annul the paper's number."""
+    paper, about = _get_paper(request)
     return confirm_action(
         request,
         "outgoing.annul",
         about,
-        lambda tx, reason: recall(tx, row, reason),
-        subjects=[row.subject, f"paper:{row.id}"],
+        lambda tx, reason: recall(tx, paper, reason),
+        subjects=[paper.subject, f"paper:{paper.id}"],
     )
 
 
 def withdraw(request: PageRequest) -> Response:
-    row, about = _get_paper(request, entered=True)
+    """Ask for a reason, then withdraw an entered paper that has no number yet."""
+    paper, about = _get_paper(request, entered=True)
     return confirm_action(
         request,
         "outgoing.withdraw",
         about,
-        lambda tx, reason: operations.give_back(tx, row.id, reason),
-        subjects=[f"paper:{row.id}"],
+        lambda tx, reason: operations.give_back(tx, paper.id, reason),
+        subjects=[f"paper:{paper.id}"],
     )
 
 
 def erase(request: PageRequest) -> Response:
-    row, about = _get_paper(request, entered=True)
+    """Ask for confirmation, then erase the text and files of an entered paper as a state secret."""
+    paper, about = _get_paper(request, entered=True)
 
-    def do(tx: Change, _: str) -> None:
-        _erase(tx, row.id, title=NO_NAME)
+    def erase_paper(tx: Change, _: str) -> None:
+        _erase(tx, paper.id, title=NO_NAME)
         operations.amend(tx, get_paper(tx.connection, request))
 
-    return confirm_action(request, "registers.erase", about, do, needs_reason=False)
+    return confirm_action(request, "registers.erase", about, erase_paper, needs_reason=False)
 
 
-def forget(tx: Change, session: int, items: Collection[str]) -> None:
+def erase_secret_items(tx: Change, session: int, items: Collection[str]) -> None:
     """Erase the scans and notes of resolutions whose items have become state secrets."""
     subjects = outgoing.c.subject.in_([f"resolution:{session}:{item}" for item in items])
     for paper in tx.connection.scalars(select(outgoing.c.id).where(subjects)).all():
@@ -172,14 +183,16 @@ def forget(tx: Change, session: int, items: Collection[str]) -> None:
 
 
 def _erase(tx: Change, paper: int, **blank: object) -> None:
+    """Erase a paper's attachments, notes and remarks, and overwrite the columns in `blank`."""
     erase_entry(tx, outgoing, paper, note="", reason="", **blank)
     erase_subjects(tx, [f"outgoing:{paper}"])
     redact_rows(tx, deliveries.c.outgoing, [paper], remark="")
 
 
-def _get_paper(request: PageRequest, *, entered: bool = False) -> tuple[Row[Any], str]:
+def _get_paper(request: PageRequest, *, entered: bool = False) -> tuple[OutgoingPaper, str]:
+    """Return the path's paper and its label. With `entered`, a submitted paper is not found."""
     with request.site.office.connect() as connection:
-        row = get_paper(connection, request)
-    if entered and not is_entered(row):
+        paper = get_paper(connection, request)
+    if entered and not is_entered(paper):
         raise NotFound
-    return row, f"{row.notation} {heading_of(row.series, row.title)}".strip()
+    return paper, f"{paper.notation} {heading_of(paper.series, paper.title)}".strip()

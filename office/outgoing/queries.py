@@ -1,46 +1,65 @@
-"""Reads the outgoing register for somebody. Each number is shown, but not each paper's words."""
+"""Reads the outgoing register for a user, who sees every number but not every paper's text."""
 
 from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
+from msgspec.structs import replace
 from sqlalchemy import Text, cast, exists, false, func, select
 
 from hub.catalogue import LANGUAGES, text
-from hub.errors import NotFound
 from hub.web.users import known_outlines
 from office.documents.tables import paper_items
+from office.kit.database.records import fetch_first
 from office.kit.formats import parse_id
 from office.kit.hooks import DeliveryStatus
 from office.kit.registry import corrected_papers, delivery_channel, secrecy_slices
 from office.kit.rights.groups import DELEGATION_STAFF
 from office.kit.search.sources import Hit, joined
+from office.kit.shortcuts import or_404
+from office.kit.subjects import Subject
 from office.kit.tables.cells import format_value
 from office.kit.tables.words import normalize_text
 from office.outgoing.errata import NEEDLESS_ERRATA
 from office.outgoing.operations import CORRECTION, IN_BOOK, STANDING, State
-from office.outgoing.recipients import Delivery, addressees, deliveries_of
+from office.outgoing.recipients import Delivery, addressees, recipient_rows
 from office.outgoing.series import DELEGATION, LETTER, kind_of
-from office.outgoing.tables import outgoing
+from office.outgoing.store import find_paper
+from office.outgoing.tables import OutgoingPaper, PaperRecipient, outgoing
 from office.registers.books import OUT
 from office.registers.permissions import OVERSEE
 from office.session.access import roles_by_session
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping, Sequence
+    from collections.abc import Sequence
+    from datetime import date
 
     from sqlalchemy import ColumnElement, Connection, Row
 
     from hub.web.requests import PageRequest
 
-    Line = Mapping[Any, Any]
 
-# The scan of a paper about a citizen's letter may name a denouncer: the letter's page seals it.
+# Matches papers that are not about a citizen's letter. The scan of one that is may name a
+# denouncer, so the letter's page stores it sealed.
 IN_THE_OPEN = ~(
     outgoing.c.subject.startswith("letter:") | outgoing.c.link.startswith("/office/letters/")
 )
 _SECRET = "resolution:" + cast(paper_items.c.session, Text) + ":" + paper_items.c.item
 ON_SECRET_ITEM = exists().where(outgoing.c.subject == _SECRET)
+
+
+class RegisterLine(OutgoingPaper, frozen=True):
+    """A paper with everything that the register's columns show of it."""
+
+    withheld: bool  # the user may see only its number
+    heading: str
+    deliveries: list[PaperRecipient]
+    standing: DeliveryStatus  # what the delivery channel knows of it
+    names: list[str]  # of the recipients
+    to: str
+    sent_on: date | None  # to the first recipient
+    receipts: str
+    remarks: str
 
 
 def not_withheld() -> list[ColumnElement[bool]]:
@@ -50,72 +69,89 @@ def not_withheld() -> list[ColumnElement[bool]]:
 
 
 def hidden(request: PageRequest) -> ColumnElement[bool]:
-    """Say of a paper that it is on a secret item, or of a session where the visitor has no part."""
+    """Match the papers that the user may not read.
+
+    Those are on a secret item, of a session in which the user does not oversee the register, or of
+    another workspace.
+    """
     roles = roles_by_session(request, known_outlines(request.site, request.user))
     schedule = request.site.sessions.schedule()
+    # A deleted session has no roles of its own, so the user's count, unless it was private.
     roles |= dict.fromkeys((0, *schedule.deleted - schedule.private), request.user.roles)
-    entered = [number for number, held in roles.items() if held & OVERSEE.all]
-    closed = outgoing.c.session.not_in(entered) | ON_SECRET_ITEM
+    overseen = [number for number, held in roles.items() if held & OVERSEE.all]
+    closed = outgoing.c.session.not_in(overseen) | ON_SECRET_ITEM
     return (outgoing.c.session.is_not(None) & closed) | of_other_workspace(request)
 
 
 def of_other_workspace(request: PageRequest) -> ColumnElement[bool]:
-    """Match the delegation's papers unless the user serves it. A meeting's follow its own list."""
+    """Match the delegation's papers, unless the user is on its staff.
+
+    A meeting's papers never match: its own list decides who reads them.
+    """
     if request.user.may(DELEGATION_STAFF):
         return false()
     return outgoing.c.series.startswith(f"{DELEGATION}/") & outgoing.c.session.is_(None)
 
 
 def known(request: PageRequest) -> ColumnElement[bool]:
-    """Leave out the papers of other bodies' meetings. Only the book still shows their numbers."""
+    """Match all papers but those of meetings that are hidden from the user.
+
+    Only the list of a year's numbers does without this condition.
+    """
     return func.coalesce(outgoing.c.session, 0).not_in(request.user.hidden_meetings())
 
 
 def findable(request: PageRequest) -> ColumnElement[bool]:
+    """Match the papers that the user may find by searching."""
     return outgoing.c.state.in_((*IN_BOOK, State.ENTERED)) & ~hidden(request)
 
 
-def get_paper(connection: Connection, request: PageRequest) -> Row[Any]:
-    query = select(outgoing).filter_by(id=parse_id(request.path["id"])).where(~hidden(request))
-    if row := connection.execute(query).first():
-        return row
-    raise NotFound
+def get_paper(connection: Connection, request: PageRequest) -> OutgoingPaper:
+    """Return the paper whose id is in the path, or raise NotFound if the user may not see it."""
+    return or_404(find_paper(connection, parse_id(request.path["id"]), ~hidden(request)))
 
 
-def at_same_step(connection: Connection, request: PageRequest, paper: Row[Any]) -> list[Row[Any]]:
-    """Return the meeting's other papers that wait for signatures like this one, or else a scan."""
+def at_same_step(
+    connection: Connection, request: PageRequest, paper: OutgoingPaper
+) -> Sequence[Row[Any]]:
+    """Return the meeting's other papers that the clerk can handle together with this one.
+
+    While it waits for signatures, those are the ones that do too. Afterwards they are the ones that
+    wait for a scan. The rows are raw, because they go on to the channel's hook.
+    """
     if paper.session is None or paper.state not in (State.SIGNING, State.NUMBERED, State.ISSUED):
         return []
     state = State.SIGNING if paper.state == State.SIGNING else State.NUMBERED
     query = select(outgoing).filter_by(session=paper.session, state=state)
     query = query.where(outgoing.c.id != paper.id, ~hidden(request))
-    return list(connection.execute(query.order_by(outgoing.c.id)))
+    return connection.execute(query.order_by(outgoing.c.id)).all()
 
 
-def is_entered(row: Row[Any]) -> bool:
-    """Say that a paper was typed into the register, and not submitted for signing."""
-    return row.by_hand and row.pdf is None and row.session is None
+def is_entered(paper: OutgoingPaper) -> bool:
+    """Return whether a paper was typed into the register, and not submitted for signing."""
+    return paper.by_hand and paper.pdf is None and paper.session is None
 
 
-def is_typed(row: Row[Any]) -> bool:
-    """Say that a clerk typed a paper in, so that no module knows its words."""
-    return not row.subject or (not row.link and corrected_id(row) != 0)
+def is_typed(paper: OutgoingPaper) -> bool:
+    """Return whether a clerk typed a paper in, so that no module has its text."""
+    return not paper.subject or (not paper.link and corrected_id(paper) != 0)
 
 
-def corrected_id(row: Row[Any]) -> int:
+def corrected_id(paper: OutgoingPaper) -> int:
     """Return the id of the paper that this one corrects, or 0."""
-    kind, _, key = row.subject.partition(":")
-    return parse_id(key) if kind == CORRECTION else 0
+    subject = Subject.parse(paper.subject)
+    return subject.id if subject.kind == CORRECTION else 0
 
 
-def correction_of(connection: Connection, paper: int) -> Row[Any] | None:
+def correction_of(connection: Connection, paper: int) -> OutgoingPaper | None:
     """Return a paper's correction, if that waits for its number or is issued."""
     query = select(outgoing).filter_by(subject=f"{CORRECTION}:{paper}")
-    return connection.execute(query.where(outgoing.c.state.in_((*STANDING, State.ENTERED)))).first()
+    active = outgoing.c.state.in_((*STANDING, State.ENTERED))
+    return fetch_first(connection, OutgoingPaper, query.where(active))
 
 
 def heading_of(series: str, title: str) -> str:
-    """Return "tên loại và trích yếu", in the language of papers."""
+    """Return a paper's type and title ("tên loại và trích yếu"), in Vietnamese."""
     kind = text(LANGUAGES[0], f"outgoing.type_{kind_of(series)}")
     if normalize_text(title).startswith(normalize_text(kind)):
         return title
@@ -123,61 +159,69 @@ def heading_of(series: str, title: str) -> str:
     return f"{kind} {title}" if runs_on else f"{kind}: {title}"
 
 
-def hit_of(row: Any) -> Hit:
-    heading = heading_of(row.series, row.title)
-    title = joined(row.notation and f"Số {row.notation}", heading)
-    return Hit(title, f"{OUT}/{row.id}", joined(row.signer, row.note), day=row.day)
+def hit_of(row: Row[Any]) -> Hit:
+    """Describe a paper as a search result."""
+    paper = OutgoingPaper.from_row(row)
+    title = joined(paper.notation and f"Số {paper.notation}", heading_of(paper.series, paper.title))
+    return Hit(title, f"{OUT}/{paper.id}", joined(paper.signer, paper.note), day=paper.day)
 
 
 def lines_of(
-    connection: Connection, rows: Sequence[Line], withheld: set[int], language: str
-) -> list[Line]:
-    """Return rows with all that the register's columns say."""
-    copies = deliveries_of(connection, [row["id"] for row in rows])
+    connection: Connection, papers: Sequence[OutgoingPaper], withheld: set[int], language: str
+) -> list[RegisterLine]:
+    """Return the register's line for each paper. Those with an id in `withheld` lack their text."""
+    rows = recipient_rows(connection, [paper.id for paper in papers])
     if channel := delivery_channel():
-        statuses = channel.statuses(connection, copies, language)
+        statuses = channel.statuses(connection, rows, language)
     else:
-        statuses = {paper: DeliveryStatus() for paper in copies}
-    corrected = {paper for query in corrected_papers() for paper in connection.scalars(query)}
-    for paper in statuses.keys() & corrected:
-        statuses[paper].replaced = statuses[paper].replaced or text(language, "outgoing.superseded")
-    if any(row["kind"] == LETTER for row in rows):
-        for paper in statuses.keys() & set(connection.scalars(NEEDLESS_ERRATA)):
-            statuses[paper].needless = text(language, "outgoing.erratum_needless")
+        statuses = {id: DeliveryStatus() for id in rows}
+    corrected = {id for query in corrected_papers() for id in connection.scalars(query)}
+    for id in statuses.keys() & corrected:
+        statuses[id].replaced = statuses[id].replaced or text(language, "outgoing.superseded")
+    if any(paper.kind == LETTER for paper in papers):
+        for id in statuses.keys() & set(connection.scalars(NEEDLESS_ERRATA)):
+            statuses[id].needless = text(language, "outgoing.erratum_needless")
+    copies = {id: [PaperRecipient.from_row(row) for row in rows[id]] for id in rows}
     return [
-        _withheld(row, language)
-        if row["id"] in withheld
-        else _line(row, copies[row["id"]], statuses[row["id"]], language)
-        for row in rows
+        _withheld_line(paper, language)
+        if paper.id in withheld
+        else _line(paper, copies[paper.id], statuses[paper.id], language)
+        for paper in papers
     ]
 
 
-def _line(row: Line, copies: list[Row[Any]], status: DeliveryStatus, language: str) -> Line:
-    called = {copy.id: status.heirs.get(copy.id, copy.name) for copy in copies}
-    names = list(called.values()) or addressees(row["recipients"])[0]
-    answers = (_answer(copy, called[copy.id], language) for copy in copies if copy.answered_on)
-    annulled = row["state"] == State.ANNULLED
-    reason = text(language, "outgoing.annulled_because", reason=row["reason"].rstrip("."))
-    return dict(row) | {
-        "withheld": False,
-        "heading": heading_of(row["series"], row["title"]),
-        "deliveries": copies,
-        "standing": status,
-        "names": names,
-        "to": "; ".join(names),
-        "sent_on": min((copy.sent_on for copy in copies if copy.sent_on), default=None),
-        "receipts": "; ".join(answers),
-        "remarks": joined(reason if annulled else "", status.withdrawn, row["note"]),
-    }
+def _line(
+    paper: OutgoingPaper, copies: list[PaperRecipient], status: DeliveryStatus, language: str
+) -> RegisterLine:
+    """Build a paper's line. A body that has ended is named together with its successor."""
+    labels = {copy.id: status.heirs.get(copy.id, copy.name) for copy in copies}
+    names = list(labels.values()) or addressees(paper.recipients)[0]
+    receipts = (_receipt(copy, labels[copy.id], language) for copy in copies if copy.answered_on)
+    annulled = paper.state == State.ANNULLED
+    reason = text(language, "outgoing.annulled_because", reason=paper.reason.rstrip("."))
+    return RegisterLine(
+        **paper.as_dict(),
+        withheld=False,
+        heading=heading_of(paper.series, paper.title),
+        deliveries=copies,
+        standing=status,
+        names=names,
+        to="; ".join(names),
+        sent_on=min((copy.sent_on for copy in copies if copy.sent_on), default=None),
+        receipts="; ".join(receipts),
+        remarks=joined(reason if annulled else "", status.withdrawn, paper.note),
+    )
 
 
-def _withheld(row: Line, language: str) -> Line:
-    bare = {**row, "recipients": [], "note": "", "reason": "…"}
-    heading = heading_of(row["series"], f"({text(language, 'outgoing.withheld')})")
-    return {**_line(bare, [], DeliveryStatus(), language), "withheld": True, "heading": heading}
+def _withheld_line(paper: OutgoingPaper, language: str) -> RegisterLine:
+    """Build a paper's line without its heading, recipients, note and reason."""
+    bare = replace(paper, recipients=[], note="", reason="…")
+    heading = heading_of(paper.series, f"({text(language, 'outgoing.withheld')})")
+    return replace(_line(bare, [], DeliveryStatus(), language), withheld=True, heading=heading)
 
 
-def _answer(copy: Row[Any], name: str, language: str) -> str:
+def _receipt(copy: PaperRecipient, name: str, language: str) -> str:
+    """Describe when a recipient received or refused its copy."""
     refused = text(language, "outgoing.copy_refused") if copy.state == Delivery.REFUSED else ""
     return f"{name}: " + ", ".join(
         filter(None, (format_value(copy.answered_on), refused, copy.remark))

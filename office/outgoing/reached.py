@@ -33,6 +33,8 @@ _OWN_COMMITTEE = re.compile(r"(ubnd) (tinh|thanh pho)\b")
 
 
 class ShownArgs(Struct, frozen=True):
+    """A paper, the names of a body, and that body's people who find it in their accounts."""
+
     paper: int
     names: tuple[str, ...]
     people: tuple[str, ...]
@@ -80,11 +82,13 @@ def note_filed(tx: Change, paper: int, document: int) -> None:
 
 
 def _note_shown(job: Job[ShownArgs]) -> None:
+    """Record the body's copies as sent, if one of its people can sign in."""
     if able_to_sign_in(job.settings, job.args.people, job.args.by_pin):
         _note_in_job(job, job.args.paper, job.args.names, "outgoing.sent_to_account")
 
 
 def _note_in_job(job: Job, paper: int, names: Collection[str], how: str) -> None:
+    """Record the unsent copies for these bodies as sent, in a change of its own."""
     with change(job.office, HUB, job.now) as tx:
         note_sent(tx, unsent_copies(tx.connection, paper, names), how)
 

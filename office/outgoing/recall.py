@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from hub.catalogue import text
 from office.documents import operations
@@ -12,17 +12,17 @@ from office.documents.tables import documents, renditions, versions
 from office.outgoing import operations as outgoing_operations
 
 if TYPE_CHECKING:
-    from sqlalchemy import Row
-
     from office.kit.changes import Change
+    from office.outgoing.tables import OutgoingPaper
 
 
-def recall(tx: Change, row: Row[Any], reason: str) -> None:
-    outgoing_operations.annul(tx, row.id, reason)
-    # The number too: a scan that was attached by mistake is still right for its own paper.
-    own = (renditions.c.source == row.pdf) & (documents.c.number == row.notation)
-    why = text("vi", "outgoing.annulled_because", reason=reason.strip().rstrip("."))
+def recall(tx: Change, paper: OutgoingPaper, reason: str) -> None:
+    """Annul a paper's number, and withdraw the issued documents that are copies of it."""
+    outgoing_operations.annul(tx, paper.id, reason)
+    # The number must match too: a scan attached here by mistake is still right for its own paper.
+    is_copy = (renditions.c.source == paper.pdf) & (documents.c.number == paper.notation)
+    remark = text("vi", "outgoing.annulled_because", reason=reason.strip().rstrip("."))
     for version in tx.connection.execute(
-        select_versions(own & (versions.c.state == State.ISSUED))
+        select_versions(is_copy & (versions.c.state == State.ISSUED))
     ).all():
-        operations.move(tx, version.id, State.WITHDRAWN, why)
+        operations.move(tx, version.id, State.WITHDRAWN, remark)

@@ -15,7 +15,7 @@ from office.kit.registry import corrected_papers, delivery_channel
 from office.kit.tables.cells import format_value, tidy
 from office.kit.tables.words import normalize_text
 from office.outgoing.errata import NEEDLESS_ERRATA
-from office.outgoing.tables import deliveries, outgoing
+from office.outgoing.tables import PaperRecipient, deliveries, outgoing
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterable
@@ -30,6 +30,8 @@ _KEPT = re.compile(r"lưu\s*(?::|\s(?=VT\b))\s*(.*)", re.IGNORECASE)
 
 
 class Delivery(StrEnum):
+    """How far one recipient's copy has come."""
+
     UNSENT = auto()
     SENT = auto()
     RECEIVED = auto()
@@ -37,7 +39,7 @@ class Delivery(StrEnum):
 
 
 def addressees(lines: Iterable[str]) -> tuple[list[str], str]:
-    """Return the names under "Nơi nhận", and what its line "Lưu: VT, KTNS" says."""
+    """Split "Nơi nhận" into the recipients' names and who files it ("Lưu: VT, KTNS")."""
     names = parse_list(map(tidy, lines))
     kept = [match[1] for name in names if (match := _KEPT.fullmatch(name))]
     return [name for name in names if not _KEPT.fullmatch(name)], ", ".join(kept)
@@ -51,29 +53,48 @@ def comparable(name: str) -> str:
 
 def add_recipients(tx: Change, paper: int, names: Iterable[str]) -> None:
     """Add the names that the paper does not have yet, whatever their case and placing of tones."""
-    rows = deliveries_of(tx.connection, [paper])[paper]
-    known = {wording(row.name) for row in rows}
+    existing = recipients_of(tx.connection, paper)
+    known = {wording(recipient.name) for recipient in existing}
     new = []
     for name in names:
         if wording(name) not in known:
             known.add(wording(name))
             new.append(name)
-    if len(rows) + len(new) > MOST_RECIPIENTS:
+    if len(existing) + len(new) > MOST_RECIPIENTS:
         raise UserError("outgoing.too_many_recipients", limit=MOST_RECIPIENTS)
     for name in new:
         tx.insert(deliveries, outgoing=paper, name=name, state=Delivery.UNSENT, remark="")
 
 
-def deliveries_of(connection: Connection, papers: Collection[int]) -> dict[int, list[Row[Any]]]:
-    result: dict[int, list[Row[Any]]] = {paper: [] for paper in papers}
-    rows = select(deliveries).where(deliveries.c.outgoing.in_(papers)).order_by(deliveries.c.id)
-    for row in connection.execute(rows):
-        result[row.outgoing].append(row)
-    return result
+def recipients_of(connection: Connection, paper: int) -> list[PaperRecipient]:
+    """Return a paper's recipients in the order in which they were added."""
+    return deliveries_of(connection, [paper])[paper]
 
 
-def note_delivery(tx: Change, row: Row[Any], state: Delivery, day: date, remark: str) -> None:
-    """Record what became of one copy. Sending it again clears the answer."""
+def deliveries_of(
+    connection: Connection, papers: Collection[int]
+) -> dict[int, list[PaperRecipient]]:
+    """Return the recipients of each of these papers, by the paper's id."""
+    rows = recipient_rows(connection, papers)
+    return {paper: [PaperRecipient.from_row(row) for row in rows[paper]] for paper in rows}
+
+
+def recipient_rows(connection: Connection, papers: Collection[int]) -> dict[int, list[Row[Any]]]:
+    """Return the recipients of each paper as the raw rows that `DeliveryChannel.statuses` takes."""
+    by_paper: dict[int, list[Row[Any]]] = {paper: [] for paper in papers}
+    query = select(deliveries).where(deliveries.c.outgoing.in_(papers)).order_by(deliveries.c.id)
+    for row in connection.execute(query):
+        by_paper[row.outgoing].append(row)
+    return by_paper
+
+
+def note_delivery(
+    tx: Change, recipient: PaperRecipient, state: Delivery, day: date, remark: str
+) -> None:
+    """Record that a recipient's copy is unsent, sent, received or refused.
+
+    Sending it again clears the day of the answer.
+    """
     if state is Delivery.REFUSED and not remark:
         raise UserError("outgoing.reason_needed")
     if state is Delivery.UNSENT:
@@ -81,14 +102,19 @@ def note_delivery(tx: Change, row: Row[Any], state: Delivery, day: date, remark:
     elif state is Delivery.SENT:
         sent, answered = day, None
     else:
-        sent, answered = row.sent_on or day, day
+        sent, answered = recipient.sent_on or day, day
     if sent and day < sent:
-        raise UserError("outgoing.before_sending", name=row.name, day=format_value(sent))
-    tx.update(deliveries, row.id, state=state, sent_on=sent, answered_on=answered, remark=remark)
+        raise UserError("outgoing.before_sending", name=recipient.name, day=format_value(sent))
+    tx.update(
+        deliveries, recipient.id, state=state, sent_on=sent, answered_on=answered, remark=remark
+    )
 
 
 def with_delivery(state: Delivery) -> ColumnElement[bool]:
-    """Say of a paper that it stands and has a recipient in this state."""
+    """Match the issued papers that have a recipient in this state.
+
+    Papers that were corrected, recalled or made needless are left out.
+    """
     having = select(deliveries.c.outgoing).filter_by(state=state)
     condition = (outgoing.c.state == "issued") & outgoing.c.id.in_(having)
     for corrected in (*corrected_papers(), NEEDLESS_ERRATA):

@@ -6,7 +6,7 @@ from contextlib import suppress
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any, NamedTuple
 
-from sqlalchemy import select
+from sqlalchemy import Row, select
 
 from hub.errors import UserError
 from hub.web.rendering import may_see
@@ -18,6 +18,7 @@ from office.outgoing.numbers import unused_series
 from office.outgoing.operations import State, signing_notes
 from office.outgoing.paper import FILES
 from office.outgoing.queries import (
+    RegisterLine,
     at_same_step,
     corrected_id,
     correction_of,
@@ -31,21 +32,19 @@ from office.outgoing.recipients import Delivery
 from office.outgoing.scans import is_typeset
 from office.outgoing.sending import Routes, find_routes
 from office.outgoing.series import clock_doubt, next_number
-from office.outgoing.tables import outgoing
+from office.outgoing.store import find_paper
+from office.outgoing.tables import OutgoingPaper, PaperRecipient, outgoing
 from office.registers.books import OUT
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
     from datetime import date
 
-    from sqlalchemy import Row
-
     from hub.web.requests import PageRequest
     from office.kit.changes import Revision
     from office.kit.files.attachments import AnyRow, AttachmentPanel
     from office.kit.hooks import DeliveryChannel
     from office.kit.slice import SigningNote
-    from office.outgoing.queries import Line
     from office.outgoing.series import Allotment
 
 NAMED_STEPS = (State.SIGNED, State.NUMBERED, State.ISSUED, State.RETURNED, State.ANNULLED)
@@ -65,7 +64,7 @@ HISTORY_COLUMNS = (
 class OtherPaper(NamedTuple):
     """A hand-signed paper of the same meeting that waits for signatures, or for its scan."""
 
-    row: Row[Any]
+    row: OutgoingPaper
     heading: str
     files: AttachmentPanel
     notes: list[SigningNote]
@@ -75,8 +74,10 @@ class OtherPaper(NamedTuple):
 
 @dataclass(frozen=True, kw_only=True)
 class RegisterEntry:
-    row: Row[Any]
-    line: Line
+    """What the register adds to a paper's page; see `outgoing/entry.html`."""
+
+    row: OutgoingPaper
+    line: RegisterLine
     files: AttachmentPanel
     history: object
     channel: DeliveryChannel | None
@@ -90,12 +91,12 @@ class RegisterEntry:
     doubt: UserError | None
     today: date
     typed: Mapping[str, str]
-    corrects: Row[Any] | None
-    correction: Row[Any] | None
+    corrects: OutgoingPaper | None
+    correction: OutgoingPaper | None
 
     @property
     def may_correct(self) -> bool:
-        """Whether its correction is typed in too. Other papers are corrected on their own page."""
+        """Whether the user may type in a correction. A submitted paper has its own page for it."""
         return self.may_send and is_typed(self.row) and self.correction is None
 
     @property
@@ -104,7 +105,7 @@ class RegisterEntry:
 
     @property
     def may_send(self) -> bool:
-        stands = self.row.state == State.ISSUED and not self.line["standing"].needless
+        stands = self.row.state == State.ISSUED and not self.line.standing.needless
         return self.files.may_change and stands
 
     @property
@@ -112,80 +113,87 @@ class RegisterEntry:
         return bool(self.row.state == State.ISSUED and self.row.by_hand and self.row.pdf)
 
     @property
-    def unsent(self) -> list[Row[Any]]:
-        """The recipients whom the clerk has yet to serve, without those of the channel."""
+    def unsent(self) -> list[PaperRecipient]:
+        """The recipients to whom the clerk has yet to send it, except those of the channel."""
         electronic = self.sending["lines"] if self.sending else ()
-        copies = () if self.line["standing"].withdrawn else self.line["deliveries"]
-        return [row for row in copies if row.state == Delivery.UNSENT and row.id not in electronic]
+        copies = () if self.line.standing.withdrawn else self.line.deliveries
+        return [
+            copy for copy in copies if copy.state == Delivery.UNSENT and copy.id not in electronic
+        ]
 
 
 def load_entry(
     request: PageRequest, paper_id: int, typed: Mapping[str, str]
 ) -> RegisterEntry | None:
-    """Return None unless the user may read this paper in the register."""
+    """Load a paper's entry, or return None if the user may not read it in the register.
+
+    `typed` has the values of a refused form, which the page shows again.
+    """
     if not may_see(request.site, request.user, OUT):
         return None
     query = select(outgoing).filter_by(id=paper_id).where(~hidden(request))
     with request.site.office.connect() as connection:
-        row = connection.execute(query).first()
+        row = connection.execute(query).first()  # raw, for the kit and the channel's hooks
     if row is None:
         return None
+    paper = OutgoingPaper.from_row(row)
     files, channel, today = FILES.panel(request, row), delivery_channel(), request.today
-    in_ink = files.may_change and needs_ink(request, row)
-    by_hand = in_ink or (files.may_change and (row.by_hand or row.state == State.NUMBERED))
-    others = _others(request, row) if by_hand else []
-    routes = _routes(request, row) if by_hand else None
-    unnumbered = row.state in (State.SIGNING, State.SIGNED, State.ENTERED)
-    series = [row.series, *(other.row.series for other in others)] if unnumbered else []
+    in_ink = files.may_change and needs_ink(request, paper)
+    by_hand = in_ink or (files.may_change and (paper.by_hand or paper.state == State.NUMBERED))
+    others = _other_papers(request, paper) if by_hand else []
+    routes = find_routes(request, row) if by_hand and paper.state == State.NUMBERED else None
+    unnumbered = paper.state in (State.SIGNING, State.SIGNED, State.ENTERED)
+    series = [paper.series, *(other.row.series for other in others)] if unnumbered else []
     with request.site.office.connect() as connection:
         sendings = channel.history(connection, row) if channel else []
         return RegisterEntry(
-            row=row,
-            line=lines_of(connection, [row._mapping], set(), request.user.language)[0],
+            row=paper,
+            line=lines_of(connection, [paper], set(), request.user.language)[0],
             files=files,
             history=format_history(
-                connection, request, outgoing, row.id, HISTORY_COLUMNS, _history_verb, sendings
+                connection, request, outgoing, paper.id, HISTORY_COLUMNS, _history_verb, sendings
             ),
             channel=channel,
             sending=channel.load(connection, request, row) if channel else None,
             in_ink=in_ink,
             routes=routes,
-            held=_held(request, row, files),
+            held=_attached_scan(request, paper, files),
             others=others,
-            next_number=next_number(connection, row.series, today, row.drafter)
+            next_number=next_number(connection, paper.series, today, paper.drafter)
             if unnumbered
             else None,
             unused_series=unused_series(connection, request, series),
-            doubt=clock_doubt(connection, row.series, today) if unnumbered else None,
+            doubt=clock_doubt(connection, paper.series, today) if unnumbered else None,
             today=today,
             typed=typed,
-            corrects=connection.execute(select(outgoing).filter_by(id=corrected_id(row))).first(),
-            correction=correction_of(connection, row.id),
+            corrects=find_paper(connection, corrected_id(paper)),
+            correction=correction_of(connection, paper.id),
         )
 
 
-def _others(request: PageRequest, paper: Row[Any]) -> list[OtherPaper]:
+def _other_papers(request: PageRequest, paper: OutgoingPaper) -> list[OtherPaper]:
+    """Load the meeting's other papers that are at the same step as this one."""
     with request.site.office.connect() as connection:
         rows = at_same_step(connection, request, paper)
-    panels = ((row, FILES.panel(request, row)) for row in rows)
-    return [
-        OtherPaper(
-            row,
-            heading_of(row.series, row.title),
-            files,
-            signing_notes(request, row.id),
-            _routes(request, row),
-            _held(request, row, files),
-        )
-        for row, files in panels
-    ]
+    return [_other_paper(request, row) for row in rows]
 
 
-def _routes(request: PageRequest, paper: Row[Any]) -> Routes | None:
-    return find_routes(request, paper) if paper.state == State.NUMBERED else None
+def _other_paper(request: PageRequest, row: Row[Any]) -> OtherPaper:
+    paper, files = OutgoingPaper.from_row(row), FILES.panel(request, row)
+    return OtherPaper(
+        paper,
+        heading_of(paper.series, paper.title),
+        files,
+        signing_notes(request, paper.id),
+        find_routes(request, row) if paper.state == State.NUMBERED else None,
+        _attached_scan(request, paper, files),
+    )
 
 
-def _held(request: PageRequest, paper: Row[Any], files: AttachmentPanel) -> AnyRow | None:
+def _attached_scan(
+    request: PageRequest, paper: OutgoingPaper, files: AttachmentPanel
+) -> AnyRow | None:
+    """Return the last attached PDF, if the paper waits for a scan and can be issued with it."""
     if paper.state != State.NUMBERED or any(job.busy for job in files.jobs):
         return None
     last = next((file for file in reversed(files.files) if file.type == "pdf"), None)
@@ -196,10 +204,13 @@ def _held(request: PageRequest, paper: Row[Any], files: AttachmentPanel) -> AnyR
 
 
 def _history_verb(step: Revision) -> str:
-    """Name a step of the paper's course; a signature but the last changes only its file."""
-    was, now = step.before or {}, step.after or {}
-    if not was:
-        return "submitted" if now.get("state") in (State.SIGNING, State.SIGNED) else ""
-    if was["state"] == now.get("state"):
-        return NEW_FILE.get(was["state"], "") if was["pdf"] != now["pdf"] else ""
-    return str(now["state"]) if now.get("state") in NAMED_STEPS else ""
+    """Return the word for a change in the paper's history, or "" for an ordinary edit.
+
+    Every signature but the last changes only the file, and not the state.
+    """
+    before, after = step.before or {}, step.after or {}
+    if not before:
+        return "submitted" if after.get("state") in (State.SIGNING, State.SIGNED) else ""
+    if before["state"] == after.get("state"):
+        return NEW_FILE.get(before["state"], "") if before["pdf"] != after["pdf"] else ""
+    return str(after["state"]) if after.get("state") in NAMED_STEPS else ""

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from enum import StrEnum, auto
 from functools import lru_cache
-from typing import IO, TYPE_CHECKING, Any
+from typing import IO, TYPE_CHECKING
 
 from sqlalchemy import select
 
@@ -34,13 +34,14 @@ from office.official.files import is_own_pdf
 from office.outgoing.operations import State, issue_scan
 from office.outgoing.queries import ON_SECRET_ITEM, not_withheld
 from office.outgoing.sending import send_as_ticked
-from office.outgoing.tables import outgoing
+from office.outgoing.store import find_paper
+from office.outgoing.tables import OutgoingPaper, outgoing
 from office.outgoing.wrong_scan import screen_scan
 
 if TYPE_CHECKING:
     from collections.abc import Callable
 
-    from sqlalchemy import ColumnElement, Row
+    from sqlalchemy import ColumnElement
 
     from hub.settings import Settings
     from office.kit.changes import Change
@@ -48,12 +49,14 @@ if TYPE_CHECKING:
     from office.kit.files.uploads import UploadRow
 
 UNSEALED = (State.SIGNING, State.SIGNED, State.NUMBERED)
-MOST_OWN_BYTES = 64 * 2**20  # a larger PDF is a scan, and is not read into memory
+MAX_TYPESET_BYTES = 64 * 2**20  # a larger PDF is a scan, and is not read into memory
 ENCLOSURE = "outgoing.signed_other"  # another signed paper may go with this one
 
 # Called with a waiting paper and a signed PDF that was uploaded to it; it may refuse. Returns the
 # step that takes its signatures, or None for a file that is no paper of ours.
-SIGNED_UPLOAD: Hook[Callable[[Job, Row[Any], bytes], Callable[[Change], Outcome] | None]] = Hook()
+SIGNED_UPLOAD: Hook[Callable[[Job, OutgoingPaper, bytes], Callable[[Change], Outcome] | None]] = (
+    Hook()
+)
 
 
 class Purpose(StrEnum):
@@ -64,8 +67,8 @@ class Purpose(StrEnum):
 
 
 def is_typeset(settings: Settings, digest: str, size: int) -> bool:
-    """Return whether we made a stored PDF, whose number and date are then blank."""
-    return size <= MOST_OWN_BYTES and _is_typeset(settings, digest)
+    """Return whether a stored PDF was made by this software, and so is no signed scan."""
+    return size <= MAX_TYPESET_BYTES and _is_typeset(settings, digest)
 
 
 @lru_cache(maxsize=64)
@@ -84,14 +87,19 @@ def issue_attached(tx: Change, settings: Settings, paper: int, notation: str) ->
 
 
 def _screen(job: Job, upload: UploadRow, whole: IO[bytes], type: str) -> object:
-    """Return the step that takes a signed file's signatures, or why a file is only attached."""
+    """Examine an upload before it is stored.
+
+    Return the step that takes its digital signatures, or the UserError that says why it is only
+    attached, or None.
+    """
     finding = screen_scan(job, upload, whole, type)
-    own = select(outgoing).filter_by(id=upload.args["id"]).where(~ON_SECRET_ITEM, *not_withheld())
-    waiting = own.where(outgoing.c.state.in_(UNSEALED), outgoing.c.pdf.is_not(None))
+    waiting = outgoing.c.state.in_(UNSEALED), outgoing.c.pdf.is_not(None)
     with job.office.connect() as connection:
-        paper = connection.execute(waiting).first()
+        paper = find_paper(
+            connection, upload.args["id"], ~ON_SECRET_ITEM, *not_withheld(), *waiting
+        )
     hook = next(iter(implementations_of(SIGNED_UPLOAD)), None)
-    if not (paper and hook and type == "pdf" and upload.size <= MOST_OWN_BYTES):
+    if not (paper and hook and type == "pdf" and upload.size <= MAX_TYPESET_BYTES):
         return finding
     whole.seek(0)
     if b"/ByteRange" not in (pdf := whole.read()):
@@ -104,7 +112,8 @@ def _screen(job: Job, upload: UploadRow, whole: IO[bytes], type: str) -> object:
         raise
 
 
-def _keep(tx: Change, file: ReceivedFile) -> Outcome:
+def _store_upload(tx: Change, file: ReceivedFile) -> Outcome:
+    """Take the upload's signatures if `_screen` found any, or else attach it to the paper."""
     outcome: Outcome = file.finding(tx) if callable(file.finding) else attach_upload(tx, file)
     return outcome
 
@@ -116,8 +125,8 @@ def _use_upload(tx: Change, settings: Settings, file: ReceivedFile) -> None:
         raise file.finding
     if purpose not in tuple(Purpose) or callable(file.finding):
         return
-    own = select(outgoing).filter_by(id=file.args["id"]).where(~ON_SECRET_ITEM, *not_withheld())
-    if (paper := tx.connection.execute(own).first()) is None:
+    paper = find_paper(tx.connection, file.args["id"], ~ON_SECRET_ITEM, *not_withheld())
+    if paper is None:
         raise UserError("outgoing.scan_withheld")
     if file.type != "pdf":
         raise UserError("outgoing.scan_not_pdf")
@@ -135,32 +144,32 @@ def _use_upload(tx: Change, settings: Settings, file: ReceivedFile) -> None:
         issue_scan(tx, paper.id, file.digest)
         send_as_ticked(tx, settings, paper.id, file.args.get("ticks", ()))
     elif paper.state == State.ISSUED and paper.by_hand and paper.pdf:
-        _replace(tx, paper.id, paper.notation, paper.pdf, file.digest)
+        _replace_scan(tx, paper.id, paper.notation, paper.pdf, file.digest)
     else:
         raise UserError("outgoing.moved_on")
 
 
-def _replace(tx: Change, paper: int, notation: str, old: str, new: str) -> None:
+def _replace_scan(tx: Change, paper: int, notation: str, old: str, new: str) -> None:
     """Put a new scan in the old one's place, in the register and in the dossiers."""
     tx.update(outgoing, paper, pdf=new)
     wrong = select(attachments.c.id).filter_by(file=old).where(_attached_to(paper))
     for attachment in tx.connection.scalars(wrong).all():
         tx.update(attachments, attachment, removed_at=tx.now)
-    why = text("vi", "outgoing.scan_replaced")
+    reason = text("vi", "outgoing.scan_replaced")
     copies = (renditions.c.source == old) & (documents.c.number == notation)
-    standing = versions.c.state != rules.State.WITHDRAWN
-    for version in tx.connection.execute(select_versions(copies & standing)).all():
+    not_withdrawn = versions.c.state != rules.State.WITHDRAWN
+    for version in tx.connection.execute(select_versions(copies & not_withdrawn)).all():
         rendition = start_rendition(tx.connection, new, f"{notation.replace('/', '-')}.pdf", None)
         if version.state == rules.State.ISSUED:
-            dossiers.move(tx, version.id, rules.State.WITHDRAWN, why)
-            dossiers.add_version(tx, version.document, rendition, why)
+            dossiers.move(tx, version.id, rules.State.WITHDRAWN, reason)
+            dossiers.add_version(tx, version.document, rendition, reason)
             enqueue(tx.connection, FILE_SCAN, PaperArgs(paper))
         else:  # nobody has read it yet
             tx.update(versions, version.id, rendition=rendition)
 
 
 def _file_scan(job: Job[PaperArgs]) -> None:
-    """Issue the versions that `_replace` added, once they have their pages."""
+    """Issue the versions that `_replace_scan` added, once they have their pages."""
     scan = select(outgoing.c.pdf).filter_by(id=job.args.paper, state=State.ISSUED)
     added = renditions.c.source.in_(scan.where(*not_withheld())) & (
         versions.c.reason == text("vi", "outgoing.scan_replaced")
@@ -177,9 +186,10 @@ def _file_scan(job: Job[PaperArgs]) -> None:
 
 
 def _attached_to(paper: int) -> ColumnElement[bool]:
-    own = (attachments.c.table_name == outgoing.name) & (attachments.c.row_id == str(paper))
-    return own & attachments.c.removed_at.is_(None)
+    """Match a paper's attachments that have not been removed."""
+    of_paper = (attachments.c.table_name == outgoing.name) & (attachments.c.row_id == str(paper))
+    return of_paper & attachments.c.removed_at.is_(None)
 
 
-RECEIVE = upload_job("outgoing.attach", _keep, _screen, then=_use_upload)
+RECEIVE = upload_job("outgoing.attach", _store_upload, _screen, then=_use_upload)
 FILE_SCAN = JobKind("outgoing.filing_scan", _file_scan, args=PaperArgs, quiet=True)

@@ -1,17 +1,16 @@
-"""Says on the form for a scan how the paper will reach each recipient, and does what is ticked."""
+"""Finds how a paper will reach each recipient, and sends it as the clerk ticks with the scan."""
 
 from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any, NamedTuple
 
-from sqlalchemy import select
-
 from office.kit.registry import delivery_channel
 from office.outgoing.in_accounts import find_reach, may_follow
 from office.outgoing.ink import is_trial
 from office.outgoing.reached import note_sent
-from office.outgoing.recipients import Delivery, addressees, deliveries_of
-from office.outgoing.tables import outgoing
+from office.outgoing.recipients import Delivery, addressees, recipients_of
+from office.outgoing.store import paper_row
+from office.outgoing.tables import OutgoingPaper
 
 if TYPE_CHECKING:
     from collections.abc import Collection
@@ -34,24 +33,34 @@ class Routes(NamedTuple):
     channel_ticked: bool
 
 
-def find_routes(request: PageRequest, paper: Row[Any]) -> Routes:
+def find_routes(request: PageRequest, row: Row[Any]) -> Routes:
+    """Sort a paper's recipients by route, and decide whether the channel is ticked by default."""
+    paper = OutgoingPaper.from_row(row)
     settings, channel = request.site.auth.settings, delivery_channel()
     lines = addressees(paper.recipients)[0]
     with request.site.office.connect() as connection:
-        own = find_reach(connection, settings, paper.id, lines, request.now).lines
-        linked = channel.reaches(connection, settings, paper, lines, request.now) if channel else []
-        is_plain = may_follow(connection, paper.id)
+        in_accounts = find_reach(connection, settings, paper.id, lines, request.now).lines
+        by_channel = (
+            channel.reaches(connection, settings, row, lines, request.now) if channel else []
+        )
+        is_unrestricted = may_follow(connection, paper.id)
     is_private = paper.session in request.site.sessions.schedule().private
-    others = {place: line for place, line in enumerate(lines) if line not in (*own, *linked)}
-    return Routes(own, linked, others, is_plain and not (is_private or is_trial(request, paper)))
+    by_hand = {
+        place: line for place, line in enumerate(lines) if line not in (*in_accounts, *by_channel)
+    }
+    channel_ticked = is_unrestricted and not (is_private or is_trial(request, paper))
+    return Routes(in_accounts, by_channel, by_hand, channel_ticked)
 
 
 def send_as_ticked(tx: Change, settings: Settings, id: int, ticks: Collection[str]) -> None:
-    """Record the copies that the clerk has sent herself, and hand the paper to the channel."""
-    paper = tx.connection.execute(select(outgoing).filter_by(id=id)).one()
-    lines = addressees(paper.recipients)[0]
+    """Record the copies that the clerk has sent by hand, and give the paper to the channel.
+
+    `ticks` has places in the list of recipients, and `BY_CHANNEL` if the channel is to send.
+    """
+    row = paper_row(tx.connection, id)
+    lines = addressees(OutgoingPaper.from_row(row).recipients)[0]
     by_hand = {line for place, line in enumerate(lines) if str(place) in ticks}
-    unsent = (row for row in deliveries_of(tx.connection, [id])[id] if row.state == Delivery.UNSENT)
-    note_sent(tx, [row.id for row in unsent if row.name in by_hand], "outgoing.sent_by_hand")
+    unsent = (copy for copy in recipients_of(tx.connection, id) if copy.state == Delivery.UNSENT)
+    note_sent(tx, [copy.id for copy in unsent if copy.name in by_hand], "outgoing.sent_by_hand")
     if BY_CHANNEL in ticks and (channel := delivery_channel()):
-        channel.send(tx, settings, paper)
+        channel.send(tx, settings, row)

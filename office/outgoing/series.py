@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from datetime import date
 from itertools import count
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from msgspec import Struct
 from sqlalchemy import func, or_, select
@@ -17,8 +17,9 @@ from office.kit.council.workspace import (
     DELEGATION_WORK,
     for_delegation,
 )
+from office.kit.database.records import Record, fetch_all
 from office.kit.registry import slices
-from office.kit.rights.tables import INSIDE_KINDS, unit
+from office.kit.rights.tables import INSIDE_KINDS, Unit, unit
 from office.kit.tables.words import normalize_text
 from office.outgoing.tables import codes, outgoing, starts
 from office.registers.days import doubt_about
@@ -27,7 +28,7 @@ from office.registers.notation import number_key
 if TYPE_CHECKING:
     from collections.abc import Iterable, Sequence
 
-    from sqlalchemy import ColumnElement, Connection, Row
+    from sqlalchemy import ColumnElement, Connection
 
     from office.registers.notation import NumberKey
 
@@ -91,6 +92,7 @@ class Allotment(Struct, frozen=True):
 
     @property
     def notation(self) -> str:
+        """The number as it is written on the paper, such as `25/2025/NQ-HĐND`."""
         if self.taken_as:
             return self.taken_as
         type = type_of(self.series)
@@ -100,7 +102,7 @@ class Allotment(Struct, frozen=True):
 
 
 def series_of(body: str, type: str) -> str:
-    """The council's series are named by their type alone."""
+    """Return the key of a body's series for a type: `body/type`, or for the council `type`."""
     return type if body == COUNCIL else f"{body}/{type}"
 
 
@@ -110,10 +112,12 @@ def own_series(type: str) -> str:
 
 
 def workspace_of(series: str) -> str:
+    """Return the workspace that a series belongs to: the delegation's or the council's."""
     return DELEGATION_WORK if body_of(series) == DELEGATION else COUNCIL_WORK
 
 
 def body_of(series: str) -> str:
+    """Return the key of the body that issues a series."""
     return series.rpartition("/")[0] or COUNCIL
 
 
@@ -122,7 +126,7 @@ def type_of(series: str) -> str:
 
 
 def kind_of(series: str) -> str:
-    """Return what the paper calls itself."""
+    """Return the type that a paper bears. A normative resolution is simply a resolution."""
     return RESOLUTION if type_of(series) == NORMATIVE else type_of(series)
 
 
@@ -133,31 +137,50 @@ def title_of(series: str, title: str) -> str:
     return f"{text(LANGUAGES[0], f'outgoing.type_{kind_of(series)}')} {title}"
 
 
-def issuing_units(connection: Connection) -> dict[str, Row[Any]]:
-    """Return units by the key of their series. Of a body that exists only once, the newest."""
+def issuing_units(connection: Connection) -> dict[str, Unit]:
+    """Return the units that can issue papers, by their key, such as `committee:3`.
+
+    A body that exists only once has its kind as key, and its newest unit counts.
+    """
     query = select(unit).where(unit.c.kind.in_(INSIDE_KINDS)).order_by(unit.c.id)
     return {
         row.kind if row.kind in USUAL_CODES else f"{row.kind}:{row.id}": row
-        for row in connection.execute(query)
+        for row in fetch_all(connection, Unit, query)
     }
 
 
 def _usual_codes(connection: Connection) -> dict[str, str]:
-    """A committee or group has its initials, and its id too if another name has the same."""
-    result = dict(USUAL_CODES)
+    """Return each issuing body's default code.
+
+    A committee or group has its initials, and also its id if another name has the same initials.
+    """
+    by_body = dict(USUAL_CODES)
     names: dict[str, str] = {}
-    for key, row in issuing_units(connection).items():
-        words = re.findall(r"\w+", re.sub(r" (?:số|và)\b| HĐND\b\D*$", "", row.name))
+    for key, body in issuing_units(connection).items():
+        words = re.findall(r"\w+", re.sub(r" (?:số|và)\b| HĐND\b\D*$", "", body.name))
         code = "".join(word if word.isdecimal() else word[0] for word in words).upper()
-        taken = names.setdefault(normalize_text(code), row.name) != row.name
-        result.setdefault(key, f"{code}.{row.id}" if taken else code)
-    return result
+        taken = names.setdefault(normalize_text(code), body.name) != body.name
+        by_body.setdefault(key, f"{code}.{body.id}" if taken else code)
+    return by_body
 
 
 def codes_of(connection: Connection) -> dict[str, str]:
+    """Return each issuing body's code: the one that the clerk has set, or else its default."""
     return _usual_codes(connection) | {
         row.id: row.code for row in connection.execute(select(codes))
     }
+
+
+class NumberedPaper(Record, frozen=True):
+    """The columns of a paper that tell which number it has taken."""
+
+    id: int
+    series: str
+    number: int | None
+    notation: str
+    day: date | None
+    state: str
+    subject: str
 
 
 class UsedNumbers:
@@ -167,43 +190,51 @@ class UsedNumbers:
         self._day = day
         self.codes = codes_of(connection)
         columns = outgoing.c["id", "series", "number", "notation", "day", "state", "subject"]
-        self.registered: dict[NumberKey, list[Row[Any]]] = {}
-        for row in connection.execute(select(*columns).filter_by(year=day.year).where(*which)):
-            for key in self.keys_of(row.notation, row.series, row.number):
-                self.registered.setdefault(key, []).append(row)
+        self.registered: dict[NumberKey, list[NumberedPaper]] = {}
+        query = select(*columns).filter_by(year=day.year).where(*which)
+        for paper in fetch_all(connection, NumberedPaper, query):
+            for key in self.keys_of(paper.notation, paper.series, paper.number):
+                self.registered.setdefault(key, []).append(paper)
         self.typed: set[NumberKey] = set()
         year = date(day.year, 1, 1), date(day.year, 12, 31)
         for entry in slices():
-            if (query := entry.typed_numbers) is not None:
-                rows = connection.execute(query.where(query.selected_columns.day.between(*year)))
+            if (typed := entry.typed_numbers) is not None:
+                rows = connection.execute(typed.where(typed.selected_columns.day.between(*year)))
                 self.typed.update(self.key_of(row.notation) for row in rows)
 
     def code_of(self, series: str) -> str:
-        """A series whose unit was deleted has the council's code."""
+        """Return the code of a series' body, or the council's if that unit was deleted."""
         return self.codes.get(body_of(series), self.codes[COUNCIL])
 
     def key_of(self, notation: str) -> NumberKey:
+        """Return the key that all spellings of a notation share."""
         return number_key(notation, self.codes.values())
 
     def keys_of(self, notation: str, series: str, allotted: int | None = None) -> set[NumberKey]:
-        """A bare or allotted number also counts in its series, under the body's present code."""
+        """Return the keys that a notation takes up.
+
+        A bare or allotted number also counts in its series, under the body's present code.
+        """
         number, counter = key = self.key_of(notation)
         if allotted is None and (counter or not number.isdecimal()):
             return {key}
         present = Allotment(series, allotted or int(number), self._day, self.code_of(series))
         return {key, self.key_of(present.notation)}
 
-    def papers_with(self, notation: str, series: str) -> list[Row[Any]]:
+    def papers_with(self, notation: str, series: str) -> list[NumberedPaper]:
+        """Return the papers in the register that have this number."""
         keys = self.keys_of(notation, series)
-        return [row for key in keys for row in self.registered.get(key, ())]
+        return [paper for key in keys for paper in self.registered.get(key, ())]
 
     def is_typed(self, notation: str, series: str) -> bool:
+        """Return whether another module has recorded this number outside the register."""
         return not self.typed.isdisjoint(self.keys_of(notation, series))
 
     def is_free(self, notation: str, series: str) -> bool:
         return not (self.papers_with(notation, series) or self.is_typed(notation, series))
 
     def first_free(self, series: str, after: int, drafter: str) -> Allotment:
+        """Return the series' first unused number above `after`."""
         code = self.code_of(series)
         following = (Allotment(series, n, self._day, code, drafter) for n in count(after + 1))
         return next(entry for entry in following if self.is_free(entry.notation, series))
@@ -217,25 +248,33 @@ def next_number(
 
 
 def next_numbers(
-    connection: Connection, each: Sequence[str], day: date, drafter: str = "", *, after: int = 0
+    connection: Connection,
+    series_keys: Sequence[str],
+    day: date,
+    drafter: str = "",
+    *,
+    after: int = 0,
 ) -> list[Allotment]:
     """Return `next_number` for each series."""
     # Annulled numbers are skipped below. Counting on from them would keep a mistyped start.
-    standing = select(outgoing.c.series, func.max(outgoing.c.number)).where(
-        outgoing.c.series.in_(each), outgoing.c.year == day.year, outgoing.c.state != "annulled"
+    highest = select(outgoing.c.series, func.max(outgoing.c.number)).where(
+        outgoing.c.series.in_(series_keys),
+        outgoing.c.year == day.year,
+        outgoing.c.state != "annulled",
     )
     started = select(starts.c.series, starts.c.last).where(
-        starts.c.series.in_(each), starts.c.year == day.year
+        starts.c.series.in_(series_keys), starts.c.year == day.year
     )
-    last = dict.fromkeys(each, after)
-    for series, number in connection.execute(started.union(standing.group_by(outgoing.c.series))):
+    last = dict.fromkeys(series_keys, after)
+    for series, number in connection.execute(started.union(highest.group_by(outgoing.c.series))):
         last[series] = max(last[series], number or 0)
-    ahead = (_ahead(series, last[series]) for series in each)
+    ahead = (_ahead(series, last[series]) for series in series_keys)
     used = UsedNumbers(connection, day, or_(outgoing.c.number.is_(None), *ahead))
-    return [used.first_free(series, last[series], drafter) for series in each]
+    return [used.first_free(series, last[series], drafter) for series in series_keys]
 
 
 def _ahead(series: str, last: int) -> ColumnElement[bool]:
+    """Match the papers whose number could clash with one that follows `last` in this series."""
     # The other body's series may have had this body's code earlier in the year.
     alike = (outgoing.c.series == series) | (outgoing.c.kind == kind_of(series))
     return alike & (outgoing.c.number > last)
@@ -255,20 +294,23 @@ def check_typed_number(
     `same_paper` are typed numbers that the caller allows to be repeated.
     """
     used = UsedNumbers(connection, day)
-    for row in used.papers_with(notation, series):
-        if row.state == "annulled":
-            raise UserError("outgoing.number_annulled", number=row.notation)
-        same_drafter = number_key(row.notation, ()) == number_key(notation, ())
-        same_type = kind_of(row.series) == kind_of(series)
-        if row.subject or row.day != day or not (same_type and same_drafter):
-            raise UserError("outgoing.number_used", number=row.notation)
+    for paper in used.papers_with(notation, series):
+        if paper.state == "annulled":
+            raise UserError("outgoing.number_annulled", number=paper.notation)
+        same_drafter = number_key(paper.notation, ()) == number_key(notation, ())
+        same_type = kind_of(paper.series) == kind_of(series)
+        if paper.subject or paper.day != day or not (same_type and same_drafter):
+            raise UserError("outgoing.number_used", number=paper.notation)
     repeated = number_key(notation, ()) in {number_key(other, ()) for other in same_paper}
     if used.is_typed(notation, series) and not repeated:
         raise UserError("outgoing.number_typed", number=notation)
 
 
 def clock_doubt(connection: Connection, series: str, today: date) -> UserError | None:
-    """Say why no number may bear this day. Annulling a wrongly dated paper frees the series."""
+    """Return why today's date is too doubtful to number a paper with, or None.
+
+    Annulled papers do not count, so annulling a wrongly dated one frees the series.
+    """
     counted = outgoing.c.number.is_not(None), outgoing.c.state != "annulled"
     latest = select(func.max(outgoing.c.day)).where(*counted)
     last = connection.scalar(latest.where(outgoing.c.series == series))

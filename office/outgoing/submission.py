@@ -11,7 +11,7 @@ from office.outgoing.tables import signers
 
 
 class Submission(Struct, frozen=True, kw_only=True):
-    """A locked paper; `pdf` and `docx` are digests of kept files."""
+    """A paper whose text is locked for signing. `pdf` and `docx` are digests of stored files."""
 
     subject: str
     series: str
@@ -27,13 +27,14 @@ class Submission(Struct, frozen=True, kw_only=True):
 
 
 def submit(tx: Change, paper: Submission, owner: str) -> int:
+    """Enter a paper with its signers, notify the first of them, and return its id."""
     if active_edition(tx.connection, paper.subject):
         raise UserError("outgoing.already_submitted")
     values = structs.asdict(paper) | {"recipients": list(paper.recipients)}
     del values["signers"]
     state, signer = (State.SIGNING, paper.signers[-1].name) if paper.signers else (State.SIGNED, "")
-    result = insert_paper(tx, values | {"state": state, "owner": owner, "signer": signer})
-    for entry in paper.signers:
-        tx.insert(signers, outgoing=result, **structs.asdict(entry))
-    notify_next_signer(tx, result, title_of(paper.series, paper.title))
-    return result
+    paper_id = insert_paper(tx, values | {"state": state, "owner": owner, "signer": signer})
+    for paper_signer in paper.signers:
+        tx.insert(signers, outgoing=paper_id, **structs.asdict(paper_signer))
+    notify_next_signer(tx, paper_id, title_of(paper.series, paper.title))
+    return paper_id

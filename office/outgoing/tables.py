@@ -1,7 +1,9 @@
-"""A row is one locked edition of a paper. Whatever is returned comes again as a new row."""
+"""The tables of the outgoing register.
+
+A row is one locked edition of a paper. A returned paper is submitted again as a new row.
+"""
 
 from datetime import date
-from typing import Any
 
 from sqlalchemy import (
     JSON,
@@ -77,7 +79,7 @@ class OutgoingPaper(Record, frozen=True):
     place: str
     link: str
     head: str
-    recipients: Any
+    recipients: list[str]
     state: str
     reason: str
     pdf: str | None
@@ -111,6 +113,21 @@ signers = Table(
     sqlite_autoincrement=True,
 )
 
+
+class PaperSigner(Record, frozen=True):
+    """A person who signs a paper, and when they did so digitally."""
+
+    stored_in = signers
+
+    id: int
+    outgoing: int
+    field: str
+    capacity: str
+    name: str
+    person: str
+    signed_at: int | None
+
+
 deliveries = Table(
     "outgoing_delivery",
     office,
@@ -123,6 +140,21 @@ deliveries = Table(
     Column("remark", Text, nullable=False),  # who signed for it, or why it was refused
     sqlite_autoincrement=True,
 )
+
+
+class PaperRecipient(Record, frozen=True):
+    """One line of an issued paper's "Nơi nhận", and how far its copy has come."""
+
+    stored_in = deliveries
+
+    id: int
+    outgoing: int
+    name: str
+    state: str
+    sent_on: date | None
+    answered_on: date | None
+    remark: str
+
 
 # The code in the notations of the council and of its office, where it is not the usual one.
 codes = Table(

@@ -1,4 +1,4 @@
-"""What the outgoing register asks of a clerk today. Signed papers wait on the page that seals."""
+"""The outgoing register's to-dos for a clerk. `office.signing` adds those for signed papers."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ if TYPE_CHECKING:
 
 
 def today(request: PageRequest) -> Iterator[Todo]:
-    """Yield one line for each kind of chore, which leads to the paper that has waited longest."""
+    """Yield one to-do for each kind of chore, linked to the paper that has waited longest."""
     if not may(actor_of(request), KEEP, None):
         return
     chores = {
@@ -51,7 +51,10 @@ def today(request: PageRequest) -> Iterator[Todo]:
 
 
 def waiting(request: PageRequest, besides: Collection[int] = ()) -> int:
-    """Count for the navigation the papers that wait for a number or a scan, or have come back."""
+    """Count the papers that wait for a number or a scan, or that a recipient has refused.
+
+    The menu shows the count. The ids in `besides` are left out.
+    """
     if not may(actor_of(request), KEEP, None):
         return 0
     ready = outgoing.c.state.in_((State.SIGNED, State.ENTERED, State.NUMBERED))

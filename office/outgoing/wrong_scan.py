@@ -1,4 +1,4 @@
-"""Tells from a scan's first page that it plainly is another paper's."""
+"""Detects from its first page that a scan plainly belongs to another paper."""
 
 from __future__ import annotations
 
@@ -15,6 +15,7 @@ from office.kit.files.content import read_stored_file
 from office.kit.tables.words import normalize_text
 from office.official.files import is_own_pdf
 from office.outgoing.operations import State
+from office.outgoing.store import find_paper
 from office.outgoing.tables import outgoing
 from office.registers import secrecy
 
@@ -29,11 +30,13 @@ _NUMBER = re.compile(r"\bS[ốôo] ?:[ .…]*(\d+)[ .…]*/ ?(\S+)")
 
 
 def screen_scan(job: Job, upload: UploadRow, whole: IO[bytes], type: str) -> UserError | None:
-    """Refuse an unfit file. Return why a fit one is not the scan that its paper waits for."""
+    """Return why an upload is not the scan that its paper waits for, or None.
+
+    It raises UserError for a file that is stamped as secret or cut off.
+    """
     scan = _legible_text(secrecy.refuse_unfit(job, upload, whole, type))
-    waiting = select(outgoing).filter_by(id=upload.args["id"], state=State.NUMBERED)
     with job.office.connect() as connection:
-        paper = connection.execute(waiting).first()
+        paper = find_paper(connection, upload.args["id"], outgoing.c.state == State.NUMBERED)
     if not (paper and upload.args.get("purpose")) or len(_pairs(scan)) < FEWEST_PAIRS:
         return None
     if number := _other_number(job, scan, paper.notation, paper.title):
@@ -41,8 +44,8 @@ def screen_scan(job: Job, upload: UploadRow, whole: IO[bytes], type: str) -> Use
     printout = read_stored_file(job.settings, paper.pdf) if paper.pdf else b""
     if not is_own_pdf(printout):
         return None
-    own = _legible_text(secrecy.read_first_page(job, BytesIO(printout), "pdf"))
-    if len(_pairs(own)) >= FEWEST_PAIRS and _shared(scan, own) < LEAST_SHARED:
+    printed = _legible_text(secrecy.read_first_page(job, BytesIO(printout), "pdf"))
+    if len(_pairs(printed)) >= FEWEST_PAIRS and _overlap(scan, printed) < LEAST_SHARED:
         return UserError("outgoing.scan_other_words")
     return None
 
@@ -59,23 +62,25 @@ def _other_number(job: Job, scan: str, notation: str, title: str) -> str:
     with job.office.connect() as connection:
         for other in connection.execute(query).all():
             # Handwritten digits are often misread, so the title must fit as well as ours.
-            fits = _shared(scan, other.title) >= _shared(scan, title)
+            fits = _overlap(scan, other.title) >= _overlap(scan, title)
             if fits and normalize_text(other.notation) == number:
                 return str(other.notation)
     return ""
 
 
 def _legible_text(page: RenderedPage) -> str:
+    """Return a page's text, or "" if it is blurred or needs OCR that is not installed."""
     if page.blurred or (page.scanned and parts.lacking(parts.OCR)):
         return ""
     return " ".join(word.text for part in page.paragraphs for word in part)
 
 
 def _pairs(text: str) -> set[tuple[str, str]]:
+    """Return the pairs of neighbouring words in a text."""
     return set(pairwise(normalize_text(text).split()))
 
 
-def _shared(first: str, second: str) -> float:
-    """Return the part of the shorter text's pairs of words that the other has too."""
+def _overlap(first: str, second: str) -> float:
+    """Return the share of the shorter text's word pairs that the other text has too."""
     fewer, more = sorted((_pairs(first), _pairs(second)), key=len)
     return len(fewer & more) / max(len(fewer), 1)

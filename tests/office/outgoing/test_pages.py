@@ -11,7 +11,7 @@ from hub.errors import UserError
 from office.documents.tables import paper_items
 from office.kit.database.tables import changed_rows
 from office.outgoing import operations
-from office.outgoing.paper import forget
+from office.outgoing.paper import erase_secret_items
 from office.outgoing.series import MINUTES, RESOLUTION, next_number
 from office.outgoing.tables import deliveries, outgoing
 from tests.hub.auth.hall import HA
@@ -195,7 +195,7 @@ def test_only_the_number_is_shown_of_a_secret_item_and_of_a_strangers_session(ba
     assert "01/NQ-HĐND" not in read(clerk, f"{OUT}?q=phong")
     assert [clerk.open(f"{OUT}/{it}").status_code for it in (secret, other)] == [404, 404]
     with on(backoffice.office, TODAY) as tx:
-        forget(tx, 0, {"7"})
+        erase_secret_items(tx, 0, {"7"})
         logged = tx.connection.execute(changed_rows.select()).all()
     assert "phong thu" not in str(logged)
 
