@@ -1,4 +1,4 @@
-"""A year of a register as a page, under the tabs that lead to the other one."""
+"""The page for one year of a register, with the tabs that lead to the other register."""
 
 from __future__ import annotations
 
@@ -43,6 +43,7 @@ class Book(Listing):
 
 
 def year_of(request: PageRequest) -> int:
+    """Return the year in the path or the form, by default the current one."""
     raw_value = request.path.get("year") or request.form.get("year")
     year = parse_id(raw_value) if raw_value else localtime(request.now).year
     if year not in YEARS:
@@ -51,6 +52,7 @@ def year_of(request: PageRequest) -> int:
 
 
 def path_of(request: PageRequest, book: str, year: int) -> str:
+    """Return the address of one year of a register."""
     return book if year == localtime(request.now).year else f"{book}/year/{year}"
 
 
@@ -65,14 +67,14 @@ def page_of(
     visible: ColumnElement[bool],
     jobs: Iterable[JobKind],
 ) -> dict[str, Any]:
-    """Return what `registers/book.html` draws."""
+    """Return the template values for `registers/book.html`."""
     year, column = year_of(request), book.table.c.year
-    kept = connection.scalars(select(column).distinct().where(column.is_not(None)))
+    stored_years = connection.scalars(select(column).distinct().where(column.is_not(None)))
     return {
         "year": year,
         "years": {
-            entry: path_of(request, book.path, entry)
-            for entry in sorted({*kept, year}, reverse=True)
+            listed_year: path_of(request, book.path, listed_year)
+            for listed_year in sorted({*stored_years, year}, reverse=True)
         },
         "book": book.path,
         "jobs": recent_jobs(connection, request, jobs),  # before the rows, which a job may add to
@@ -93,6 +95,6 @@ def _tabs(connection: Connection, request: PageRequest, year: int) -> list[Tab]:
 
 
 def paper_mark(request: PageRequest) -> str:
-    """Return what a printed sheet says of a demonstration."""
+    """Return the words that mark a sheet printed in a demonstration or rehearsal, or ""."""
     mark = request.site.mark()
     return text(LANGUAGES[0], f"office.paper_mark_{mark}") if mark else ""

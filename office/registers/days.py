@@ -16,7 +16,7 @@ from office.registers.tables import years
 if TYPE_CHECKING:
     from sqlalchemy import Connection
 
-# A register that was written in so lately goes on into January by itself.
+# If a register's last entry is at most this old, it continues in a new year without confirmation.
 TURN_OF_YEAR = timedelta(days=45)
 UNOPENED = "registers.year_unopened"
 
@@ -24,7 +24,10 @@ UNOPENED = "registers.year_unopened"
 def doubt_about(
     connection: Connection, today: date, *, last: date | None, latest: date | None
 ) -> UserError | None:
-    """Say why the clock is not believed; `last` is the series' last day, `latest` the book's."""
+    """Return why today's date is not believed, or None if it is.
+
+    `last` is the day of the series' last entry, and `latest` that of the whole register's.
+    """
     if today < localtime(FIRST_DAY).date():
         return UserError("registers.clock_flat", day=format_value(today))
     if last and today < last:

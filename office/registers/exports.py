@@ -5,12 +5,13 @@ from __future__ import annotations
 import io
 from dataclasses import dataclass
 from functools import partial
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Generic
 
 from sqlalchemy import select
 
 from hub.catalogue import text
 from office.kit.acts import run_idempotent
+from office.kit.database.records import Record, RecordT
 from office.kit.files.content import save_file
 from office.kit.jobs import Outcome, enqueue
 from office.kit.lists import Exporter, chosen_ids
@@ -18,7 +19,7 @@ from office.kit.lists.exporter import BATCH_SIZE, ExportArgs
 from office.registers.books import paper_mark, path_of, year_of
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Iterator, Mapping
+    from collections.abc import Callable, Iterator, Sequence
 
     from sqlalchemy import ColumnElement, Connection
     from starlette.responses import Response
@@ -27,18 +28,22 @@ if TYPE_CHECKING:
     from office.kit.export import Value
     from office.kit.jobs import Job
 
-    Line = Mapping[Any, Any]
-
 
 @dataclass(frozen=True, kw_only=True)
-class Printer(Exporter):
-    """`lines` gives rows their values by column, less the words of those that are `hidden`."""
+class Printer(Exporter, Generic[RecordT]):
+    """Exports a year of a register.
+
+    `lines` turns the table's records into records with a field for each printed column. It gets the
+    ids of those that match `hidden`, and leaves out their text.
+    """
 
     widths: tuple[int, ...]  # shares of the line
+    record: type[RecordT]
     hidden: Callable[[PageRequest], ColumnElement[bool]]
-    lines: Callable[[Connection, list[Line], set[int], str], list[Line]]
+    lines: Callable[[Connection, list[RecordT], set[int], str], Sequence[Record]]
 
     def start(self, request: PageRequest) -> Response:
+        """Queue the export of the chosen entries, and redirect to the year's list."""
         selection, year = self.listing.selection(request.form.get("query", "")), year_of(request)
         table, hidden = self.listing.table, self.hidden(request)
         visible = (table.c.year == year) & ~hidden if selection.words else table.c.year == year
@@ -59,6 +64,7 @@ class Printer(Exporter):
         return request.redirect(f"{path_of(request, self.listing.path, year)}?{selection.query()}")
 
     def _make(self, job: Job[ExportArgs]) -> Outcome:
+        """Write the file and store it. This runs as a job."""
         from office.kit.export import Export, as_xlsx  # the hub never loads these
         from office.registers.book_pdf import as_pdf
 
@@ -73,12 +79,13 @@ class Printer(Exporter):
         return Outcome("parts.exported", result, f"{self.page.path}?job={job.id}", is_file=True)
 
     def _rows(self, job: Job[ExportArgs]) -> Iterator[list[Value]]:
+        """Yield the cells of each exported entry, loading them in batches."""
         table, ids, hidden = self.listing.table, job.args.ids, set(job.args.hidden)
-        for at in range(0, len(ids), BATCH_SIZE):
-            some = ids[at : at + BATCH_SIZE]
+        for start in range(0, len(ids), BATCH_SIZE):
+            batch = ids[start : start + BATCH_SIZE]
             with job.office.connect() as connection:
-                result = connection.execute(select(table).where(table.c.id.in_(some))).mappings()
-                rows = {row["id"]: row for row in result}
-                ordered: list[Line] = [rows[id] for id in some if id in rows]
+                rows = connection.execute(select(table).where(table.c.id.in_(batch)))
+                records = {row.id: self.record.from_row(row) for row in rows}
+                ordered = [records[id] for id in batch if id in records]
                 lines = self.lines(connection, ordered, hidden, job.args.language)
-            yield from ([line[column.name] for column in self.columns] for line in lines)
+            yield from ([getattr(line, column.name) for column in self.columns] for line in lines)

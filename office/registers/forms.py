@@ -8,7 +8,7 @@ IN_FILES = {NOT_SECRET: ("không", "thường", "bình thường")}
 
 
 class SecrecyField(ChoiceField):
-    """Offers the levels of secrecy only to say where such a paper belongs."""
+    """Offers the levels of secrecy, but refuses them with a hint where such a paper belongs."""
 
     def __init__(self, **more: object) -> None:
         super().__init__("registers.secrecy", LEVELS, IN_FILES, default=NOT_SECRET, **more)

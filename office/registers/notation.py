@@ -1,4 +1,4 @@
-"""A paper's number and notation as people type it."""
+"""Tidies and compares papers' numbers and notations, however people type them."""
 
 import re
 import unicodedata

@@ -1,4 +1,7 @@
-"""State secrets belong in a register on paper: a stamped file is refused, a late one erased."""
+"""Keeps state secrets out of the registers, because they belong in one on paper.
+
+A file with a stamp of secrecy is refused. An entry that proves secret later is erased.
+"""
 
 from __future__ import annotations
 
@@ -37,7 +40,10 @@ PADDING = 64 * 1024  # some scanners fill the last block of a file
 
 
 def refuse_unfit(job: Job, upload: UploadRow, whole: IO[bytes], type: str) -> RenderedPage:
-    """Refuse also a PDF that is cut off. Readers mend one silently, and show what is left of it."""
+    """Return a file's first page. Refuse it if it is stamped as secret, or is a cut-off PDF.
+
+    PDF readers silently repair such a file, and show what is left of it.
+    """
     page = refuse_stamped(job, upload, whole, type)
     whole.seek(max(upload.size - PADDING, 0))
     if type == "pdf" and b"%%EOF" not in whole.read().rstrip(b"\0 \r\n")[-PDF_END:]:
@@ -59,7 +65,11 @@ def refuse_stamped(job: Job, upload: UploadRow, whole: IO[bytes], type: str) -> 
 
 
 def is_stamped(job: Job, whole: IO[bytes], type: str) -> bool:
-    """A file that cannot be opened here rests on the clerk's word, as all its other pages do."""
+    """Return whether a file's first page bears a stamp of secrecy.
+
+    A file that cannot be opened counts as unstamped: for it, as for all later pages, we trust the
+    clerk.
+    """
     return read_first_page(job, whole, type).stamped
 
 
@@ -86,7 +96,10 @@ def read_first_page(job: Job, whole: IO[bytes], type: str) -> RenderedPage:
 
 
 def erase_entry(tx: Change, table: Table, id: int, /, **blank: object) -> list[str]:
-    """Take an entry's words out of table, log and search; return the files that a job deletes."""
+    """Erase an entry's text from table, log and search, and remove its attachments.
+
+    `blank` gives the columns to overwrite. Return the digests of the files, which a job deletes.
+    """
     query = select(attachments).filter_by(table_name=table.name, row_id=str(id))
     rows = tx.connection.execute(query).all()
     redact_rows(tx, table.c.id, [id], **blank)

@@ -13,7 +13,7 @@ from office.registers.tables import years
 
 
 def open_year(request: PageRequest) -> Response:
-    """Record a clerk's word that the year which the clock shows has begun."""
+    """Record a clerk's confirmation that the year which the clock shows has begun."""
     year = year_of(request)
     if year != localtime(request.now).year:
         raise UserError("changed_meanwhile")
