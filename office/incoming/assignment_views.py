@@ -1,4 +1,4 @@
-"""Gives a paper to somebody with a day, and tells each what waits for them."""
+"""The page that assigns a paper with a deadline, and the to-dos of the incoming register."""
 
 from __future__ import annotations
 
@@ -12,8 +12,9 @@ from hub.catalogue import text
 from hub.clock import localtime
 from office.incoming import book
 from office.incoming.book import assign
-from office.incoming.forms import USUAL, OrderForm
-from office.incoming.tables import READ, State, incoming
+from office.incoming.forms import USUAL, AssignmentForm
+from office.incoming.tables import READ, IncomingPaper, State, incoming
+from office.kit.database.records import fetch_first
 from office.kit.derived_columns import name_key
 from office.kit.forms.views import render_form, save_form
 from office.kit.registry import active_slices
@@ -52,28 +53,31 @@ def has_open_work() -> ColumnElement[bool]:
 
 
 def page(request: PageRequest) -> Response:
+    """Show or save the form that assigns a paper."""
     with request.site.office.connect() as connection:
-        people, row = _readers(connection, request), book.get_paper(connection, request)
+        people, paper = _readers(connection, request), book.get_paper(connection, request)
 
-    def read(connection: Connection) -> OrderForm:
+    def read(connection: Connection) -> AssignmentForm:
         stored = book.get_paper(connection, request)
-        other = "" if stored["assignee"] else stored["handler"]
-        form = OrderForm(request.user.language, request.form or None, {**stored, "handler": other})
+        other = "" if stored.assignee else stored.handler
+        form = AssignmentForm(
+            request.user.language, request.form or None, {**stored.as_dict(), "handler": other}
+        )
         form.assignee.choices = only_able(connection, request, Action.WORK, people)
-        form.arrived = stored["arrived"]
+        form.arrived = stored.arrived
         return form
 
-    def save(tx: Change, form: OrderForm) -> int:
+    def save(tx: Change, form: AssignmentForm) -> int:
         handler = ", ".join(filter(None, (people.get(form.assignee.data), form.handler.data)))
         return assign(tx, book.get_paper(tx.connection, request), form.data | {"handler": handler})
 
-    origin, t = f"{IN}/{row['id']}", partial(text, request.user.language)
+    origin, t = f"{IN}/{paper.id}", partial(text, request.user.language)
     if save_form(request, read, save):
         return request.redirect(origin)
     words = {
-        "heading": t("incoming.assign_one", serial=row["serial"]),
-        "what": row["title"][:120],
-        "subjects": [f"document:{row['id']}"],
+        "heading": t("incoming.assign_one", serial=paper.serial),
+        "what": paper.title[:120],
+        "subjects": [f"document:{paper.id}"],
     }
     with request.site.office.connect() as connection:
         return render_form(
@@ -87,43 +91,55 @@ def page(request: PageRequest) -> Response:
 
 
 def _readers(connection: Connection, request: PageRequest) -> dict[str, str]:
-    """Return the names of those who could open a paper that is given to them."""
+    """Return the names, by account, of those who could open a paper assigned to them."""
     query = select(post.c.person, unit.c.kind).join_from(post, unit)
     posts = connection.execute(query.where(post_is_staffed(localtime(request.now).date())))
     inside = {person for person, kind in posts if kind in READING_KINDS}
     site = request.site
-    open = [account for account in accounts.list_accounts(site.auth) if not account.closed]
+
+    def reads_by_session_role(person: str) -> bool:
+        return bool(site.roles_of(person) & READ.all and site.roles_today(person) & READ.all)
+
+    active = [account for account in accounts.list_accounts(site.auth) if not account.closed]
     return {
         account.person: account.name
-        for account in sorted(open, key=lambda account: name_key(account.name))
+        for account in sorted(active, key=lambda account: name_key(account.name))
         if account.person in inside
         or account.standing & READ.all
-        or (
-            site.roles_of(account.person) & READ.all and site.roles_today(account.person) & READ.all
-        )
+        or reads_by_session_role(account.person)
     }
 
 
+class _MostUrgent(IncomingPaper, frozen=True):
+    papers: int  # how many wait for the same chore, this one included
+
+
 def today(request: PageRequest) -> Iterator[Todo]:
+    """Yield one to-do for each kind of chore, linked to its most urgent paper."""
     actor, state = actor_of(request), incoming.c.state
-    given = (state == State.ASSIGNED) & ~has_open_work()
-    chores: dict[str, ColumnElement[bool]] = {"mine": given & (incoming.c.assignee == actor.person)}
+    assigned = (state == State.ASSIGNED) & ~has_open_work()
+    chores: dict[str, ColumnElement[bool]] = {
+        "mine": assigned & (incoming.c.assignee == actor.person)
+    }
     if may(actor, OVERSEE, None):
         chores["new"] = state == State.NEW
         left = has_left(incoming.c.assignee, incoming.c.passed_on, request.today)
         is_able = can_act(Action.BE_NOTIFIED, incoming.c.assignee, request.today)
-        chores["unowned"] = given & (left | ~is_able)
+        chores["unowned"] = assigned & (left | ~is_able)
     if may(actor, KEEP, None):
         late = incoming.c.due < localtime(request.now).date()
-        chores["late"] = given & late & (incoming.c.assignee != actor.person)
+        chores["late"] = assigned & late & (incoming.c.assignee != actor.person)
         yield from book.IMPORTER.today(request)
     first = select(incoming, func.count().over().label("papers")).limit(1)
     first = first.order_by(incoming.c.urgency == USUAL, incoming.c.due.nulls_last(), incoming.c.id)
     with request.site.office.connect() as connection:
-        result = {value: connection.execute(first.where(chores[value])).first() for value in chores}
+        most_urgent = {
+            chore: fetch_first(connection, _MostUrgent, first.where(chores[chore]))
+            for chore in chores
+        }
     t = partial(text, request.user.language)
-    for chore, row in result.items():
-        if row:
-            title, path = t(f"incoming.todo_{chore}", count=row.papers), f"{IN}/{row.id}"
-            due = row.due or (row.arrived if row.urgency != USUAL else None)
-            yield Todo(title=title, path=path, act=t("registers.open"), detail=row.title, due=due)
+    for chore, paper in most_urgent.items():
+        if paper:
+            title, path = t(f"incoming.todo_{chore}", count=paper.papers), f"{IN}/{paper.id}"
+            due = paper.due or (paper.arrived if paper.urgency != USUAL else None)
+            yield Todo(title=title, path=path, act=t("registers.open"), detail=paper.title, due=due)

@@ -1,4 +1,4 @@
-"""Writes the incoming register: the next số đến, the lines of an older book, and doubles."""
+"""Writes the incoming register: new entries, imports from an older book, and assignments."""
 
 from __future__ import annotations
 
@@ -11,13 +11,15 @@ from sqlalchemy import func, select
 from hub.clock import localtime
 from hub.errors import NotFound, UserError
 from office.incoming.forms import USUAL, BookForm
-from office.incoming.tables import READ, State, identity, incoming
+from office.incoming.tables import READ, IncomingPaper, State, identity, incoming
 from office.kit.acts import Bulk
+from office.kit.database.records import fetch_first, fetch_one
 from office.kit.formats import parse_id
 from office.kit.imports.importer import Importer
 from office.kit.lists import derived_values
 from office.kit.notices import notify
 from office.kit.rights import actor_of, permitted
+from office.kit.shortcuts import or_404
 from office.registers.books import IN
 from office.registers.days import doubt_about
 from office.registers.forms import NOT_SECRET
@@ -27,7 +29,7 @@ if TYPE_CHECKING:
     from collections.abc import Mapping
     from datetime import date
 
-    from sqlalchemy import Connection, RowMapping
+    from sqlalchemy import Connection
 
     from hub.web.requests import PageRequest
     from office.kit.changes import Change
@@ -37,12 +39,16 @@ TEXTS = ("notation", "note", "handler", "assignee", "instruction", "receipt", "o
 BLANK = dict.fromkeys(TEXTS, "") | {"urgency": USUAL, "secrecy": NOT_SECRET, "dated": None}
 
 
-def get_paper(connection: Connection, request: PageRequest) -> RowMapping:
+def get_paper(connection: Connection, request: PageRequest) -> IncomingPaper:
+    """Return the paper whose id is in the path, or raise NotFound if the user may not read it."""
     query = select(incoming).filter_by(id=parse_id(request.path["id"]))
     readable = query.where(permitted(actor_of(request), READ, incoming))
-    if row := connection.execute(readable).mappings().first():
-        return row
-    raise NotFound
+    return or_404(fetch_first(connection, IncomingPaper, readable))
+
+
+def read_paper(connection: Connection, id: int) -> IncomingPaper:
+    """Return a paper that is known to exist, whoever may read it."""
+    return fetch_one(connection, IncomingPaper, select(incoming).filter_by(id=id))
 
 
 def next_serial(connection: Connection, year: int) -> int:
@@ -50,31 +56,33 @@ def next_serial(connection: Connection, year: int) -> int:
 
 
 def clock_doubt(connection: Connection, today: date) -> UserError | None:
+    """Return why today's date is too doubtful to enter a paper with, or None."""
     typed = ~incoming.c.imported, incoming.c.state != State.RETURNED
     last = connection.scalar(select(func.max(incoming.c.arrived)).where(*typed))
     return doubt_about(connection, today, last=last, latest=last)
 
 
 def enter(tx: Change, values: Mapping[str, Any], owner: str) -> int:
-    """Give a paper the next số đến of the year in which it arrived."""
+    """Enter a paper under the next serial (số đến) of its year of arrival, and return its id."""
     if doubt := clock_doubt(tx.connection, localtime(tx.now).date()):
         raise doubt
     serial = str(next_serial(tx.connection, values["arrived"].year))
     return _insert(tx, {**values, "serial": serial, "state": State.NEW, "imported": False}, owner)
 
 
-def amend(tx: Change, row: RowMapping, /, **values: Any) -> int:
-    tx.update(incoming, row["id"], **values, **derived_values(incoming, {**row, **values}))
-    return int(row["id"])
+def amend(tx: Change, paper: IncomingPaper, /, **values: Any) -> int:
+    """Update columns of a paper, together with those derived from them, and return its id."""
+    tx.update(incoming, paper.id, **values, **derived_values(incoming, paper.as_dict() | values))
+    return paper.id
 
 
-def double_of(connection: Connection, values: Mapping[str, Any]) -> RowMapping | None:
-    """Return the entry of the same paper, also where its sender was spelt differently."""
+def double_of(connection: Connection, values: Mapping[str, Any]) -> IncomingPaper | None:
+    """Return the earlier entry of the same paper, even if its sender was spelt differently."""
     same = incoming.c.identity == identity(values)
     if values["notation"] and values["dated"]:
         same |= (incoming.c.notation == values["notation"]) & (incoming.c.dated == values["dated"])
     query = select(incoming).where(same, incoming.c.state != State.RETURNED)
-    return connection.execute(query.order_by(incoming.c.id).limit(1)).mappings().first()
+    return fetch_first(connection, IncomingPaper, query.order_by(incoming.c.id).limit(1))
 
 
 def _insert(tx: Change, values: Mapping[str, Any], owner: str) -> int:
@@ -83,20 +91,29 @@ def _insert(tx: Change, values: Mapping[str, Any], owner: str) -> int:
     return int(tx.insert(incoming, **row, **derived_values(incoming, row)))
 
 
-def _copy(tx: Change, actor: Actor, values: dict[str, Any]) -> int:
-    """Keep a line's own số đến, with a letter if another paper has it; only one not due is open."""
+def _import_line(tx: Change, actor: Actor, values: dict[str, Any]) -> int:
+    """Import one line of an older book, and return its id.
+
+    It keeps its serial, with a letter added if another paper has that. It counts as done unless its
+    deadline is still to come.
+    """
     number = int(values["serial"].rstrip(ascii_lowercase))
     alike = select(incoming.c.serial).filter_by(year=values["arrived"].year, number=number)
     taken = set(tx.connection.scalars(alike))
     lettered = (f"{number}{letter * times}" for times in count(1) for letter in ascii_lowercase)
-    serial = next(entry for entry in chain([values["serial"]], lettered) if entry not in taken)
-    open = values["due"] and values["due"] >= localtime(tx.now).date()
-    state = (State.ASSIGNED if values["handler"] else State.NEW) if open else State.DONE
+    serial = next(
+        candidate for candidate in chain([values["serial"]], lettered) if candidate not in taken
+    )
+    is_open = values["due"] and values["due"] >= localtime(tx.now).date()
+    state = (State.ASSIGNED if values["handler"] else State.NEW) if is_open else State.DONE
     return _insert(tx, values | {"serial": serial, "state": state, "imported": True}, actor.person)
 
 
 def _undo_import(tx: Change, _: Actor, changes: list[int]) -> None:
-    """Only lines of an older book can be taken out again: their numbers were not given here."""
+    """Undo a change, if all that it did was to import lines of an older book.
+
+    Only those can be removed, because their serials were not given here.
+    """
     for done in tx.undo(changes[0]):
         if done.table != incoming.name or done.before or not (done.after or {})["imported"]:
             raise NotFound
@@ -110,7 +127,7 @@ IMPORTER = Importer(
     form=BookForm,
     read=READ,
     write=KEEP,
-    add=_copy,
+    add=_import_line,
     headings={
         "arrived": ["Ngày nhận", "Ngày tháng đến"],
         "sender": ["Nơi gửi", "Cơ quan ban hành", "Cơ quan gửi", "Nơi ban hành", "Đơn vị gửi"],
@@ -130,11 +147,14 @@ IMPORTER = Importer(
 )
 
 
-def assign(tx: Change, row: RowMapping, order: Mapping[str, Any]) -> int:
-    """Give a document to somebody, who has yet to sign for it. The notice has only its number."""
-    same = all(row[value] == order[value] for value in ("assignee", "handler"))
+def assign(tx: Change, paper: IncomingPaper, order: Mapping[str, Any]) -> int:
+    """Assign a paper to somebody and notify them. A new handler has yet to acknowledge it.
+
+    The notice names only the paper's serial.
+    """
+    same = paper.assignee == order["assignee"] and paper.handler == order["handler"]
     passed = {} if same else {"passed_on": localtime(tx.now).date(), "receipt": ""}
     if order["assignee"] and order["assignee"] != tx.by.actor:
-        facts = {"link": f"{IN}/{row['id']}", "due": order["due"], "serial": row["serial"]}
+        facts = {"link": f"{IN}/{paper.id}", "due": order["due"], "serial": paper.serial}
         notify(tx.connection, order["assignee"], "incoming.given", tx.now, **facts)
-    return amend(tx, row, state=State.ASSIGNED, outcome="", **order, **passed)
+    return amend(tx, paper, state=State.ASSIGNED, outcome="", **order, **passed)

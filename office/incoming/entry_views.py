@@ -22,16 +22,17 @@ if TYPE_CHECKING:
 
 
 def new(request: PageRequest) -> Response:
+    """Show or save the form for a new paper. It warns if the paper is already entered."""
     today, t = localtime(request.now).date(), partial(text, request.user.language)
-    if paper := save_form(request, lambda _: _blank(request), partial(_enter, request)):
+    if paper := save_form(request, lambda _: _new_form(request), partial(_enter, request)):
         return request.redirect(f"{IN}/{paper}")
-    form = _blank(request)
+    form = _new_form(request)
     with request.site.office.connect() as connection:
         double = book.double_of(connection, form.data) if request.form and form.accepted() else None
         following = t("incoming.following", serial=book.next_serial(connection, today.year))
         return render_form(
             request,
-            _blank(request),
+            _new_form(request),
             "registers/form.html",
             heading=t("incoming.enter"),
             what=t("parts.double_how") if double else following,
@@ -42,7 +43,8 @@ def new(request: PageRequest) -> Response:
         )
 
 
-def _blank(request: PageRequest) -> PaperForm:
+def _new_form(request: PageRequest) -> PaperForm:
+    """Build the form with what was posted, or else with today as the day of arrival."""
     today = localtime(request.now).date()
     form = PaperForm(
         request.user.language, request.form or None, None if request.form else {"arrived": today}
@@ -52,18 +54,20 @@ def _blank(request: PageRequest) -> PaperForm:
 
 
 def _enter(request: PageRequest, tx: Change, form: PaperForm) -> int | None:
+    """Enter the paper, unless the clock is doubtful or the clerk has not seen its duplicate."""
     double = book.double_of(tx.connection, form.data)
-    unseen = double and request.form.get("beside") != str(double["id"])
+    unseen = double and request.form.get("beside") != str(double.id)
     if unseen or book.clock_doubt(tx.connection, localtime(tx.now).date()):
         return None  # the form comes back and says why
     return book.enter(tx, form.data, request.session.person)
 
 
 def edit(request: PageRequest) -> Response:
+    """Show or save the form that corrects an entry."""
+
     def read(connection: Connection) -> PaperForm:
-        form = PaperForm(
-            request.user.language, request.form or None, book.get_paper(connection, request)
-        )
+        stored = book.get_paper(connection, request).as_dict()
+        form = PaperForm(request.user.language, request.form or None, stored)
         form.today = localtime(request.now).date()
         return form
 

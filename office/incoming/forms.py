@@ -1,4 +1,4 @@
-"""What is typed of a paper that has arrived, read from an older book, or ordered about it."""
+"""The forms that enter an incoming paper, import a line of an older book, and assign a paper."""
 
 import re
 from datetime import date
@@ -32,6 +32,8 @@ class NotationField(TextField):
 
 
 class SerialField(TextField):
+    """A serial (số đến) from an older book: a number, perhaps with a letter, such as `12a`."""
+
     def parse(self, raw_value: str) -> str:
         if match := re.fullmatch(
             r"0*([1-9][0-9]{0,5}) ?([a-z]?)", raw_value.lower().replace(".", "")
@@ -41,6 +43,8 @@ class SerialField(TextField):
 
 
 class Arrival(Form):
+    """Checks that a paper did not arrive in the future, or before its own date."""
+
     today: date | None = None
 
     def validate_arrived(self, field: Field) -> None:
@@ -63,14 +67,16 @@ class PaperForm(Arrival):
     note = LongTextField("incoming.note", longest=1000)
 
     def validate_arrived(self, field: Field) -> None:
-        """A mistyped year must neither open a book nor move a number into another."""
+        """Refuse a day in another year, which would open a new book or move the serial.
+
+        A new entry may still be dated shortly before the turn of the year.
+        """
         super().validate_arrived(field)
-        day, kept, today = field.data, field.object_data, self.today or field.data
-        fits = (
-            day.year == kept.year if kept else day.year == today.year or today - day < TURN_OF_YEAR
-        )
+        day, stored, today = field.data, field.object_data, self.today or field.data
+        is_recent = day.year == today.year or today - day < TURN_OF_YEAR
+        fits = day.year == stored.year if stored else is_recent
         if not fits:
-            raise Invalid(field, "incoming.other_year", year=(kept or today).year)
+            raise Invalid(field, "incoming.other_year", year=(stored or today).year)
 
 
 class BookForm(Arrival):
@@ -96,7 +102,9 @@ class BookForm(Arrival):
         check_not_before(field, self.arrived)
 
 
-class OrderForm(Form):
+class AssignmentForm(Form):
+    """Assigns a paper to an account or to a handler who is only named. One is required."""
+
     assignee = NameField("incoming.assignee", unknown="incoming.nobody")
     handler = TextField("incoming.other_handler")
     instruction = LongTextField("incoming.instruction", longest=1000)

@@ -1,4 +1,4 @@
-"""The incoming documents that somebody has yet to deal with."""
+"""Hands over the incoming papers of somebody who leaves."""
 
 from collections.abc import Iterator
 
@@ -6,8 +6,9 @@ from sqlalchemy import Connection, select
 
 from office.incoming import book
 from office.incoming.book import assign
-from office.incoming.tables import READ, State, incoming
+from office.incoming.tables import READ, IncomingPaper, State, incoming
 from office.kit.changes import Change
+from office.kit.database.records import fetch_all
 from office.kit.holdings import Departure, Held, Holding
 from office.kit.rights import Policy, actor_of, may
 from office.kit.text import gist
@@ -17,14 +18,15 @@ _POSSIBLE_HANDLERS = Policy(all=READ.allowed)
 
 
 def _find(connection: Connection, departure: Departure) -> Iterator[Held]:
+    """Yield the papers that are assigned to the leaver and not yet done."""
     query = select(incoming).filter_by(assignee=departure.person, state=State.ASSIGNED)
     able = departure.able(_POSSIBLE_HANDLERS)
-    for row in connection.execute(query.order_by(incoming.c.id)).all():
-        shown = gist(row.title) if may(actor_of(departure.request), READ, row) else ""
+    for paper in fetch_all(connection, IncomingPaper, query.order_by(incoming.c.id)):
+        shown = gist(paper.title) if may(actor_of(departure.request), READ, paper) else ""
         yield Held(
-            id=str(row.id),
-            title=f"{row.serial}/{row.year} {shown}".strip(),
-            path=f"{IN}/{row.id}",
+            id=str(paper.id),
+            title=f"{paper.serial}/{paper.year} {shown}".strip(),
+            path=f"{IN}/{paper.id}",
             lost=not departure.keeps(READ.allowed),
             receivers=able,
             heir=departure.head(able),
@@ -33,14 +35,15 @@ def _find(connection: Connection, departure: Departure) -> Iterator[Held]:
 
 
 def _hand_over(tx: Change, departure: Departure, id: str, person: str) -> None:
-    row = tx.connection.execute(select(incoming).filter_by(id=int(id))).mappings().one()
-    order = {"assignee": person, "handler": departure.names[person], "due": row["due"]}
-    assign(tx, row, order)
+    paper = book.read_paper(tx.connection, int(id))
+    order = {"assignee": person, "handler": departure.names[person], "due": paper.due}
+    assign(tx, paper, order)
 
 
 def _take_back(tx: Change, _: Departure, id: str) -> None:
-    row = tx.connection.execute(select(incoming).filter_by(id=int(id))).mappings().one()
-    book.amend(tx, row, state=State.NEW, assignee="", handler="", receipt="", passed_on=None)
+    """Make a paper unassigned again."""
+    paper = book.read_paper(tx.connection, int(id))
+    book.amend(tx, paper, state=State.NEW, assignee="", handler="", receipt="", passed_on=None)
 
 
 HOLDING = Holding(

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from sqlalchemy import false
+from sqlalchemy import Row, false
 
 from office.incoming.book import IMPORTER, UNDOING, clock_doubt, next_serial
-from office.incoming.tables import READ, State, incoming
+from office.incoming.tables import READ, IncomingPaper, State, incoming
 from office.kit.acts import get_action_summary, submission_key, undoable_changes
 from office.kit.changes import change
 from office.kit.hooks import Tab
@@ -20,14 +20,12 @@ from office.registers.exports import Printer
 from office.registers.permissions import OVERSEE
 
 if TYPE_CHECKING:
-    from collections.abc import Iterator, Mapping
+    from collections.abc import Iterator
 
     from sqlalchemy import ColumnElement, Connection
     from starlette.responses import Response
 
     from hub.web.requests import PageRequest
-
-    Line = Mapping[Any, Any]
 
 STATE = ListColumn(
     "state", "registers.state", {state: f"incoming.state_{state}" for state in State}
@@ -43,13 +41,21 @@ PRINTED = {"arrived": 20, "serial": 13, "sender": 32, "notation": 34, "dated": 2
 PRINTED |= {"handler": 28, "passed_on": 20, "receipt": 24, "note": 26}
 
 
-def _lines(_: Connection, rows: list[Line], __: set[int], language: str) -> list[Line]:
-    def line(row: Line) -> Line:
-        returned = STATE.show(row["state"], language) if row["state"] == State.RETURNED else ""
-        note = joined(returned, row["outcome"], row["note"])
-        return {**row, "heading": row["title"], "note": note}
+class _PrintedLine(IncomingPaper, frozen=True):
+    heading: str
 
-    return list(map(line, rows))
+
+def _lines(
+    _: Connection, papers: list[IncomingPaper], __: set[int], language: str
+) -> list[_PrintedLine]:
+    """Return the papers as they are printed. The note also says what became of each."""
+
+    def line(paper: IncomingPaper) -> _PrintedLine:
+        returned = STATE.show(paper.state, language) if paper.state == State.RETURNED else ""
+        note = joined(returned, paper.outcome, paper.note)
+        return _PrintedLine(**paper.as_dict() | {"note": note}, heading=paper.title)
+
+    return list(map(line, papers))
 
 
 PRINTER = Printer(
@@ -59,6 +65,7 @@ PRINTER = Printer(
     tuple(ListColumn(value, f"incoming.{value}") for value in PRINTED),
     OVERSEE,
     widths=tuple(PRINTED.values()),
+    record=IncomingPaper,
     hidden=lambda _: false(),
     lines=_lines,
 )
@@ -66,21 +73,26 @@ JOBS = (PRINTER.job, IMPORTER.job, UNDOING.job)
 
 
 def readable(request: PageRequest) -> ColumnElement[bool]:
+    """Match the papers that the user may read."""
     return permitted(actor_of(request), READ, incoming)
 
 
-def hit_of(row: Any) -> Hit:
-    title = joined(row.notation and f"Số {row.notation}", row.title)
-    facts = joined(f"Số đến {row.serial}/{row.year}", row.sender, row.handler, row.note)
-    return Hit(title, f"{IN}/{row.id}", facts, day=row.arrived)
+def hit_of(row: Row[Any]) -> Hit:
+    """Describe a paper as a search result."""
+    paper = IncomingPaper.from_row(row)
+    title = joined(paper.notation and f"Số {paper.notation}", paper.title)
+    facts = joined(f"Số đến {paper.serial}/{paper.year}", paper.sender, paper.handler, paper.note)
+    return Hit(title, f"{IN}/{paper.id}", facts, day=paper.arrived)
 
 
 def tabs(connection: Connection, request: PageRequest, year: int) -> Iterator[Tab]:
+    """Yield the register's tab, with the count of the year's papers that the user may read."""
     count = count_of(connection, incoming, incoming.c.year == year, readable(request))
     yield Tab("incoming.title", path_of(request, IN, year), count)
 
 
 def book(request: PageRequest) -> Response:
+    """Show the papers of the chosen year."""
     visible = readable(request) & (incoming.c.year == year_of(request))
     with request.site.office.connect() as connection:
         values = page_of(connection, request, BOOK, visible, JOBS)
@@ -94,9 +106,10 @@ def book(request: PageRequest) -> Response:
 
 
 def undo_import(request: PageRequest) -> Response:
+    """Start the job that undoes one of the user's imports."""
     with change(request.site.office, request.acting_user, request.now) as tx:
-        result = undoable_changes(
+        changes = undoable_changes(
             tx.connection, request.form.get("undo", ""), request.session.person
         )
-        UNDOING.start(tx, request, "undo", result, size=1)
+        UNDOING.start(tx, request, "undo", changes, size=1)
     return request.redirect(f"{IN}?done={submission_key(request)}")

@@ -12,7 +12,7 @@ from office.documents.pipeline.traces import NO_NAME
 from office.incoming import book, signatures
 from office.incoming.assignment_views import has_open_work
 from office.incoming.lists import STATE
-from office.incoming.tables import READ, State, checks, incoming
+from office.incoming.tables import READ, IncomingPaper, State, checks, incoming
 from office.kit.acts import run_idempotent
 from office.kit.confirm import confirm_action, read_remark
 from office.kit.files.attachments import Attachments
@@ -28,41 +28,41 @@ from office.registers.permissions import KEEP
 from office.registers.secrecy import erase_entry
 
 if TYPE_CHECKING:
-    from sqlalchemy import RowMapping
     from starlette.responses import Response
 
     from hub.web.requests import PageRequest
     from office.kit.changes import Change
 
 FILES = Attachments(incoming, IN, READ, KEEP, signatures.RECEIVE)
-NAMES = ("sender", "notation", "dated", "arrived", "handler", "instruction", "due", "receipt")
-TOLD = (
+_DETAILS = ("sender", "notation", "dated", "arrived", "handler", "instruction", "due", "receipt")
+HISTORY_COLUMNS = (
     STATE,
     ListColumn("title", "incoming.heading"),
-    *(ListColumn(value, f"incoming.{value}") for value in (*NAMES, "outcome", "note")),
+    *(ListColumn(value, f"incoming.{value}") for value in (*_DETAILS, "outcome", "note")),
 )
 
 
 def page(request: PageRequest, refusal: UserError | None = None) -> Response:
+    """Show a paper with its files, signatures and history, and why an action was refused."""
     with request.site.office.connect() as connection:
-        row = book.get_paper(connection, request)
-        story = format_history(connection, request, incoming, row["id"], TOLD)
-        in_tasks = count_of(connection, incoming, incoming.c.id == row["id"], has_open_work())
+        paper = book.get_paper(connection, request)
+        story = format_history(connection, request, incoming, paper.id, HISTORY_COLUMNS)
+        in_tasks = count_of(connection, incoming, incoming.c.id == paper.id, has_open_work())
         left = has_left(incoming.c.assignee, incoming.c.passed_on, request.today)
-        waits = incoming.c.id == row["id"], incoming.c.state == State.ASSIGNED
+        waits = incoming.c.id == paper.id, incoming.c.state == State.ASSIGNED
         handler_has_left = count_of(connection, incoming, *waits, left)
-    files = FILES.panel(request, row)
-    subject = f"document:{row['id']}"
+    files = FILES.panel(request, paper)
+    subject = f"document:{paper.id}"
     return render(
         request,
         "incoming/paper.html",
-        paper=row,
+        paper=paper,
         story=story,
         files=files,
         today=localtime(request.now).date(),
-        checked=signatures.checked(request, files.files),
+        checked=signatures.reports_on(request, files.files),
         refusal=refusal,
-        mine=row["assignee"] == request.session.person,
+        mine=paper.assignee == request.session.person,
         in_tasks=in_tasks,
         handler_has_left=handler_has_left,
         arrival=load_sections(request, Slot.INCOMING_ARRIVAL, subject),
@@ -71,16 +71,18 @@ def page(request: PageRequest, refusal: UserError | None = None) -> Response:
 
 
 def act(request: PageRequest) -> Response:
-    """Sign for a paper, or say that it is dealt with."""
+    """Acknowledge receipt of a paper, or mark it as done."""
 
     def work(tx: Change) -> int:
-        row = book.get_paper(tx.connection, request)
-        if row["state"] not in (State.NEW, State.ASSIGNED):
+        paper = book.get_paper(tx.connection, request)
+        if paper.state not in (State.NEW, State.ASSIGNED):
             raise UserError("outgoing.moved_on")
         if request.form.get("act") == "receive":
             name = accounts.find(request.site.auth, request.session.person).name
-            return book.amend(tx, row, receipt=f"{name}, {format_value(localtime(tx.now).date())}")
-        return book.amend(tx, row, state=State.DONE, outcome=read_remark(request, "outcome"))
+            return book.amend(
+                tx, paper, receipt=f"{name}, {format_value(localtime(tx.now).date())}"
+            )
+        return book.amend(tx, paper, state=State.DONE, outcome=read_remark(request, "outcome"))
 
     try:
         run_idempotent(request, work)
@@ -90,36 +92,44 @@ def act(request: PageRequest) -> Response:
 
 
 def check_again(request: PageRequest) -> Response:
-    """A signer may have become known since, or their certificate revoked."""
+    """Queue a new check of the signatures in a paper's PDFs.
+
+    A signer may have become trusted since the last one, or their certificate revoked.
+    """
     shown = FILES.panel(request, _get_paper(request))
     with write(request.site.office) as connection:
         for digest in {file.file for file in shown.files if file.type == "pdf"}:
-            signatures.check_anew(connection, digest, request.session.person)
+            signatures.queue_check(connection, digest, request.session.person)
     return request.redirect(shown.page)
 
 
 def give_back(request: PageRequest) -> Response:
-    def do(tx: Change, why: str) -> None:
-        book.amend(tx, book.get_paper(tx.connection, request), state=State.RETURNED, outcome=why)
+    """Ask for a reason, then mark the paper as returned to its sender."""
 
-    row = _get_paper(request)
-    subjects = [f"document:{row['id']}"]
-    return confirm_action(request, "incoming.give_back", row["title"], do, subjects=subjects)
+    def mark_returned(tx: Change, reason: str) -> None:
+        book.amend(tx, book.get_paper(tx.connection, request), state=State.RETURNED, outcome=reason)
+
+    paper = _get_paper(request)
+    subjects = [f"document:{paper.id}"]
+    return confirm_action(
+        request, "incoming.give_back", paper.title, mark_returned, subjects=subjects
+    )
 
 
 def erase(request: PageRequest) -> Response:
-    row = _get_paper(request)
+    """Ask for confirmation, then erase the paper's text and files as a state secret."""
+    paper = _get_paper(request)
 
-    def do(tx: Change, _: str) -> None:
+    def erase_paper(tx: Change, _: str) -> None:
         blank = dict.fromkeys(("notation", "note", "instruction", "outcome", "identity"), "")
-        digests = erase_entry(tx, incoming, row["id"], title=NO_NAME, **blank)
-        erase_subjects(tx, [f"document:{row['id']}"])
+        digests = erase_entry(tx, incoming, paper.id, title=NO_NAME, **blank)
+        erase_subjects(tx, [f"document:{paper.id}"])
         tx.connection.execute(checks.delete().where(checks.c.digest.in_(digests)))
         book.amend(tx, book.get_paper(tx.connection, request), state=State.RETURNED)
 
-    return confirm_action(request, "registers.erase", row["title"], do, needs_reason=False)
+    return confirm_action(request, "registers.erase", paper.title, erase_paper, needs_reason=False)
 
 
-def _get_paper(request: PageRequest) -> RowMapping:
+def _get_paper(request: PageRequest) -> IncomingPaper:
     with request.site.office.connect() as connection:
         return book.get_paper(connection, request)

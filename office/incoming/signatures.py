@@ -35,8 +35,8 @@ class CheckArgs(Struct, frozen=True):
     digest: str
 
 
-def checked(request: PageRequest, files: Sequence[Row[Any]]) -> list[tuple[str, Report | None]]:
-    """Return the name of each PDF with its report, or none while it waits for one."""
+def reports_on(request: PageRequest, files: Sequence[Row[Any]]) -> list[tuple[str, Report | None]]:
+    """Return the name of each PDF with its report, which is None until the check has run."""
     pdfs = [file for file in files if file.type == "pdf"]
     with request.site.office.connect() as connection:
         query = select(checks).where(checks.c.digest.in_([pdf.file for pdf in pdfs]))
@@ -44,19 +44,21 @@ def checked(request: PageRequest, files: Sequence[Row[Any]]) -> list[tuple[str, 
     return [(pdf.name, reports.get(pdf.file)) for pdf in pdfs]
 
 
-def check_anew(connection: Connection, digest: str, owner: str) -> None:
+def queue_check(connection: Connection, digest: str, owner: str) -> None:
+    """Discard a PDF's report, and queue a new check."""
     connection.execute(checks.delete().filter_by(digest=digest))
     enqueue(connection, CHECK, CheckArgs(digest), owner=owner)
 
 
-def _keep(tx: Change, file: ReceivedFile) -> Outcome:
+def _attach(tx: Change, file: ReceivedFile) -> Outcome:
+    """Attach an upload, and queue a check of its signatures if it is a PDF."""
     if file.type == "pdf":
-        check_anew(tx.connection, file.digest, tx.by.actor)
+        queue_check(tx.connection, file.digest, tx.by.actor)
     return attach_upload(tx, file)
 
 
 def report_on(settings: Settings, digest: str) -> Report:
-    """Check a kept PDF; for jobs."""
+    """Check the signatures of a stored PDF in a child process. Only jobs call this."""
     pdf = read_stored_file(settings, digest)
     try:
         return apart(Report, check_pdf, pdf, settings)
@@ -66,7 +68,8 @@ def report_on(settings: Settings, digest: str) -> Report:
         return Report(Verdict.BROKEN)
 
 
-def keep_report(connection: Connection, digest: str, report: object) -> None:
+def store_report(connection: Connection, digest: str, report: object) -> None:
+    """Store the report on a PDF, replacing any earlier one."""
     connection.execute(checks.delete().filter_by(digest=digest))
     connection.execute(checks.insert().values(digest=digest, report=to_builtins(report)))
 
@@ -74,8 +77,8 @@ def keep_report(connection: Connection, digest: str, report: object) -> None:
 def _check(job: Job[CheckArgs]) -> None:
     report = report_on(job.settings, job.args.digest)
     with write(job.office) as connection:
-        keep_report(connection, job.args.digest, report)
+        store_report(connection, job.args.digest, report)
 
 
 CHECK = JobKind("incoming.checking", _check, args=CheckArgs, quiet=True)
-RECEIVE = upload_job("incoming.attach", _keep, refuse_stamped)
+RECEIVE = upload_job("incoming.attach", _attach, refuse_stamped)

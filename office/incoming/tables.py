@@ -1,4 +1,4 @@
-"""One row for each paper that has arrived. No row is deleted, so no số đến is given twice."""
+"""The incoming register's tables. No paper is deleted, so no serial (số đến) is given twice."""
 
 from collections.abc import Mapping
 from datetime import date
@@ -14,7 +14,7 @@ from office.kit.imports.draft import identity_of
 from office.kit.rights import INSIDE, Policy
 from office.registers.permissions import OVERSEE
 
-# Whoever is given a paper reads that one.
+# Those who oversee the register read all papers. Others read those assigned to them.
 READ = Policy(all=OVERSEE.all, mine=INSIDE, owner_column="assignee", unit_column=None)
 
 
@@ -25,9 +25,12 @@ class State(StrEnum):
     RETURNED = auto()  # to its sender, or entered by mistake
 
 
-def identity(row: Mapping[Any, Any]) -> str:
-    """A paper is known by its number and date; one without a number, by what it is about."""
-    return identity_of(("sender", "dated", "notation" if row["notation"] else "title"), row)
+def identity(values: Mapping[str, Any]) -> str:
+    """Return the key by which duplicates are found: sender, date and notation.
+
+    A paper without a notation has its title in that place.
+    """
+    return identity_of(("sender", "dated", "notation" if values["notation"] else "title"), values)
 
 
 incoming = Table(
