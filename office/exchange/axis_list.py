@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from contextlib import suppress
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from msgspec import Struct
 from sqlalchemy import func, select
@@ -17,15 +17,16 @@ from office.exchange.levels import Relation, add_to_directory, relation_of, web_
 from office.exchange.organs.directory import search_terms, search_text
 from office.exchange.organs.tables import organs
 from office.exchange.outbox import fault_of, note_link
-from office.exchange.tables import link, listed
+from office.exchange.tables import LinkState, ListedBody, link, listed
 from office.kit.changes import change
+from office.kit.database.records import fetch_all, fetch_one
 from office.kit.jobs import JobKind, Outcome, enqueue
 from office.kit.tables.cells import tidy
 
 if TYPE_CHECKING:
-    from collections.abc import Collection, Mapping, Sequence
+    from collections.abc import Collection, Mapping
 
-    from sqlalchemy import Connection, Row
+    from sqlalchemy import Connection
 
     from office.exchange.ends.folder import FolderEnd
     from office.exchange.ends.port import Agency, End
@@ -35,30 +36,34 @@ HOUR = 3600 * SECOND
 LONGEST_NAME = 200
 LONGEST_PHONE = 30
 _OURS = organs.alias()
-NEW = listed.c.code.not_in(select(_OURS.c.code).union(select(_OURS.c.former_code)))
+# Matches the listed bodies that the council's directory does not have yet.
+NOT_IN_DIRECTORY = listed.c.code.not_in(select(_OURS.c.code).union(select(_OURS.c.former_code)))
 
 
 class FetchArgs(Struct, frozen=True):
     back: str = ""  # the page that its outcome links to
 
 
-def search(connection: Connection, asked: str, limit: int) -> tuple[Sequence[Row[Any]], int]:
+def search(connection: Connection, query_text: str, limit: int) -> tuple[list[ListedBody], int]:
     """Return the best matches that the directory lacks, and how many match in all."""
-    terms = search_terms(asked)
-    matching = [*(listed.c.words.contains(term, autoescape=True) for term in terms), NEW]
+    terms = search_terms(query_text)
+    matching = [
+        *(listed.c.words.contains(term, autoescape=True) for term in terms),
+        NOT_IN_DIRECTORY,
+    ]
     query = select(listed).where(*matching)
     if terms:
         query = query.order_by(
-            listed.c.code != asked.strip().upper(),
+            listed.c.code != query_text.strip().upper(),
             ~listed.c.words.startswith(terms[0], autoescape=True),
             ~listed.c.words.contains("".join(terms) + " ", autoescape=True),
             func.length(listed.c.name),
         )
-    rows = connection.execute(query.order_by(listed.c.code).limit(limit)).all()
-    if len(rows) < limit:
-        return rows, len(rows)
+    bodies = fetch_all(connection, ListedBody, query.order_by(listed.c.code).limit(limit))
+    if len(bodies) < limit:
+        return bodies, len(bodies)
     count = select(func.count()).select_from(listed).where(*matching)
-    return rows, connection.execute(count).scalar_one()
+    return bodies, connection.execute(count).scalar_one()
 
 
 def unlisted(job: Job, end: End, codes: Collection[str], *, final: bool) -> set[str]:
@@ -81,6 +86,7 @@ def unlisted(job: Job, end: End, codes: Collection[str], *, final: bool) -> set[
 
 
 def _missing(connection: Connection, codes: Collection[str]) -> set[str]:
+    """Return the codes that our copy of the list lacks, or none if it is not complete yet."""
     if not connection.scalar(select(link.c.listed_at)):  # no copy, or only a part of the first
         return set()
     known = connection.scalars(select(listed.c.code).where(listed.c.code.in_(codes)))
@@ -89,7 +95,7 @@ def _missing(connection: Connection, codes: Collection[str]) -> set[str]:
 
 def schedule_refresh(connection: Connection, now: int) -> None:
     """Queue a refresh once a day, or once an hour until one succeeds."""
-    state = connection.execute(select(link)).one()
+    state = fetch_one(connection, LinkState, select(link))
     fresh = 0 <= now - (state.listed_at or 0) < 24 * HOUR
     if not fresh and not 0 <= now - (state.list_scheduled_at or 0) < HOUR:
         note_link(connection, list_scheduled_at=now)
@@ -97,7 +103,7 @@ def schedule_refresh(connection: Connection, now: int) -> None:
 
 
 def follow_folder(job: Job, end: FolderEnd) -> None:
-    """Refresh as soon as a folder's list changes, so that a new commune's first package counts."""
+    """Refresh the copy if the folder's list has changed, so that a new commune counts at once."""
     with job.office.connect() as connection:
         known = connection.scalar(select(link.c.list_version))
     if (version := end.list_version()) in ("", known):
@@ -109,7 +115,7 @@ def follow_folder(job: Job, end: FolderEnd) -> None:
 
 
 def refresh(job: Job, end: End) -> int:
-    """Write what has changed, in short transactions, and return the number of bodies.
+    """Update our copy of the list in short transactions, and return the number of bodies.
 
     Removals come last, so a search or a crash in between misses nobody.
     """
@@ -124,7 +130,7 @@ def refresh(job: Job, end: End) -> int:
     done, own = 0, agencies.get(job.settings.exchange_organ_id)
     for codes in chunked(sorted(agencies)):
         job.progress(done, len(agencies))
-        _store(job, {code: _row(code, agencies, own) for code in codes})
+        _store(job, {code: _columns_of(code, agencies, own) for code in codes})
         done += len(codes)
     for codes in chunked(before - agencies.keys()):
         with write(job.office) as connection:
@@ -137,7 +143,8 @@ def refresh(job: Job, end: End) -> int:
 
 
 def _download(end: End, least: int) -> dict[str, Agency]:
-    agencies = {code: agency for agency in end.agencies() if (code := _code(agency.code))}
+    """Return the axis's bodies by identifier. Refuse a list that has fewer than `least`."""
+    agencies = {code: agency for agency in end.agencies() if (code := _valid_code(agency.code))}
     if not agencies:
         raise UserError("exchange.list_empty")
     if len(agencies) < least:
@@ -145,18 +152,22 @@ def _download(end: End, least: int) -> dict[str, Agency]:
     return agencies
 
 
-def _code(raw: str) -> str:
+def _valid_code(raw: str) -> str:
+    """Return an identifier in upper case, or "" if it is not valid."""
     code = raw.strip().upper()
     return code if ORGAN_ID.match(code) else ""
 
 
-def _row(code: str, agencies: Mapping[str, Agency], own: Agency | None) -> dict[str, str]:
+def _columns_of(
+    code: str, agencies: Mapping[str, Agency], our_agency: Agency | None
+) -> dict[str, str]:
+    """Return the columns to store for one body of the list."""
     agency = agencies[code]
-    parent = agencies.get(_code(agency.pcode))
+    parent = agencies.get(_valid_code(agency.pcode))
     name = tidy(agency.name)[:LONGEST_NAME] or code
     superior = tidy(parent.name)[:LONGEST_NAME] if parent else ""
-    former_code = _code(agency.former_code)
-    relation = relation_of(agency, own)
+    former_code = _valid_code(agency.former_code)
+    relation = relation_of(agency, our_agency)
     return {
         "code": code,
         "relation": relation,
@@ -170,6 +181,7 @@ def _row(code: str, agencies: Mapping[str, Agency], own: Agency | None) -> dict[
 
 
 def _store(job: Job, rows: Mapping[str, dict[str, str]]) -> None:
+    """Write those of the bodies that differ from what is stored."""
     with job.office.connect() as connection:
         found = connection.execute(select(listed).where(listed.c.code.in_(rows)))
         stored = {row.code: row._asdict() for row in found}
@@ -181,6 +193,7 @@ def _store(job: Job, rows: Mapping[str, dict[str, str]]) -> None:
 
 
 def _fetch(job: Job[FetchArgs]) -> Outcome:
+    """Refresh the list because a clerk has asked for it."""
     from office.exchange.ends.factory import open_end
 
     if (end := open_end(job.settings)) is None:
@@ -189,6 +202,7 @@ def _fetch(job: Job[FetchArgs]) -> Outcome:
 
 
 def _fetch_quietly(job: Job[FetchArgs]) -> None:
+    """Refresh the list on schedule. A failure is only recorded."""
     with suppress(UserError):  # the list's page shows the cause
         _fetch(job)
 

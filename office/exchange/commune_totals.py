@@ -2,26 +2,30 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from msgspec.structs import asdict
 from sqlalchemy import select
 
 from office.exchange.levels import Relation, is_listed_as
-from office.exchange.outbox import mark
-from office.exchange.tables import State, totals
+from office.exchange.outbox import update_package
+from office.exchange.tables import InboxMessage, State, totals
 
 if TYPE_CHECKING:
-    from sqlalchemy import Row
-
     from office.exchange.level_messages import Totals
     from office.kit.changes import Change
 
 
-def take_totals(tx: Change, package: Row[Any], shared: Totals) -> State | None:
+def take_totals(tx: Change, package: InboxMessage, shared: Totals) -> State | None:
+    """Store a commune's totals unless newer ones are known, and return the package's new state.
+
+    Return None if the sender is not one of our communes.
+    """
     if not is_listed_as(tx.connection, Relation.COMMUNE, package.sender):
         return None
-    mark(tx.connection, package.id, raw=None)  # so that withdrawn totals cannot be looked up
+    update_package(
+        tx.connection, package.id, raw=None
+    )  # so that withdrawn totals cannot be looked up
     last = tx.connection.scalar(select(totals.c.revision).filter_by(code=package.sender))
     if shared.revision <= (last or 0):
         return State.IGNORED

@@ -1,8 +1,8 @@
-"""What the clerk decides about a document that has arrived, and what its sender hears of it."""
+"""Carries out the clerk's decisions about a document that has arrived, and tells its sender."""
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from sqlalchemy import case, select
 
@@ -11,14 +11,16 @@ from hub.clock import localtime
 from office.exchange.edxml.statuses import StatusCode
 from office.exchange.erasure import erase_package
 from office.exchange.organs.directory import Directory
-from office.exchange.outbox import mark, send_status
-from office.exchange.tables import State, enclosures, inbox
+from office.exchange.outbox import send_status, update_package
+from office.exchange.store import list_enclosures
+from office.exchange.tables import InboxMessage, State, inbox
 from office.incoming import book
 from office.incoming.book import assign
 from office.incoming.forms import URGENCIES
-from office.incoming.signatures import keep_report
+from office.incoming.signatures import store_report
 from office.incoming.tables import State as Handling
 from office.incoming.tables import incoming
+from office.kit.database.records import fetch_all
 from office.kit.files.attachments import attach
 from office.kit.hooks import Choice
 from office.kit.rights.bodies import Body
@@ -28,21 +30,21 @@ from office.tasks.giving.sources import passages_of
 from office.tasks.operations import NewTask, cancel, give
 from office.tasks.review.operations import was_offered
 from office.tasks.store import IS_OPEN
-from office.tasks.tables import tasks
+from office.tasks.tables import Task, tasks
 
 if TYPE_CHECKING:
-    from collections.abc import Sequence
     from datetime import date
 
-    from sqlalchemy import Connection, Row, RowMapping
+    from sqlalchemy import Connection
 
     from office.kit.changes import Change
+    from office.kit.database.rows import Values
 
 URGENCY = tuple(URGENCIES)  # by priority
 
 
-def entry_for(package: Row[Any]) -> dict[str, Any]:
-    """Return what the incoming register says of a document."""
+def entry_for(package: InboxMessage) -> Values:
+    """Return the values with which a document is entered in the incoming register."""
     named = normalize_text(package.subject).startswith(normalize_text(package.kind))
     return {
         "sender": package.sender_name,
@@ -54,42 +56,51 @@ def entry_for(package: Row[Any]) -> dict[str, Any]:
     }
 
 
-def superseded(connection: Connection, package: Row[Any], today: date) -> Sequence[Row[Any]]:
-    """Return the documents of the same sender that this one replaces, or updates as the later."""
-    theirs = inbox.c.sender.in_(Directory(connection, today).codes_of(package.sender))
-    condition = inbox.c.document.in_(
-        [entry for entry in (*package.replaces, package.updates) if entry]
-    )
-    standing = inbox.c.state.in_((State.WAITING, State.ACCEPTED)), inbox.c.id != package.id
-    rows = connection.execute(select(inbox).where(theirs, condition, *standing))
-    return [row for row in rows if not (package.updates and row.updates and row.id > package.id)]
+def superseded(connection: Connection, package: InboxMessage, today: date) -> list[InboxMessage]:
+    """Return the same sender's waiting or accepted documents that this one replaces or updates.
+
+    An update does not supersede another that arrived after it.
+    """
+    same_sender = inbox.c.sender.in_(Directory(connection, today).codes_of(package.sender))
+    cited = inbox.c.document.in_([id for id in (*package.replaces, package.updates) if id])
+    active = inbox.c.state.in_((State.WAITING, State.ACCEPTED)), inbox.c.id != package.id
+    found = fetch_all(connection, InboxMessage, select(inbox).where(same_sender, cited, *active))
+    return [old for old in found if not (package.updates and old.updates and old.id > package.id)]
 
 
-def accept(tx: Change, package: Row[Any], lead: Body | None) -> int:
-    """Enter a document with its files. What it replaces or updates is closed, with its tasks."""
+def accept(tx: Change, package: InboxMessage, lead: Body | None) -> int:
+    """Enter a document in the incoming register with its files, and return the entry's id.
+
+    The documents that it replaces or updates are closed, with their tasks. It is assigned to
+    `lead`, and gets a task if it has a deadline.
+    """
     today = localtime(tx.now).date()
     entry = book.enter(tx, entry_for(package) | {"arrived": today}, tx.by.actor)
-    query = select(enclosures).filter_by(package=package.id).order_by(enclosures.c.id)
-    for row in tx.connection.execute(query).all():
-        attach(tx, incoming.name, entry, row.file, row.name)
-        if row.report:
-            keep_report(tx.connection, row.file, row.report)
+    for enclosure in list_enclosures(tx.connection, package.id):
+        attach(tx, incoming.name, entry, enclosure.file, enclosure.name)
+        if enclosure.report:
+            store_report(tx.connection, enclosure.file, enclosure.report)
     for old in superseded(tx.connection, package, today):
         _close(tx, old, State.REPLACED, text("vi", "exchange.replaced_by", code=package.code))
     if package.updates:
         send_status(tx, package, StatusCode.RECALL_AGREED)
     accepted = {"state": State.ACCEPTED, "incoming": entry, "recall": ""}
-    mark(tx.connection, package.id, decided_by=tx.by.actor, **accepted)
+    update_package(tx.connection, package.id, decided_by=tx.by.actor, **accepted)
     send_status(tx, package, StatusCode.ACCEPTED)
     if lead:
-        assign(tx, _entry(tx, entry), {"assignee": "", "handler": lead.body, "due": package.due})
+        assign(
+            tx,
+            book.read_paper(tx.connection, entry),
+            {"assignee": "", "handler": lead.body, "due": package.due},
+        )
     if package.due:
         _give_task(tx, package, entry, lead)
     return entry
 
 
-def _give_task(tx: Change, package: Row[Any], entry: int, lead: Body | None) -> None:
-    """Without a unit it stays with the clerk, so that no deadline is nobody's."""
+def _give_task(tx: Change, package: InboxMessage, entry: int, lead: Body | None) -> None:
+    """Create the task to answer a document. Without a lead unit, it goes to the clerk."""
+    assert package.due, "only a document with a deadline gets a task"
     (passage,) = passages_of(tx.connection, f"document:{entry}", None)
     task = NewTask(
         title=text("vi", "exchange.task", code=package.code, subject=package.subject),
@@ -102,50 +113,68 @@ def _give_task(tx: Change, package: Row[Any], entry: int, lead: Body | None) -> 
     give(tx, passage.origin, task)
 
 
-def refuse(tx: Change, package: Row[Any], reason: str) -> None:
-    mark(tx.connection, package.id, state=State.REFUSED, reason=reason, decided_by=tx.by.actor)
+def refuse(tx: Change, package: InboxMessage, reason: str) -> None:
+    """Refuse a document or an update, and tell its sender the reason."""
+    update_package(
+        tx.connection, package.id, state=State.REFUSED, reason=reason, decided_by=tx.by.actor
+    )
     send_status(
         tx, package, StatusCode.RECALL_REFUSED if package.updates else StatusCode.REFUSED, reason
     )
 
 
-def refuse_secret(tx: Change, package: Row[Any]) -> None:
+def refuse_secret(tx: Change, package: InboxMessage) -> None:
+    """Erase a document as a state secret, and refuse it."""
     erase_package(tx, package)
     refuse(tx, package, text("vi", "exchange.secret"))
 
 
-def ask_back(tx: Change, package: Row[Any], reason: str) -> None:
-    """Note a recall. Only one of a document in the register needs the clerk's word."""
+def record_recall(tx: Change, package: InboxMessage, reason: str) -> None:
+    """Record that the sender recalls a document, and return it unless it is in the register.
+
+    For one that is, the clerk decides.
+    """
     if package.recall:
         return
-    row = mark(tx.connection, package.id, recall=StatusCode.RECALL_ASKED, recall_reason=reason)
+    recalled = update_package(
+        tx.connection, package.id, recall=StatusCode.RECALL_ASKED, recall_reason=reason
+    )
     if package.state != State.ACCEPTED:
-        give_back(tx, row)
+        agree_to_recall(tx, recalled)
 
 
-def give_back(tx: Change, package: Row[Any]) -> None:
+def agree_to_recall(tx: Change, package: InboxMessage) -> None:
+    """Close a recalled document, and tell its sender that the recall is agreed."""
     _close(tx, package, State.RECALLED, text("vi", "exchange.recalled", why=package.recall_reason))
     send_status(tx, package, StatusCode.RECALL_AGREED)
 
 
-def _close(tx: Change, package: Row[Any], state: State, reason: str) -> None:
-    mark(tx.connection, package.id, state=state, reason=reason)
+def _close(tx: Change, package: InboxMessage, state: State, reason: str) -> None:
+    """Give a package its final state, and mark its entry in the register as returned.
+
+    The entry's open tasks are cancelled, unless the user chose to keep them or to decide later.
+    """
+    update_package(tx.connection, package.id, state=state, reason=reason)
     if package.incoming:
-        entry = _entry(tx, package.incoming)
-        outcome = " · ".join(filter(None, (entry["outcome"], reason)))
+        entry = book.read_paper(tx.connection, package.incoming)
+        outcome = " · ".join(filter(None, (entry.outcome, reason)))
         book.amend(tx, entry, state=Handling.RETURNED, outcome=outcome)
         if tx.choice in (Choice.LATER, Choice.KEEP):
             return
-        open = select(tasks).filter_by(subject=f"document:{package.incoming}").where(IS_OPEN)
-        ending = tx.connection.execute(open).mappings().all()
+        open_tasks = select(tasks).filter_by(subject=f"document:{package.incoming}").where(IS_OPEN)
+        ending = fetch_all(tx.connection, Task, open_tasks)
         if tx.request and "dependents_shown" in tx.request.form:
             ending = [task for task in ending if was_offered(tx.connection, tx.request, task)]
         for task in ending:
-            cancel(tx, task["id"], reason)
+            cancel(tx, task.id, reason)
+
+
+class _Progress(InboxMessage, frozen=True):
+    reached: str  # the status code for how far the register has come with it
 
 
 def send_progress(tx: Change) -> None:
-    """Tell senders how far the register has come, whichever page has moved it on."""
+    """Send a status for each accepted document that has since been assigned, begun or done."""
     reached = case(
         (incoming.c.state == Handling.DONE, StatusCode.COMPLETED.value),
         (incoming.c.receipt != "", StatusCode.IN_PROCESS.value),
@@ -153,9 +182,5 @@ def send_progress(tx: Change) -> None:
     )
     ahead = select(inbox, reached.label("reached")).join_from(inbox, incoming)
     ahead = ahead.where(inbox.c.state == State.ACCEPTED, reached > inbox.c.told)
-    for package in tx.connection.execute(ahead.order_by(inbox.c.id)).all():
+    for package in fetch_all(tx.connection, _Progress, ahead.order_by(inbox.c.id)):
         send_status(tx, package, StatusCode(package.reached))
-
-
-def _entry(tx: Change, id: int) -> RowMapping:
-    return tx.connection.execute(select(incoming).filter_by(id=id)).mappings().one()

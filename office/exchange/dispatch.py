@@ -1,9 +1,9 @@
-"""Hands the outbox to the axis in its order. A package that fails holds up no other paper."""
+"""Posts the outbox to the axis in order. A package that fails holds up no other paper."""
 
 from __future__ import annotations
 
 from tempfile import TemporaryFile
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
 from sqlalchemy import select
@@ -19,16 +19,15 @@ from office.exchange.edxml.statuses import RECALLS, StatusCode
 from office.exchange.ends.port import Away, Refused, Rejected, Unanswered
 from office.exchange.outbox import QUEUED, UNCONFIRMED, fault_of, for_each_recipient, wake
 from office.exchange.packages import copy_kept
-from office.exchange.receipts import UNKNOWN, fill_register, restore_revoked
+from office.exchange.receipts import UNKNOWN, restore_revoked, update_register
 from office.exchange.scratch import scratch
-from office.exchange.tables import copies, inbox, outbox
+from office.exchange.tables import OutboxMessage, PaperCopy, copies, inbox, outbox
 from office.kit.changes import change
+from office.kit.database.records import fetch_all, fetch_first
 from office.kit.jobs import Retry
 
 if TYPE_CHECKING:
     from collections.abc import Collection
-
-    from sqlalchemy import Row
 
     from office.exchange.edxml.messages import Message
     from office.exchange.ends.port import End
@@ -42,12 +41,13 @@ STATUS_PATIENCE = 72 * HOUR
 
 
 def post_all(job: Job, end: End) -> None:
+    """Post every queued package that is due, the oldest first."""
     from office.exchange.edxml.reader import read
 
     delayed: set[str] = set()  # the ids of documents that their updates and recalls must follow
     after = 0
     needs_probe = _sends_once(job)
-    while package := _next_out(job, after):
+    while package := _next_queued(job, after):
         job.progress(0, 1)
         try:
             message = read(package.envelope.encode())
@@ -60,7 +60,7 @@ def post_all(job: Job, end: End) -> None:
             _end(job, package, message)
         elif package.unconfirmed and not package.last_failure:  # the worker stopped while posting
             _ask_clerk(job, package, message)
-        elif package.unconfirmed or _is_delayed(job, package) or delayed & _documents(message):
+        elif package.unconfirmed or _is_delayed(job, package) or delayed & _document_ids(message):
             after = package.id
             if isinstance(message, Document):
                 delayed.add(message.id)
@@ -72,65 +72,79 @@ def post_all(job: Job, end: End) -> None:
 
 
 def resolve_unconfirmed(tx: Change, package: int, *, arrived: bool) -> None:
-    """End the package or let it be sent again, unless it has been resolved meanwhile."""
+    """Record the clerk's finding on a package that the axis did not confirm.
+
+    If it has arrived it is ended, and otherwise it is sent again. One that was resolved meanwhile
+    is left alone.
+    """
     from office.exchange.edxml.reader import read
 
     update = outbox.update().filter_by(id=package).where(UNCONFIRMED)
     update = update.values(
         unconfirmed=False, last_failure=None, retry_at=None, ended_at=tx.now if arrived else None
     )
-    row = tx.connection.execute(update.returning(outbox)).first()
-    if row and arrived and not row.about:
-        message = read(row.envelope.encode())
-        _note(tx, message, message.recipients, None)
+    resolved = fetch_first(tx.connection, OutboxMessage, update.returning(outbox))
+    if resolved and arrived and not resolved.about:
+        message = read(resolved.envelope.encode())
+        _record_on_copies(tx, message, message.recipients, None)
     wake(tx.connection)
 
 
 def _sends_once(job: Job) -> bool:
-    """Real axes are not known to drop a repeat, and find a package only by the id they answer."""
+    """Return whether a package must not be repeated when its answer is lost.
+
+    Real axes are not known to drop a repeat, and find a package only by the id that they answered
+    with.
+    """
     return bool(job.settings.exchange_url) and job.settings.exchange_protocol != "simple"
 
 
-def _ask_clerk(job: Job, package: Row[Any], message: Message) -> None:
+def _ask_clerk(job: Job, package: OutboxMessage, message: Message) -> None:
+    """Flag a package as unconfirmed, so that the clerk finds out whether it has arrived."""
     if package.about:
         query = select(inbox.c.sender_name).filter_by(id=package.about)
     else:
         query = select(copies.c.name).where(
-            copies.c.document.in_(_documents(message)), copies.c.organ.in_(message.recipients)
+            copies.c.document.in_(_document_ids(message)), copies.c.organ.in_(message.recipients)
         )
     with job.office.connect() as connection:
         name = connection.scalar(query.limit(1)) or ", ".join(message.recipients)
     _update(job, package, last_failure=fault_of(UserError("exchange.unconfirmed", name=name)))
 
 
-def _next_out(job: Job, after: int) -> Row[Any] | None:
+def _next_queued(job: Job, after: int) -> OutboxMessage | None:
+    """Return the first queued package whose id is above `after`."""
     query = select(outbox).where(QUEUED, outbox.c.id > after).order_by(outbox.c.id).limit(1)
     with job.office.connect() as connection:
-        return connection.execute(query).first()
+        return fetch_first(connection, OutboxMessage, query)
 
 
-def _update(job: Job, package: Row[Any], **values: object) -> bool:
-    """Return False if the package was recalled or erased meanwhile."""
+def _update(job: Job, package: OutboxMessage, **values: object) -> bool:
+    """Update a queued package. Return False if it was recalled or erased meanwhile."""
     with write(job.office) as connection:
         job.require_lease(connection)
         queued = outbox.update().filter_by(id=package.id).where(QUEUED)
         return bool(connection.execute(queued.values(values)).rowcount)
 
 
-def _is_delayed(job: Job, package: Row[Any]) -> bool:
-    """A time too far ahead means that the clock was set back."""
+def _is_delayed(job: Job, package: OutboxMessage) -> bool:
+    """Return whether a package must still wait for its next attempt.
+
+    A time more than an hour ahead is ignored, since it means that the clock was set back.
+    """
     return bool(package.retry_at and 0 < package.retry_at - job.now <= HOUR)
 
 
-def _documents(message: Message) -> set[str]:
+def _document_ids(message: Message) -> set[str]:
+    """Return the ids of all documents that a message is, replaces, revokes or reports on."""
     if isinstance(message, Status):
         return {message.about.id}
     replaced = {earlier.id for earlier in message.business.replaces}
     return {message.id, *replaced, *(earlier.id for earlier in message.revoked)}
 
 
-def _split_recall(job: Job, package: Row[Any], recall: Status) -> None:
-    """Readdress a recall that an earlier release queued for all recipients at once."""
+def _split_recall(job: Job, package: OutboxMessage, recall: Status) -> None:
+    """Replace a recall that an earlier release queued for all recipients by one for each."""
     from office.exchange.edxml.writer import serialize_message
 
     same = {"code": package.code, "owner": package.owner, "queued_at": package.queued_at}
@@ -141,8 +155,8 @@ def _split_recall(job: Job, package: Row[Any], recall: Status) -> None:
         connection.execute(outbox.insert(), [same | {"envelope": xml} for xml in envelopes])
 
 
-def _is_answered(job: Job, package: Row[Any], message: Message) -> bool:
-    """Say that later news makes another attempt needless."""
+def _is_answered(job: Job, package: OutboxMessage, message: Message) -> bool:
+    """Return whether statuses that came or went since make another attempt needless."""
     if isinstance(message, Document):
         # After a refusal, a late status may be about the earlier package.
         heard = (copies.c.package == package.id) & (copies.c.status != "")
@@ -153,7 +167,7 @@ def _is_answered(job: Job, package: Row[Any], message: Message) -> bool:
     elif message.code is StatusCode.RECALL_ASKED:
         heard = (copies.c.document == message.about.id) & (copies.c.recall > message.code)
     else:
-        return bool(package.unconfirmed) and _is_old_news(job, package, message)
+        return bool(package.unconfirmed) and _is_already_reported(job, package, message)
     with job.office.connect() as connection:
         answered = set(connection.scalars(select(copies.c.organ).where(heard)))
     if package.unconfirmed:  # an axis takes one package for all recipients, unlike a folder
@@ -161,8 +175,11 @@ def _is_answered(job: Job, package: Row[Any], message: Message) -> bool:
     return answered.issuperset(message.recipients)
 
 
-def _attempt(job: Job, end: End, package: Row[Any], message: Message) -> None:
-    """End, narrow or delay the package. Raise if the failure would hit every other too."""
+def _attempt(job: Job, end: End, package: OutboxMessage, message: Message) -> None:
+    """Post a package, and end, narrow or delay it according to the result.
+
+    Raise if the failure would hit every other package too.
+    """
     try:
         receipt = _post(job, end, package, message)
     except Rejected as error:
@@ -188,24 +205,31 @@ def _attempt(job: Job, end: End, package: Row[Any], message: Message) -> None:
 
 
 def _handle_refusal(
-    job: Job, end: End, package: Row[Any], message: Message, error: Refused | Rejected
+    job: Job, end: End, package: OutboxMessage, message: Message, error: Refused | Rejected
 ) -> None:
-    """Look for the cause ourselves: each axis has its own codes and wording."""
+    """Decide what to do with a package that the axis refused.
+
+    It is ended, stripped of recipients that the axis does not list, or tried again later. We look
+    for the cause ourselves, because each axis has its own codes and wording.
+    """
     since = package.first_refused_at or job.now
     patience = DOCUMENT_PATIENCE if isinstance(message, Document) else STATUS_PATIENCE
     final = isinstance(error, Rejected) or job.now - since >= patience
-    if isinstance(message, Status) and _is_old_news(job, package, message):
+    if isinstance(message, Status) and _is_already_reported(job, package, message):
         _end(job, package, message)
     elif package.paper and (strangers := unlisted(job, end, message.recipients, final=final)):
-        _leave_out(job, package, message, strangers)
+        _drop_recipients(job, package, message, strangers)
     elif final:
         _end(job, package, message, error)
     else:
         _delay(job, package, error, first_refused_at=since, tried=package.tried)
 
 
-def _is_old_news(job: Job, package: Row[Any], status: Status) -> bool:
-    """Say that this step or a later one has been reported. Some axes refuse a repeated status."""
+def _is_already_reported(job: Job, package: OutboxMessage, status: Status) -> bool:
+    """Return whether this status or a later one has already been sent for the document.
+
+    Some axes refuse a repeated status.
+    """
     from office.exchange.edxml.reader import read
 
     if status.code in (StatusCode.REFUSED, *RECALLS):
@@ -214,27 +238,33 @@ def _is_old_news(job: Job, package: Row[Any], status: Status) -> bool:
     with job.office.connect() as connection:
         envelopes = connection.scalars(sent.where(~QUEUED, outbox.c.fault.is_(None))).all()
     return any(
-        isinstance(told, Status)
-        and told.about == status.about
-        and status.code <= told.code <= StatusCode.COMPLETED
-        for told in (read(envelope.encode()) for envelope in envelopes)
+        isinstance(earlier, Status)
+        and earlier.about == status.about
+        and status.code <= earlier.code <= StatusCode.COMPLETED
+        for earlier in (read(envelope.encode()) for envelope in envelopes)
     )
 
 
-def _delay(job: Job, package: Row[Any], error: UserError, **values: object) -> None:
+def _delay(job: Job, package: OutboxMessage, error: UserError, **values: object) -> None:
+    """Record a failure, and set the next attempt twice as far off as the last."""
     minutes = min(2**package.failures, LONGEST_DELAY_MINUTES)
     values |= {"failures": package.failures + 1, "last_failure": fault_of(error)}
     _update(job, package, retry_at=job.now + minutes * 60 * SECOND, **values)
 
 
-def _post(job: Job, end: End, package: Row[Any], message: Message) -> str:
-    """Each try has the same bytes, so a lost answer makes no second document."""
+def _post(job: Job, end: End, package: OutboxMessage, message: Message) -> str:
+    """Write a package with its files, send it, and return the axis's receipt.
+
+    Every attempt has the same bytes, so a lost answer makes no second document.
+    """
     from office.exchange.edxml.writer import write as write_package
 
     with scratch(job.settings) as folder, TemporaryFile(dir=folder) as whole:
         if isinstance(message, Document) and package.files:
-            kept = ((name, copy_kept(job.settings, entry, folder)) for entry, name in package.files)
-            message = replace(message, attachments=tuple(Attachment(*entry) for entry in kept))
+            kept = (
+                (name, copy_kept(job.settings, digest, folder)) for digest, name in package.files
+            )
+            message = replace(message, attachments=tuple(Attachment(*item) for item in kept))
         write_package(message, whole, limit=job.settings.exchange_limit)
         whole.seek(0)
         if _sends_once(job):
@@ -247,8 +277,10 @@ def _post(job: Job, end: End, package: Row[Any], message: Message) -> str:
             raise
 
 
-def _leave_out(job: Job, package: Row[Any], message: Message, strangers: set[str]) -> None:
-    """The package keeps its place in the queue, for the other bodies."""
+def _drop_recipients(
+    job: Job, package: OutboxMessage, message: Message, strangers: set[str]
+) -> None:
+    """Remove recipients that the axis does not know. The package stays queued for the others."""
     from office.exchange.edxml.writer import serialize_message
 
     if not (others := tuple(organ for organ in message.to if organ.id not in strangers)):
@@ -258,18 +290,19 @@ def _leave_out(job: Job, package: Row[Any], message: Message, strangers: set[str
     with change(job.office, HUB, job.now) as tx:
         job.require_lease(tx.connection)
         # One that was recalled or erased meanwhile stays so.
-        own = outbox.update().filter_by(id=package.id).where(QUEUED)
-        if tx.connection.execute(own.values(envelope=narrowed)).rowcount:
-            _note(tx, message, strangers, UserError(UNKNOWN))
+        queued = outbox.update().filter_by(id=package.id).where(QUEUED)
+        if tx.connection.execute(queued.values(envelope=narrowed)).rowcount:
+            _record_on_copies(tx, message, strangers, UserError(UNKNOWN))
 
 
 def _end(
     job: Job,
-    package: Row[Any],
+    package: OutboxMessage,
     message: Message,
     reason: UserError | None = None,
     receipt: str = "",
 ) -> None:
+    """Take a package out of the queue: as sent, or as failed if there is a `reason`."""
     with change(job.office, HUB, job.now) as tx:
         job.require_lease(tx.connection)  # else its successor may have swept our files away
         ended = {
@@ -279,14 +312,21 @@ def _end(
         }
         tx.connection.execute(outbox.update().filter_by(id=package.id).values(ended))
         if not package.about:
-            _note(tx, message, message.recipients, reason)
+            _record_on_copies(tx, message, message.recipients, reason)
 
 
-def _note(tx: Change, message: Message, organs: Collection[str], reason: UserError | None) -> None:
-    """Note for each of these bodies whether the last package about a paper has left."""
+def _record_on_copies(
+    tx: Change, message: Message, organs: Collection[str], reason: UserError | None
+) -> None:
+    """Record on these bodies' copies whether the last package about a paper has left.
+
+    The outgoing register is brought up to date with them.
+    """
     document = message.id if isinstance(message, Document) else message.about.id
     theirs = copies.update().filter_by(document=document).where(copies.c.organ.in_(organs))
     noted = theirs.values(hindrance=fault_of(reason) if reason else None).returning(copies)
-    if rows := tx.connection.execute(noted).all():
-        fill_register(tx, rows[0].paper, {line for row in rows for line in row.lines})
-        restore_revoked(tx, rows[0].paper)
+    if noted_copies := fetch_all(tx.connection, PaperCopy, noted):
+        update_register(
+            tx, noted_copies[0].paper, {line for copy in noted_copies for line in copy.lines}
+        )
+        restore_revoked(tx, noted_copies[0].paper)

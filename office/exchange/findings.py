@@ -1,9 +1,9 @@
-"""The checks on a document that has arrived, each in words."""
+"""Checks a document that has arrived, and words each result for the clerk."""
 
 from __future__ import annotations
 
 from functools import partial
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import TYPE_CHECKING, NamedTuple
 
 from msgspec import convert
 
@@ -17,10 +17,12 @@ from office.signing.report import Report, Since, Trust, Verdict
 if TYPE_CHECKING:
     from collections.abc import Iterator, Sequence
 
-    from sqlalchemy import Connection, Row
+    from sqlalchemy import Connection
+
+    from office.exchange.tables import Enclosure, InboxMessage
 
 GROUNDS = ("changed", "misaddressed", "broken", "double", "other")
-_AGAINST = {
+_GROUND_BY_VERDICT = {
     Verdict.CHANGED: "changed",
     Verdict.DAMAGED: "changed",
     Verdict.BROKEN: "broken",
@@ -29,6 +31,8 @@ _AGAINST = {
 
 
 class Finding(NamedTuple):
+    """The result of one check. `shape` names the icon that the page draws beside it."""
+
     shape: str
     words: str
     detail: str = ""
@@ -36,42 +40,55 @@ class Finding(NamedTuple):
 
 
 def findings_on(
-    connection: Connection, package: Row[Any], files: Sequence[Row[Any]], language: str
+    connection: Connection, package: InboxMessage, files: Sequence[Enclosure], language: str
 ) -> list[Finding]:
-    """Return what speaks against a document first."""
+    """Check a document's signatures, its address, and whether it is already in the register.
+
+    Findings that are a ground to refuse it come first.
+    """
     t = partial(text, language)
-    findings = [finding for file in files if file.report for finding in _signatures(file, language)]
+    findings = [
+        finding for file in files if file.report for finding in _pdf_signatures(file, language)
+    ]
     findings = findings or [Finding("todo", t("exchange.no_pdf"))]
     if package.signature:
-        findings.append(_own_signature(convert(package.signature, signature.Signature), language))
+        findings.append(
+            _package_signature(convert(package.signature, signature.Signature), language)
+        )
     if package.addressee:
         findings.append(Finding("done", t("exchange.well_addressed"), package.addressee))
     else:
         findings.append(Finding("late", t("exchange.ground_misaddressed"), "", "misaddressed"))
     came = t("exchange.came", count=package.times, at=format_timestamp(package.arrived_at))
     double = double_of(connection, entry_for(package))
-    if double and double["id"] != package.incoming and not package.updates:
-        entry = f"{t('incoming.called', serial=double['serial'])}, {double['sender']}"
-        ground = "double" if double["sender"] == package.sender_name else ""
+    if double and double.id != package.incoming and not package.updates:
+        entry = f"{t('incoming.called', serial=double.serial)}, {double.sender}"
+        ground = "double" if double.sender == package.sender_name else ""
         findings.append(Finding("late", t("exchange.same_number"), entry, ground))
     else:
         findings.append(Finding("done", t("exchange.new"), came))
     return sorted(findings, key=lambda finding: not finding.ground)
 
 
-def _own_signature(it: signature.Signature, language: str) -> Finding:
-    """Never a ground to refuse: an axis may rewrite a package, and many vendors sign wrongly."""
-    words = text(language, f"exchange.signature_{it.verdict}")
-    if it.verdict is not signature.Verdict.INTACT:
-        shape = "late" if it.verdict is signature.Verdict.CHANGED else "todo"
+def _package_signature(checked: signature.Signature, language: str) -> Finding:
+    """Describe the XML signature of the package itself.
+
+    It is never a ground to refuse: an axis may rewrite a package, and many vendors sign wrongly.
+    """
+    words = text(language, f"exchange.signature_{checked.verdict}")
+    if checked.verdict is not signature.Verdict.INTACT:
+        shape = "late" if checked.verdict is signature.Verdict.CHANGED else "todo"
         return Finding(shape, words, text(language, "exchange.signature_informs"))
-    trust = text(language, f"signing.trust_{it.trust}", issuer=it.issuer)
-    return Finding("done" if it.trust is Trust.TRUSTED else "todo", words, f"{it.name}. {trust}")
+    trust = text(language, f"signing.trust_{checked.trust}", issuer=checked.issuer)
+    return Finding(
+        "done" if checked.trust is Trust.TRUSTED else "todo", words, f"{checked.name}. {trust}"
+    )
 
 
-def _signatures(file: Row[Any], language: str) -> Iterator[Finding]:
+def _pdf_signatures(file: Enclosure, language: str) -> Iterator[Finding]:
+    """Yield the findings on the signatures of one PDF."""
     report = convert(file.report, Report)
-    ground, headline = _AGAINST.get(report.verdict, ""), report.headline(language)
+    ground, headline = _GROUND_BY_VERDICT.get(report.verdict, ""), report.headline(language)
     if not report.unchanged:
         changes = {entry.lines(language)[0]: None for entry in report.signatures if entry.changed}
         detail = " · ".join([file.name, *changes])

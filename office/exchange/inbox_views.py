@@ -1,4 +1,4 @@
-"""The page of a package that has arrived, and the clerk's acts on it."""
+"""The page of a package that has arrived, and the clerk's actions on it."""
 
 from __future__ import annotations
 
@@ -13,13 +13,15 @@ from office.exchange import decisions
 from office.exchange.edxml.statuses import StatusCode
 from office.exchange.erasure import erase_package
 from office.exchange.findings import GROUNDS, findings_on
-from office.exchange.outbox import mark, send_status, wake
+from office.exchange.outbox import send_status, update_package, wake
 from office.exchange.overview import WAITING, link_of
-from office.exchange.tables import State, enclosures, inbox
+from office.exchange.store import find_incoming, list_enclosures
+from office.exchange.tables import Enclosure, InboxMessage, State, enclosures, inbox
 from office.incoming import book
 from office.incoming.tables import incoming
 from office.kit.acts import run_idempotent
 from office.kit.confirm import confirm_action, read_remark
+from office.kit.database.records import fetch_first
 from office.kit.download import download, make_file
 from office.kit.files import viruses
 from office.kit.files.content import read_stored_file, send_file
@@ -28,11 +30,12 @@ from office.kit.rendering import render
 from office.kit.rights import actor
 from office.kit.rights.bodies import Body
 from office.kit.rights.tables import unit
-from office.outgoing.tables import outgoing
+from office.kit.subjects import Subject
+from office.outgoing.store import find_paper
 from office.signing.preview import any_page
 
 if TYPE_CHECKING:
-    from sqlalchemy import Connection, Row
+    from sqlalchemy import Connection
     from starlette.responses import Response
 
     from hub.web.requests import PageRequest
@@ -42,11 +45,11 @@ if TYPE_CHECKING:
 def page(
     request: PageRequest, refusal: UserError | None = None, template: str = "exchange/in.html"
 ) -> Response:
+    """Show a package with its files and the checks on it."""
     today = localtime(request.now).date()
     with request.site.office.connect() as connection:
         package = _get_package(connection, request)
-        query = select(enclosures).filter_by(package=package.id).order_by(enclosures.c.id)
-        files = connection.execute(query).all()
+        files = list_enclosures(connection, package.id)
         values = _proposal(connection, package, request.now) | {
             "findings": findings_on(connection, package, files, request.user.language),
             "queue": connection.scalars(WAITING.with_only_columns(inbox.c.id)).all(),
@@ -60,8 +63,8 @@ def page(
     if package.recall == StatusCode.RECALL_ASKED:
         closing.append(package)
     values |= {
-        "subjects": [f"document:{row.incoming}" for row in closing if row.incoming],
-        "it": package,
+        "subjects": [f"document:{closed.incoming}" for closed in closing if closed.incoming],
+        "package": package,
         "files": files,
         "today": today,
         "grounds": GROUNDS,
@@ -70,20 +73,24 @@ def page(
     return render(request, template, refusal=refusal, **values)
 
 
-def _proposal(connection: Connection, package: Row[Any], now: int) -> dict[str, Any]:
-    """A reply goes to the unit that wrote our paper, a question to the office."""
+def _proposal(connection: Connection, package: InboxMessage, now: int) -> dict[str, Any]:
+    """Return the template values that propose a unit to handle a document.
+
+    A reply goes to the unit that wrote our paper. Another document with a deadline goes to the
+    office.
+    """
     units = _units(connection, now)
-    answered = connection.execute(select(outgoing).filter_by(id=package.answers)).first()
+    answered = find_paper(connection, package.answers) if package.answers else None
     authors = (
         [post.unit for post in actor(connection, answered.owner, now).posts] if answered else []
     )
-    proposed = next(
-        (entry for entry in (*authors, *(units if package.due else ())) if entry in units), None
-    )
+    candidates = (*authors, *(units if package.due else ()))
+    proposed = next((id for id in candidates if id in units), None)
     return {"units": units, "proposed": proposed, "answered": answered}
 
 
 def _units(connection: Connection, now: int) -> dict[int, str]:
+    """Return the names, by id, of the units that can handle a document, the office first."""
     today = localtime(now).date()
     inside = select(unit).where(unit.c.kind.in_(("standing", "office", "committee")))
     inside = inside.where(func.coalesce(unit.c.last_day, today) >= today)
@@ -92,6 +99,7 @@ def _units(connection: Connection, now: int) -> dict[int, str]:
 
 
 def act(request: PageRequest) -> Response:
+    """Accept a document, agree to its recall, or set aside or reread an unreadable package."""
     try:
         run_idempotent(request, lambda tx: _act(tx, request))
     except UserError as error:
@@ -106,11 +114,11 @@ def _act(tx: Change, request: PageRequest) -> bool:
             units, id = _units(tx.connection, tx.now), parse_id(request.form.get("unit") or "0")
             decisions.accept(tx, package, Body(units[id], id) if id in units else None)
         case "give_back", _ if package.recall == StatusCode.RECALL_ASKED:
-            decisions.give_back(tx, package)
+            decisions.agree_to_recall(tx, package)
         case "aside", State.UNREADABLE:
-            mark(tx.connection, package.id, state=State.ASIDE, decided_by=tx.by.actor)
+            update_package(tx.connection, package.id, state=State.ASIDE, decided_by=tx.by.actor)
         case "reread", State.UNREADABLE | State.ASIDE if package.raw:
-            mark(tx.connection, package.id, state=State.UNREAD, readings=0, fault=None)
+            update_package(tx.connection, package.id, state=State.UNREAD, readings=0, fault=None)
             wake(tx.connection)
         case _:
             raise UserError("outgoing.moved_on")
@@ -118,6 +126,8 @@ def _act(tx: Change, request: PageRequest) -> bool:
 
 
 def refuse(request: PageRequest) -> Response:
+    """Ask for the ground and the reason, then refuse the document."""
+
     def work(tx: Change) -> bool:
         ground = request.form.get("ground")
         named = text("vi", f"exchange.ground_{ground}") if ground in GROUNDS[:-1] else ""
@@ -135,26 +145,33 @@ def refuse(request: PageRequest) -> Response:
     return request.redirect(request.user.path.rpartition("/")[0])
 
 
-def keep(request: PageRequest) -> Response:
-    def do(tx: Change, why: str) -> None:
-        package = _get_package(tx.connection, request, recall=StatusCode.RECALL_ASKED)
-        send_status(tx, package, StatusCode.RECALL_REFUSED, why)
+def decline_recall(request: PageRequest) -> Response:
+    """Ask for a reason, then decline the sender's recall."""
 
-    return confirm_action(request, "exchange.keep", _read(request).subject, do)
+    def decline(tx: Change, reason: str) -> None:
+        package = _get_package(tx.connection, request, recall=StatusCode.RECALL_ASKED)
+        send_status(tx, package, StatusCode.RECALL_REFUSED, reason)
+
+    return confirm_action(request, "exchange.keep", _load_package(request).subject, decline)
 
 
 def erase(request: PageRequest) -> Response:
-    def do(tx: Change, _: str) -> None:
+    """Ask for confirmation, then erase a package that is not in the register as a state secret."""
+
+    def erase_secret(tx: Change, _: str) -> None:
         package = _get_package(tx.connection, request, incoming=None)
         if package.state == State.UNREAD:
             raise UserError("outgoing.moved_on")
         (decisions.refuse_secret if package.state == State.WAITING else erase_package)(tx, package)
 
-    return confirm_action(request, "exchange.erase", _read(request).subject, do, needs_reason=False)
+    return confirm_action(
+        request, "exchange.erase", _load_package(request).subject, erase_secret, needs_reason=False
+    )
 
 
-def raw(request: PageRequest) -> Response:
-    package = _read(request)
+def download_package(request: PageRequest) -> Response:
+    """Respond with the package's own bytes, unless it is unread, erased or infected."""
+    package = _load_package(request)
     if not package.raw or package.state == State.UNREAD:  # nobody knows yet whether it is secret
         raise NotFound
     if package.fault and package.fault["key"] == viruses.INFECTED:
@@ -163,38 +180,35 @@ def raw(request: PageRequest) -> Response:
 
 
 def file(request: PageRequest) -> Response:
-    """Hand out an enclosure, or with `?page=` the picture of one of its pages."""
-    own = {"package": parse_id(request.path["id"]), "id": parse_id(request.path["file"])}
+    """Respond with an enclosure, or with `?page=` a picture of one of its pages."""
+    ids = {"package": parse_id(request.path["id"]), "id": parse_id(request.path["file"])}
     with request.site.office.connect() as connection:
-        row = connection.execute(select(enclosures).filter_by(**own)).first()
-    if row and "page" not in request.query:
-        return send_file(request, row.file, row.name)
-    if not (
-        row
-        and row.report
-        and 0 < (number := parse_id(request.query["page"])) <= row.report["pages"]
-    ):
+        enclosure = fetch_first(connection, Enclosure, select(enclosures).filter_by(**ids))
+    if enclosure and "page" not in request.query:
+        return send_file(request, enclosure.file, enclosure.name)
+    if not (enclosure and enclosure.report):
+        raise NotFound
+    if not 0 < (number := parse_id(request.query["page"])) <= enclosure.report["pages"]:
         raise NotFound
     picture = make_file(
-        any_page, read_stored_file(request.site.auth.settings, row.file), number - 1
+        any_page, read_stored_file(request.site.auth.settings, enclosure.file), number - 1
     )
     return download(request, picture, f"{number}.png", inline=True)
 
 
-def _read(request: PageRequest) -> Row[Any]:
+def _load_package(request: PageRequest) -> InboxMessage:
     with request.site.office.connect() as connection:
         return _get_package(connection, request)
 
 
-def _get_package(connection: Connection, request: PageRequest, **still: object) -> Row[Any]:
-    query = select(inbox).filter_by(id=parse_id(request.path["id"]), **still)
-    if package := connection.execute(query).first():
+def _get_package(connection: Connection, request: PageRequest, **expected: object) -> InboxMessage:
+    """Return the path's package. Refuse if its columns no longer have the `expected` values."""
+    if package := find_incoming(connection, id=parse_id(request.path["id"]), **expected):
         return package
-    raise UserError("outgoing.moved_on") if still else NotFound()
+    raise UserError("outgoing.moved_on") if expected else NotFound()
 
 
-def package_of_entry(request: PageRequest, subject: str) -> Row[Any] | None:
+def package_of_entry(request: PageRequest, subject: str) -> InboxMessage | None:
     """Return the package in which an entry of the incoming register arrived."""
-    entry = int(subject.removeprefix("document:"))
     with request.site.office.connect() as connection:
-        return connection.execute(select(inbox).filter_by(incoming=entry)).first()
+        return find_incoming(connection, incoming=Subject.parse(subject).id)

@@ -1,4 +1,7 @@
-"""What councils tell each other as data: an ordinary document with a text and a JSON file."""
+"""The messages that councils send each other as data.
+
+Each travels as an ordinary document with a readable text and a JSON file.
+"""
 
 from __future__ import annotations
 
@@ -25,39 +28,46 @@ DATA_FILE, TEXT_FILE = "nghitruong.json", "noi-dung.txt"
 MAX_BYTES = 1 << 20
 TOTALS = ("sessions", "resolutions", "petitions", "overdue")
 
-Line = Annotated[str, Meta(max_length=2000)]
-Words = Annotated[str, Meta(max_length=200_000)]
+ShortText = Annotated[str, Meta(max_length=2000)]
+LongText = Annotated[str, Meta(max_length=200_000)]
 Revision = Annotated[int, Meta(ge=1, lt=1 << 62)]
 Total = Annotated[int, Meta(ge=0, le=10_000_000)]
 
 
-class Petition(Struct, frozen=True, kw_only=True, tag="petition"):
+class PassedPetition(Struct, frozen=True, kw_only=True, tag="petition"):
+    """A voter's petition that a commune passes up to its province."""
+
     text: Annotated[str, Meta(pattern=r"\S", max_length=10_000)]
     received: date
-    place: Line = ""
-    source: Line = ""
+    place: ShortText = ""
+    source: ShortText = ""
 
 
-class Answer(Struct, frozen=True, kw_only=True):
+class PassedAnswer(Struct, frozen=True, kw_only=True):
+    """The answer that the province has accepted for a passed petition."""
+
     body: Annotated[str, Meta(min_length=1, max_length=2000)]
-    text: Words
-    notation: Line = ""
+    text: LongText
+    notation: ShortText = ""
     day: date | None = None
     result: Result | None = None
     result_due: date | None = None
-    reason: Words = ""  # why it cannot be resolved
+    reason: LongText = ""  # why it cannot be resolved
 
 
 class Reply(Struct, frozen=True, kw_only=True, tag="reply"):
-    """How a petition stands now. With neither field, an earlier answer is withdrawn."""
+    """How a passed petition stands now. With neither field, an earlier answer is withdrawn."""
 
     revision: Revision
-    answer: Answer | None = None
-    returned: Line = ""  # the reason
+    answer: PassedAnswer | None = None
+    returned: ShortText = ""  # the reason
 
 
 class Totals(Struct, frozen=True, kw_only=True, tag="totals"):
-    """The year of `day` so far, and what is overdue on it. None is not shared."""
+    """A commune's totals for the year up to `day`, and what is overdue on that day.
+
+    A total that is None is not shared.
+    """
 
     revision: Revision
     day: date
@@ -67,11 +77,14 @@ class Totals(Struct, frozen=True, kw_only=True, tag="totals"):
     overdue: Total | None = None
 
 
-Data = Petition | Reply | Totals
+LevelMessage = PassedPetition | Reply | Totals
 
 
 def next_revision(last: int, now: int) -> int:
-    """The time keeps revisions rising after a restore, and `last` after a clock was set back."""
+    """Return a revision above all earlier ones.
+
+    The time keeps them rising after a restore, and `last` does after a clock was set back.
+    """
     return max(last + 1, now)
 
 
@@ -84,7 +97,10 @@ def make_document(
     subject: str,
     answers: tuple[DocumentReference, ...] = (),
 ) -> Document:
-    """Its id is random in part, because a restored backup gives a code out again."""
+    """Build the document that carries a message.
+
+    Part of its id is random, because a restored backup gives out the same code again.
+    """
     moment = localtime(now)
     return Document(
         sender=sender,
@@ -100,8 +116,11 @@ def make_document(
     )
 
 
-def queue_data(tx: Change, document: Document, data: Data, lines: Iterable[str]) -> int:
-    """`lines` say the same to a clerk, for a system that does not take the data."""
+def queue_data(tx: Change, document: Document, data: LevelMessage, lines: Iterable[str]) -> int:
+    """Queue a document with a message attached, and return the package's id.
+
+    `lines` say the same in words, for a clerk whose system does not read the data.
+    """
     readable = "\n\n".join((document.subject, *filter(None, lines)))
     files = (
         Attachment(TEXT_FILE, f"{readable}\n".encode()),
@@ -111,8 +130,11 @@ def queue_data(tx: Change, document: Document, data: Data, lines: Iterable[str])
     return queue(tx, whole, code=document.code, topic=data.__struct_config__.tag)
 
 
-def read_data(message: Message) -> Data | None:
-    """Return None for any other message. One with further files is for the clerk to read."""
+def read_data(message: Message) -> LevelMessage | None:
+    """Return the data that a message carries, or None if it is any other message.
+
+    One that has further files is for the clerk to read.
+    """
     files = message.attachments if isinstance(message, Document) else ()
     if sorted(file.name for file in files) not in ([DATA_FILE], sorted((DATA_FILE, TEXT_FILE))):
         return None
@@ -121,7 +143,7 @@ def read_data(message: Message) -> Data | None:
     if len(raw) > MAX_BYTES or rb"\u0000" in raw:  # PostgreSQL stores no NUL
         return None
     try:
-        data: Data = msgspec.json.decode(raw, type=Data)
+        data: LevelMessage = msgspec.json.decode(raw, type=LevelMessage)
     except (msgspec.DecodeError, UnicodeError, RecursionError):
         return None
     return data

@@ -4,19 +4,20 @@ from __future__ import annotations
 
 import re
 from enum import StrEnum, auto
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 from urllib.parse import urlsplit
 
 from sqlalchemy import select
 
 from hub.clock import localtime
 from office.exchange.organs.directory import Directory, search_text
-from office.exchange.organs.tables import organs
-from office.exchange.tables import listed
+from office.exchange.organs.tables import DirectoryEntry, organs
+from office.exchange.tables import ListedBody, listed
+from office.kit.database.records import fetch_all, fetch_first
 from office.kit.derived_columns import derived_values, empty_text_values, text_key
 
 if TYPE_CHECKING:
-    from sqlalchemy import Connection, Row
+    from sqlalchemy import Connection
 
     from office.exchange.ends.port import Agency
     from office.kit.changes import Change
@@ -39,7 +40,10 @@ class Relation(StrEnum):
 
 
 def relation_of(agency: Agency, own: Agency | None) -> str:
-    """Say what a listed body is to us. An axis also lists offices and committees below a body."""
+    """Return whether a listed body is our province or one of our communes, or else "".
+
+    Names are checked too, because an axis also lists offices and committees below a body.
+    """
     if own and _is_above(agency, own):
         return Relation.SUPERIOR
     return Relation.COMMUNE if own and _is_above(own, agency) else ""
@@ -54,7 +58,7 @@ def _is_above(province: Agency, commune: Agency) -> bool:
 
 
 def web_address(raw: str) -> str:
-    """Return an address that is safe as a link, or nothing."""
+    """Return an address if it is safe to use as a link, or else ""."""
     if len(raw) > LONGEST_ADDRESS or not raw.isprintable() or re.search(r"[ \\]", raw):
         return ""
     try:
@@ -70,14 +74,17 @@ def territory_of(name: str) -> str:
     return _COUNCIL.sub("", name)
 
 
-def superior_of(connection: Connection) -> Row[Any] | None:
-    return connection.execute(select(listed).filter_by(relation=Relation.SUPERIOR)).first()
+def superior_of(connection: Connection) -> ListedBody | None:
+    """Return the council's province, if the list names one."""
+    return fetch_first(connection, ListedBody, select(listed).filter_by(relation=Relation.SUPERIOR))
 
 
-def communes_of(connection: Connection) -> list[Row[Any]]:
-    """Return them by name, whether each is a commune, a ward or a special zone."""
-    rows = connection.execute(select(listed).filter_by(relation=Relation.COMMUNE))
-    return sorted(rows, key=lambda row: text_key(_bare_name(row.name)))
+def communes_of(connection: Connection) -> list[ListedBody]:
+    """Return the province's communes, sorted by name without "xã", "phường" or "đặc khu"."""
+    communes = fetch_all(
+        connection, ListedBody, select(listed).filter_by(relation=Relation.COMMUNE)
+    )
+    return sorted(communes, key=lambda commune: text_key(_bare_name(commune.name)))
 
 
 def _bare_name(name: str) -> str:
@@ -85,16 +92,19 @@ def _bare_name(name: str) -> str:
 
 
 def is_listed_as(connection: Connection, relation: Relation, code: str = "") -> bool:
-    """Say that this body has the relation, or without a code that any has."""
+    """Return whether the body with this code has the relation, or without a code, any body."""
     query = select(listed.c.code).filter_by(relation=relation).limit(1)
     return connection.scalar(query.filter_by(code=code) if code else query) is not None
 
 
 def add_to_directory(tx: Change) -> None:
-    """Enter the superior and the communes, so that papers reach them by name or all at once."""
+    """Add the province and the communes to the directory.
+
+    Papers can then reach each by name, and all communes by one line.
+    """
     directory = Directory(tx.connection, localtime(tx.now).date())
     related = select(listed).where(listed.c.relation.in_(list(Relation))).order_by(listed.c.code)
-    for body in tx.connection.execute(related).all():
+    for body in fetch_all(tx.connection, ListedBody, related):
         if not directory.name_of(body.code):
             row = empty_text_values(organs) | {"name": body.name, "code": body.code}
             row |= {"first_day": None}
@@ -103,6 +113,8 @@ def add_to_directory(tx: Change) -> None:
     ungrouped = select(organs).where(
         organs.c.code.in_(communes), ~organs.c.also.contains(ALL_COMMUNES)
     )
-    for organ in tx.connection.execute(ungrouped).mappings().all():
-        also = "; ".join(filter(None, (organ["also"], _GROUP_LINES)))
-        tx.update(organs, organ["id"], also=also, **derived_values(organs, {**organ, "also": also}))
+    for organ in fetch_all(tx.connection, DirectoryEntry, ungrouped):
+        also = "; ".join(filter(None, (organ.also, _GROUP_LINES)))
+        tx.update(
+            organs, organ.id, also=also, **derived_values(organs, {**organ.as_dict(), "also": also})
+        )

@@ -1,8 +1,8 @@
-"""Puts messages into the outbox, in the transaction of the act that they tell of."""
+"""Puts messages into the outbox, in the same transaction as the action that they report."""
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
 from sqlalchemy import select
@@ -12,13 +12,14 @@ from hub.clock import localtime
 from office.exchange.edxml.faults import SECRET, BadPackage
 from office.exchange.edxml.messages import DocumentReference, Organ, Staff, Status
 from office.exchange.edxml.statuses import RECALLS
-from office.exchange.tables import inbox, link, outbox
+from office.exchange.tables import Fault, InboxMessage, inbox, link, outbox
 from office.kit.council.profile import current_profile
+from office.kit.database.records import fetch_one
 from office.kit.jobs.queue import resume
 from office.kit.jobs.tables import jobs
 
 if TYPE_CHECKING:
-    from sqlalchemy import Connection, Row
+    from sqlalchemy import Connection
 
     from hub.errors import UserError
     from office.exchange.edxml.messages import Message
@@ -32,7 +33,10 @@ UNCONFIRMED = DELAYED & outbox.c.unconfirmed  # one that is being posted has no 
 
 
 def queue(tx: Change, message: Message, **columns: object) -> int:
-    """Raises BadPackage for what the standard does not allow."""
+    """Add a message to the outbox, and return the package's id.
+
+    Raise BadPackage if the standard does not allow the message.
+    """
     from office.exchange.edxml.writer import serialize_message
 
     wake(tx.connection)
@@ -40,13 +44,16 @@ def queue(tx: Change, message: Message, **columns: object) -> int:
 
 
 def staff_of(tx: Change) -> Staff:
-    """Name the user who acts, or the records desk if a job does."""
+    """Return the staff member to name in a message: the user, or in a job the records desk."""
     name = tx.request.user.name if tx.request else text("vi", "exchange.records_desk")
     return Staff(department=text("vi", "exchange.office"), name=name)
 
 
 def for_each_recipient(recall: Status) -> list[Status]:
-    """An axis ignores a status's `To`, and delivers it to the body in `ResponseFor`."""
+    """Split a recall into one status for each recipient.
+
+    An axis ignores a status's `To`, and delivers it to the body in `ResponseFor`.
+    """
     return [
         replace(recall, to=(), about=replace(recall.about, organ=organ))
         for organ in recall.recipients
@@ -54,7 +61,10 @@ def for_each_recipient(recall: Status) -> list[Status]:
 
 
 def queue_status(tx: Change, status: Status, **columns: object) -> None:
-    """The reason "Văn bản mật" looks like a mark of secrecy, but the news must still go out."""
+    """Queue a status, with a neutral description if its own looks like a mark of secrecy.
+
+    A reason such as "Văn bản mật" would be refused, but the status must still go out.
+    """
     status = replace(status, staff=staff_of(tx))
     try:
         queue(tx, status, **columns)
@@ -64,13 +74,16 @@ def queue_status(tx: Change, status: Status, **columns: object) -> None:
         queue(tx, replace(status, description=text("vi", "exchange.secret")), **columns)
 
 
-def send_status(tx: Change, package: Row[Any], code: StatusCode, reason: str = "") -> None:
-    """Tell its sender what has become of a document. One who cannot be told holds nothing up."""
+def send_status(tx: Change, package: InboxMessage, code: StatusCode, reason: str = "") -> None:
+    """Tell a document's sender what has become of it.
+
+    If no valid status can be written, the failure is recorded and the action goes on.
+    """
     id = package.updates or package.document
     about = DocumentReference(organ=package.sender, code=package.code, id=id, issued=package.issued)
     us = Organ(package.own_id, package.addressee or current_profile().name or package.own_id)
     status = Status(sender=us, about=about, code=code, at=localtime(tx.now), description=reason)
-    mark(tx.connection, package.id, **{"recall" if code in RECALLS else "told": code})
+    update_package(tx.connection, package.id, **{"recall" if code in RECALLS else "told": code})
     try:
         queue_status(tx, status, code=package.code, about=package.id)
     except BadPackage as bad:
@@ -85,24 +98,26 @@ def send_again(connection: Connection, package: int) -> None:
     wake(connection)
 
 
-def mark(connection: Connection, package: int, /, **values: object) -> Row[Any]:
+def update_package(connection: Connection, package: int, /, **values: object) -> InboxMessage:
+    """Update columns of a package in the inbox, and return the package as it is now."""
     marked = inbox.update().filter_by(id=package).values(values)
-    return connection.execute(marked.returning(inbox)).one()
+    return fetch_one(connection, InboxMessage, marked.returning(inbox))
 
 
-def fault_of(error: UserError) -> dict[str, object]:
-    """Keep a cause so that each reader gets it in their own language."""
+def fault_of(error: UserError) -> Fault:
+    """Return an error in the form that is stored, so that each reader gets their own language."""
     return {"key": error.reason, "facts": error.values}
 
 
 def wake(connection: Connection) -> None:
-    """Have the next round made now."""
+    """Make the next round due at once."""
     note_link(connection, polled_at=None)
     if job := connection.scalar(select(jobs.c.id).filter_by(periodic=ROUND)):
         resume(connection, job)
 
 
 def note_link(connection: Connection, **values: object) -> None:
+    """Update the state of the link to the axis, creating its row if necessary."""
     if not connection.execute(link.update().values(values)).rowcount:
         connection.execute(link.insert().values(id=1, **values))
 

@@ -1,4 +1,4 @@
-"""The press that sends a paper, and the page that shows how far each body has come with it."""
+"""The page that sends a paper over the axis, and shows how far each body has come with it."""
 
 from __future__ import annotations
 
@@ -17,6 +17,7 @@ from office.exchange.levels import ALL_COMMUNES, communes_of
 from office.exchange.outbox import DELAYED
 from office.exchange.overview import link_of
 from office.exchange.receipts import (
+    SentCopy,
     copies_of,
     has_failed,
     holders_among,
@@ -25,16 +26,28 @@ from office.exchange.receipts import (
     is_stopped,
     is_unknown,
 )
-from office.exchange.status import delivery_statuses
-from office.exchange.tables import State, copies, inbox, listed, outbox
+from office.exchange.status import statuses_of
+from office.exchange.store import list_incoming
+from office.exchange.tables import (
+    InboxMessage,
+    ListedBody,
+    OutboxMessage,
+    State,
+    copies,
+    inbox,
+    listed,
+    outbox,
+)
 from office.kit.acts import run_idempotent
 from office.kit.confirm import confirm_action, read_reason
+from office.kit.database.records import fetch_all, fetch_first
 from office.kit.files.content import send_file
 from office.kit.formats import parse_id, to_iso_date
 from office.kit.rendering import render
 from office.outgoing.queries import get_paper, heading_of, hidden
 from office.outgoing.recipients import deliveries_of
-from office.outgoing.tables import outgoing
+from office.outgoing.store import find_paper
+from office.outgoing.tables import OutgoingPaper, outgoing
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
@@ -49,8 +62,13 @@ OFFERED = 200  # of the latest documents, as the one that is answered, replaced 
 _DELAY = select(outbox.c.last_failure).where(DELAYED).order_by(outbox.c.id).limit(1)
 
 
-def offer(connection: Connection, request: PageRequest, paper: Row[Any]) -> dict[str, Any]:
-    """Return what the macro `sending` draws, here and on the paper's page in the register."""
+def load_offer(connection: Connection, request: PageRequest, row: Row[Any]) -> dict[str, Any]:
+    """Return `offer` for the register's page of a paper."""
+    return offer(connection, request, OutgoingPaper.from_row(row))
+
+
+def offer(connection: Connection, request: PageRequest, paper: OutgoingPaper) -> dict[str, Any]:
+    """Return the values that the macro `sending` needs to offer and follow a paper's sending."""
     settings, sent = request.site.auth.settings, copies_of(connection, paper.id)
     hindered, plan = operations.hindrance(connection, paper), operations.Plan()
     language = request.user.language
@@ -70,42 +88,50 @@ def offer(connection: Connection, request: PageRequest, paper: Row[Any]) -> dict
         "communes": 0 if has_communes else len(communes),
         "plan": plan,
         "hindered": hindered,
-        "standing": delivery_statuses(connection, lines, language)[paper.id],
-        "unmended": _unmended(connection, sent, plan, link["listed_at"] or 0),
+        "standing": statuses_of(connection, lines, language)[paper.id],
+        "unmended": _still_unlisted(connection, sent, plan, link.listed_at or 0),
         "urgencies": URGENCY,
-        **_sorted(sent),
+        **_grouped_copies(sent),
         **_files(connection, request, paper),
         "link": link,
         "delay": connection.scalar(_DELAY.filter_by(code=paper.notation, about=None)),
     } | (_choices(connection, request) if plan.to and not sent else {})
 
 
-def _sorted(sent: Sequence[Row[Any]]) -> dict[str, Any]:
+def _grouped_copies(sent: Sequence[SentCopy]) -> dict[str, Any]:
+    """Return the template values that group a paper's copies by how they stand."""
     return {
         "copies": sent,
         "accepted": sum(map(is_accepted, sent)),
-        "failed": [row for row in sent if has_failed(row)],
-        "unknown": [row for row in sent if is_unknown(row)],
+        "failed": [copy for copy in sent if has_failed(copy)],
+        "unknown": [copy for copy in sent if is_unknown(copy)],
         "holders": holders_among(sent),
-        "recallable": [row for row in sent if is_recallable(row) and not has_failed(row)],
-        "stopped": [row for row in sent if is_stopped(row)],
-        "lines": {line for row in sent if not has_failed(row) for line in row.lines},
+        "recallable": [copy for copy in sent if is_recallable(copy) and not has_failed(copy)],
+        "stopped": [copy for copy in sent if is_stopped(copy)],
+        "lines": {line for copy in sent if not has_failed(copy) for line in copy.lines},
     }
 
 
-def _unmended(
-    connection: Connection, sent: Sequence[Row[Any]], plan: operations.Plan, listed_at: int
+def _still_unlisted(
+    connection: Connection, sent: Sequence[SentCopy], plan: operations.Plan, listed_at: int
 ) -> list[str]:
-    """Name the bodies that would go again under an identifier which the axis still lacks."""
-    again = [row for row in sent if is_unknown(row) and row.organ in plan.to]
-    theirs = select(listed.c.code).where(listed.c.code.in_([row.organ for row in again]))
+    """Return the names of bodies to be tried again under an identifier that the axis lacks."""
+    again = [copy for copy in sent if is_unknown(copy) and copy.organ in plan.to]
+    theirs = select(listed.c.code).where(listed.c.code.in_([copy.organ for copy in again]))
     known = set(connection.scalars(theirs)) if again else set()
-    return [row.name for row in again if row.organ not in known or listed_at <= row.queued_at]
+    return [copy.name for copy in again if copy.organ not in known or listed_at <= copy.queued_at]
 
 
-def _files(connection: Connection, request: PageRequest, paper: Row[Any]) -> dict[str, Any]:
+def _files(connection: Connection, request: PageRequest, paper: OutgoingPaper) -> dict[str, Any]:
+    """Return the template values for a paper's files, and which of them are ticked.
+
+    A file that was left out of the last package stays unticked.
+    """
     newest = select(outbox).filter_by(paper=paper.id).order_by(outbox.c.id.desc()).limit(1)
-    files, last = operations.files_of(connection, paper), connection.execute(newest).first()
+    files, last = (
+        operations.files_of(connection, paper),
+        fetch_first(connection, OutboxMessage, newest),
+    )
     ticked = request.form_lists.get("file") or (
         dict(last.files) | operations.files_of(connection, paper, last.queued_at) if last else files
     )
@@ -113,6 +139,7 @@ def _files(connection: Connection, request: PageRequest, paper: Row[Any]) -> dic
 
 
 def file(request: PageRequest) -> Response:
+    """Respond with a file that was sent with this paper."""
     with request.site.office.connect() as connection:
         sent = select(outbox.c.files).filter_by(paper=get_paper(connection, request).id)
         names = {digest: name for files in connection.scalars(sent) for digest, name in files}
@@ -122,10 +149,11 @@ def file(request: PageRequest) -> Response:
 
 
 def _choices(connection: Connection, request: PageRequest) -> dict[str, Any]:
+    """Return the recent documents that a paper can answer, replace or revoke."""
     sent = select(outgoing).where(outgoing.c.id.in_(select(copies.c.paper)), ~hidden(request))
-    ours = connection.execute(sent.order_by(outgoing.c.id.desc()).limit(OFFERED)).all()
+    ours = fetch_all(connection, OutgoingPaper, sent.order_by(outgoing.c.id.desc()).limit(OFFERED))
     accepted = select(inbox).filter_by(state=State.ACCEPTED).order_by(inbox.c.id.desc())
-    theirs = connection.execute(accepted.limit(OFFERED)).all()
+    theirs = fetch_all(connection, InboxMessage, accepted.limit(OFFERED))
     earlier = [(row.id, f"{row.notation} {row.title[:60]}") for row in ours]
     return {
         "replaces": earlier,
@@ -135,11 +163,12 @@ def _choices(connection: Connection, request: PageRequest) -> dict[str, Any]:
 
 
 def page(request: PageRequest, refusal: UserError | None = None) -> Response:
+    """Show how a paper stands at each body, and the form that sends it."""
     with request.site.office.connect() as connection:
         paper = get_paper(connection, request)
         values: dict[str, Any] = {"paper": paper, "axis": offer(connection, request, paper)}
         theirs = listed.c.code.in_([entry.organ for entry in values["axis"]["failed"]])
-        refusing = connection.execute(select(listed).where(theirs))
+        refusing = fetch_all(connection, ListedBody, select(listed).where(theirs))
         values["phones"] = {row.code: row.phone for row in refusing}
         hours = select(func.min(outbox.c.ended_at), func.max(outbox.c.ended_at))
         left = hours.filter_by(paper=paper.id).where(outbox.c.fault.is_(None))
@@ -149,6 +178,7 @@ def page(request: PageRequest, refusal: UserError | None = None) -> Response:
 
 
 def send(request: PageRequest) -> Response:
+    """Send the paper to all bodies that are still owed it."""
     settings, council = request.site.auth.settings, request.site.council()
 
     def work(tx: Change) -> bool:
@@ -169,6 +199,8 @@ def send(request: PageRequest) -> Response:
 
 
 def update(request: PageRequest) -> Response:
+    """Send an update of the paper to the bodies that have it."""
+
     def work(tx: Change) -> bool:
         paper, terms = get_paper(tx.connection, request), _terms(tx.connection, request)
         operations.update(
@@ -184,6 +216,7 @@ def update(request: PageRequest) -> Response:
 
 
 def update_page(request: PageRequest, error: UserError | None = None) -> Response:
+    """Show the form for an update, filled with the terms on which the paper was sent."""
     with request.site.office.connect() as connection:
         paper = get_paper(connection, request)
         axis, sent = offer(connection, request, paper), operations.as_sent(connection, paper.id)
@@ -195,6 +228,7 @@ def update_page(request: PageRequest, error: UserError | None = None) -> Respons
 
 
 def _terms(connection: Connection, request: PageRequest) -> operations.Terms:
+    """Read the deadline, the urgency and the cited documents from the form."""
     raw_value, urgency = to_iso_date(request.form.get("due", "")), request.form.get("urgency", "")
     due = date.fromisoformat(raw_value) if raw_value else None
     if due and due < localtime(request.now).date():
@@ -202,7 +236,7 @@ def _terms(connection: Connection, request: PageRequest) -> operations.Terms:
     answered, replaced = (
         parse_id(request.form.get(value) or "0") for value in ("answers", "replaces")
     )
-    theirs = connection.execute(select(inbox).filter_by(id=answered, state=State.ACCEPTED)).all()
+    theirs = list_incoming(connection, inbox.c.id == answered, inbox.c.state == State.ACCEPTED)
     cited = (
         DocumentReference(organ=row.sender, code=row.code, id=row.document, issued=row.issued)
         for row in theirs
@@ -224,13 +258,15 @@ def _terms(connection: Connection, request: PageRequest) -> operations.Terms:
 
 
 def _cite_sent(connection: Connection, request: PageRequest, paper: int) -> DocumentReference:
-    row = connection.execute(select(outgoing).filter_by(id=paper).where(~hidden(request))).first()
-    if not row or not (sent := copies_of(connection, paper)):
+    """Return a reference to one of our papers. Refuse if it is hidden or was never sent."""
+    cited = find_paper(connection, paper, ~hidden(request))
+    if not cited or not (sent := copies_of(connection, paper)):
         raise UserError("outgoing.moved_on")
-    return DocumentReference(code=row.notation, id=sent[0].document, issued=row.day)
+    return DocumentReference(code=cited.notation, id=sent[0].document, issued=cited.day)
 
 
 def recall(request: PageRequest) -> Response:
+    """Ask for a reason, then recall the paper from all bodies."""
     with request.site.office.connect() as connection:
         paper = get_paper(connection, request)
     about = f"{paper.notation} {heading_of(paper.series, paper.title)}"

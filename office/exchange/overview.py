@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from functools import partial
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, NamedTuple
 
 from sqlalchemy import func, select
 
@@ -15,8 +15,19 @@ from office.exchange.dispatch import resolve_unconfirmed
 from office.exchange.edxml.statuses import StatusCode
 from office.exchange.inbox import DOCUMENTS
 from office.exchange.outbox import DELAYED, QUEUED, UNCONFIRMED, wake
-from office.exchange.tables import PATH, State, copies, inbox, link, outbox
+from office.exchange.store import find_link
+from office.exchange.tables import (
+    PATH,
+    Fault,
+    InboxMessage,
+    OutboxMessage,
+    State,
+    copies,
+    inbox,
+    outbox,
+)
 from office.kit.acts import run_idempotent
+from office.kit.database.records import fetch_all, fetch_first
 from office.kit.formats import parse_id
 from office.kit.paging import paginate
 from office.kit.rendering import render
@@ -24,7 +35,7 @@ from office.kit.rights import actor_of, may
 from office.kit.text import format_timestamp
 from office.kit.today import Todo
 from office.outgoing.recipients import Delivery, with_delivery
-from office.outgoing.tables import outgoing
+from office.outgoing.tables import OutgoingPaper, outgoing
 from office.registers.books import count_of
 from office.registers.permissions import KEEP
 
@@ -56,26 +67,50 @@ VIEWS = {
 }
 
 
-def link_of(connection: Connection) -> dict[str, Any]:
-    """Return what the macro `away` says."""
-    known = connection.execute(select(link)).mappings().first() or dict.fromkeys(link.c.keys())
-    busy = not known["polled_at"] or known["polled_at"] != known["reached_at"]
-    return {**known, "busy": busy, "queued": count_of(connection, outbox, QUEUED, ~UNCONFIRMED)}
+class LinkSummary(NamedTuple):
+    """What the pages show about the link to the axis."""
+
+    queued: int  # packages that wait to leave
+    busy: bool = True  # a round is due or under way
+    reached_at: int | None = None
+    away_since: int | None = None
+    fault: Fault | None = None
+    listed_at: int | None = None
+    list_fault: Fault | None = None
+
+
+def link_of(connection: Connection) -> LinkSummary:
+    state, queued = find_link(connection), count_of(connection, outbox, QUEUED, ~UNCONFIRMED)
+    if state is None:
+        return LinkSummary(queued)
+    return LinkSummary(
+        queued,
+        busy=not state.polled_at or state.polled_at != state.reached_at,
+        reached_at=state.reached_at,
+        away_since=state.away_since,
+        fault=state.fault,
+        listed_at=state.listed_at,
+        list_fault=state.list_fault,
+    )
 
 
 def page(request: PageRequest) -> Response:
+    """Show one of the lists in `VIEWS`, by default the packages that wait for the clerk."""
     view = next((value for value in VIEWS if value == request.query.get("view")), "waiting")
     counted = {value: select(func.count()).select_from(VIEWS[value].subquery()) for value in VIEWS}
     with request.site.office.connect() as connection:
         counts = {value: connection.execute(counted[value]).scalar_one() for value in VIEWS}
         rows, paginator = paginate(connection, request, VIEWS[view], SHOWN)
         values = {"link": link_of(connection), "first": connection.scalar(WAITING.limit(1))}
-    values |= {"view": view, "counts": counts, "rows": rows, "paginator": paginator}
+    kind = OutboxMessage if view in ("queued", "sent") else InboxMessage
+    packages = [kind.from_row(row) for row in rows]
+    values |= {"view": view, "counts": counts, "rows": packages, "paginator": paginator}
     values |= {"set_up": request.site.auth.settings.exchanges, "urgencies": URGENCY}
     return render(request, "exchange/list.html", 200, **values)
 
 
 def act(request: PageRequest) -> Response:
+    """Record whether an unconfirmed package has arrived, or else start a round."""
     arrived = request.form.get("arrived")
     package = arrived or request.form.get("again")
     if not package:
@@ -90,6 +125,7 @@ def act(request: PageRequest) -> Response:
 
 
 def poll_now(request: PageRequest) -> Response:
+    """Start a round at once, in which delayed packages are tried again too."""
     with write(request.site.office) as connection:
         connection.execute(outbox.update().where(DELAYED).values(retry_at=None))
         wake(connection)
@@ -97,35 +133,39 @@ def poll_now(request: PageRequest) -> Response:
 
 
 def waiting(request: PageRequest) -> int:
+    """Count the packages on which the clerk has to decide."""
     with request.site.office.connect() as connection:
         return count_of(connection, inbox, TO_DECIDE)
 
 
 def today(request: PageRequest) -> Iterator[Todo]:
+    """Yield the clerk's to-dos: packages to decide on, papers that did not leave, an outage."""
     if not request.site.auth.settings.exchanges or not may(actor_of(request), KEEP, None):
         return
     t = partial(text, request.user.language)
     with request.site.office.connect() as connection:
-        first, state = connection.execute(WAITING.limit(1)).first(), link_of(connection)
+        first, state = fetch_first(connection, InboxMessage, WAITING.limit(1)), link_of(connection)
         unsent = select(outgoing).where(
             outgoing.c.id.in_(_LEFT_OUT), with_delivery(Delivery.UNSENT)
         )
-        undelivered = connection.execute(unsent.order_by(outgoing.c.id).limit(SHOWN)).all()
+        undelivered = fetch_all(
+            connection, OutgoingPaper, unsent.order_by(outgoing.c.id).limit(SHOWN)
+        )
         delayed = count_of(connection, outbox, DELAYED, ~UNCONFIRMED, outbox.c.about.is_(None))
         unconfirmed = count_of(connection, outbox, UNCONFIRMED)
     todo = partial(Todo, act=t("registers.open"))
     if first:
         title, day = t("exchange.todo", count=waiting(request)), localtime(first.arrived_at).date()
         yield todo(title=title, path=f"{PATH}/in/{first.id}", detail=first.subject, due=day)
-    for row in undelivered:
-        title = t("exchange.todo_unsent", code=row.notation)
-        yield todo(title=title, path=f"{PATH}/out/{row.id}")
+    for paper in undelivered:
+        title = t("exchange.todo_unsent", code=paper.notation)
+        yield todo(title=title, path=f"{PATH}/out/{paper.id}")
     if unconfirmed:
         title = t("exchange.todo_unconfirmed", count=unconfirmed)
         yield todo(title=title, path=f"{PATH}?view=queued")
     if delayed:
         yield todo(title=t("exchange.todo_delayed", count=delayed), path=f"{PATH}?view=queued")
-    if state["away_since"]:
-        title = t("exchange.away", since=format_timestamp(state["away_since"]))
-        detail = t("exchange.away_kept", count=state["queued"]) if state["queued"] else ""
+    if state.away_since:
+        title = t("exchange.away", since=format_timestamp(state.away_since))
+        detail = t("exchange.away_kept", count=state.queued) if state.queued else ""
         yield todo(title=title, path=PATH, detail=detail)

@@ -1,8 +1,8 @@
-"""Reads the packages whose bytes are kept, and checks their files for secrecy and signatures."""
+"""Reads the stored packages, and checks their files for viruses, secrecy and signatures."""
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from msgspec import to_builtins
 from sqlalchemy import select
@@ -15,10 +15,10 @@ from office.exchange.edxml.faults import SECRET, BadPackage
 from office.exchange.edxml.messages import Document
 from office.exchange.erasure import erase_package
 from office.exchange.level_messages import read_data
-from office.exchange.outbox import fault_of, mark
+from office.exchange.outbox import fault_of, update_package
 from office.exchange.scratch import scratch
 from office.exchange.signature import signature_of
-from office.exchange.tables import State, inbox
+from office.exchange.tables import InboxMessage, State, inbox
 from office.incoming.signatures import report_on
 from office.kit.changes import change
 from office.kit.files import viruses
@@ -31,23 +31,23 @@ from office.registers.secrecy import is_stamped
 if TYPE_CHECKING:
     from pathlib import Path
 
-    from sqlalchemy import Row
-
     from hub.settings import Settings
     from office.exchange.edxml.messages import Attachment
+    from office.kit.database.rows import Values
     from office.kit.jobs import Job
 
 READINGS = 3  # so that a package which stops the worker does not hold up the others for ever
 
 
 def unpack_all(job: Job) -> None:
+    """Read and file every unread package, the oldest first."""
     unread = select(inbox.c.id).filter_by(state=State.UNREAD).order_by(inbox.c.id)
     with job.office.connect() as connection:
         ids = connection.scalars(unread).all()
     for done, id in enumerate(ids):
         job.progress(done, len(ids))
         with write(job.office) as connection:
-            package = mark(connection, id, readings=inbox.c.readings + 1)
+            package = update_package(connection, id, readings=inbox.c.readings + 1)
         try:
             with scratch(job.settings) as folder:
                 _unpack(job, package, folder)
@@ -57,20 +57,23 @@ def unpack_all(job: Job) -> None:
             if error.reason != viruses.SCANNER_AWAY:
                 raise
             with write(job.office) as connection:  # it waits for the next round, and says why
-                mark(connection, id, readings=package.readings - 1, fault=fault_of(error))
+                update_package(connection, id, readings=package.readings - 1, fault=fault_of(error))
 
 
 def copy_kept(settings: Settings, digest: str, folder: Path) -> Path:
+    """Copy a stored file into a folder, and return its path there."""
     with store_errors(), (folder / digest).open("wb") as copy:
         copy.writelines(open_store(settings).read(storage_key(digest)))
     return folder / digest
 
 
-def _unpack(job: Job, package: Row[Any], folder: Path) -> None:
+def _unpack(job: Job, package: InboxMessage, folder: Path) -> None:
+    """Read one package, check and store its files, and file it. Raise BadPackage if it is unfit."""
     from office.exchange.edxml.reader import read
 
     if package.readings > READINGS:
         raise BadPackage("exchange.reading_failed")
+    assert package.raw, "a package is queued for reading only with its bytes"
     with (copy := copy_kept(job.settings, package.raw, folder)).open("rb") as raw:
         message = read(raw, folder, limit=job.settings.exchange_limit)
     signature = to_builtins(signature_of(copy, job.settings)) if message.signed else None
@@ -83,7 +86,9 @@ def _unpack(job: Job, package: Row[Any], folder: Path) -> None:
     files = [] if secret else [_store_attachment(job, attachment) for attachment in attached]
     with change(job.office, HUB, job.now) as tx:
         job.require_lease(tx.connection)
-        mark(tx.connection, package.id, signature=signature, warnings=message.warnings, fault=None)
+        update_package(
+            tx.connection, package.id, signature=signature, warnings=message.warnings, fault=None
+        )
         arrival = exchange_inbox.Arrival(
             tx, package.id, message.sender, job.settings.exchange_organ_id
         )
@@ -95,8 +100,11 @@ def _unpack(job: Job, package: Row[Any], folder: Path) -> None:
             arrival.take_document(message, files)
 
 
-def _take_data(job: Job, package: Row[Any], document: Document) -> bool:
-    """The files of such a message are not stored, so they are not searched for a stamp either."""
+def _take_data(job: Job, package: InboxMessage, document: Document) -> bool:
+    """Apply a document that carries a council's data. Return False if it is for the clerk.
+
+    Its files are not stored, so they are not searched for a stamp of secrecy either.
+    """
     if (data := read_data(document)) is None:
         return False
     with change(job.office, HUB, job.now) as tx:
@@ -107,6 +115,7 @@ def _take_data(job: Job, package: Row[Any], document: Document) -> bool:
 
 
 def _scan(job: Job, attachment: Attachment) -> None:
+    """Raise BadPackage if an attachment has a virus."""
     try:
         with attachment.open() as content:
             viruses.scan(job.settings, content)
@@ -121,7 +130,8 @@ def _is_stamped(job: Job, attachment: Attachment) -> bool:
         return is_stamped(job, content, detect_type(content))
 
 
-def _store_attachment(job: Job, attachment: Attachment) -> dict[str, Any]:
+def _store_attachment(job: Job, attachment: Attachment) -> Values:
+    """Store an attachment, check its signatures if it is a PDF, and return its columns."""
     with attachment.open() as content:
         digest, type = save_file(job.office, job.settings, content, job.now), detect_type(content)
     is_pdf = type == "pdf" or attachment.name.lower().endswith(".pdf")
@@ -129,8 +139,9 @@ def _store_attachment(job: Job, attachment: Attachment) -> dict[str, Any]:
     return {"file": digest, "name": with_extension(attachment.name, type), "report": report}
 
 
-def _give_up(job: Job, package: Row[Any], reason: BadPackage) -> None:
+def _give_up(job: Job, package: InboxMessage, reason: BadPackage) -> None:
+    """Mark a package as unreadable, and erase it if it is marked as secret."""
     with change(job.office, HUB, job.now) as tx:
-        mark(tx.connection, package.id, state=State.UNREADABLE, fault=fault_of(reason))
+        update_package(tx.connection, package.id, state=State.UNREADABLE, fault=fault_of(reason))
         if reason.reason == SECRET:
             erase_package(tx, package)

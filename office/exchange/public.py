@@ -29,5 +29,7 @@ def has_commune_portals(connection: Connection) -> bool:
 
 
 def commune_portals(connection: Connection) -> list[CommunePortal]:
-    rows = communes_of(connection) if has_commune_portals(connection) else []
-    return [CommunePortal(capfirst(territory_of(row.name)), row.portal) for row in rows]
+    communes = communes_of(connection) if has_commune_portals(connection) else []
+    return [
+        CommunePortal(capfirst(territory_of(commune.name)), commune.portal) for commune in communes
+    ]

@@ -6,28 +6,29 @@ import logging
 from datetime import timedelta
 from os import SEEK_END
 from tempfile import TemporaryFile
-from typing import IO, TYPE_CHECKING, Any
+from typing import IO, TYPE_CHECKING
 
-from sqlalchemy import select
+from sqlalchemy import func, select
 
 from db.engine import write
 from hub.catalogue import text
 from hub.clock import localtime
 from hub.meeting.base import SECOND
 from office.documents.pipeline.erasure import HUB, discard
-from office.exchange import outbox
 from office.exchange.axis_list import follow_folder, schedule_refresh
 from office.exchange.decisions import send_progress
 from office.exchange.dispatch import post_all
 from office.exchange.ends.port import LISTED, Away, Refused, Rejected
-from office.exchange.next_round import next_round
 from office.exchange.organs.directory import Directory
-from office.exchange.outbox import fault_of, note_link
+from office.exchange.outbox import QUEUED, UNCONFIRMED, fault_of, note_link, update_package, wake
+from office.exchange.outbox import ROUND as ROUND_NAME
 from office.exchange.packages import unpack_all
 from office.exchange.scratch import sweep
-from office.exchange.tables import State, inbox, link
+from office.exchange.store import find_link
+from office.exchange.tables import InboxMessage, State, inbox, link, outbox
 from office.kit.changes import change
 from office.kit.connections import record_error, record_success
+from office.kit.database.records import fetch_first, fetch_one
 from office.kit.files.content import save_file
 from office.kit.files.quota import require_quota
 from office.kit.jobs import JobKind, Retry
@@ -36,14 +37,17 @@ from office.registers.books import count_of
 if TYPE_CHECKING:
     from collections.abc import Callable
 
-    from sqlalchemy import Row
+    from sqlalchemy import Connection
 
     from hub.errors import UserError
+    from hub.settings import Settings
     from office.exchange.ends.port import End
     from office.kit.jobs import Job
 
 log = logging.getLogger(__name__)
 
+SHORTEST_POLL_SECONDS = 15 * 60  # each poll of an axis starts a process
+RETRY_SECONDS = 3600  # after a round that could not empty the folder
 MOST_WAITING = 5000  # for the clerk; further packages stay on the axis
 MOST_UNANSWERED = 3  # calls in one round, since each may last until its timeout
 FETCHES_UNSEEN = 3  # failed fetches of one package, after which the clerk is shown it
@@ -51,6 +55,7 @@ PENDING = "pending:"  # with the axis's id, in place of the digest of a package 
 
 
 def _round(job: Job) -> None:
+    """Fetch the waiting packages, read them, and post the outbox, if a round is due."""
     if not job.settings.exchanges or not _is_due(job):
         return
     from office.exchange.ends.factory import open_end
@@ -72,15 +77,36 @@ def _round(job: Job) -> None:
 
 
 def _is_due(job: Job) -> bool:
-    """A round that was cut short is made up for at once."""
+    """Return whether the poll interval has passed, or the last round was cut short."""
     with job.office.connect() as connection:
-        last = connection.execute(select(link)).first()
+        last = find_link(connection)
     if not (last and last.polled_at) or (last.polled_at != last.reached_at and not last.fault):
         return True
     return not 0 <= job.now - last.polled_at < job.settings.exchange_poll_seconds * SECOND
 
 
+def _next_round(connection: Connection, settings: Settings, now: int) -> int | None:
+    """Return when a sleeping council must make its next round, or None if it need not.
+
+    A package in the council's folder wakes it anyway.
+    """
+    if not settings.exchanges:
+        return None
+    last = find_link(connection)
+    if not (last and last.polled_at):
+        return now
+    leaves_at = select(func.min(func.coalesce(outbox.c.retry_at, 0))).where(QUEUED, ~UNCONFIRMED)
+    times = [connection.scalar(leaves_at)]
+    if settings.exchange_url:
+        seconds = max(settings.exchange_poll_seconds, SHORTEST_POLL_SECONDS)
+        times.append(last.polled_at + seconds * SECOND)
+    elif last.polled_at != last.reached_at:
+        times.append(last.polled_at + RETRY_SECONDS * SECOND)
+    return min((at for at in times if at is not None), default=None)
+
+
 def _attempt(step: Callable[[Job, End], None], job: Job, end: End) -> UserError | None:
+    """Run a step, and return the error if the axis or a service could not be used."""
     try:
         step(job, end)
     except (Away, Rejected, Retry) as away:
@@ -89,6 +115,7 @@ def _attempt(step: Callable[[Job, End], None], job: Job, end: End) -> UserError 
 
 
 def _note_contact(job: Job, away: UserError | None) -> None:
+    """Record whether the axis was reached, and log the start and the end of an outage."""
     if away:
         record_error(job.office, "exchange", job.now, away)
     else:
@@ -108,6 +135,7 @@ def _note_contact(job: Job, away: UserError | None) -> None:
 
 
 def _fetch_all(job: Job, end: End) -> None:
+    """Fetch the packages that wait on the axis, those that have failed before last."""
     with job.office.connect() as connection:
         if count_of(connection, inbox, inbox.c.state == State.WAITING) >= MOST_WAITING:
             raise Away("exchange.inbox_full", limit=MOST_WAITING)
@@ -136,20 +164,23 @@ def _fetch_all(job: Job, end: End) -> None:
 
 
 def _wake_for_backlog(job: Job) -> bool:
-    """Leave the rest to a round that follows at once, unless all so far were repeats."""
+    """Make another round due at once if packages are unread, and return whether any are."""
     with write(job.office) as connection:
         if unread := count_of(connection, inbox, inbox.c.state == State.UNREAD):
-            outbox.wake(connection)
+            wake(connection)
     return bool(unread)
 
 
 def _fetch(job: Job, end: End, id: str) -> bool:
-    """Commit a package's bytes, unread. Only then may the axis forget it."""
+    """Store a package's bytes, unread, and return whether that worked.
+
+    The axis may forget the package only after they are committed.
+    """
     with TemporaryFile(dir=job.settings.data_dir) as raw:
         try:
             end.fetch(id, raw)
         except Rejected as error:
-            _keep(job, f"unfetched:{id}", state=State.UNREADABLE, fault=fault_of(error))
+            _enter_package(job, f"unfetched:{id}", state=State.UNREADABLE, fault=fault_of(error))
             fetched = False
         except Away as error:
             if _note_pending(job, id, error) != State.ASIDE:
@@ -165,34 +196,39 @@ def _fetch(job: Job, end: End, id: str) -> bool:
 
 
 def _note_pending(job: Job, id: str, error: Away) -> State:
-    """Count a failed fetch. Only the clerk gives a package up, by setting it aside."""
-    package = _keep(job, PENDING + id, state=State.UNFETCHED)
+    """Count a failed fetch, and return the package's state.
+
+    After a few the clerk is shown it. Only the clerk gives it up, by setting it aside.
+    """
+    package = _enter_package(job, PENDING + id, state=State.UNFETCHED)
     with write(job.office) as connection:
-        outbox.mark(connection, package.id, fault=fault_of(error))
+        update_package(connection, package.id, fault=fault_of(error))
         if package.state == State.UNFETCHED and package.times >= FETCHES_UNSEEN:
-            outbox.mark(connection, package.id, state=State.UNREADABLE)
+            update_package(connection, package.id, state=State.UNREADABLE)
     return State(package.state)
 
 
 def keep_raw(job: Job, raw: IO[bytes]) -> None:
+    """Store a package's bytes, and enter it in the inbox as unread."""
     digest = save_file(job.office, job.settings, raw, job.now)
-    if _keep(job, digest, raw=digest, state=State.UNREAD).raw is None:
+    if _enter_package(job, digest, raw=digest, state=State.UNREAD).raw is None:
         discard(job.office, job.settings, [digest])  # an erased secret has come again
 
 
-def _keep(job: Job, digest: str, **values: object) -> Row[Any]:
+def _enter_package(job: Job, digest: str, **values: object) -> InboxMessage:
+    """Enter a package in the inbox, or count it once more if its digest is already there."""
     again = inbox.update().filter_by(digest=digest).values(times=inbox.c.times + 1)
     new = inbox.insert().values(digest=digest, arrived_at=job.now, **values)
     with write(job.office) as connection:
-        existing = connection.execute(again.returning(inbox)).first()
-        return existing or connection.execute(new.returning(inbox)).one()
+        existing = fetch_first(connection, InboxMessage, again.returning(inbox))
+        return existing or fetch_one(connection, InboxMessage, new.returning(inbox))
 
 
 ROUND = JobKind(
-    outbox.ROUND,
+    ROUND_NAME,
     _round,
     every=timedelta(seconds=10),
     attempts=1,
     module="exchange",
-    next_run=next_round,
+    next_run=_next_round,
 )

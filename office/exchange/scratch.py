@@ -1,4 +1,4 @@
-"""Where a round lays out a package's files. It is not /tmp, which may be memory."""
+"""The temporary folder for a package's files. It is not in /tmp, which may be memory."""
 
 import shutil
 from collections.abc import Iterator
@@ -13,11 +13,12 @@ FOLDER = "exchange-scratch"
 
 @contextmanager
 def scratch(settings: Settings) -> Iterator[Path]:
+    """Provide a new temporary folder, and remove it afterwards."""
     (settings.data_dir / FOLDER).mkdir(mode=0o700, exist_ok=True)
     with TemporaryDirectory(dir=settings.data_dir / FOLDER) as folder:
         yield Path(folder)
 
 
 def sweep(settings: Settings) -> None:
-    """Remove what a killed worker has left: it may be large, or a secret not yet found out."""
+    """Remove what a killed worker has left. It may be large, or an undetected secret."""
     shutil.rmtree(settings.data_dir / FOLDER, ignore_errors=True)

@@ -1,4 +1,7 @@
-"""What is known of a package's own XML signature. It informs; trust comes from the PDFs."""
+"""The result of checking a package's own XML signature.
+
+It is only shown. Trust in a document comes from the signatures of its PDFs.
+"""
 
 from __future__ import annotations
 
@@ -36,7 +39,7 @@ class Signature(Struct, frozen=True):
 
 
 def signature_of(package: Path, settings: Settings) -> Signature:
-    """Check a package that has been read and has a signature, in a child process."""
+    """Check the signature of a package that has been read, in a child process."""
     if package.stat().st_size > LARGEST:
         return Signature(Verdict.LARGE)
     try:

@@ -21,9 +21,9 @@ SLICE = Slice(
         Page(f"{PATH}/bodies", KEEPERS, bodies.page, bodies.act, fields=overview.SHOWN + 10),
         Page(IN, KEEPERS, inbox_views.page, inbox_views.act),
         Page(f"{IN}/refuse", KEEPERS, inbox_views.refuse, inbox_views.refuse),
-        Page(f"{IN}/keep", KEEPERS, inbox_views.keep, inbox_views.keep),
+        Page(f"{IN}/keep", KEEPERS, inbox_views.decline_recall, inbox_views.decline_recall),
         Page(f"{IN}/secret", KEEPERS, inbox_views.erase, inbox_views.erase),
-        Page(f"{IN}/raw", KEEPERS, inbox_views.raw),
+        Page(f"{IN}/raw", KEEPERS, inbox_views.download_package),
         Page(f"{IN}/files/{{file}}", KEEPERS, inbox_views.file),
         Page(OUT, KEEPERS, outbox_views.page, outbox_views.send, fields=MAX_ATTACHMENTS + 10),
         Page(f"{OUT}/files/{{file}}", KEEPERS, outbox_views.file),
@@ -42,7 +42,7 @@ SLICE = Slice(
     connections=[CONNECTION],
     manual="exchange",
     for_macros={"exchange_moment": format_timestamp},
-    annulled=operations.recall,
+    annulled=operations.on_annulled,
     subjects_erased=erase_papers,
     sections=[
         Section(
@@ -54,7 +54,7 @@ SLICE = Slice(
     ],
     delivery_channel=DeliveryChannel(
         template="exchange/parts.html",
-        load=outbox_views.offer,
+        load=outbox_views.load_offer,
         history=exchange_events,
         statuses=delivery_statuses,
         withdrawn=WITHDRAWN,

@@ -1,4 +1,4 @@
-"""How a sent paper stands. The register and the exchange's pages both read it here."""
+"""Describes how a sent paper stands, for the register and for the exchange's pages."""
 
 from __future__ import annotations
 
@@ -10,11 +10,12 @@ from sqlalchemy import select
 from hub.catalogue import text
 from hub.clock import localtime
 from office.exchange.organs.directory import Directory
-from office.exchange.receipts import COPIES, is_stopped
+from office.exchange.receipts import COPIES, SentCopy, is_stopped
 from office.exchange.tables import copies
+from office.kit.database.records import fetch_all
 from office.kit.hooks import DeliveryStatus, RecipientStatus
 from office.outgoing.recipients import Delivery
-from office.outgoing.tables import outgoing
+from office.outgoing.tables import PaperRecipient, outgoing
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Mapping, Sequence
@@ -25,78 +26,96 @@ SHAPES = {"13": "wait", "15": "stop", "16": "late"}
 
 
 def delivery_statuses(
-    connection: Connection, lines: Mapping[int, Sequence[Row[Any]]], language: str
+    connection: Connection, rows: Mapping[int, Sequence[Row[Any]]], language: str
 ) -> dict[int, DeliveryStatus]:
-    """`lines` has the register's recipients of each paper."""
-    rows = connection.execute(COPIES.where(copies.c.paper.in_(lines))).all()
-    result, sent = {paper: DeliveryStatus() for paper in lines}, defaultdict(list)
-    if not rows:
-        return result
-    for row in rows:
-        sent[row.paper].append(row)
-    directory = Directory(connection, localtime(max(entry.queued_at for entry in rows)).date())
-    for paper, own in sent.items():
-        status = result[paper]
-        status.recalled = _recalled(own, language)
-        if newer := max(entry.replaced_by or 0 for entry in own):
+    """Return `statuses_of` for the raw rows that the register passes to its channel."""
+    lines = {paper: [PaperRecipient.from_row(row) for row in rows[paper]] for paper in rows}
+    return statuses_of(connection, lines, language)
+
+
+def statuses_of(
+    connection: Connection, lines: Mapping[int, Sequence[PaperRecipient]], language: str
+) -> dict[int, DeliveryStatus]:
+    """Return how each paper stands on the axis. `lines` has the recipients of each paper."""
+    all_copies = fetch_all(connection, SentCopy, COPIES.where(copies.c.paper.in_(lines)))
+    statuses, sent = {paper: DeliveryStatus() for paper in lines}, defaultdict(list)
+    if not all_copies:
+        return statuses
+    for copy in all_copies:
+        sent[copy.paper].append(copy)
+    directory = Directory(
+        connection, localtime(max(entry.queued_at for entry in all_copies)).date()
+    )
+    for paper, paper_copies in sent.items():
+        status = statuses[paper]
+        status.recalled = _recall_summary(paper_copies, language)
+        if newer := max(entry.replaced_by or 0 for entry in paper_copies):
             code = connection.scalar(select(outgoing.c.notation).filter_by(id=newer))
             status.replaced = text(language, "exchange.replaced_by", code=code)
             status.replaced_by = newer
-        _name(status, directory, own, lines[paper], language)
+        _add_labels(status, directory, paper_copies, lines[paper], language)
         for line in lines[paper]:
-            meant = [entry for entry in own if line.id in entry.lines]
-            if mark := _mark(line, meant, status, language):
+            meant = [entry for entry in paper_copies if line.id in entry.lines]
+            if mark := _recipient_status(line, meant, status, language):
                 status.marks[line.id] = mark
-    return result
+    return statuses
 
 
 def recipient_label(
     directory: Directory, code: str, name: str, lines: Iterable[str], language: str
 ) -> str:
-    """Name a body, and the ended ones in whose place it gets the paper."""
+    """Return a body's name, with those of the ended bodies in whose place it gets the paper."""
     ended = ", ".join(line for line in lines if directory.inherits(code, line))
     return text(language, "exchange.heir", name=name, ended=ended) if ended else name
 
 
-def _name(
+def _add_labels(
     status: DeliveryStatus,
     directory: Directory,
-    sent: list[Row[Any]],
-    lines: Sequence[Row[Any]],
+    sent: list[SentCopy],
+    lines: Sequence[PaperRecipient],
     language: str,
 ) -> None:
-    for row in sent:
-        own = {line.id: line.name for line in lines if line.id in row.lines}
-        status.called[row.organ] = recipient_label(
-            directory, row.organ, row.name, own.values(), language
+    """Fill in a status's labels for the bodies, and for the lines that go to a successor."""
+    for copy in sent:
+        line_names = {line.id: line.name for line in lines if line.id in copy.lines}
+        status.called[copy.organ] = recipient_label(
+            directory, copy.organ, copy.name, line_names.values(), language
         )
-        for id, name in own.items():
-            if (
-                heir := recipient_label(directory, row.organ, row.name, [name], language)
-            ) != row.name:
+        for id, name in line_names.items():
+            heir = recipient_label(directory, copy.organ, copy.name, [name], language)
+            if heir != copy.name:
                 status.heirs[id] = heir
 
 
-def _recalled(sent: list[Row[Any]], language: str) -> str:
-    if asked := [row.recall for row in sent if row.recall]:
+def _recall_summary(sent: list[SentCopy], language: str) -> str:
+    """Return the words for how far a recall has come, or "" if there is none."""
+    if asked := [copy.recall for copy in sent if copy.recall]:
         back = asked.count("15")
         return text(language, "exchange.tally_recalled", back=back, count=len(asked))
     return text(language, "exchange.stopped") if any(map(is_stopped, sent)) else ""
 
 
-def _mark(
-    line: Row[Any], meant: list[Row[Any]], paper: DeliveryStatus, language: str
+def _recipient_status(
+    line: PaperRecipient, meant: list[SentCopy], paper: DeliveryStatus, language: str
 ) -> RecipientStatus | None:
-    if rows := [row for row in meant if row.recall]:
-        codes = {row.recall for row in rows}
-        kept = [row for row in rows if row.recall == "16"]
+    """Return what to show for one recipient in place of the register's own state, or None.
+
+    `meant` are the copies of the bodies that the line stands for.
+    """
+    if recalled := [copy for copy in meant if copy.recall]:
+        codes = {copy.recall for copy in recalled}
+        kept = [copy for copy in recalled if copy.recall == "16"]
         reason = (
-            f"{row.name}: {row.recall_reason}" if meant[1:] else row.recall_reason for row in kept
+            f"{copy.name}: {copy.recall_reason}" if meant[1:] else copy.recall_reason
+            for copy in kept
         )
         code = "16" if kept else min(codes)
         words = text(language, f"exchange.status_{code}")
         return RecipientStatus(
-            SHAPES[code], _recalled(rows, language) if meant[1:] else words, "; ".join(reason)
+            SHAPES[code],
+            _recall_summary(recalled, language) if meant[1:] else words,
+            "; ".join(reason),
         )
     if line.state != Delivery.UNSENT:
         by_hand = paper.recalled and not meant and line.state != Delivery.REFUSED
@@ -105,8 +124,8 @@ def _mark(
         )
     if any(map(is_stopped, meant)):
         return RecipientStatus("stop", text(language, "exchange.stopped"))
-    if any(row.fault and not row.status for row in meant):
+    if any(copy.fault and not copy.status for copy in meant):
         return RecipientStatus("late", text(language, "exchange.not_sent"), line.remark)
-    if any(not row.ended_at for row in meant):
+    if any(not copy.ended_at for copy in meant):
         return RecipientStatus("wait", text(language, "exchange.view_queued"))
     return RecipientStatus("stop", text(language, "exchange.not_owed")) if paper.withdrawn else None

@@ -1,8 +1,11 @@
-"""Inbox and outbox. None is logged, so that a state secret can be erased; the registers are."""
+"""The tables of the inbox and the outbox.
+
+Unlike the registers they are not logged, so that a state secret can be erased from them.
+"""
 
 from datetime import date
 from enum import StrEnum, auto
-from typing import Any
+from typing import Any, TypedDict
 
 from sqlalchemy import (
     JSON,
@@ -31,7 +34,16 @@ PATH = "/office/exchange"
 HELD_BACK = "exchange.held_back"
 
 
+class Fault(TypedDict):
+    """A stored UserError: its catalogue key, and the values for its placeholders."""
+
+    key: str
+    facts: dict[str, Any]
+
+
 class State(StrEnum):
+    """What has become of a package in the inbox."""
+
     UNFETCHED = auto()  # the axis lists it, but has not handed it over
     UNREAD = auto()
     WAITING = auto()  # for the clerk
@@ -93,7 +105,7 @@ class InboxMessage(Record, frozen=True):
     times: int
     readings: int
     state: str
-    fault: Any
+    fault: Fault | None
     sender: str
     sender_name: str
     document: str
@@ -109,15 +121,15 @@ class InboxMessage(Record, frozen=True):
     due: date | None
     priority: int
     answers: int | None
-    replaces: Any
+    replaces: list[str]  # the ids of documents
     updates: str
     told: str
     reason: str
     decided_by: str
     recall: str
     recall_reason: str
-    signature: Any
-    warnings: Any
+    signature: dict[str, Any] | None
+    warnings: list[str] | None
     incoming: int | None
 
 
@@ -131,6 +143,19 @@ enclosures = Table(
     Column("report", JSON(none_as_null=True)),  # on a PDF's signatures
     sqlite_autoincrement=True,
 )
+
+
+class Enclosure(Record, frozen=True):
+    """A file that came in a package."""
+
+    stored_in = enclosures
+
+    id: int
+    package: int
+    name: str
+    file: str
+    report: dict[str, Any] | None
+
 
 outbox = Table(
     "exchange_outbox",
@@ -167,7 +192,7 @@ class OutboxMessage(Record, frozen=True):
     code: str
     envelope: str
     receipt: str
-    files: Any
+    files: list[list[str]]
     paper: int | None
     topic: str
     about: int | None
@@ -175,9 +200,9 @@ class OutboxMessage(Record, frozen=True):
     queued_at: int
     tried: bool
     ended_at: int | None
-    fault: Any
+    fault: Fault | None
     failures: int
-    last_failure: Any
+    last_failure: Fault | None
     first_refused_at: int | None
     retry_at: int | None
     unconfirmed: bool
@@ -207,6 +232,32 @@ copies = Table(
     sqlite_autoincrement=True,
 )
 
+
+class PaperCopy(Record, frozen=True):
+    """What has become of a sent paper at one body."""
+
+    stored_in = copies
+
+    id: int
+    paper: int
+    package: int
+    lines: list[int]
+    organ: str
+    name: str
+    document: str
+    status: str
+    reason: str
+    recall: str
+    recall_reason: str
+    refused_at: str
+    updated: str
+    update_reason: str
+    hindrance: Fault | None
+    heard_at: int | None
+    replaced_by: int | None
+    revoked_by: int | None
+
+
 # The papers that were recalled or replaced: they are owed to nobody any more.
 _STOPPED = (outbox.c.fault["key"].as_string() == HELD_BACK) & ~outbox.c.tried
 WITHDRAWN = (
@@ -231,6 +282,24 @@ link = Table(
     Column("list_version", Text, nullable=False, server_default=""),  # of a folder's list
 )
 
+
+class LinkState(Record, frozen=True):
+    """When the axis was last asked and reached, and how its list of bodies was last fetched."""
+
+    stored_in = link
+
+    id: int
+    polled_at: int | None
+    reached_at: int | None
+    away_since: int | None
+    fault: Fault | None
+    listed_at: int | None
+    list_scheduled_at: int | None
+    list_checked_at: int | None
+    list_fault: Fault | None
+    list_version: str
+
+
 # The bodies that the axis named when it was last asked.
 listed = Table(
     "exchange_listed",
@@ -243,6 +312,22 @@ listed = Table(
     Column("portal", Text, nullable=False, server_default=""),
     Index(None, "name"),
 )
+
+
+class ListedBody(Record, frozen=True):
+    """A body as the axis lists it."""
+
+    stored_in = listed
+
+    code: str
+    name: str
+    phone: str
+    words: str
+    superior: str
+    former_code: str
+    relation: str
+    portal: str
+
 
 # The latest that each commune has shared. A row without totals keeps older packages out.
 totals = Table(

@@ -37,13 +37,17 @@ METHODS = frozenset(entry for entry in SignatureMethod if not entry.name.startsw
 
 class _Verifier(XMLVerifier):
     def _c14n(self, nodes: Any, algorithm: Any, inclusive_ns_prefixes: Any = None) -> Any:
-        """In a default namespace, lxml adds a false xmlns="" below any element but a root."""
+        """Canonicalize an element as if it were a root.
+
+        In a default namespace, lxml adds a false xmlns="" below any other element.
+        """
         if nodes.getparent() is not None:
             nodes = etree.fromstring(etree.tostring(nodes, with_tail=False), _parser())
         return super()._c14n(nodes, algorithm, inclusive_ns_prefixes)
 
 
 def verify(package: Path, settings: Settings) -> Signature:
+    """Return whether a package's signature is intact, who made it, and how far they are trusted."""
     try:
         return _verify(_whole(package), settings)
     except Exception:  # a parser that is fed any file raises anything
@@ -51,7 +55,7 @@ def verify(package: Path, settings: Settings) -> Signature:
 
 
 def _whole(package: Path) -> bytes:
-    """Return what the reader has read: nothing before the root or after it."""
+    """Return the XML as the reader sees it: repaired, and with nothing outside the root."""
     with package.open("rb") as source:
         xml = b"".join(repair_package(source, LARGEST, Leniency()))
     root = re.findall(rb"<([\w:.-]+)", re.sub(rb"(?s)<!--.*?-->", b"", xml[:4096]))[0]
@@ -72,23 +76,26 @@ def _verify(xml: bytes, settings: Settings) -> Signature:
     if "" not in references or len(references) > MOST_REFERENCES:
         return Signature(Verdict.PARTIAL)
     chain = load_chain(b64decode(entry.text) for entry in carried[:MOST_CERTIFICATES])
-    own = next((entry for entry in chain if not entry.ca), chain[0])
-    if not _is_intact(xml, own):
+    certificate = next((entry for entry in chain if not entry.ca), chain[0])
+    if not _is_intact(xml, certificate):
         return Signature(Verdict.CHANGED)
-    trust = _trust(own, ValidationContext(**trust_of(settings, chain)))
-    return Signature(Verdict.INTACT, name_in(own.subject), name_in(own.issuer), trust)
+    trust = _trust(certificate, ValidationContext(**trust_of(settings, chain)))
+    return Signature(
+        Verdict.INTACT, name_in(certificate.subject), name_in(certificate.issuer), trust
+    )
 
 
-def _is_intact(xml: bytes, own: Any) -> bool:
+def _is_intact(xml: bytes, certificate: Any) -> bool:
+    """Return whether the signature fits the XML and the certificate's key."""
     expected = SignatureConfiguration(
         expect_references=True,  # any number
         signature_methods=METHODS,
         digest_algorithms=frozenset(DigestAlgorithm),
         ignore_ambiguous_key_info=True,  # only the certificate's key is used
-        verification_time=own.not_valid_before,  # its days are a matter of trust
+        verification_time=certificate.not_valid_before,  # its days are a matter of trust
         default_reference_c14n_method=CanonicalizationMethod.CANONICAL_XML_1_0,
     )
-    key = load_der_x509_certificate(own.dump())
+    key = load_der_x509_certificate(certificate.dump())
     try:
         _Verifier().verify(
             xml, x509_cert=key, parser=_parser(), validate_schema=False, expect_config=expected
@@ -98,13 +105,14 @@ def _is_intact(xml: bytes, own: Any) -> bool:
     return True
 
 
-def _trust(own: Any, context: ValidationContext) -> Trust:
-    if is_test(own):
+def _trust(certificate: Any, context: ValidationContext) -> Trust:
+    """Return how far a certificate is trusted today."""
+    if is_test(certificate):
         return Trust.TEST
-    if own.not_valid_after < datetime.now(UTC):
+    if certificate.not_valid_after < datetime.now(UTC):
         return Trust.EXPIRED
     try:
-        asyncio.run(path_of(own, context))
+        asyncio.run(path_of(certificate, context))
     except UserError:
         return Trust.UNKNOWN
     return Trust.TRUSTED

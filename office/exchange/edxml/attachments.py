@@ -19,6 +19,8 @@ from office.exchange.edxml.zipped import unzip_attachment
 
 
 class Label(NamedTuple):
+    """What the manifest or an attachment itself says about a file."""
+
     id: str
     name: str
     content_type: str
@@ -26,10 +28,12 @@ class Label(NamedTuple):
 
     @property
     def file(self) -> str:
+        """The file's name. Without one, it is made from the id and the type."""
         suffix = mimetypes.guess_extension(self.content_type) or ""
         return file_name(self.name or f"{self.id or '_'}{suffix}")
 
     def fits(self, other: "Label") -> bool:
+        """Return whether two labels describe the same file: by id, or else by name."""
         if self.id and other.id:
             return self.id == other.id
         return self.name == other.name or not (self.name and other.name)
@@ -47,6 +51,7 @@ def type_of(name: str) -> str:
 def attachments_in(
     picker: Picker, payloads: dict[Element, Payload], spool: Spool, room: int
 ) -> Iterator[Attachment]:
+    """Yield a package's attachments, unzipped if need be. `room` limits their total size."""
     for element, label in _paired(picker):
         elements = [entry for name in CARRIERS for entry in picker.all(element, name)]
         if not elements or any(map(len, elements)):
@@ -68,6 +73,10 @@ def attachments_in(
 
 
 def _paired(picker: Picker) -> Iterator[tuple[Element, Label]]:
+    """Yield each attachment's element with its label, completed from the manifest.
+
+    Raise BadPackage if the manifest and the attachments do not match.
+    """
     manifests = picker.parts("edXMLManifest", "Manifest")
     listed = _labels(
         picker, [entry for manifest in manifests for entry in picker.all(manifest, "Reference")]
@@ -87,6 +96,7 @@ def _paired(picker: Picker) -> Iterator[tuple[Element, Label]]:
 
 
 def _labels(picker: Picker, elements: list[Element]) -> dict[Element, Label]:
+    """Return the label of each element that is not empty. Refuse an id that comes twice."""
     if len(elements) > MOST_ATTACHMENTS:
         raise BadPackage("edxml.too_complex")
     filled = (
@@ -103,8 +113,8 @@ def _labels(picker: Picker, elements: list[Element]) -> dict[Element, Label]:
 
 def _label(picker: Picker, element: Element) -> Label:
     return Label(
-        re.sub("(?i)^cid:", "", picker.said(element, "ContentId", "href").strip("<>")),
-        picker.said(element, "AttachmentName", "Name"),
-        picker.said(element, "ContentType"),
-        picker.said(element, "Description"),
+        re.sub("(?i)^cid:", "", picker.first_text(element, "ContentId", "href").strip("<>")),
+        picker.first_text(element, "AttachmentName", "Name"),
+        picker.first_text(element, "ContentType"),
+        picker.first_text(element, "Description"),
     )

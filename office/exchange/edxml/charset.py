@@ -1,4 +1,4 @@
-"""Turns the bytes that vendors write into well-formed UTF-8, piece by piece."""
+"""Turns the bytes that vendors write into well-formed UTF-8, chunk by chunk."""
 
 import codecs
 import re
@@ -41,6 +41,7 @@ def repair_package(source: IO[bytes], limit: int, leniency: Leniency) -> Iterato
 
 
 def _within(source: IO[bytes], limit: int) -> Iterator[bytes]:
+    """Yield a file's chunks, and raise BadPackage once they exceed the limit."""
     size = 0
     for chunk in iter(partial(source.read, CHUNK), b""):
         require_within(size := size + len(chunk), limit)
@@ -62,7 +63,10 @@ def _beginning(head: bytes) -> tuple[str, int]:
 
 
 def _wide(head: bytes, first: int) -> tuple[str, int] | None:
-    """Tell the byte order by the mark, or else by where the first tag's zeros stand."""
+    """Return the UTF-16 or UTF-32 encoding and the start of the XML, or None for any other.
+
+    The byte order is told by where the zeros of the first "<" stand.
+    """
     for encoding in WIDE:
         unit = "<".encode(encoding)
         start = first - unit.index(b"<")
@@ -72,14 +76,17 @@ def _wide(head: bytes, first: int) -> tuple[str, int] | None:
 
 
 def _supported_encoding(encoding: str) -> str:
-    """Python has further codecs, such as zlib and idna, that do not decode in bounded steps."""
+    """Return an encoding if it is an ordinary single-byte one, or raise LookupError.
+
+    Python has further codecs, such as zlib and idna, that do not decode in bounded steps.
+    """
     if not re.match("(?i)windows|cp|iso|latin|(us-)?ascii", encoding):
         raise LookupError(encoding)
     return encoding
 
 
 class _Characters:
-    """Mends what XML forbids and Word or a text template lets through: "Sở KH&ĐT"."""
+    """Repairs characters that XML forbids but vendors let through, as in "Sở KH&ĐT"."""
 
     def __init__(self, leniency: Leniency) -> None:
         self._leniency = leniency
@@ -87,6 +94,7 @@ class _Characters:
         self._awaited = b""  # the end of the CDATA or comment in which nothing is markup
 
     def mended(self, chunks: Iterator[bytes]) -> Iterator[bytes]:
+        """Yield the chunks with control characters blanked and references repaired."""
         rest = b""
         for chunk in chunks:
             if (blanked := chunk.translate(_BLANKED)) != chunk:
@@ -105,25 +113,27 @@ class _Characters:
             done = match.end()
         return b"".join([*pieces, data[done : max(done, safe)]]), data[max(done, safe) :]
 
-    def _markup(self, result: bytes) -> bytes:
+    def _markup(self, markup: bytes) -> bytes:
+        """Repair a reference, or note that a CDATA section or a comment begins or ends."""
         self._met += 1
         if self._met > MOST_MARKUP:
             raise BadPackage("edxml.too_complex")
-        if self._awaited or not result.startswith(b"&"):
-            ends = result == self._awaited
-            self._awaited = b"" if ends else self._awaited or _CLOSING.get(result, b"")
-            return result
-        if (good := _reference(result)) != result:
+        if self._awaited or not markup.startswith(b"&"):
+            ends = markup == self._awaited
+            self._awaited = b"" if ends else self._awaited or _CLOSING.get(markup, b"")
+            return markup
+        if (good := _reference(markup)) != markup:
             self._leniency.forgive("edxml.characters")
         return good
 
 
-def _reference(result: bytes) -> bytes:
-    if result in _OWN_ENTITIES:
-        return result
-    if number := _NUMBERED.fullmatch(result):
+def _reference(markup: bytes) -> bytes:
+    """Return a well-formed replacement for an entity, a character reference or a bare "&"."""
+    if markup in _OWN_ENTITIES:
+        return markup
+    if number := _NUMBERED.fullmatch(markup):
         code = int(number[1]) if number[1] else int(number[2], 16)
-        return b" " if code < 32 and code in CONTROLS else result
-    if letters := html5.get(result[1:].decode()):
+        return b" " if code < 32 and code in CONTROLS else markup
+    if letters := html5.get(markup[1:].decode()):
         return b"".join(b"&#%d;" % ord(letter) for letter in letters)
-    return b"&amp;" + result[1:]
+    return b"&amp;" + markup[1:]

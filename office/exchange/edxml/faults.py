@@ -1,4 +1,4 @@
-"""Why a package is neither read nor written."""
+"""The errors and limits for reading and writing a package."""
 
 from hub.errors import UserError
 
@@ -9,11 +9,11 @@ SECRET = "edxml.secret"
 
 
 class BadPackage(UserError):
-    """`text(language, bad.reason, **bad.values)` names the cause."""
+    """A package cannot be read or written. `text(language, reason, **values)` says why."""
 
 
 class Leniency:
-    """Notes each departure from the standard that is forgiven; a strict one forgives none."""
+    """Collects the departures from the standard that are tolerated. A strict one raises."""
 
     def __init__(self, strict: bool = False) -> None:
         self.strict = strict

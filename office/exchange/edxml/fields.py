@@ -33,6 +33,8 @@ def children(parent: Element, *names: str) -> list[Element]:
 
 
 class Picker:
+    """Reads values from a package's tree, and remembers which elements it has understood."""
+
     def __init__(self, root: Element, leniency: Leniency) -> None:
         self.root, self.leniency = root, leniency
         self._paths: dict[Element, str] = {}  # of the elements that were understood
@@ -50,18 +52,19 @@ class Picker:
                 yield from self._parts(element, keys)
 
     def all(self, parent: Element, *names: str) -> list[Element]:
+        """Return the children of these names, and mark them as understood."""
         elements = children(parent, *names)
         self._paths |= dict.fromkeys(elements, "")
         return elements
 
-    def said(self, parent: Element, *names: str) -> str:
+    def first_text(self, parent: Element, *names: str) -> str:
         """Return the first text in a child or an attribute of one of these names."""
         attributes = {key_of(name): tidy(value) for name, value in parent.items()}
         texts = [text_of(element) for name in names for element in self.all(parent, name)]
         return next(filter(None, (*texts, *(attributes.get(key_of(name)) for name in names))), "")
 
     def fields(self, parent: Element, path: str, fields: Iterable[Field]) -> dict[str, Any]:
-        """Return the values that are there; an empty element counts as absent."""
+        """Return the values of those fields that are present. An empty element counts as absent."""
         self._paths[parent] = path
         result = {}
         for field in fields:
@@ -71,6 +74,7 @@ class Picker:
         return result
 
     def _holders(self, parent: Element, field: Field) -> list[Element]:
+        """Return the elements that hold a field's values, and record their paths."""
         elements, path = (
             [parent, *self.all(parent, *WRAPPERS.get(field.path, ()))],
             self._paths[parent],
@@ -104,7 +108,10 @@ class Picker:
         return elements
 
     def _each_organ(self, holder: Element) -> list[Element]:
-        """Several identifiers in one element are several bodies; a name is of no certain one."""
+        """Split an element with several identifiers into one for each body.
+
+        Its name is dropped then, since it is not known whose it is.
+        """
         ids = [
             child
             for child in children(holder, "OrganId")
@@ -119,6 +126,7 @@ class Picker:
         return organs
 
     def _value(self, element: Element, field: Field) -> Any:
+        """Parse an element's value. A bad one gives None, unless the field is vital."""
         if isinstance(field.kind, Block):
             return field.kind.make(**self.fields(element, self._paths[element], field.kind.fields))
         text = self._code(element) or text_of(element)
@@ -133,14 +141,16 @@ class Picker:
         return None
 
     def _code(self, element: Element) -> str:
-        """Some vendors cite a code in two parts, as the document's own is written."""
-        parts = (self.said(element, name) for name in ("CodeNumber", "CodeNotation"))
+        """Return a code that is cited in two parts, as some vendors do, or else ""."""
+        parts = (self.first_text(element, name) for name in ("CodeNumber", "CodeNotation"))
         return "/".join(filter(None, parts))
 
     def extras(self) -> tuple[Extra, ...]:
+        """Return the elements that were not understood, so that they can be written again."""
         return tuple(sorted(self._left(self.root), key=lambda extra: (extra.parent, extra.xml)))
 
     def _left(self, parent: Element) -> Iterator[Extra]:
+        """Yield the outermost elements below `parent` in which nothing was understood."""
         path = self._paths.get(parent, "")
         for element in parent:
             if key_of(element.tag) in SIGNATURES:

@@ -13,6 +13,8 @@ if TYPE_CHECKING:
 
 
 class Field(NamedTuple):
+    """The path of an element, the attribute that it fills, and how its value is spelled."""
+
     path: str
     name: str
     kind: Spelling | Block = TEXT
@@ -21,6 +23,8 @@ class Field(NamedTuple):
 
 
 class Block:
+    """A group of fields from which `make` builds one value."""
+
     def __init__(self, make: Callable[..., object], *fields: Field) -> None:
         self.make, self.fields = make, fields
 

@@ -22,6 +22,8 @@ class Purpose(IntEnum):
 
 
 class Organ(Struct, frozen=True):
+    """A body that sends or receives documents, known by its identifier."""
+
     id: str
     name: str = ""
     superior: str = ""
@@ -55,6 +57,8 @@ class DocumentReference(Struct, frozen=True, kw_only=True):
 
 
 class Hop(Struct, frozen=True):
+    """A body through which a package has passed, and when."""
+
     organ: str = ""
     at: datetime | None = None
 
@@ -67,11 +71,15 @@ class Receiver(Struct, frozen=True):
 
 
 class Replaced(Struct, frozen=True):
+    """A document that this one replaces, and the bodies at which it does."""
+
     id: str = ""
     organs: tuple[str, ...] = ()
 
 
 class Business(Struct, frozen=True, kw_only=True):
+    """What a document is for: whether it is new, or revokes, updates or replaces another."""
+
     purpose: Purpose = Purpose.NEW
     about: str = ""  # the id of the document that is revoked or updated
     reason: str = ""
@@ -137,12 +145,14 @@ class Document(Struct, frozen=True, kw_only=True):
 
     @property
     def code(self) -> str:
+        """The whole number and notation, such as `12/NQ-HĐND`."""
         if self.notation and self.number.endswith(f"/{self.notation}"):
             return self.number  # the whole code was typed as the number
         return "/".join(part for part in (self.number, self.notation) if part)
 
     @property
     def cited(self) -> DocumentReference:
+        """The reference by which a reply or a status cites this document."""
         return DocumentReference(
             organ=self.sender.id, code=self.code, id=self.id, issued=self.issued
         )
@@ -163,6 +173,8 @@ class Document(Struct, frozen=True, kw_only=True):
 
 
 class Status(Struct, frozen=True, kw_only=True):
+    """A report on what has become of a document, or a request to return it."""
+
     sender: Organ
     about: DocumentReference
     code: StatusCode

@@ -1,4 +1,4 @@
-"""Turns a stream into a small tree, with the attachments' bytes led past it.
+"""Parses a package into a small tree. The attachments' bytes go to a `Spool` instead.
 
 Expat is driven directly, since tree builders hold a text node whole. Prefixes are resolved here,
 since vendors leave some undeclared.
@@ -21,7 +21,9 @@ CARRIERS = ("value", "contenttransferencoded", "content", "data")  # the likelie
 # Room for a document to every commune of the country.
 MOST_NODES, MOST_LETTERS, DEEPEST, LONGEST_TAG, MOST_PREFIXES = 60_000, 8 << 20, 40, 1 << 18, 100
 ALIASES = {"author": "signerinfo", "filename": "attachmentname", "mimetype": "contenttype"}
-_POST = re.compile(rb"MessageHeader|Attachment|Content-Transfer-Encoding|Content-ID", re.IGNORECASE)
+_CONTENT = re.compile(
+    rb"MessageHeader|Attachment|Content-Transfer-Encoding|Content-ID", re.IGNORECASE
+)
 
 
 def key_of(tag: str) -> str:
@@ -47,6 +49,7 @@ class Parser:
         return self._tree.close()
 
     def _feed(self, parser: expat.XMLParserType, chunks: Iterator[bytes]) -> None:
+        """Feed the chunks to Expat. Junk after the root element is tolerated."""
         fed, chunk = 0, b""
         try:
             for chunk in chunks:
@@ -57,7 +60,7 @@ class Parser:
             parser.Parse(b"", True)
         except expat.ExpatError:
             rest = chunk[max(0, parser.ErrorByteIndex - fed + len(chunk)) :]
-            if not self._nodes or self._open[1:] or _holds_post(chain([rest], chunks)):
+            if not self._nodes or self._open[1:] or _holds_content(chain([rest], chunks)):
                 raise
             self._leniency.forgive("edxml.trailing")
 
@@ -77,9 +80,9 @@ class Parser:
             raise BadPackage("edxml.too_complex")
         self._count(1 + len(given), sum(map(len, (name, *given, *given.values()))))
         attributes = {
-            self._resolved(one, prefixes) if ":" in one else one: value
-            for one, value in given.items()
-            if one not in declared
+            self._resolved(attribute, prefixes) if ":" in attribute else attribute: value
+            for attribute, value in given.items()
+            if attribute not in declared
         }
         element = self._tree.start(self._resolved(name, prefixes), attributes)
         self._open.append((element, prefixes))
@@ -90,6 +93,7 @@ class Parser:
             self.payloads[element] = self._spool.new()
 
     def _resolved(self, name: str, prefixes: dict[str, str]) -> str:
+        """Return a name with its namespace in braces, or bare if that is one of edXML's."""
         prefix, _, local = name.rpartition(":")
         if prefix not in prefixes:
             self._leniency.forgive("edxml.undeclared_prefix")
@@ -110,16 +114,20 @@ class Parser:
             self._tree.data(text)
 
     def _count(self, nodes: int, letters: int) -> None:
+        """Add to the totals of nodes and letters, and refuse a package that has too many."""
         self._nodes += nodes
         self._letters += letters
         if self._nodes > MOST_NODES or self._letters > MOST_LETTERS:
             raise BadPackage("edxml.too_complex")
 
 
-def _holds_post(rest: Iterable[bytes]) -> bool:
-    """What follows the root is no junk if a second document or a file would be lost with it."""
+def _holds_content(rest: Iterable[bytes]) -> bool:
+    """Return whether the bytes after the root hold a second document or a file.
+
+    They are no junk then, because that would be lost with them.
+    """
     seen = b""
-    return any(_POST.search(seen := seen[-30:] + chunk) for chunk in rest)
+    return any(_CONTENT.search(seen := seen[-30:] + chunk) for chunk in rest)
 
 
 def _refuse_dtd(*_: object) -> NoReturn:

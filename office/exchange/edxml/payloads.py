@@ -11,6 +11,8 @@ _DATA_URI = re.compile("^data:[^,]{0,200};base64,")
 
 
 class Payload:
+    """The bytes of one attachment, in a file in the folder or else in memory."""
+
     def __init__(self, folder: Path | None) -> None:
         self.path = folder / secrets.token_hex(12) if folder else None
         self.file: IO[bytes] = self.path.open("xb") if self.path else BytesIO()
@@ -24,6 +26,7 @@ class Payload:
         self.size += self.file.write(chunk)
 
     def decode(self, text: str) -> None:
+        """Decode the next piece of base64. A fault sets `broken` instead of raising."""
         given = self._rest + "".join(text.split())
         letters = given if self.size else _DATA_URI.sub("", given, count=1)
         letters = letters.replace("-", "+").replace("_", "/")
@@ -59,6 +62,7 @@ class Spool:
         return self.payloads[-1]
 
     def keep_only(self, kept: list[bytes | Path]) -> None:
+        """Close all payloads, and delete the files of those that are not kept."""
         for payload in self.payloads:
             if payload.path and payload.path not in kept:
                 payload.path.unlink(missing_ok=True)

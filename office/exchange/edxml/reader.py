@@ -64,6 +64,7 @@ def _read(source: IO[bytes], spool: Spool, limit: int, leniency: Leniency) -> Me
 
 
 def _message(picker: Picker) -> Message:
+    """Build the document or the status from the header, without attachments."""
     headers = picker.parts("MessageHeader") or picker.parts("Status")
     if not headers and key_of(picker.root.tag) == "status":
         headers = [picker.root]
@@ -91,6 +92,7 @@ def _is_status(header: Element) -> bool:
 def _fields(
     picker: Picker, header: Element, parts: dict[str, tuple[layout.Field, ...]]
 ) -> dict[str, Any]:
+    """Return the values that are present in these parts of the package, by attribute name."""
     result: dict[str, Any] = {}
     for name, fields in parts.items():
         for part in [header] if name == "MessageHeader" else picker.parts(name):
@@ -99,6 +101,7 @@ def _fields(
 
 
 def _made_id(document: Document, leniency: Leniency) -> str:
+    """Make up an id for a document that came without one."""
     leniency.forgive("edxml.no_id")
     organ, code = document.sender.id, document.code
     return document_id(organ, document.issued, code) if document.issued else f"{organ},,{code}"

@@ -29,16 +29,18 @@ _NO_MARKS = ("fullname", "staff", "bussinessdocreason")
 
 
 def refuse_secret(root: Element) -> None:
+    """Raise BadPackage if any element or attribute marks the package as secret."""
     statuses = (entry for entry in root.iter() if children(entry, "StatusCode"))
     reasons = {child for status in statuses for child in children(status, "Description")}
     for element in (entry for entry in root.iter() if entry not in reasons):
         inner = (child.text or "" for child in children(element, "Level", "Value", "Name"))
         texts = [(element.tag, value) for value in (element.text or "", *inner)]
-        if any(_marks(name, tidy(value)) for name, value in (*texts, *element.items())):
+        if any(_is_secrecy_mark(name, tidy(value)) for name, value in (*texts, *element.items())):
             raise BadPackage(SECRET)
 
 
-def _marks(name: str, value: str) -> bool:
+def _is_secrecy_mark(name: str, value: str) -> bool:
+    """Return whether this value, under this name, is a mark of secrecy."""
     key = re.sub("[_-]", "", key_of(name))
     if _FIELD.fullmatch(key):
         return not _OPEN.fullmatch(fold(value))

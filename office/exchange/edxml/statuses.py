@@ -19,13 +19,14 @@ RECALLS = (StatusCode.RECALL_ASKED, StatusCode.RECALL_AGREED, StatusCode.RECALL_
 _LAST = (StatusCode.REFUSED, StatusCode.RECALL_AGREED, StatusCode.RECALL_REFUSED)
 
 
-def moves_forward(status_code: StatusCode | None, told: StatusCode) -> bool:
-    """Say whether a status is news. Steps may be skipped; a recall runs beside the handling.
+def moves_forward(known: StatusCode | None, reported: StatusCode) -> bool:
+    """Return whether a reported status is later than the known one. Steps may be skipped.
 
-    Keep the last code of each of the two, and pass that of the same kind as `known`.
+    A recall runs beside the handling. Keep the last code of each of the two, and pass that of the
+    same kind as `known`.
     """
-    if status_code is None:
+    if known is None:
         return True
-    if (status_code in RECALLS) != (told in RECALLS):
-        return status_code is not StatusCode.RECALL_AGREED
-    return status_code not in _LAST and told > status_code
+    if (known in RECALLS) != (reported in RECALLS):
+        return known is not StatusCode.RECALL_AGREED
+    return known not in _LAST and reported > known

@@ -10,7 +10,7 @@ from office.exchange.edxml.values import tidy
 
 
 def require(**elements: object) -> None:
-    """Name all elements that are empty."""
+    """Raise BadPackage, naming all of these elements that are empty."""
     values = {
         name: tidy(element) if isinstance(element, str) else element
         for name, element in elements.items()
@@ -20,12 +20,14 @@ def require(**elements: object) -> None:
 
 
 def require_organs(*organs: str) -> None:
+    """Raise BadPackage unless each of these is a valid identifier of a body."""
     for organ in organs:
         if not ORGAN_ID.match(organ):
             raise BadPackage("edxml.bad_value", element="OrganId", value=organ[:QUOTED])
 
 
 def check_understood(message: Message) -> None:
+    """Raise BadPackage unless a message has the least that is needed to act on it."""
     if isinstance(message, Document):
         require(From=message.sender.id, To=message.to, Code=message.code, Subject=message.subject)
     else:
@@ -35,6 +37,7 @@ def check_understood(message: Message) -> None:
 
 
 def check_sendable(message: Message) -> None:
+    """Raise BadPackage unless a message has all that the standard requires, and is no secret."""
     if isinstance(message, Document) and message.secret:
         raise BadPackage(SECRET)
     check_understood(message)

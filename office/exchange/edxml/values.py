@@ -1,4 +1,4 @@
-"""How single values are spelled: many ways in, one way out. A reader raises ValueError."""
+"""Reads single values in their many spellings, and writes each in one."""
 
 import re
 from collections.abc import Callable
@@ -17,6 +17,8 @@ YEARS = range(1900, 2200)  # .NET writes the years 1 and 9999 for "no date"
 
 
 class Spelling(NamedTuple):
+    """How to read and write one kind of value. `read` raises ValueError for a bad one."""
+
     read: Callable[[str], Any]
     write: Callable[[Any], str]
     vital: bool = False  # a message can't be understood without it
@@ -28,11 +30,12 @@ def tidy(text: str) -> str:
 
 
 def _moment(text: str) -> datetime:
+    """Parse a date and time in any vendor's format, and return it in local time."""
     if match := _DAY.fullmatch(text):
         year, month, day = match.group(1, 2, 3) if len(match[1]) == 4 else match.group(3, 2, 1)
         hour = re.sub(r"^\d:", r"0\g<0>", match[4] or "00:00")
         # With AM or PM and the year last, the month may well stand first: that stays unread.
-        hour = _of_the_day(hour, "SA|CH|AM|PM" if len(match[1]) == 4 else "SA|CH")
+        hour = _to_24_hours(hour, "SA|CH|AM|PM" if len(match[1]) == 4 else "SA|CH")
         text = f"{year}-{month:0>2}-{day:0>2}T{hour}"
     moment = datetime.fromisoformat(text)
     if moment.year not in YEARS:
@@ -40,8 +43,8 @@ def _moment(text: str) -> datetime:
     return _local(moment)
 
 
-def _of_the_day(hour: str, halves: str) -> str:
-    """Return "04:30 CH", as .NET writes in Vietnamese, by the clock of 24 hours."""
+def _to_24_hours(hour: str, halves: str) -> str:
+    """Convert a time such as "04:30 CH", as .NET writes it in Vietnamese, to 24 hours."""
     if not (match := re.fullmatch(rf"(\d\d)([:\d]+)\s*({halves})", hour)):
         return hour
     return f"{int(match[1]) % 12 + 12 * (match[3] in ('CH', 'PM')):02}{match[2]}"
@@ -60,6 +63,8 @@ def _truth(text: str) -> bool:
 
 
 def up_to(most: int) -> Spelling:
+    """Return the spelling of a whole number from 0 to `most`."""
+
     def checked(value: str | int) -> int:
         return range(most + 1).index(int(value))
 

@@ -44,11 +44,13 @@ def serialize_message(message: Message) -> bytes:
 
 
 def _encoded_size(attachment: Attachment) -> int:
+    """Return an attachment's size in base64."""
     with attachment.open() as file:
         return (file.seek(0, SEEK_END) + 2) // 3 * 4
 
 
 def _tree(message: Message) -> Element:
+    """Build a message's XML, with `GAP` in place of each attachment's bytes."""
     root = Element("edXML", xmlns=NAMESPACE)
     envelope = SubElement(root, "edXML:edXMLEnvelope", PREFIXED)
     header = _Header(SubElement(envelope, "edXML:edXMLHeader"))
@@ -67,6 +69,7 @@ def _tree(message: Message) -> Element:
 
 
 def _attach(manifest: Element, encoded: Element, content_id: str, attachment: Attachment) -> None:
+    """Add an attachment's line to the manifest, and the element for its bytes."""
     label = {
         "ContentId": content_id,
         "ContentType": attachment.content_type or type_of(attachment.name),
@@ -82,12 +85,13 @@ def _attach(manifest: Element, encoded: Element, content_id: str, attachment: At
 
 
 class _Header:
-    """Makes each element when its path is first asked for."""
+    """Builds a package's header. Each element is made when its path is first used."""
 
     def __init__(self, element: Element) -> None:
         self._made = {"": element}
 
     def fill(self, path: str, fields: Iterable[layout.Field], holder: object) -> None:
+        """Write the holder's values for these fields below a path."""
         for field in fields:
             value = getattr(holder, field.name)
             if field.optional and not value:
@@ -96,6 +100,7 @@ class _Header:
                 self._put(layout.indexed_path(f"{path}/{field.path}", place), field, entry)
 
     def restore(self, extra: Extra) -> None:
+        """Put an element that the reader did not understand back where it stood."""
         element = Parser(Spool(None), Leniency(strict=True)).parse(
             BytesIO(extra.xml.encode()), LIMIT
         )
@@ -111,6 +116,7 @@ class _Header:
             raise BadPackage("edxml.bad_value", element=field.path, value=str(value)) from None
 
     def _at(self, path: str) -> Element:
+        """Return the element at a path, and make it and its parents if they are missing."""
         if path not in self._made:
             above, _, name = path.rpartition("/")
             self._made[path] = SubElement(self._at(above), f"edXML:{name.partition('[')[0]}")

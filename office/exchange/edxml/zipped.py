@@ -1,4 +1,4 @@
-"""Unpacks an attachment that a vendor has zipped for the journey under its old name."""
+"""Unpacks an attachment that a vendor has zipped for transport without changing its name."""
 
 import zlib
 from pathlib import PurePosixPath
@@ -53,6 +53,7 @@ def unzip_attachment(attachment: Attachment, size: int, spool: Spool, room: int)
 
 
 def _wrapped(archive: ZipFile, suffix: str) -> ZipInfo | None:
+    """Return the one file that an archive wraps, or None if the archive is itself a document."""
     names = archive.namelist()
     if OFFICE_ENTRIES.intersection(names):
         return None

@@ -1,1 +1,1 @@
-"""The ways by which packages leave and arrive, behind one port."""
+"""The transports ("ends") by which packages leave and arrive. All implement `port.End`."""

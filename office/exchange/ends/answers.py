@@ -48,6 +48,8 @@ class Fields:
 
 
 class Answer(Fields):
+    """An axis's answer to one call, with its HTTP status."""
+
     def __init__(self, response: HTTPResponse, limit: int, secrets: Iterable[str]) -> None:
         """Read a response whatever its HTTP status. Raise Rejected if it exceeds the limit."""
         buffer = BytesIO()
@@ -80,6 +82,7 @@ class Answer(Fields):
         return f"{words} (ErrorCode {code})".lstrip() if code else words
 
     def entries(self) -> Iterator[Fields]:
+        """Return the objects in the answer's `data` list."""
         if bytes(memoryview(self.raw("data"))[:4]) in (b"null", b'""', b"{}"):
             return iter(())
         try:

@@ -100,11 +100,13 @@ class AxisEnd:
         return self._ask("getSynchronizeUnit", Answer[list[Agency]])
 
     def _ask(self, operation: str, shape: type[Answer[Data]], **asked: str) -> Data:
+        """Post an operation's arguments as JSON, and return the answer's data."""
         with self._posted(operation, _json(asked), {}) as answer:
             return _decoded(answer, shape).data
 
     @contextmanager
     def _posted(self, name: str, body: IO[bytes], more: dict[str, str]) -> Iterator[HTTPResponse]:
+        """Post a body, and yield the response if it is a success."""
         with self._server.post(f"/{name}", self._headers | more, body) as answer:
             _raise_if_rejected(answer)
             self._server.require_success(answer.status)
@@ -112,6 +114,7 @@ class AxisEnd:
 
 
 def _raise_if_rejected(answer: HTTPResponse) -> None:
+    """Raise Rejected if the status says that this one package will never be taken or given."""
     if answer.status in FINAL:
         try:
             reason = _decoded(answer, Failure).error[:LONGEST_REASON]
@@ -125,6 +128,7 @@ def _json(asked: dict[str, str]) -> IO[bytes]:
 
 
 def _decoded(answer: HTTPResponse, shape: type[Data]) -> Data:
+    """Read a response as JSON of this shape. Raise Away if it is anything else."""
     try:
         digest_of(read_chunks(answer), LONGEST_ANSWER, body := BytesIO())
         return msgspec.json.decode(body.getvalue(), type=shape)

@@ -98,6 +98,7 @@ class EdocEnd(ABC):
         """Authenticate and send a call, and read at most `limit` bytes."""
 
     def _unsettled(self) -> Iterator[Fields]:
+        """Yield the axis's entries for the documents, then the statuses, that are not settled."""
         for kind in KINDS:
             for entry in self._ask(Call("getReceivedEdocList", _service(kind))).entries():
                 if entry.text("status").lower() not in ("done", "fail"):
@@ -126,6 +127,7 @@ class EdocEnd(ABC):
         raise outage("ends.not_an_answer", address=self.server.address)
 
     def _read(self, call: Call) -> Answer:
+        """Make a call with the time and size limits that suit its operation."""
         server = self.server
         limit = LONGEST_ANSWER
         if call.operation in DIRECTORY_OPERATIONS:
@@ -167,7 +169,11 @@ def read_agencies(entries: Iterable[Fields]) -> list[Agency]:
 
 
 def require_settings(**values: str) -> None:
-    """A stored secret is dropped when its key or address changes, so this is checked late."""
+    """Raise Away, naming those of the settings that are empty.
+
+    This is checked at each call, because a stored secret is dropped when its key or address
+    changes.
+    """
     if missing := [name for name, value in values.items() if not value]:
         raise Away("ends.settings_missing", names=", ".join(missing))
 
@@ -177,5 +183,5 @@ def _service(kind: Kind) -> dict[str, str]:
 
 
 def _is_id(value: str) -> bool:
-    """An id is opaque, but has to fit into a header."""
+    """Return whether a text can be a package's id. An id is opaque, but must fit in a header."""
     return 0 < len(value) <= LONGEST_ID and value.isprintable()

@@ -1,6 +1,6 @@
-"""The end that is a folder: shared, carried on a stick, or served by the province's own adapter.
+"""The end that is a folder: shared, carried on a stick, or served by the province's adapter.
 
-Each body has a tray in it, named by its identifier.
+Each body has a subfolder in it, its tray, which is named by its identifier.
 """
 
 import errno
@@ -29,8 +29,8 @@ DIRECTORY, FAILED = "agencies.json", "failed"
 QUIET_SECONDS = 60  # after which a file without its last tag is no longer being copied
 PACKAGE = re.compile(r"[^.].*\.(ed)?xml", re.IGNORECASE)
 FIRST_TAG = re.compile(rb"<([\w:]+)")
-TROUBLES = {errno.ENOSPC: "ends.folder_full", errno.EDQUOT: "ends.folder_full"}
-TROUBLES |= dict.fromkeys((errno.EACCES, errno.EPERM, errno.EROFS), "ends.folder_denied")
+REASONS_BY_ERRNO = {errno.ENOSPC: "ends.folder_full", errno.EDQUOT: "ends.folder_full"}
+REASONS_BY_ERRNO |= dict.fromkeys((errno.EACCES, errno.EPERM, errno.EROFS), "ends.folder_denied")
 
 
 class FolderEnd:
@@ -38,7 +38,7 @@ class FolderEnd:
         self.root, self.organ, self.limit = root, organ, limit
 
     def send(self, package: IO[bytes], kind: Kind) -> str:
-        with self._reached():
+        with self._translating_errors():
             recipients = read_deliverable(package, self.organ, self.limit).recipients
             name = f"{time.time_ns()}-{self.organ}-{kind}.edxml"
             self._folder(PARTS)
@@ -50,25 +50,28 @@ class FolderEnd:
         return name
 
     def waiting(self, also: Collection[str] = ()) -> list[str]:
-        with self._reached():
+        with self._translating_errors():
             return list(islice((key for key, file in self._tray() if _is_whole(file)), LISTED))
 
     def probe(self) -> int:
-        """A tray counts as a body, so a mistyped identifier must not leave one."""
-        with self._reached():
+        """Check that the folder is writable, and return how many packages wait.
+
+        It makes no tray: a tray counts as a body, so a mistyped identifier must not leave one.
+        """
+        with self._translating_errors():
             has_tray = (tray := self.root / self.organ).exists()
             TemporaryFile(dir=tray if has_tray else self.root, prefix=".").close()
         return len(self.waiting()) if has_tray else 0
 
     def fetch(self, package: str, target: IO[bytes]) -> None:
-        with self._reached():
+        with self._translating_errors():
             if (file := self._find(package)) is None:
                 raise Rejected("ends.gone")
             with file.open("rb") as opened:
                 digest_of(chunks_of(opened), self.limit, target)
 
     def settle(self, package: str, progress: Progress = "done") -> None:
-        with self._reached():
+        with self._translating_errors():
             file = self._find(package)
             if file and progress == "done":
                 file.unlink(missing_ok=True)
@@ -77,7 +80,7 @@ class FolderEnd:
                 file.replace(aside / file.name)
 
     def agencies(self) -> list[Agency]:
-        with self._reached():
+        with self._translating_errors():
             listed = self.root / DIRECTORY
             if not listed.exists():
                 trays = sorted(path.name for path in self.root.iterdir() if path.is_dir())
@@ -90,7 +93,7 @@ class FolderEnd:
                 raise Rejected("ends.bad_directory_line", file=str(listed), line=line) from wrong
 
     def list_version(self) -> str:
-        """Return a mark that changes with the list of bodies; none if there is no list."""
+        """Return a text that changes with the list of bodies, or "" if there is no list."""
         try:
             known = (self.root / DIRECTORY).stat()
         except OSError:
@@ -98,13 +101,14 @@ class FolderEnd:
         return f"{self.organ} {known.st_size} {known.st_mtime_ns}"
 
     def _folder(self, name: str) -> Path:
+        """Return a subfolder, and make it if it is missing."""
         with suppress(FileExistsError):
             (self.root / name).mkdir()
             self._share(self.root / name, 0o2777)
         return self.root / name
 
     def _share(self, path: Path, bits: int) -> None:
-        """Pass on the folder's own rights: the service's umask would shut the other side out."""
+        """Give a path the root folder's permissions. Our umask would shut the other side out."""
         with suppress(OSError):  # sticks and Windows shares have no modes
             path.chmod(self.root.stat().st_mode & bits)
 
@@ -112,7 +116,10 @@ class FolderEnd:
         return next((file for key, file in self._tray() if key == package), None)
 
     def _tray(self) -> Iterator[tuple[str, Path]]:
-        """Yield id and file. A file that changes gets a new id, so it is never removed unread."""
+        """Yield the id and the file of each package in our tray.
+
+        A file that changes gets a new id, so it is never removed unread.
+        """
         for entry in sorted(os.scandir(self._folder(self.organ)), key=lambda element: element.name):
             if PACKAGE.fullmatch(entry.name) and entry.is_file(follow_symlinks=False):
                 with suppress(FileNotFoundError):
@@ -120,13 +127,16 @@ class FolderEnd:
                     yield sha256(mark.encode()).hexdigest()[:32], Path(entry)
 
     @contextmanager
-    def _reached(self) -> Iterator[None]:
-        """The folder is never made here: a share that is not mounted would swallow the post."""
+    def _translating_errors(self) -> Iterator[None]:
+        """Turn a missing folder, or any file error in the block, into Away.
+
+        The root is never made here: packages would be lost in a share that is not mounted.
+        """
         try:
             self.root.stat()
             yield
         except OSError as failure:
-            reason = TROUBLES.get(failure.errno or 0, "ends.folder_away")
+            reason = REASONS_BY_ERRNO.get(failure.errno or 0, "ends.folder_away")
             raise Away(reason, folder=str(self.root)) from failure
 
 
@@ -149,6 +159,7 @@ def _wrong_line(raw: bytes) -> int:
 
 
 def _is_whole(file: Path) -> bool:
+    """Return whether a file is no longer being copied: it has its last tag, or is old enough."""
     with file.open("rb") as opened:
         root, known = FIRST_TAG.search(opened.read(4096)), os.fstat(opened.fileno())
         opened.seek(max(0, known.st_size - 256))

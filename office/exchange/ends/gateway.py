@@ -48,7 +48,7 @@ class GatewayEnd(EdocEnd):
         self._scopes = {name: scope for name, (_, scope) in ROUTES.items()} | _parse_pairs(scopes)
 
     def probe(self) -> int:
-        """Also try the scope for sending, which listing may not need."""
+        """Count the waiting packages, and also get a token for sending, which has its own scope."""
         count = super().probe()
         self._client.token(self._scopes["sendEdoc"])
         return count
@@ -69,7 +69,10 @@ class GatewayEnd(EdocEnd):
         self._ask(Call("registerAgencies", body=BytesIO(msgspec.json.encode(fields))))
 
     def _directory(self) -> Iterator[Fields]:
-        """A gateway may give shorter pages than asked for, or the whole list each time."""
+        """Yield the entries of the list of bodies, page by page.
+
+        A gateway may give shorter pages than asked for, or the whole list each time.
+        """
         offset = 0
         previous: list[str] = []
         while offset < MAX_AGENCIES:
@@ -112,6 +115,7 @@ class GatewayEnd(EdocEnd):
 
 
 def _require_complete(last: Answer, count: int) -> None:
+    """Raise Away if the last page says that there are more bodies than we got."""
     total = last.text("total")
     if total.isdecimal() and count < float(total):
         raise Away("ends.garbled")

@@ -35,6 +35,7 @@ class OAuthClient(Struct, frozen=True):
         return f"<OAuthClient {self.id}>"
 
     def token(self, scope: str, *, renew: bool = False) -> str:
+        """Return a token for a scope: the cached one, unless it is old or `renew` is set."""
         tokens = _tokens(self)
         token = tokens.get(scope)
         if renew or token is None or monotonic() >= token.renew_at:

@@ -28,6 +28,7 @@ def read_deliverable(package: IO[bytes], sender: str, limit: int) -> Message:
 
 
 def chunks_of(file: IO[bytes]) -> Iterator[bytes]:
+    """Yield a file's content from its start."""
     file.seek(0)
     while chunk := file.read(CHUNK):
         yield chunk

@@ -1,4 +1,4 @@
-"""What the mailbox asks of the other end, whichever it is."""
+"""The interface of every end, and the errors that it may raise."""
 
 from collections.abc import Collection
 from typing import IO, Literal, Protocol
@@ -33,6 +33,8 @@ class Unanswered(Away):
 
 
 class Agency(Struct, frozen=True, kw_only=True):
+    """A body as an end lists it."""
+
     code: str
     name: str = ""
     pcode: str = ""  # of its superior
@@ -44,8 +46,9 @@ class Agency(Struct, frozen=True, kw_only=True):
 
 
 class End(Protocol):
-    """Each call may raise Away or Rejected, which `text(language, reason, **values)` words.
+    """A way to exchange packages with other bodies.
 
+    Each call may raise Away or Rejected, which `text(language, reason, **values)` puts into words.
     A package may come twice, under one id or two, and out of order.
     """
 

@@ -57,7 +57,10 @@ class Server(Struct, frozen=True):
         query: str = "",
         trailer: bytes = b"",
     ) -> Iterator[HTTPResponse]:
-        """Follow no redirect: secrets and documents are for this address alone."""
+        """Post a body and yield the response. Raise Away or Unanswered if the connection fails.
+
+        No redirect is followed: secrets and documents are for this address alone.
+        """
         url = self._split()
         if is_unencrypted(self.url) and not self.allow_http:
             raise Away("ends.plain_http", address=self.address)
@@ -83,6 +86,7 @@ class Server(Struct, frozen=True):
             raise error(next(causes, "ends.unreachable_at"), address=address) from failure
 
     def require_success(self, status: int) -> None:
+        """Raise Away, with the likely cause, unless an HTTP status is a success."""
         if status in (401, 403):
             raise Away("ends.not_let_in")
         if status in (404, 405):
@@ -91,6 +95,7 @@ class Server(Struct, frozen=True):
             raise Away("ends.failing", status=status)
 
     def _split(self) -> SplitResult:
+        """Parse the URL, or raise Away if it is not a plain, valid address."""
         # The resolver would wrap a port above 65535 round, and call another one.
         with suppress(ValueError):
             parts = urlsplit(self.url)
@@ -100,6 +105,7 @@ class Server(Struct, frozen=True):
 
 
 def read_chunks(response: HTTPResponse) -> Iterator[bytes]:
+    """Yield a response's body, and raise TimeoutError if that takes too long in all."""
     deadline = time.monotonic() + WHOLE_SECONDS
     while chunk := response.read1(CHUNK):
         if time.monotonic() > deadline:

@@ -64,13 +64,19 @@ class VdxpEnd(EdocEnd):
             return Answer(response, limit, (self._secret, headers[SIGNATURE]))
 
     def _hash_file(self, package: IO[bytes]) -> str:
-        """The kit drops the leading zero of each byte, and the axis may compare with that."""
+        """Return a package's SHA-256 in hex, without the leading zero of each byte.
+
+        The kit writes it so, and the axis may compare with that.
+        """
         digest = bytes.fromhex(digest_of(chunks_of(package), self.limit))
         return "".join(f"{byte:x}" for byte in digest)
 
 
 def signed_headers(parameters: Mapping[str, str], secret: str) -> dict[str, str]:
-    """The secret looks like base64, but its text is the key."""
+    """Return the headers that carry the parameters and their HMAC.
+
+    The secret looks like base64, but its text is the key.
+    """
     prefixed = {PREFIX + name: value for name, value in parameters.items()}
     signed = json.dumps(prefixed, separators=(",", ":"))
     return prefixed | {
@@ -84,5 +90,5 @@ def signed_headers(parameters: Mapping[str, str], secret: str) -> dict[str, str]
 
 
 def format_timestamp(at: int) -> str:
-    """The four digits after the plus are milliseconds, not a time zone."""
+    """Format a time as the kit does. The four digits after the plus are milliseconds."""
     return f"{localtime(at):%d%m%YT%H%M%S}+{at // 1000 % 1000:04}"

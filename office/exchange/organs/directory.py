@@ -4,19 +4,20 @@ from __future__ import annotations
 
 import re
 from collections import defaultdict
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from sqlalchemy import select
 
-from office.exchange.organs.tables import organs
+from office.exchange.organs.tables import DirectoryEntry, organs
 from office.kit.council.profile import current_profile
+from office.kit.database.records import fetch_all
 from office.kit.tables.words import normalize_text
 from office.official.texts import territory_of
 
 if TYPE_CHECKING:
     from datetime import date
 
-    from sqlalchemy import Connection, Row
+    from sqlalchemy import Connection
 
 SHORT = {"uy ban nhan dan": "ubnd", "hoi dong nhan dan": "hdnd", "mat tran to quoc": "mttq"}
 PURPOSE = re.compile(r"\((?:để|đ/|b/c|báo cáo)[^)]*\)", re.IGNORECASE)
@@ -27,94 +28,108 @@ LOCAL_BODY = re.compile(r"(ubnd|uy ban mttq)(?: viet nam)?(?: (.+))?")
 
 
 class Directory:
+    """The council's directory of bodies on one day. An ended body leads to its successor."""
+
     def __init__(self, connection: Connection, day: date) -> None:
         self._day = day
-        rows = sorted(connection.execute(select(organs).order_by(organs.c.id)), key=self._in_force)
+        bodies = fetch_all(connection, DirectoryEntry, select(organs).order_by(organs.c.id))
+        bodies.sort(key=self._in_force)
         # An identifier may be given anew: the body in force comes last, and so has it.
-        self._coded = {
-            code: entry for entry in rows for code in (entry.former_code, entry.code) if code
+        self._by_code = {
+            code: entry for entry in bodies for code in (entry.former_code, entry.code) if code
         }
-        self._named: dict[str, list[Row[Any]]] = defaultdict(list)
-        self._grouped: dict[str, list[Row[Any]]] = defaultdict(list)
-        for row in rows:
-            self._named[_key(row.name)].append(row)
-            for name in filter(str.strip, re.split(r"[;\n]", row.also)):
-                self._grouped[_key(name)].append(row)
+        self._by_name: dict[str, list[DirectoryEntry]] = defaultdict(list)
+        self._by_other_name: dict[str, list[DirectoryEntry]] = defaultdict(list)
+        for body in bodies:
+            self._by_name[_key(body.name)].append(body)
+            for name in filter(str.strip, re.split(r"[;\n]", body.also)):
+                self._by_other_name[_key(name)].append(body)
 
     def name_of(self, code: str) -> str:
-        return self._coded[code].name if code in self._coded else ""
+        return self._by_code[code].name if code in self._by_code else ""
 
     def codes_of(self, code: str) -> set[str]:
         """Return the old and the new identifier of the body that has this one."""
-        row = self._coded.get(code)
-        return {row.code, row.former_code or code} if row else {code}
+        body = self._by_code.get(code)
+        return {body.code, body.former_code or code} if body else {code}
 
     def current(self, code: str) -> str:
         """Return the identifier under which this body, or its successor, is reached today."""
-        heir = self._heir(self._coded.get(code))
+        heir = self._successor(self._by_code.get(code))
         return heir.code if heir else code
 
     def meant_by(self, line: str) -> dict[str, str]:
-        """Return names by identifier. A name that two bodies bear means neither of them."""
+        """Return the bodies that a line of "Nơi nhận" means, as names by identifier.
+
+        A name that two bodies share means neither of them.
+        """
         if (coded := WITH_CODE.fullmatch(line)) and self.name_of(coded[2]) == coded[1]:
-            return self._heirs([self._coded[coded[2]]])
+            return self._successors([self._by_code[coded[2]]])
         key = self._key_of(line)
-        named = self._heirs(self._named[key])
+        named = self._successors(self._by_name[key])
         if len(named) > 1:
             named = {code: name for code, name in named.items() if name == line}
-        return named if len(named) == 1 else self._heirs(self._grouped[key])
+        return named if len(named) == 1 else self._successors(self._by_other_name[key])
 
     def line_for(self, code: str) -> str:
         """Return a line that means this body and none of its namesakes."""
         name = self.name_of(code)
         return name if [*self.meant_by(name)] == [code] else f"{name} ({code})"
 
-    def search(self, asked: str) -> list[Row[Any]]:
+    def search(self, asked: str) -> list[DirectoryEntry]:
         """Return the bodies in force in which each typed word begins a word."""
         terms = search_terms(asked)
         found = []
-        for code, row in self._coded.items():
-            if code != row.code or not self._in_force(row):
+        for code, body in self._by_code.items():
+            if code != body.code or not self._in_force(body):
                 continue
-            words = search_text(f"{row.name} {code} {row.former_code} {row.also}")
+            words = search_text(f"{body.name} {code} {body.former_code} {body.also}")
             if all(term in words for term in terms):
-                found.append(row)
+                found.append(body)
         return found
 
     def inherits(self, code: str, line: str) -> bool:
-        """Say that the line names one other body, which this one has succeeded."""
-        rows, own = self._bearing(self._key_of(line)), self.codes_of(code)
-        if len(rows) != 1 or rows[0].code in own:
+        """Return whether the line names one other body, which this one has succeeded."""
+        bodies, codes = self._with_name(self._key_of(line)), self.codes_of(code)
+        if len(bodies) != 1 or bodies[0].code in codes:
             return False
-        row, passed = self._coded.get(rows[0].successor_code), set()
-        while row and row.code not in own and row.id not in passed:
-            passed.add(row.id)
-            row = self._coded.get(row.successor_code)
-        return bool(row and row.code in own)
+        body, passed = self._by_code.get(bodies[0].successor_code), set()
+        while body and body.code not in codes and body.id not in passed:
+            passed.add(body.id)
+            body = self._by_code.get(body.successor_code)
+        return bool(body and body.code in codes)
 
     def _key_of(self, line: str) -> str:
-        """Return a line's key. If no body has it, try the fuller names that mean just one."""
+        """Return the key to look a line up by.
+
+        If no body has the line's own key, that is a fuller name which means exactly one.
+        """
         key = _key(line)
-        fuller = (name for name in _own_names(key) if len(self._heirs(self._bearing(name))) == 1)
-        return key if self._bearing(key) else next(fuller, key)
+        fuller = (
+            name for name in _local_names(key) if len(self._successors(self._with_name(name))) == 1
+        )
+        return key if self._with_name(key) else next(fuller, key)
 
-    def _bearing(self, key: str) -> list[Row[Any]]:
-        return self._named[key] or self._grouped[key]
+    def _with_name(self, key: str) -> list[DirectoryEntry]:
+        """Return the bodies with this name, or else those that list it among their other names."""
+        return self._by_name[key] or self._by_other_name[key]
 
-    def _heirs(self, rows: list[Row[Any]]) -> dict[str, str]:
-        return {heir.code: heir.name for heir in map(self._heir, rows) if heir}
+    def _successors(self, bodies: list[DirectoryEntry]) -> dict[str, str]:
+        """Return the bodies in force that stand for these, as names by identifier."""
+        return {heir.code: heir.name for heir in map(self._successor, bodies) if heir}
 
-    def _heir(self, row: Row[Any] | None) -> Row[Any] | None:
+    def _successor(self, body: DirectoryEntry | None) -> DirectoryEntry | None:
+        """Return the body itself if it is in force, or else its first successor that is."""
         passed = set()
-        while row and row.id not in passed:
-            if self._in_force(row):
-                return row
-            passed.add(row.id)
-            row = self._coded.get(row.successor_code)
+        while body and body.id not in passed:
+            if self._in_force(body):
+                return body
+            passed.add(body.id)
+            body = self._by_code.get(body.successor_code)
         return None
 
-    def _in_force(self, row: Row[Any]) -> bool:
-        return bool((row.first_day or self._day) <= self._day <= (row.last_day or self._day))
+    def _in_force(self, body: DirectoryEntry) -> bool:
+        return (body.first_day or self._day) <= self._day <= (body.last_day or self._day)
 
 
 def search_terms(asked: str) -> list[str]:
@@ -128,7 +143,7 @@ def search_text(name: str) -> str:
     return " ".join(["", key, *(whole for whole, short in SHORT.items() if short in key)])
 
 
-def _own_names(key: str) -> list[str]:
+def _local_names(key: str) -> list[str]:
     """Return what "UBND", "UBND tỉnh" or "UBND cùng cấp" is called in the council's territory."""
     profile = current_profile()
     level = _key(profile.level_word)
@@ -139,6 +154,7 @@ def _own_names(key: str) -> list[str]:
 
 
 def _key(name: str) -> str:
+    """Return a name without diacritics, abbreviated, and without a purpose such as "(để biết)"."""
     key = normalize_text(PURPOSE.sub("", name))
     for whole, short in SHORT.items():
         key = key.replace(whole, short)

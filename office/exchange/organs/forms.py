@@ -1,4 +1,4 @@
-"""What is typed of a body, or read from a row of the province's list."""
+"""The form for a body, which also reads the rows of an imported list."""
 
 import re
 
@@ -9,6 +9,8 @@ LONGEST_CODE = 35
 
 
 class CodeField(TextField):
+    """A body's identifier: groups of letters and digits, separated by dots."""
+
     def parse(self, raw_value: str) -> str:
         code = "".join(raw_value.upper().split())
         if len(code) > LONGEST_CODE or not re.fullmatch(r"[0-9A-Z]+(\.[0-9A-Z]+)*", code):

@@ -10,7 +10,9 @@ from hub.errors import UserError
 from office.exchange.erasure import erase_package
 from office.exchange.outbox import QUEUED, fault_of
 from office.exchange.passing.tables import arrivals, passes
-from office.exchange.tables import inbox, outbox
+from office.exchange.tables import InboxMessage, inbox, outbox
+from office.kit.database.records import fetch_all
+from office.kit.subjects import Subject
 
 if TYPE_CHECKING:
     from collections.abc import Collection
@@ -19,11 +21,12 @@ if TYPE_CHECKING:
 
 
 def erase_petitions(tx: Change, subjects: Collection[str]) -> None:
-    pairs = (subject.partition(":") for subject in subjects)
-    if not (ids := [int(key) for kind, _, key in pairs if kind == "petition"]):
+    """Erase the packages in which these petitions came or went, and stop any still queued."""
+    parsed = map(Subject.parse, subjects)
+    if not (ids := [subject.id for subject in parsed if subject.kind == "petition"]):
         return
     arrived = select(inbox).join_from(inbox, arrivals).where(arrivals.c.petition.in_(ids))
-    for package in tx.connection.execute(arrived).all():
+    for package in fetch_all(tx.connection, InboxMessage, arrived):
         erase_package(tx, package)
     sent = outbox.update().where(
         outbox.c.id.in_(select(passes.c.package).where(passes.c.petition.in_(ids)))

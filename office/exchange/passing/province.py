@@ -1,9 +1,9 @@
-"""A province's end: enters a commune's petition, and replies whenever its outcome changes."""
+"""The province's side: enters a commune's petition, and replies whenever its outcome changes."""
 
 from __future__ import annotations
 
 from hashlib import sha256
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 import msgspec
 from sqlalchemy import select
@@ -14,28 +14,36 @@ from hub.clock import localtime
 from hub.errors import UserError
 from office.exchange.edxml.messages import DocumentReference, Organ
 from office.exchange.edxml.statuses import StatusCode
-from office.exchange.level_messages import Answer, Reply, make_document, next_revision, queue_data
+from office.exchange.level_messages import (
+    PassedAnswer,
+    Reply,
+    make_document,
+    next_revision,
+    queue_data,
+)
 from office.exchange.levels import Relation, is_listed_as, territory_of
 from office.exchange.outbox import send_status
-from office.exchange.passing.tables import arrivals
+from office.exchange.passing.tables import PetitionArrival, arrivals
+from office.exchange.tables import InboxMessage, inbox
 from office.exchange.tables import State as PackageState
-from office.exchange.tables import inbox
 from office.kit.council.profile import module_on
+from office.kit.database.records import fetch_all, fetch_first
 from office.kit.tables.cells import format_value, tidy
 from office.petitions import store
 from office.petitions.directory import Directory
 from office.petitions.likeness.lineage import family, is_free
 from office.petitions.meetings.store import round_under_way
 from office.petitions.rules import Level, Result, Source, State
-from office.petitions.tables import answers, petitions
+from office.petitions.tables import Petition, PetitionAnswer, answers, petitions
 from office.privacy.reporters import mask_personal_data
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Iterator, Sequence
+    from datetime import date
 
-    from sqlalchemy import Connection, Row, RowMapping
+    from sqlalchemy import Connection
 
-    from office.exchange.level_messages import Petition
+    from office.exchange.level_messages import PassedPetition
     from office.kit.changes import Change
 
 ARRIVALS = select(
@@ -51,15 +59,31 @@ _LEAST_DONE_FIRST = (
 )
 
 
-def arrival_of(connection: Connection, petition: int) -> Row[Any] | None:
-    return connection.execute(ARRIVALS.where(arrivals.c.petition == petition)).first()
+class ArrivedPetition(PetitionArrival, frozen=True):
+    """An arrival, with the columns of its package that a reply needs."""
+
+    sender: str
+    sender_name: str
+    own_id: str
+    addressee: str
+    document: str
+    code: str
+    issued: date | None
 
 
-def take_petition(tx: Change, package: Row[Any], passed: Petition) -> PackageState | None:
-    """Return None if the package is for the clerk to read."""
-    if not module_on("petitions") or not is_listed_as(
-        tx.connection, Relation.COMMUNE, package.sender
-    ):
+def arrival_of(connection: Connection, petition: int) -> ArrivedPetition | None:
+    """Return how a petition arrived from a commune, or None if it did not."""
+    return fetch_first(connection, ArrivedPetition, ARRIVALS.where(arrivals.c.petition == petition))
+
+
+def take_petition(tx: Change, package: InboxMessage, passed: PassedPetition) -> PackageState | None:
+    """Enter a commune's petition, and return the new state of its package.
+
+    Return None if the package is for the clerk to read.
+    """
+    if not module_on("petitions"):
+        return None
+    if not is_listed_as(tx.connection, Relation.COMMUNE, package.sender):
         return None
     same = inbox.c.sender == package.sender, inbox.c.document == package.document
     if tx.connection.execute(ARRIVALS.where(*same)).first():
@@ -89,9 +113,12 @@ def take_petition(tx: Change, package: Row[Any], passed: Petition) -> PackageSta
     return PackageState.NOTED
 
 
-def may_return(connection: Connection, petition: RowMapping) -> bool:
-    """Petitions that were merged into it would be closed with it."""
-    return is_free(petition) and not family(connection, petition["id"]).merged
+def may_return(connection: Connection, petition: Petition) -> bool:
+    """Return whether a petition may be sent back to its commune.
+
+    It may not if others were merged into it, because they would be closed with it.
+    """
+    return is_free(petition) and not family(connection, petition.id).merged
 
 
 def send_back(tx: Change, petition: int, reason: str) -> None:
@@ -119,7 +146,11 @@ def send_back(tx: Change, petition: int, reason: str) -> None:
 
 
 def reply_to_changes(tx: Change) -> None:
-    """Whichever page has accepted, returned, merged or undone something, the commune hears it."""
+    """Reply to the communes about each passed petition whose outcome this change affects.
+
+    It runs after every change, so it does not matter which page accepted, returned, merged or undid
+    something.
+    """
     changed = {int(id) for id, is_new in tx.touched.get(petitions.name, {}).items() if not is_new}
     given = [int(id) for id in tx.touched.get(answers.name, {})]
     if not (changed or given) or not tx.connection.scalar(select(arrivals.c.petition).limit(1)):
@@ -129,12 +160,13 @@ def reply_to_changes(tx: Change) -> None:
             tx.connection.scalars(select(answers.c.petition).where(answers.c.id.in_(ids)))
         )
     for ids in chunked(sorted(_with_dependents(tx.connection, changed))):
-        for arrival in tx.connection.execute(ARRIVALS.where(arrivals.c.petition.in_(ids))).all():
+        query = ARRIVALS.where(arrivals.c.petition.in_(ids))
+        for arrival in fetch_all(tx.connection, ArrivedPetition, query):
             _reply(tx, arrival)
 
 
 def _with_dependents(connection: Connection, changed: set[int]) -> set[int]:
-    """Add the petitions that were merged or split into these, and so share their outcome."""
+    """Return these petitions with all that were merged or split into them, at any depth."""
     result, new = set(changed), changed
     while new:
         found: set[int] = set()
@@ -147,8 +179,9 @@ def _with_dependents(connection: Connection, changed: set[int]) -> set[int]:
     return result
 
 
-def _reply(tx: Change, arrival: Row[Any]) -> None:
-    parts = {row["id"]: row for row in _counted_as(tx.connection, arrival.petition)}
+def _reply(tx: Change, arrival: ArrivedPetition) -> None:
+    """Queue a reply with the petition's present outcome, unless the last one said the same."""
+    parts = {part.id: part for part in _counted_as(tx.connection, arrival.petition)}
     returned = arrival.returned or ("" if parts else text("vi", "passing.became_letter"))
     answer = None if returned else _joint_answer(tx.connection, parts.values())
     fingerprint = _fingerprint(answer, returned)
@@ -162,7 +195,7 @@ def _reply(tx: Change, arrival: Row[Any]) -> None:
         Organ(arrival.own_id, arrival.addressee),
         Organ(arrival.sender, arrival.sender_name),
         tx.now,
-        code=store.read(tx.connection, arrival.petition)["code"],
+        code=store.read(tx.connection, arrival.petition).code,
         subject=text("vi", "passing.reply_subject", code=arrival.code),
         answers=(cited,),
     )
@@ -172,25 +205,27 @@ def _reply(tx: Change, arrival: Row[Any]) -> None:
     tx.connection.execute(sent.filter_by(petition=arrival.petition))
 
 
-def _fingerprint(answer: Answer | None, returned: str) -> str:
+def _fingerprint(answer: PassedAnswer | None, returned: str) -> str:
+    """Return a digest of what a reply says."""
     return sha256(msgspec.json.encode((answer, returned))).hexdigest()
 
 
-def _counted_as(connection: Connection, petition: int) -> Iterator[RowMapping]:
-    """Yield the petitions in which this one is handled now."""
-    row = store.read(connection, petition)
-    if row["state"] == State.MERGED:
-        yield from _counted_as(connection, row["merged_into"])
-    elif row["state"] == State.SPLIT:
-        parts = select(petitions.c.id).filter_by(parent=petition).order_by(petitions.c.id)
+def _counted_as(connection: Connection, petition_id: int) -> Iterator[Petition]:
+    """Yield the petitions in which this one is handled now, following merges and splits."""
+    petition = store.read(connection, petition_id)
+    if petition.state == State.MERGED:
+        assert petition.merged_into, "a merged petition names the one that it went into"
+        yield from _counted_as(connection, petition.merged_into)
+    elif petition.state == State.SPLIT:
+        parts = select(petitions.c.id).filter_by(parent=petition_id).order_by(petitions.c.id)
         for part in connection.scalars(parts).all():
             yield from _counted_as(connection, part)
-    elif row["state"] != State.MOVED:
-        yield row
+    elif petition.state != State.MOVED:
+        yield petition
 
 
-def _joint_answer(connection: Connection, parts: Iterable[RowMapping]) -> Answer | None:
-    """A petition that was split is answered once every part is."""
+def _joint_answer(connection: Connection, parts: Iterable[Petition]) -> PassedAnswer | None:
+    """Return the answer to all parts of a petition, or None while any part has none."""
     found = [_accepted_answer(connection, part) for part in parts]
     given = [answer for answer in found if answer]
     if len(given) < len(found):
@@ -198,10 +233,10 @@ def _joint_answer(connection: Connection, parts: Iterable[RowMapping]) -> Answer
     return given[0] if len(given) == 1 else join_answers(given)
 
 
-def join_answers(given: Sequence[Answer]) -> Answer:
-    """The whole is as far as its slowest part."""
+def join_answers(given: Sequence[PassedAnswer]) -> PassedAnswer:
+    """Combine the answers to a petition's parts. The result is that of the least advanced part."""
     results = {answer.result for answer in given}
-    return Answer(
+    return PassedAnswer(
         body="; ".join(dict.fromkeys(answer.body for answer in given)),
         text="\n\n".join(f"{answer.body}: {answer.text}" for answer in given),
         notation="; ".join(answer.notation for answer in given if answer.notation),
@@ -212,25 +247,31 @@ def join_answers(given: Sequence[Answer]) -> Answer:
     )
 
 
-def _accepted_answer(connection: Connection, petition: RowMapping) -> Answer | None:
-    """The committee's result goes with it. Its remark and the body's files stay here."""
-    accepted = select(answers).filter_by(petition=petition["id"], state="accepted")
-    row = connection.execute(accepted.order_by(answers.c.id.desc()).limit(1)).first()
-    if row is None:
+def _accepted_answer(connection: Connection, petition: Petition) -> PassedAnswer | None:
+    """Return a petition's accepted answer, with personal data masked, or None.
+
+    It carries the committee's result. The committee's remark and the body's files are not sent.
+    """
+    accepted = select(answers).filter_by(petition=petition.id, state="accepted")
+    answer = fetch_first(
+        connection, PetitionAnswer, accepted.order_by(answers.c.id.desc()).limit(1)
+    )
+    if answer is None:
         return None
-    result = petition["result"] or row.claim
-    return Answer(
-        body=row.body,
-        text=mask_personal_data(row.text),
-        notation=row.notation,
-        day=row.day,
+    result = petition.result or answer.claim
+    return PassedAnswer(
+        body=answer.body,
+        text=mask_personal_data(answer.text),
+        notation=answer.notation,
+        day=answer.day,
         result=Result(result) if result else None,
-        result_due=petition["result_due"] if petition["result"] else row.claim_due,
-        reason=mask_personal_data(row.claim_reason),
+        result_due=petition.result_due if petition.result else answer.claim_due,
+        reason=mask_personal_data(answer.claim_reason),
     )
 
 
-def _readable(arrival: Row[Any], reply: Reply) -> list[str]:
+def _readable(arrival: ArrivedPetition, reply: Reply) -> list[str]:
+    """Return a reply as lines of text for a clerk."""
     if reply.returned:
         return [text("vi", "passing.returned_to", body=arrival.sender_name, reason=reply.returned)]
     if (answer := reply.answer) is None:

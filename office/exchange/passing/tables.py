@@ -1,4 +1,9 @@
-"""Both ends of a petition's way. Neither is logged: an undo cannot call a package back."""
+"""The tables of passed petitions, in the commune and in the province.
+
+Neither is logged, because an undo cannot call a package back.
+"""
+
+from datetime import date
 
 from sqlalchemy import BigInteger, Column, Date, ForeignKey, Integer, Table, Text
 
@@ -6,6 +11,7 @@ from db.tables import office
 from office.exchange.tables import inbox, outbox
 from office.kit import citizen_words
 from office.kit.citizen_words import Whose
+from office.kit.database.records import Record
 from office.kit.derived_columns import text_columns
 from office.petitions.tables import petitions
 
@@ -25,6 +31,26 @@ passes = Table(
     sqlite_autoincrement=True,
 )
 
+
+class PetitionPass(Record, frozen=True):
+    """A commune's record that it passed a petition up to its province."""
+
+    stored_in = passes
+
+    id: int
+    petition: int
+    package: int
+    document: str
+    superior: str
+    body: str
+    owner: str
+    status: str
+    returned: str
+    heard_at: int | None
+    revision: int
+    answer: int | None
+
+
 # In a province.
 arrivals = Table(
     "petition_arrival",
@@ -37,6 +63,23 @@ arrivals = Table(
     Column("revision", BigInteger, nullable=False),
     Column("reply", ForeignKey(outbox.c.id)),
 )
+
+
+class PetitionArrival(Record, frozen=True):
+    """A province's record of a petition that a commune passed up."""
+
+    stored_in = arrivals
+
+    petition: int
+    package: int
+    received: date
+    place: str
+    source: str
+    returned: str
+    fingerprint: str
+    revision: int
+    reply: int | None
+
 
 citizen_words.masked(passes.c.petition, Whose.PETITION, "returned")
 citizen_words.masked(arrivals.c.petition, Whose.PETITION, "returned", places=("place",))

@@ -10,14 +10,16 @@ from hub.errors import NotFound, UserError
 from office.exchange.levels import superior_of
 from office.exchange.outbox import send_again
 from office.exchange.passing import commune, province
-from office.exchange.tables import outbox
+from office.exchange.tables import Fault, outbox
 from office.kit.acts import run_idempotent
 from office.kit.confirm import confirm_action
 from office.kit.council.profile import module_on
+from office.kit.database.records import Record, fetch_first
 from office.kit.forms import Form, LongTextField, TextField
 from office.kit.rendering import render
 from office.kit.rights import actor_of, may
 from office.kit.shortcuts import or_404
+from office.kit.subjects import Subject
 from office.petitions import store
 from office.petitions.importing.forms import LONGEST
 from office.petitions.permissions import KEEP, READ
@@ -25,103 +27,120 @@ from office.petitions.store import get_petition
 from office.privacy.detection import require_confirmation
 
 if TYPE_CHECKING:
-    from sqlalchemy import Connection, Row, RowMapping
+    from sqlalchemy import Connection
     from starlette.responses import Response
 
     from hub.web.requests import PageRequest
     from office.kit.changes import Change
+    from office.petitions.tables import Petition
 
 
 class PassForm(Form):
-    """What leaves the commune. The petition itself keeps its words."""
+    """The text and the place that are sent to the province. The petition keeps its own."""
 
     text = LongTextField("petitions.text", required=True, longest=LONGEST)
     place = TextField("petitions.place", longest=300)
 
 
+class _PackageState(Record, frozen=True):
+    id: int
+    queued_at: int
+    ended_at: int | None
+    fault: Fault | None
+
+
 def panel(request: PageRequest, subject: str) -> dict[str, Any] | None:
+    """Return the values for the panel on a petition's page, or None if it has nothing to show."""
     with request.site.office.connect() as connection:
-        row = store.read(connection, int(subject.removeprefix("petition:")))
-        if not may(actor_of(request), READ, row):
+        petition = store.read(connection, Subject.parse(subject).id)
+        if not may(actor_of(request), READ, petition):
             return None
-        keeps = may(actor_of(request), KEEP, row)
-        sent = commune.last_pass(connection, row["id"])
-        arrival = province.arrival_of(connection, row["id"])
-        offered = keeps and request.site.auth.settings.exchanges and commune.may_pass(row)
+        keeps = may(actor_of(request), KEEP, petition)
+        sent = commune.last_pass(connection, petition.id)
+        arrival = province.arrival_of(connection, petition.id)
+        offered = keeps and request.site.auth.settings.exchanges and commune.may_pass(petition)
         superior = superior_of(connection) if offered else None
         if not (sent or arrival or superior):
             return None
         return {
-            "row": row,
+            "petition": petition,
             "keeps": keeps,
             "superior": superior,
             "sent": sent,
             "arrival": arrival,
-            "package": _last_package(connection, row["id"]),
+            "package": _last_package(connection, petition.id),
             "is_open": arrival or (sent and commune.is_open(connection, sent)),
-            "may_return": keeps and arrival and province.may_return(connection, row),
+            "may_return": keeps and arrival and province.may_return(connection, petition),
         }
 
 
-def _last_package(connection: Connection, petition: int) -> Row[Any] | None:
-    """Return what this council has last sent about a petition."""
+def _last_package(connection: Connection, petition: int) -> _PackageState | None:
+    """Return the state of the last package that this council sent about a petition."""
     sent = commune.last_pass(connection, petition)
     arrival = province.arrival_of(connection, petition)
     id = sent.package if sent else arrival and arrival.reply
     query = select(*outbox.c["id", "queued_at", "ended_at", "fault"]).filter_by(id=id)
-    return connection.execute(query).first()
+    return fetch_first(connection, _PackageState, query)
 
 
-def _get_petition(connection: Connection, request: PageRequest) -> RowMapping:
+def _get_petition(connection: Connection, request: PageRequest) -> Petition:
     if not module_on("petitions"):
         raise NotFound
     return get_petition(connection, request, KEEP)
 
 
 def pass_up(request: PageRequest) -> Response:
+    """Show or submit the form that passes a petition up to the province."""
     settings = request.site.auth.settings
     with request.site.office.connect() as connection:
-        row, superior = _get_petition(connection, request), superior_of(connection)
-        was_passed = commune.last_pass(connection, row["id"]) is not None
+        petition, superior = _get_petition(connection, request), superior_of(connection)
+        was_passed = commune.last_pass(connection, petition.id) is not None
     if superior is None or not settings.exchanges:
         raise UserError("passing.no_superior")
-    if was_passed and not (request.form or commune.may_pass(row)):  # as by the back key
-        return request.redirect(f"{store.PATH}/{row['id']}")
-    form = PassForm(request.user.language, request.form or None, None if request.form else row)
+    if was_passed and not (request.form or commune.may_pass(petition)):  # as by the back key
+        return request.redirect(f"{store.PATH}/{petition.id}")
+    form = PassForm(
+        request.user.language, request.form or None, None if request.form else petition.as_dict()
+    )
     refusal = None
 
     def work(tx: Change) -> bool:
         require_confirmation(form.data.values(), request.form)
-        commune.pass_up(tx, settings.exchange_organ_id, row["id"], form.text.data, form.place.data)
+        commune.pass_up(
+            tx, settings.exchange_organ_id, petition.id, form.text.data, form.place.data
+        )
         return True
 
     try:
         if request.form and form.accepted():
             run_idempotent(request, work)
-            return request.redirect(f"{store.PATH}/{row['id']}")
+            return request.redirect(f"{store.PATH}/{petition.id}")
     except UserError as error:
         refusal = error
-    if not commune.may_pass(row):
+    if not commune.may_pass(petition):
         raise UserError("petitions.moved_on")
-    values = {"form": form, "row": row, "superior": superior, "refusal": refusal}
+    values = {"form": form, "petition": petition, "superior": superior, "refusal": refusal}
     return render(request, "passing/pass_up.html", **values)
 
 
 def send_back(request: PageRequest) -> Response:
+    """Ask for a reason, then return a petition to its commune."""
     with request.site.office.connect() as connection:
-        row = _get_petition(connection, request)
-        arrival = or_404(province.arrival_of(connection, row["id"]))
+        petition = _get_petition(connection, request)
+        arrival = or_404(province.arrival_of(connection, petition.id))
     return confirm_action(
         request,
         "passing.send_back",
-        f"{row['code']} · {arrival.sender_name}",
-        lambda tx, reason: province.send_back(tx, row["id"], reason),
+        f"{petition.code} · {arrival.sender_name}",
+        lambda tx, reason: province.send_back(tx, petition.id, reason),
     )
 
 
 def retry(request: PageRequest) -> Response:
+    """Queue the last package about a petition again, after it failed to leave."""
+
     def work(tx: Change) -> int:
-        id = int(_get_petition(tx.connection, request)["id"])
+        id = _get_petition(tx.connection, request).id
         sent = commune.last_pass(tx.connection, id)
         if sent and not commune.is_open(tx.connection, sent):
             raise UserError("petitions.moved_on")

@@ -31,6 +31,7 @@ def generated_body(number: int) -> Agency:
 
 
 def is_generated(code: str, count: int) -> bool:
+    """Return whether a code is that of one of the first `count` made-up bodies."""
     if not (match := CODE.fullmatch(code)):
         return False
     number = int(match[1]) * GROUP + int(match[2] or 0)

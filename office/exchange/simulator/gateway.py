@@ -37,7 +37,10 @@ class Token(Struct, frozen=True):
 
 
 class Gateway:
-    """Tokens live in memory, so a restart ends them. Tests may change the public attributes."""
+    """The simulated gateway. Tests may change its public attributes.
+
+    Tokens live in memory, so a restart ends them.
+    """
 
     def __init__(self, secret: str) -> None:
         self.routes = dict(ROUTES)
@@ -49,6 +52,7 @@ class Gateway:
         self._tokens.clear()
 
     def is_for(self, request: Request) -> bool:
+        """Return whether a request uses the gateway's protocol."""
         return request.path in (TOKEN_PATH, *self.routes) or "SystemCode" in request.headers
 
     def answer(self, request: Request, state: State, faults: Faults) -> Response:
@@ -69,6 +73,7 @@ class Gateway:
         return wire.success(route.run(system, request), faults.variants)
 
     def _issue(self, request: Request) -> Response:
+        """Answer a request for a token."""
         if request.headers.get_content_type() != FORM:
             return _denied(HTTPStatus.BAD_REQUEST, "invalid_request", f"Needs {FORM}")
         form = dict(parse_qsl(request.content().decode()))
@@ -89,6 +94,7 @@ class Gateway:
         return Response(msgspec.json.encode(issued))
 
     def _token_of(self, request: Request) -> Token | None:
+        """Return the unexpired token that a request bears, or None."""
         for token in self._tokens.copy():
             if _authorized(request, f"Bearer {token.value}") and time.monotonic() < token.expires:
                 return token

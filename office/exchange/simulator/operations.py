@@ -37,6 +37,7 @@ class Call(Struct, frozen=True):
     body: IO[bytes]
 
     def asked(self, shape: type[Shape]) -> Shape:
+        """Decode the call's JSON body as this type."""
         self.body.seek(0)
         return msgspec.json.decode(self.body.read(CHUNK), type=shape)
 
@@ -81,6 +82,7 @@ def _agencies(call: Call) -> list[Agency]:
 
 
 def _units(call: Call) -> list[Agency]:
+    """Return the caller's own entry, and those of the bodies below it."""
     return [agency for agency in call.state.agencies() if call.organ in (agency.code, agency.pcode)]
 
 

@@ -46,7 +46,10 @@ def answers(
 
 
 def _steps(body: Organ, message: Message) -> tuple[DocumentReference, list[StatusCode]]:
-    """Only the second council completes its work, so only it refuses to give a document back."""
+    """Return the document that a body reports on, and the statuses that it sends for it.
+
+    Only the second council completes its work, so only it refuses to give a document back.
+    """
     completes = body == SECOND_COUNCIL
     recall = StatusCode.RECALL_REFUSED if completes else StatusCode.RECALL_AGREED
     if isinstance(message, Status):
@@ -73,6 +76,7 @@ def _earlier(document: Document) -> DocumentReference:
 
 
 def _reply(document: Document, number: str, now: datetime) -> Document:
+    """Build the second council's reply to a document, with its letter as a PDF."""
     letter = _letter(document, f"{number}/{NOTATION}", now)
     pdf = make_file(official_pdf, letter)  # in a child: the demonstration's hub is this process
     return Document(

@@ -78,7 +78,7 @@ class _Handler(BaseHTTPRequestHandler):
             self.handle_one_request()
 
     def handle_expect_100(self) -> bool:
-        """The kit waits for this before it sends a body."""
+        """Send "100 Continue" at once. The kit waits for it before it sends a body."""
         super().handle_expect_100()
         self.wfile.flush()
         return True
@@ -88,7 +88,7 @@ class _Handler(BaseHTTPRequestHandler):
             super().finish()
 
     def log_message(self, format: str, *args: object) -> None:
-        """Polls would flood the terminal."""
+        """Log nothing, because polls would flood the terminal."""
 
     def do_GET(self) -> None:
         self.do_POST()
@@ -137,12 +137,14 @@ class _Handler(BaseHTTPRequestHandler):
             return _failure(HTTPStatus.SERVICE_UNAVAILABLE)
 
     def _real_answer(self, request: Request, faults: Faults) -> Response:
+        """Answer a request in the protocol of the national axis or of a gateway."""
         with open_state(self.server.folder, self.server.bodies) as state:
             if vdxp.is_for(request):
                 return vdxp.answer(request, state, faults, self.server.secret)
             return self.server.gateway.answer(request, state, faults)
 
     def _own_answer(self, request: Request, faults: Faults) -> Response:
+        """Answer a request in our own simple protocol."""
         if request.method != "POST" or self.path not in OPERATIONS:
             return _failure(HTTPStatus.NOT_FOUND)
         digest = self.headers.get("sha256", "").lower()
@@ -158,6 +160,7 @@ class _Handler(BaseHTTPRequestHandler):
         return Response(msgspec.json.encode(Answer(result)))
 
     def _has_token(self) -> bool:
+        """Return whether a request in our own protocol has the token and names a valid sender."""
         token = self.server.token
         given = self.headers.get("Authorization", "").encode()
         known = not token or hmac.compare_digest(given, f"Bearer {token}".encode())
@@ -184,6 +187,7 @@ class _Handler(BaseHTTPRequestHandler):
 
 
 def _outage(faults: Faults) -> Response | None:
+    """Return the response that simulates an outage, or None if none is set."""
     if faults.away:
         return _failure(HTTPStatus.SERVICE_UNAVAILABLE)
     if faults.proxy_page:

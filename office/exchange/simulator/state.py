@@ -72,6 +72,8 @@ class Copy(Struct, frozen=True):
 
 
 class State:
+    """The simulator's database, within one transaction."""
+
     def __init__(self, folder: Path, connection: sqlite3.Connection, generated: int) -> None:
         self.folder = folder
         self.generated = generated  # how many bodies are listed beside the stored ones
@@ -89,7 +91,7 @@ class State:
         self._run("REPLACE INTO agencies VALUES (?, ?)", (agency.code, msgspec.json.encode(agency)))
 
     def join(self, code: str, name: str = "") -> None:
-        """Know a body from its first call on, and its name from its first package."""
+        """Register a body at its first call, and learn its name from its first package."""
         agency = self.agency(code)
         if agency is None or (name and not agency.name):
             self.register(msgspec.structs.replace(agency or Agency(code=code), name=name))
@@ -98,6 +100,7 @@ class State:
         self._run("DELETE FROM agencies WHERE code = ?", (code,))
 
     def deliver(self, message: Message, package: IO[bytes]) -> str:
+        """Store a package for each of its recipients, and return its id."""
         stored = [code for code in message.recipients if not is_generated(code, self.generated)]
         if unknown := [code for code in stored if self.agency(code) is None]:
             raise Rejected("simulator.unknown", organs=", ".join(sorted(unknown)))
@@ -116,6 +119,7 @@ class State:
         return key
 
     def _describe(self, key: str, message: Message) -> None:
+        """Store what the lists of packages show about a message."""
         at = f"{localtime(machine_time()):%d/%m/%Y %H:%M:%S}"
         title = message.subject if isinstance(message, Document) else message.description
         notation = message.code if isinstance(message, Document) else message.about.code
@@ -127,6 +131,7 @@ class State:
         return self._run(query, (_identity(message),)).fetchone() is not None
 
     def copies_for(self, organs: tuple[str, ...], kind: str, settled: bool) -> list[Copy]:
+        """Return the copies of one kind that wait for these bodies, or with `settled` all."""
         which = "recipient = ?" if settled else WAITING
         any_organ = " OR ".join([which] * len(organs))
         return self._copies(f"kind = ? AND ({any_organ})", kind, *organs)
@@ -162,7 +167,7 @@ class State:
         self._run(query, (progress, organ, key))
 
     def reply_number(self, document: Document) -> int:
-        """A document that is sent again gets the same reply."""
+        """Return the number of the reply to a document. One that is sent again gets the same."""
         key = (f"{document.sender.id} {document.id}",)
         self._run("INSERT OR IGNORE INTO replies (document) VALUES (?)", key)
         return int(self._run("SELECT number FROM replies WHERE document = ?", key).fetchone()[0])
@@ -181,5 +186,6 @@ def open_state(folder: Path, generated: int = 0) -> Iterator[State]:
 
 
 def prepare(folder: Path) -> None:
+    """Create the simulator's database, if it does not exist yet."""
     with open_state(folder):
         pass

@@ -21,6 +21,8 @@ from office.exchange.simulator.wire import Fields, require
 
 
 class System(Struct, frozen=True):
+    """A client system of the axis. It may act for the bodies in `organs`."""
+
     state: State
     faults: Faults
     organs: tuple[str, ...]
@@ -69,7 +71,10 @@ class System(Struct, frozen=True):
         ]
 
     def agencies(self, page: slice = slice(None)) -> Iterator[Fields]:
-        """Those that joined come last, so a client that reads only the start misses them."""
+        """Yield the entries on one page of the list of bodies.
+
+        Those that joined come last, so a client that reads only the start misses them.
+        """
         generated = self.state.generated
         joined = self.state.agencies()
         for number in range(generated + len(joined))[page]:
@@ -120,18 +125,20 @@ class System(Struct, frozen=True):
         return copy
 
     def _require_own(self, code: str, superior: str = "") -> None:
+        """Refuse unless the system serves this body or its superior."""
         if code not in self.organs and superior not in self.organs:
             raise UserError("simulator.not_served", organ=code)
 
 
 def asked_kind(parameters: Mapping[str, str]) -> str:
+    """Return the kind of package that a request names: "edoc" or "status"."""
     require(parameters.get("servicetype") == "eDoc", "servicetype")
     require(parameters.get("messagetype") in ("edoc", "status"), "messagetype")
     return parameters["messagetype"]
 
 
 def _addressed(message: Message) -> Message:
-    """A status goes to `ResponseFor/OrganId` alone, whatever else it names."""
+    """Drop a status's `To`, because an axis delivers it to `ResponseFor/OrganId` alone."""
     if not isinstance(message, Status):
         return message
     require(message.about.organ, "ResponseFor/OrganId")

@@ -38,7 +38,7 @@ class Operation(Struct, frozen=True):
 
 
 def is_for(request: Request) -> bool:
-    """Real addresses have the adapter's path, or none."""
+    """Return whether a request uses this protocol. Real addresses may lack the adapter's path."""
     return request.path.startswith(f"{BASE}/") or f"{PREFIX}systemid" in request.headers
 
 

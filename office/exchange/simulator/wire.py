@@ -52,6 +52,7 @@ def system_id(*organs: str) -> str:
 
 
 def served_by(system: str) -> tuple[str, ...]:
+    """Return the bodies that a system's id stands for, or refuse an unknown system."""
     if system == SYSTEM_ID:
         return (DEMO_COUNCIL.id,)
     organs = tuple(system.removeprefix(SYSTEM_PREFIX).split("+"))
@@ -61,6 +62,7 @@ def served_by(system: str) -> tuple[str, ...]:
 
 
 def require(holds: object, name: str) -> None:
+    """Refuse the request, naming the faulty part, unless the condition holds."""
     if not holds:
         raise UserError("simulator.bad_request", name=name)
 
@@ -71,7 +73,10 @@ def success(fields: Fields, variants: bool) -> Response:
 
 
 def failure(request: Request, error: UserError, variants: bool) -> Response:
-    """The real codes are unknown, so all failures have one code, and no client can rely on it."""
+    """Build the answer to a refused request.
+
+    The real codes are unknown, so all failures have the same one, and no client can rely on it.
+    """
     description = text("vi", error.reason, **error.values)
     outcome = {"status": "FAIL", "ErrorCode": "-1" if variants else -1, "ErrorDesc": description}
     if field := READ_AFTER_FAILURE.get(request.operation):

@@ -12,7 +12,7 @@ from office.exchange.edxml.messages import Attachment, Organ
 from office.exchange.edxml.reader import read
 from office.exchange.edxml.writer import serialize_message
 from office.exchange.ends.axis import AxisEnd
-from office.exchange.level_messages import DATA_FILE, Answer
+from office.exchange.level_messages import DATA_FILE, PassedAnswer
 from office.exchange.outbox import fault_of
 from office.exchange.passing.province import join_answers
 from office.exchange.tables import inbox, outbox, totals
@@ -188,8 +188,8 @@ def test_a_merged_or_split_petition_gets_the_answers_of_what_it_became(both):
 
 
 def test_a_joint_answer_is_as_far_as_its_slowest_part():
-    done = Answer(body="A", text="", result=Result.RESOLVED)
-    planned = Answer(body="B", text="", result=Result.PLANNED, result_due=date(2027, 6, 30))
+    done = PassedAnswer(body="A", text="", result=Result.RESOLVED)
+    planned = PassedAnswer(body="B", text="", result=Result.PLANNED, result_due=date(2027, 6, 30))
     joint = join_answers([done, planned])
     assert (joint.body, joint.result, joint.result_due) == ("A; B", "planned", date(2027, 6, 30))
 
