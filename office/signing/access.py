@@ -1,4 +1,4 @@
-"""What the pages of signing share."""
+"""Helpers that the signing pages share."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ if TYPE_CHECKING:
 
     from hub.web.requests import PageRequest
 
-Answer = dict[str, object]
+ScriptAnswer = dict[str, object]
 REASON = 1000  # characters
 
 # Signing's other errors concern the key or a service, so the next paper would fail too.
@@ -40,12 +40,14 @@ PAPER_ERRORS = (
 
 
 def signing_of(request: PageRequest) -> Signing:
+    """Return the object that signs and issues as the request's user."""
     return Signing(
         request.site.office, request.site.auth.settings, request.acting_user, request.now
     )
 
 
 def page(request: PageRequest, template: str, **values: object) -> Response:
+    """Render one of the signing templates, with the helpers that they all use."""
     values["notes_on"] = partial(signing_notes, request)
     return render(request, f"signing/{template}.html", minute=format_timestamp, **values)
 
@@ -59,14 +61,17 @@ def ask_reason(
     seen: object = "",
     refusal: UserError | None = None,
 ) -> Response:
-    """Ask why the paper at `path` is returned, or taken back by those who wrote it."""
+    """Show the form that asks why a paper is returned, or taken back by its author."""
     values = {"about": title, "origin": path, "takes_back": takes_back, "seen": seen}
     typed = request.form.get("reason", "")
     return page(request, "return", typed=typed, longest=REASON, refusal=refusal, **values)
 
 
 def page_with_token(request: PageRequest, template: str, **values: object) -> Response:
-    """Answer with a page that may talk to the token's agent and the plug-in; no other may."""
+    """Render a page that may connect to the token's agent and to the plug-in.
+
+    The content security policy of every other page forbids that.
+    """
     port = request.site.auth.settings.signing_token_port
     agent = f"http://127.0.0.1:{port}" if port else ""
     plugin = plugin_url(request.site.auth.settings)
@@ -75,7 +80,7 @@ def page_with_token(request: PageRequest, template: str, **values: object) -> Re
     return answer
 
 
-def json_step(request: PageRequest, step: Callable[[], Answer]) -> Response:
+def json_step(request: PageRequest, step: Callable[[], ScriptAnswer]) -> Response:
     """Answer the page's script with the result of a step, or with why it was refused."""
     try:
         return JSONResponse(step())
@@ -84,12 +89,14 @@ def json_step(request: PageRequest, step: Callable[[], Answer]) -> Response:
 
 
 def json_refusal(request: PageRequest, error: UserError) -> Response:
+    """Tell the page's script why a step was refused, and whether other papers may go on."""
     one_paper = error.reason in PAPER_ERRORS or not error.reason.startswith("signing.")
     message = error_message(request.user.language, error)
     return JSONResponse({"refused": message, "scope": "paper" if one_paper else "all"}, 400)
 
 
-def decoded(raw_value: str) -> bytes:
+def decode_base64(raw_value: str) -> bytes:
+    """Decode a certificate or a signature that the page sent in base64."""
     try:
         return b64decode(raw_value, validate=True)
     except ValueError:

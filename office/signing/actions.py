@@ -1,4 +1,4 @@
-"""Asks first, then signs or issues one paper or all that wait, with one password."""
+"""The page that signs or issues one paper, or all that wait, with one password."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ from office.signing.connections import recording_use
 from office.signing.keys.remote import RemoteKey
 from office.signing.mobile.operations import phone_way, start_batch
 from office.signing.mobile.views import phone_status
-from office.signing.papers import PATH, edition_of, holder_of, on_their_way, paper_of, papers
+from office.signing.papers import PATH, awaiting_signature, edition_of, holder_of, paper_of, papers
 from office.signing.plugin import whole_file
 from office.signing.plugin.views import require_plugin
 from office.signing.recorded import authorized_certificate
@@ -31,24 +31,25 @@ if TYPE_CHECKING:
 
     from hub.web.requests import PageRequest
     from office.signing.keys.port import Key
-    from office.signing.papers import Paper
+    from office.signing.papers import SignablePaper
 
 ISSUE = f"{PATH}/issue"
 AT_ONCE = 60
 KEY_BYTES = 256 * 1024
 
 
-def question(request: PageRequest, error: UserError | None = None, done: int = 0) -> Response:
-    """Show what would be signed, and ask for the key."""
+def show_form(request: PageRequest, error: UserError | None = None, done: int = 0) -> Response:
+    """Show the papers that would be signed, and ask for the key.
+
+    After a refusal, `done` is how many were signed before it.
+    """
     waiting = _waiting(request)
     if not waiting:
         if error:
             raise error
         return request.redirect(PATH)
-    holders, settings = (
-        [holder_of(request, paper) for paper in waiting],
-        request.site.auth.settings,
-    )
+    holders = [holder_of(request, paper) for paper in waiting]
+    settings = request.site.auth.settings
     by_phone = may_see(request.site, request.user, f"{PATH}/phone")
     phone = phone_way(request, waiting[0]) if by_phone else {}
     offered = {
@@ -60,7 +61,7 @@ def question(request: PageRequest, error: UserError | None = None, done: int = 0
         "remote": settings.signing_remote_url,
         "file": True,
     }
-    ways = [way for way, there in offered.items() if there]
+    ways = [way for way, is_offered in offered.items() if is_offered]
     usual = "phone" if phone.get("account") and not offered["trial"] else ways[0]
     values = {"ways": ways, "way": request.form.get("way", usual), "holder": holders[0]}
     values |= {"waiting": waiting, "numbers": _numbers(request, waiting), "done": done}
@@ -75,78 +76,86 @@ def question(request: PageRequest, error: UserError | None = None, done: int = 0
     )
 
 
-def answer(request: PageRequest) -> Response:
-    """Sign what the question showed. Each paper is done wholly or not at all."""
+def sign_chosen(request: PageRequest) -> Response:
+    """Sign the ticked papers in the chosen way. Each paper is done wholly or not at all."""
     try:
         _save_starts(request)
     except UserError as error:
         by_script = request.form.get("way") in ("token", "plugin", "plugin_file")
-        return json_refusal(request, error) if by_script else question(request, error)
+        return json_refusal(request, error) if by_script else show_form(request, error)
     if request.form.get("way") == "plugin_file":
         require_plugin(request)
-        begin = partial(whole_file.begin, request, _shown(request)[0], _afterwards(request))
+        begin = partial(
+            whole_file.begin, request, _ticked_editions(request)[0], _next_path(request)
+        )
         return json_step(request, begin)
     if request.form.get("way") in ("token", "plugin"):
-        return exchange.begin(request, _shown(request), _afterwards(request))
+        return exchange.begin(request, _ticked_editions(request), _next_path(request))
     done, signing = 0, signing_of(request)
     try:
         if request.form.get("way") == "phone":
-            return request.redirect(start_batch(request, _shown(request)))
-        shown = [edition_of(request, *entry) for entry in _shown(request)]
+            return request.redirect(start_batch(request, _ticked_editions(request)))
+        shown = [edition_of(request, *entry) for entry in _ticked_editions(request)]
         occasions = [
             Occasion(holder_of(request, entry), request.now, signing.settings) for entry in shown
         ]
         remote = request.form.get("way") == "remote"
         with recording_use(signing.office, occasions[0], remote=remote):
-            key = _key(request, occasions[0], sum(entry.signatures for entry in shown))
+            key = _open_key(request, occasions[0], sum(entry.signatures for entry in shown))
             presented = authorized_certificate(request, shown[0], key, occasions[0])
             for paper, occasion in zip(shown, occasions, strict=True):
-                signing.sign(paper.row.id, paper.row.pdf, key, occasion, presented)
+                signing.sign(paper.row.id, paper.pdf, key, occasion, presented)
                 done += 1
     except UserError as error:
-        return question(request, error, done)
-    return request.redirect(_afterwards(request))
+        return show_form(request, error, done)
+    return request.redirect(_next_path(request))
 
 
 def _save_starts(request: PageRequest) -> None:
+    """Store the numbers from which unused series continue, if the form has any."""
     if any(name.startswith("last-") and value for name, value in request.form.items()):
         series = {paper.row.series for paper in _waiting(request) if paper.may_issue}
         with change(request.site.office, request.acting_user, request.now) as tx:
             save_starts(tx, request, series)
 
 
-def _waiting(request: PageRequest) -> list[Paper]:
+def _waiting(request: PageRequest) -> list[SignablePaper]:
+    """Return the papers that the user may sign, or on the issuing page may issue."""
     only, issuing = request.query.get("paper"), request.user.path == ISSUE
-    found = [paper_of(request, only)] if only else on_their_way(request)
+    found = [paper_of(request, only)] if only else awaiting_signature(request)
     ready = [paper for paper in found if (paper.may_issue if issuing else paper.may_sign)]
     # One key makes one seal, so another body's papers wait for the next round.
     return [paper for paper in ready if not issuing or paper.seal == ready[0].seal][:AT_ONCE]
 
 
-def _is_ticked(request: PageRequest, paper: Paper) -> bool:
-    """A second try keeps the signer's choice, because a signature cannot be taken back."""
+def _is_ticked(request: PageRequest, paper: SignablePaper) -> bool:
+    """Return whether a paper is ticked in the list.
+
+    A second try keeps the signer's choice, because a signature cannot be taken back.
+    """
     if request.form:
         return f"{paper.row.id}:{paper.row.pdf}" in request.form_lists.get("paper", ())
     chosen = request.query.get("chosen")
     return not chosen or str(paper.row.id) in chosen.split(",")
 
 
-def _shown(request: PageRequest) -> list[tuple[str, str]]:
-    """Return the papers of the form, each with the digest of the edition that it showed."""
+def _ticked_editions(request: PageRequest) -> list[tuple[str, str]]:
+    """Return the ids of the ticked papers, each with the digest of the PDF that was shown."""
     pairs = dict(value.partition(":")[::2] for value in request.form_lists.get("paper", ()))
     if not pairs:
         raise UserError("signing.none_chosen")
     return list(pairs.items())
 
 
-def _afterwards(request: PageRequest) -> str:
-    shown = _shown(request)
+def _next_path(request: PageRequest) -> str:
+    """Return where to go when done: the paper's page if there is only one, or else the list."""
+    shown = _ticked_editions(request)
     found = papers(request, outgoing.c.id == parse_id(shown[0][0])) if len(shown) == 1 else []
     hidden = request.user.hidden_meetings()  # the clerk sees such a paper only until it is sealed
     return next((paper.path for paper in found if paper.row.session not in hidden), PATH)
 
 
-def _numbers(request: PageRequest, waiting: list[Paper]) -> dict[str, str]:
+def _numbers(request: PageRequest, waiting: list[SignablePaper]) -> dict[str, str]:
     """Return the first free number of each series in which a paper waits."""
     unnumbered = (paper for paper in waiting if paper.may_issue and not paper.row.number)
     series = dict.fromkeys(paper.row.series for paper in unnumbered)
@@ -155,7 +164,8 @@ def _numbers(request: PageRequest, waiting: list[Paper]) -> dict[str, str]:
         return {entry: next_number(connection, entry, day).notation for entry in series}
 
 
-def _key(request: PageRequest, occasion: Occasion, signatures: int) -> Key:
+def _open_key(request: PageRequest, occasion: Occasion, signatures: int) -> Key:
+    """Open the key that the form chose: a test key, a remote one, or an uploaded file."""
     from office.signing.keys.file import FileKey, trial_key  # loads cryptography
 
     way, url = request.form.get("way"), occasion.settings.signing_remote_url

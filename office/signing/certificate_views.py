@@ -9,11 +9,12 @@ from sqlalchemy import func, select
 from hub.auth import accounts
 from hub.errors import UserError
 from office.kit.changes import change
+from office.kit.database.records import fetch_all, fetch_first
 from office.kit.formats import parse_id
 from office.kit.notices import notify
 from office.signing.access import page
 from office.signing.papers import ISSUERS, PATH
-from office.signing.tables import certificates
+from office.signing.tables import RecordedCertificate, certificates
 
 if TYPE_CHECKING:
     from starlette.responses import Response
@@ -24,31 +25,41 @@ CERTIFICATES = f"{PATH}/certificates"
 
 
 def index(request: PageRequest) -> Response:
-    keeps = bool(request.user.roles & ISSUERS)
+    """List the user's own certificates, or for a clerk everybody's."""
+    is_clerk = bool(request.user.roles & ISSUERS)
     with request.site.office.connect() as connection:
-        every = connection.execute(select(certificates).order_by(certificates.c.id.desc())).all()
-    shown = [row for row in every if keeps or row.person == request.session.person]
-    taken = {row.key: row.person for row in every if row.confirmed}
+        recorded = fetch_all(
+            connection, RecordedCertificate, select(certificates).order_by(certificates.c.id.desc())
+        )
+    shown = [
+        certificate
+        for certificate in recorded
+        if is_clerk or certificate.person == request.session.person
+    ]
+    taken = {
+        certificate.key: certificate.person for certificate in recorded if certificate.confirmed
+    }
     names = accounts.names(request.site.auth)
-    return page(request, "certificates", shown=shown, taken=taken, names=names, keeps=keeps)
+    return page(request, "certificates", shown=shown, taken=taken, names=names, keeps=is_clerk)
 
 
 def decide(request: PageRequest) -> Response:
+    """Confirm or remove a certificate. Only a clerk may."""
     if not request.user.roles & ISSUERS:
         raise UserError("doors.not_allowed")
     query = select(certificates).filter_by(id=parse_id(request.form.get("certificate", "")))
     with change(request.site.office, request.acting_user, request.now) as tx:
-        row = tx.connection.execute(query).first()
-        if row and request.form.get("act") == "remove":
-            tx.delete(certificates, row.id)
-        elif row and request.form.get("act") == "confirm" and not row.confirmed:
-            tx.update(certificates, row.id, confirmed=True)
-            notify(tx.connection, row.person, "signing.notice_confirmed", tx.now, link=PATH)
+        certificate = fetch_first(tx.connection, RecordedCertificate, query)
+        if certificate and request.form.get("act") == "remove":
+            tx.delete(certificates, certificate.id)
+        elif certificate and request.form.get("act") == "confirm" and not certificate.confirmed:
+            tx.update(certificates, certificate.id, confirmed=True)
+            notify(tx.connection, certificate.person, "signing.notice_confirmed", tx.now, link=PATH)
     return request.redirect(CERTIFICATES)
 
 
 def count_unconfirmed(request: PageRequest) -> int:
-    """Count the certificates that wait for the visitor's word."""
+    """Count the certificates that wait for this user to confirm them."""
     if not request.user.roles & ISSUERS:
         return 0
     with request.site.office.connect() as connection:

@@ -18,6 +18,7 @@ AUTHORITIES = "/office/admin/authorities"
 
 
 def checklist(request: PageRequest, context: SessionContext) -> Iterator[ChecklistItem]:
+    """Yield two items: whether papers are signed digitally, and whether all are issued."""
     t = partial(text, request.user.language)
     digital = any(request.site.auth.settings.signing_roots_dir.glob("*"))
     yield ChecklistItem(

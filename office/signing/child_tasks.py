@@ -1,4 +1,4 @@
-"""What a child process is asked to do. The libraries load there, inside these functions."""
+"""The signing functions that run in a child process. Each imports its libraries there."""
 
 from __future__ import annotations
 
@@ -15,7 +15,10 @@ if TYPE_CHECKING:
 
 
 class PreparedSignature(Struct, frozen=True):
-    """Half a signature: what is `appended` to the PDF has a `gap` for that of `attributes`."""
+    """A signature that only lacks its value.
+
+    `appended` follows the PDF, and has a `gap` for the signature of `attributes`.
+    """
 
     appended: bytes
     gap: tuple[int, int]
@@ -38,7 +41,7 @@ class OutsideSignatures(Struct, frozen=True):
 
 
 class Occasion(Struct, frozen=True):
-    """What holds for all signatures of one act."""
+    """Who signs, when, and under which settings. It is the same for all signatures of one act."""
 
     holder: Holder
     now: int
@@ -49,13 +52,13 @@ def sign_pdf(pdf: bytes, stamps: tuple[Stamp, ...], key: Key, occasion: Occasion
     """Return the PDF with a signature for each stamp."""
     chain = key.chain()
     for stamp in stamps:
-        half = first_half(pdf, stamp, chain, occasion)
-        pdf = second_half(pdf, half, key.sign(half.attributes), chain, occasion)
+        half = prepare_signature(pdf, stamp, chain, occasion)
+        pdf = complete_signature(pdf, half, key.sign(half.attributes), chain, occasion)
     return pdf
 
 
 def presented_by(key: Key | tuple[bytes, ...], occasion: Occasion) -> SigningCertificate | None:
-    """Describe the fit certificate of a key or a chain; a test certificate is nobody's."""
+    """Check that a key's certificate may sign, and describe it. A test certificate gives None."""
     from office.signing.pdf import certificates
 
     loaded = certificates.load_chain(key if isinstance(key, tuple) else key.chain())
@@ -76,6 +79,7 @@ def describe_certificate(der: bytes, trial: bool, settings: Settings) -> Signing
 def added_signatures(
     original: bytes, pdf: bytes, stamps: tuple[Stamp, ...], occasion: Occasion
 ) -> AddedSignatures:
+    """Verify that `pdf` is `original` plus the holder's signatures, and return those."""
     from office.signing.pdf import additions
 
     return additions.verify(original, pdf, stamps, occasion)
@@ -93,9 +97,10 @@ def outside_signatures(
     return additions.verify_outside(original, pdf, waiting, settings)
 
 
-def first_half(
+def prepare_signature(
     pdf: bytes, stamp: Stamp, chain: tuple[bytes, ...], occasion: Occasion
 ) -> PreparedSignature:
+    """Check the certificate, draw the stamp, and return what the key must sign."""
     from office.signing.pdf import certificates, pades
 
     loaded = certificates.load_chain(chain)
@@ -103,13 +108,14 @@ def first_half(
     return pades.prepare(pdf, stamp, loaded, occasion.now, occasion.settings)
 
 
-def second_half(
+def complete_signature(
     pdf: bytes,
     half: PreparedSignature,
     signature: bytes,
     chain: tuple[bytes, ...],
     occasion: Occasion,
 ) -> bytes:
+    """Return the PDF with the key's signature put into the prepared gap."""
     from office.signing.pdf import certificates, pades
 
     return pades.finish(pdf, half, signature, certificates.load_chain(chain), occasion.settings)

@@ -19,7 +19,7 @@ if TYPE_CHECKING:
 
 
 def _test_remote(_: Engine, settings: Settings) -> None:
-    """Ask what the service offers, which needs no account."""
+    """Test the remote service by asking what it offers, which needs no account."""
     from office.kit.connections import http
 
     url = http.join_url(settings.signing_remote_url, "csc/v1/info")
@@ -57,7 +57,7 @@ FAULTS = {"signing.remote_away": REMOTE, "signing.time_away": TIME, "signing.tim
 
 @contextmanager
 def recording_use(office: Engine, occasion: Occasion, *, remote: bool = False) -> Iterator[None]:
-    """Record what a block that completes signatures shows about these connections."""
+    """Record for the administrator whether the block could use the remote and time services."""
     try:
         yield
     except UserError as error:

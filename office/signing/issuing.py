@@ -22,8 +22,8 @@ from office.outgoing.ink import needs_ink
 from office.outgoing.operations import State, signing_notes
 from office.outgoing.register_entry import load_entry
 from office.outgoing.series import title_of
-from office.outgoing.tables import outgoing
-from office.signing.papers import MOST, PATH, on_their_way, papers
+from office.outgoing.tables import OutgoingPaper, outgoing
+from office.signing.papers import MOST, PATH, awaiting_signature, papers
 from office.signing.preview import Layout, layout_of
 
 if TYPE_CHECKING:
@@ -33,13 +33,13 @@ if TYPE_CHECKING:
     from office.kit.hooks import Section
     from office.kit.slice import SigningNote
     from office.outgoing.register_entry import RegisterEntry
-    from office.signing.papers import Paper
+    from office.signing.papers import SignablePaper
 
 FRESH = 60 * SECOND  # a job submits some papers, and their page shows that a little later
 
 
 class RefusedRequest(PageRequest, frozen=True, kw_only=True):
-    """Asks for a paper's page again after one of the register's forms on it was refused."""
+    """A request to show a paper's page again, after one of its forms was refused."""
 
     refusal: UserError
     typed: dict[str, str]  # not in `form`, which the page would take for its own
@@ -49,9 +49,9 @@ class RefusedRequest(PageRequest, frozen=True, kw_only=True):
 class Issuing:
     """The context of the macros in `signing/issuing.html`."""
 
-    row: Row[Any]
+    row: OutgoingPaper
     # Signers and readers of the register have separate rights, so either of these may be missing.
-    signing: Paper | None
+    signing: SignablePaper | None
     entry: RegisterEntry | None
     layout: Layout | None
     needs_ink: bool
@@ -59,7 +59,7 @@ class Issuing:
     edition: int
     notes: list[SigningNote]
     sections: list[tuple[Section, object]]
-    following: Paper | None  # the next one that waits for this user
+    following: SignablePaper | None  # the next one that waits for this user
     refusal: UserError | None
 
     format_time = staticmethod(format_timestamp)
@@ -85,15 +85,15 @@ def load_issuing(request: PageRequest, paper_id: int) -> Issuing | None:
     editions = select(func.count()).where(outgoing.c.subject == row.subject)
     with request.site.office.connect() as connection:
         edition = connection.execute(editions.where(outgoing.c.id <= row.id)).scalar_one()
-    digital = signing and not row.by_hand and not (entry and entry.in_ink)
-    waiting = on_their_way(request) if signing else []
+    is_digital = not row.by_hand and not (entry and entry.in_ink)
+    waiting = awaiting_signature(request) if signing else []
     issued, in_ink = row.state == State.ISSUED, needs_ink(request, row)
     is_fresh = row.owner == request.session.person and request.now < row.submitted_at + FRESH
     return Issuing(
         row=row,
         signing=signing,
         entry=entry,
-        layout=_layout(request.site.auth.settings, row.pdf) if digital else None,
+        layout=_layout(request.site.auth.settings, signing.pdf) if signing and is_digital else None,
         needs_ink=in_ink,
         to_print=in_ink and signing is not None and is_fresh,
         edition=edition,
@@ -107,25 +107,33 @@ def load_issuing(request: PageRequest, paper_id: int) -> Issuing | None:
 def load_chosen(
     request: PageRequest, own: ColumnElement[bool], default: int | None = None
 ) -> Issuing | None:
-    """For a page with several papers: load the one of its `own` that `?paper` names."""
+    """Load the paper that `?paper` names, for a page that has several.
+
+    It must match the condition `own`. Otherwise the paper with the id `default` is loaded.
+    """
     query = select(outgoing.c.id).filter_by(id=parse_id(request.query.get("paper", ""))).where(own)
     with request.site.office.connect() as connection:
         paper_id = connection.scalar(query) or default
     return load_issuing(request, paper_id) if paper_id else None
 
 
-def chosen_path(paper: Row[Any]) -> str:
+def chosen_path(paper: OutgoingPaper | Row[Any]) -> str:
     """Return the address at which `load_chosen` finds this paper."""
     return f"{paper.link.partition('#')[0]}?paper={paper.id}"
 
 
-def signable(request: PageRequest, *which: ColumnElement[bool], most: int = MOST) -> list[Paper]:
-    """Like `papers`, for a page whose guard also admits people who may not sign."""
+def signable(
+    request: PageRequest, *which: ColumnElement[bool], most: int = MOST
+) -> list[SignablePaper]:
+    """Return `papers`, or none if the user may not open the signing pages."""
     return papers(request, *which, most=most) if may_see(request.site, request.user, PATH) else []
 
 
 def _layout(settings: Settings, digest: str) -> Layout | None:
-    """A lost or damaged file must not block the page on which its number is annulled."""
+    """Return where a PDF's signatures stand, or None if the file is lost or damaged.
+
+    Such a file must not block the page on which its number is annulled.
+    """
     try:
         return _read_layout(settings, digest)
     except UserError:

@@ -1,9 +1,9 @@
-"""One paper's way through signing: slow work first, then one change that takes all or nothing."""
+"""Signs and issues one paper. The slow work comes first, and one change then stores it all."""
 
 from __future__ import annotations
 
 from io import BytesIO
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from msgspec import Struct
 from sqlalchemy import select
@@ -17,14 +17,15 @@ from office.kit.processes import apart
 from office.outgoing import operations
 from office.outgoing.issuers import seal_of
 from office.outgoing.series import COUNCIL, Allotment, body_of, next_number
-from office.outgoing.tables import outgoing
+from office.outgoing.store import find_paper
+from office.outgoing.tables import OutgoingPaper, outgoing
 from office.signing.child_tasks import Occasion, sign_pdf
-from office.signing.recorded import record
+from office.signing.recorded import record_certificate
 from office.signing.stamps import Look, SigningCertificate, Stamp, issuing_stamps
 from office.signing.tables import pictures
 
 if TYPE_CHECKING:
-    from sqlalchemy import Connection, Engine, Row
+    from sqlalchemy import Connection, Engine
 
     from hub.auth.audit import ActingUser
     from hub.settings import Settings
@@ -34,7 +35,7 @@ SEAL = "seal"
 TRIES = 5  # for a number that other offices keep taking
 
 
-class Task(Struct, frozen=True):
+class SigningStep(Struct, frozen=True):
     """What is to be signed on the edition `pdf` of a paper; an `allotment` issues it."""
 
     paper: int
@@ -44,15 +45,17 @@ class Task(Struct, frozen=True):
 
 
 def picture_key(person: str) -> str:
+    """Return the key under which the picture of a person's handwriting is stored."""
     return f"person:{person}"
 
 
 def seal_key(issuer: str) -> str:
+    """Return the key under which the picture of an issuing body's seal is stored."""
     return SEAL if seal_of(issuer) == COUNCIL else f"{SEAL}_{issuer}"
 
 
 class Signing:
-    """Somebody who signs or issues just now. Their rights are for the caller to check."""
+    """Signs and issues papers as one user at one time. The caller checks the user's rights."""
 
     def __init__(
         self, office: Engine, settings: Settings, acting_user: ActingUser, now: int
@@ -60,37 +63,48 @@ class Signing:
         self.office, self.settings, self.by, self.now = office, settings, acting_user, now
 
     def read(self, digest: str) -> bytes:
+        """Return the content of a stored file."""
         return read_stored_file(self.settings, digest)
 
     def keep(self, content: bytes) -> str:
+        """Store a file and return its digest."""
         return save_file(self.office, self.settings, BytesIO(content), self.now)
 
     def picture(self, connection: Connection, holder: str) -> bytes:
+        """Return the picture that is stored under a key, or no bytes."""
         digest = connection.scalar(select(pictures.c.file).filter_by(holder=holder))
         return self.read(digest) if digest else b""
 
-    def task(self, paper: int, pdf: str) -> Task:
-        """Return the next step of a paper, if it is still the edition that was shown."""
+    def task(self, paper_id: int, pdf: str) -> SigningStep:
+        """Return what must be signed next on a paper. Refuse if its PDF is no longer `pdf`."""
         with self.office.connect() as connection:
-            row = connection.execute(select(outgoing).filter_by(id=paper, pdf=pdf)).first()
-            if row is not None and operations.awaits_seal(row):
-                return self._issuing(connection, row)
-            signer = operations.next_signer(connection, paper)
-            if row is None or row.state != operations.State.SIGNING or signer is None:
+            paper = find_paper(connection, paper_id, outgoing.c.pdf == pdf)
+            if paper is not None and operations.awaits_seal(paper):
+                return self._issuing(connection, paper, pdf)
+            signer = operations.next_signer(connection, paper_id)
+            if paper is None or paper.state != operations.State.SIGNING or signer is None:
                 raise UserError("outgoing.moved_on")
             picture = self.picture(connection, picture_key(signer.person))
-        return Task(paper, pdf, (Stamp(signer.field, Look.PERSON, picture=picture),))
+        return SigningStep(paper_id, pdf, (Stamp(signer.field, Look.PERSON, picture=picture),))
 
-    def _issuing(self, connection: Connection, row: Row[Any]) -> Task:
-        if row.number:
-            allotment = Allotment(row.series, row.number, row.day, taken_as=row.notation)
+    def _issuing(self, connection: Connection, paper: OutgoingPaper, pdf: str) -> SigningStep:
+        """Return the step that puts number, date and seal on a paper."""
+        if paper.number:
+            assert paper.day, "a number is taken together with its day"
+            allotment = Allotment(paper.series, paper.number, paper.day, taken_as=paper.notation)
         else:
-            allotment = next_number(connection, row.series, localtime(self.now).date(), row.drafter)
-        stamps = issuing_stamps(allotment, self.picture(connection, seal_key(body_of(row.series))))
-        return Task(row.id, row.pdf, stamps, allotment)
+            allotment = next_number(
+                connection, paper.series, localtime(self.now).date(), paper.drafter
+            )
+        stamps = issuing_stamps(
+            allotment, self.picture(connection, seal_key(body_of(paper.series)))
+        )
+        return SigningStep(paper.id, pdf, stamps, allotment)
 
-    def commit(self, task: Task, pdf: bytes, presented: SigningCertificate | None = None) -> bool:
-        """Put the signed file in the place of the old one; False if its number was taken."""
+    def commit(
+        self, task: SigningStep, pdf: bytes, presented: SigningCertificate | None = None
+    ) -> bool:
+        """Replace the paper's PDF by the signed one. Return False if its number was taken."""
         digest = self.keep(pdf)
         try:
             operations.check_signing(self.office, self.settings, task.paper)
@@ -100,7 +114,7 @@ class Signing:
                 else:
                     operations.add_signature(tx, task.paper, task.stamps[0].field, task.pdf, digest)
                 if presented:
-                    record(tx, self.by.actor, presented, confirmed=True)
+                    record_certificate(tx, self.by.actor, presented, confirmed=True)
         except UserError as error:
             # It is validly signed, but bears another paper's number or was recalled meanwhile.
             discard(self.office, self.settings, [digest])
@@ -117,7 +131,10 @@ class Signing:
         occasion: Occasion,
         presented: SigningCertificate | None = None,
     ) -> None:
-        """Take the next step of a paper with a key that the hub can reach."""
+        """Sign a paper's next step with a key that the hub can reach.
+
+        If its number is taken meanwhile, it is signed again with the next.
+        """
         for _ in range(TRIES):
             task = self.task(paper, pdf)
             result = apart(bytes, sign_pdf, self.read(pdf), task.stamps, key, occasion)

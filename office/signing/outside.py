@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from functools import partial
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from hub.auth.audit import ActingUser
 from hub.errors import UserError
@@ -15,22 +15,25 @@ from office.outgoing.operations import State, add_signatures, check_signing, wai
 from office.registers.books import OUT
 from office.signing.child_tasks import OutsideSignatures, outside_signatures
 from office.signing.operations import Signing
-from office.signing.recorded import find_doubt, record
+from office.signing.recorded import find_doubt, record_certificate
 from office.signing.stamps import Holder
 
 if TYPE_CHECKING:
     from collections.abc import Callable
 
-    from sqlalchemy import Row
-
     from office.kit.changes import Change
     from office.kit.jobs import Job
+    from office.outgoing.tables import OutgoingPaper
     from office.signing.stamps import SigningCertificate
 
 
-def check_upload(job: Job, paper: Row[Any], pdf: bytes) -> Callable[[Change], Outcome] | None:
-    """Verify an upload, and return the step that takes its signatures. None if it is not ours."""
+def check_upload(job: Job, paper: OutgoingPaper, pdf: bytes) -> Callable[[Change], Outcome] | None:
+    """Verify an uploaded PDF, and return the step that takes its signatures.
+
+    Return None if the file is none of our papers.
+    """
     signing = Signing(job.office, job.settings, ActingUser(job.owner or "", ""), job.now)
+    assert paper.pdf, "the hook is called only for a paper with a PDF"
     original, waiting = signing.read(paper.pdf), _waiting_signers(job, paper.id)
     added = apart(
         OutsideSignatures | None, outside_signatures, original, pdf, waiting, job.settings
@@ -44,37 +47,44 @@ def check_upload(job: Job, paper: Row[Any], pdf: bytes) -> Callable[[Change], Ou
     if paper.state == State.NUMBERED and (missing := waiting[len(signed) :]):
         raise UserError("signing.upload_incomplete", name=missing[0].name)
     for signer, certificate in signed.items():
-        _require_theirs(signing, signer, certificate)
+        _require_own_certificate(signing, signer, certificate)
     check_signing(job.office, job.settings, paper.id)
     digest = signing.keep(original + added.appended)
-    return partial(_take, paper, signed, digest, added.left_out)
+    return partial(_take_signatures, paper.id, paper.pdf, signed, digest, added.left_out)
 
 
 def _waiting_signers(job: Job, paper: int) -> list[Signer]:
     with job.office.connect() as connection:
-        rows = waiting_signers(connection, paper)
-    return [Signer(row.field, row.capacity, row.name, row.person) for row in rows]
+        waiting = waiting_signers(connection, paper)
+    return [Signer(signer.field, signer.capacity, signer.name, signer.person) for signer in waiting]
 
 
-def _require_theirs(signing: Signing, signer: Signer, certificate: SigningCertificate) -> None:
-    """Leave a doubtful certificate to be confirmed. Without an account, only the name counts."""
+def _require_own_certificate(
+    signing: Signing, signer: Signer, certificate: SigningCertificate
+) -> None:
+    """Refuse a certificate that may not be the signer's, and record it for the clerk to confirm.
+
+    For a signer without an account, only the name counts.
+    """
     office, holder = signing.office, Holder(signer.name)
     if signer.person and find_doubt(office, signing.settings, signer.person, holder, certificate):
         with change(office, signing.by, signing.now) as tx:
-            record(tx, signer.person, certificate, confirmed=False)
+            record_certificate(tx, signer.person, certificate, confirmed=False)
         raise UserError("signing.upload_unconfirmed", serial=certificate.serial, name=signer.name)
 
 
-def _take(
-    paper: Row[Any],
+def _take_signatures(
+    paper_id: int,
+    old_digest: str,
     signed: dict[Signer, SigningCertificate],
     digest: str,
     left_out: tuple[str, ...],
     tx: Change,
 ) -> Outcome:
-    add_signatures(tx, paper.id, [signer.field for signer in signed], paper.pdf, digest)
+    """Replace the paper's PDF by the signed one, and record the signers' certificates."""
+    add_signatures(tx, paper_id, [signer.field for signer in signed], old_digest, digest)
     for signer, certificate in signed.items():
         if signer.person:
-            record(tx, signer.person, certificate, confirmed=True)
+            record_certificate(tx, signer.person, certificate, confirmed=True)
     key = "signing.upload_taken_without" if left_out else "signing.upload_taken"
-    return Outcome(key, {"names": ", ".join(left_out)}, link=f"{OUT}/{paper.id}")
+    return Outcome(key, {"names": ", ".join(left_out)}, link=f"{OUT}/{paper_id}")

@@ -1,4 +1,4 @@
-"""A paper's addresses. They lead to the page on which it was drafted, or else show it alone."""
+"""Opens a paper: on the page where it was drafted if there is one, or else on its own."""
 
 from __future__ import annotations
 
@@ -20,6 +20,7 @@ from office.outgoing.operations import STANDING, State
 from office.outgoing.paper import run_step
 from office.outgoing.queries import get_paper
 from office.outgoing.series import workspace_of
+from office.outgoing.store import paper_row
 from office.registers.books import OUT
 from office.signing.issuing import RefusedRequest, load_issuing
 from office.signing.papers import paper_of
@@ -29,19 +30,23 @@ if TYPE_CHECKING:
     from starlette.responses import Response
 
     from hub.web.requests import PageRequest
+    from office.outgoing.tables import OutgoingPaper
 
 
 def for_signer(request: PageRequest) -> Response:
+    """Open a paper for somebody who may sign or issue it."""
     return _show(request, paper_of(request, request.path["id"]).row)
 
 
 def from_register(request: PageRequest) -> Response:
+    """Open a paper for a reader of the register."""
     with request.site.office.connect() as connection:
-        row = get_paper(connection, request)
-    return _show(request, row)
+        paper = get_paper(connection, request)
+    return _show(request, paper)
 
 
 def act(request: PageRequest) -> Response:
+    """Run one of the register's steps. If it is refused, show the paper again with the reason."""
     try:
         run_step(request)
     except UserError as error:
@@ -49,8 +54,14 @@ def act(request: PageRequest) -> Response:
     return request.redirect(f"{OUT}/{parse_id(request.path['id'])}")
 
 
-def _show(request: PageRequest, row: Row[Any]) -> Response:
-    if path := _drafting_page(request, row):
+def _show(request: PageRequest, paper: OutgoingPaper) -> Response:
+    """Redirect to the paper's drafting page, or show the paper alone.
+
+    A refusal is shown on the drafting page directly, without a redirect.
+    """
+    with request.site.office.connect() as connection:
+        row = paper_row(connection, paper.id)  # for the hook `paper_page`
+    if path := _drafting_page(request, paper, row):
         if not isinstance(request, RefusedRequest):
             return request.redirect(path)
         with suppress(UserError):  # that page's own trouble must not hide the refusal
@@ -58,28 +69,29 @@ def _show(request: PageRequest, row: Row[Any]) -> Response:
             if response.status_code == 200:
                 response.status_code = error_status(request.refusal)
                 return response
-    issuing = or_404(load_issuing(request, row.id))
-    values = {"issuing": issuing, "source_link": _source_link(request, row)}
+    issuing = or_404(load_issuing(request, paper.id))
+    values = {"issuing": issuing, "source_link": _source_link(request, paper, row)}
     return render(request, "signing/paper.html", refusal=issuing.refusal, **values)
 
 
-def _source_link(request: PageRequest, row: Row[Any]) -> str:
-    """Return the paper's link to its matter, unless the module says that the user has lost it."""
-    rule = request.site.pages.rule_for(urlsplit(row.link).path)
-    if rule is None or not may_see(request.site, request.user, row.link):
+def _source_link(request: PageRequest, paper: OutgoingPaper, row: Row[Any]) -> str:
+    """Return the link to the paper's matter, or "" if the user may not open that any more."""
+    rule = request.site.pages.rule_for(urlsplit(paper.link).path)
+    if rule is None or not may_see(request.site, request.user, paper.link):
         return ""
     for entry in active_slices():
         if entry.paper_page and any(page.path == rule.path for page in entry.pages):
-            path = call_in_workspace(workspace_of(row.series), entry.paper_page, request, row)
-            return str(row.link) if path else ""
-    return str(row.link)
+            path = call_in_workspace(workspace_of(paper.series), entry.paper_page, request, row)
+            return paper.link if path else ""
+    return paper.link
 
 
-def _drafting_page(request: PageRequest, row: Row[Any]) -> str | None:
-    if row.state not in (State.ENTERED, *STANDING):  # that page has gone on to the next edition
+def _drafting_page(request: PageRequest, paper: OutgoingPaper, row: Row[Any]) -> str | None:
+    """Return the address of the slice's page that shows this paper to the user, or None."""
+    if paper.state not in (State.ENTERED, *STANDING):  # that page has gone on to the next edition
         return None
     hooks = (entry.paper_page for entry in active_slices() if entry.paper_page)
-    paths = (call_in_workspace(workspace_of(row.series), hook, request, row) for hook in hooks)
+    paths = (call_in_workspace(workspace_of(paper.series), hook, request, row) for hook in hooks)
     return next(
         (path for path in paths if path and may_see(request.site, request.user, path)), None
     )

@@ -1,4 +1,4 @@
-"""The picture of one's own handwriting, and the clerk's picture of the seal."""
+"""The page for the picture of a signer's handwriting, and for a clerk those of the seals."""
 
 from __future__ import annotations
 
@@ -24,16 +24,18 @@ if TYPE_CHECKING:
 
 
 def index(request: PageRequest, refusal: UserError | None = None) -> Response:
+    """Show the pictures that the user may change."""
     with request.site.office.connect() as connection:
         kept = {
             kind: b64encode(signing_of(request).picture(connection, holder)).decode()
-            for kind, holder in _theirs(request).items()
+            for kind, holder in _editable_pictures(request).items()
         }
     return page(request, "pictures", kept=kept, refusal=refusal)
 
 
 def save(request: PageRequest) -> Response:
-    holder = _theirs(request).get(request.form.get("kind", ""))
+    """Store an uploaded picture in black and white, or remove one."""
+    holder = _editable_pictures(request).get(request.form.get("kind", ""))
     if holder is None:
         raise UserError("doors.not_allowed")
     try:
@@ -51,7 +53,8 @@ def save(request: PageRequest) -> Response:
     return request.redirect(request.user.path)
 
 
-def _theirs(request: PageRequest) -> dict[str, str]:
+def _editable_pictures(request: PageRequest) -> dict[str, str]:
+    """Return the keys of the pictures that the user may change, by their name in the form."""
     own = {"hand": picture_key(request.session.person)}
     if not request.user.roles & ISSUERS:
         return own

@@ -1,4 +1,4 @@
-"""The part of a paper on which it is signed, as the page shows it."""
+"""Finds and draws the part of a paper on which it is signed. The functions run in a child."""
 
 from __future__ import annotations
 
@@ -22,6 +22,8 @@ class Place(Struct, frozen=True):
 
 
 class Layout(Struct, frozen=True):
+    """The sizes of a PDF's pages, and the places of its signature fields by name."""
+
     sizes: list[tuple[float, float]]  # of each page
     places: dict[str, Place]
     tested: bool  # a test certificate has signed
@@ -48,18 +50,21 @@ def layout_of(pdf: bytes) -> Layout:
 
 
 def signed_page(pdf: bytes) -> bytes:
+    """Return the page with the signatures as a PNG."""
     from office.signing.pdf import views
 
     return views.page_of(pdf, views.layout_of(pdf).page)
 
 
 def any_page(pdf: bytes, number: int) -> bytes:
+    """Return a page as a PNG. The first has the number 0."""
     from office.signing.pdf import views
 
     return views.page_of(pdf, number)
 
 
 def ink_of(picture: bytes) -> bytes:
+    """Return a picture of handwriting or a seal in black and white, without its margins."""
     from office.signing.pdf import views
 
     return views.ink_of(picture)

@@ -1,8 +1,8 @@
-"""Which certificates are whose. A name is not enough: two people may have the same."""
+"""Records which certificate is whose. A name is not enough, since two people may share one."""
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from sqlalchemy import or_, select
 
@@ -10,28 +10,31 @@ from db.accounts import account
 from hub.errors import UserError
 from office.kit.changes import change
 from office.kit.database.live import read_live
+from office.kit.database.records import fetch_all, fetch_first
 from office.kit.processes import apart
 from office.signing.child_tasks import Occasion, presented_by
 from office.signing.stamps import SigningCertificate
-from office.signing.tables import certificates
+from office.signing.tables import RecordedCertificate, certificates
 
 if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from sqlalchemy import Connection, Engine, Row
+    from sqlalchemy import Connection, Engine
 
     from hub.settings import Settings
     from hub.web.requests import PageRequest
     from office.kit.changes import Change
     from office.signing.keys.port import Key
-    from office.signing.papers import Paper
+    from office.signing.papers import SignablePaper
     from office.signing.stamps import Holder
 
 
 def authorized_certificate(
-    request: PageRequest, paper: Paper, key: Key | tuple[bytes, ...], occasion: Occasion
+    request: PageRequest, paper: SignablePaper, key: Key | tuple[bytes, ...], occasion: Occasion
 ) -> SigningCertificate | None:
-    """Return the certificate with which the visitor may sign; the seal is known by its name."""
+    """Check that a key's certificate is the user's, and return it.
+
+    A doubtful one is recorded for the clerk to confirm, and refused. A seal or a test key gives
+    None: a seal is known by its name alone.
+    """
     presented = (
         apart(SigningCertificate | None, presented_by, key, occasion) if paper.may_sign else None
     )
@@ -39,7 +42,7 @@ def authorized_certificate(
         office, person = request.site.office, request.session.person
         if doubt := find_doubt(office, occasion.settings, person, occasion.holder, presented):
             with change(office, request.acting_user, request.now) as tx:
-                record(tx, person, presented, confirmed=False)
+                record_certificate(tx, person, presented, confirmed=False)
             raise doubt
     return presented
 
@@ -50,9 +53,9 @@ def find_doubt(
     """Return why the clerk must confirm a certificate before it counts as this person's."""
     with office.connect() as connection:
         existing = _confirmed(connection, person, presented)
-    if any((row.person, row.key) == (person, presented.key) for row in existing):
+    if any((known.person, known.key) == (person, presented.key) for known in existing):
         return None
-    if other := next((row for row in existing if row.key == presented.key), None):
+    if other := next((known for known in existing if known.key == presented.key), None):
         return UserError("signing.certificate_taken", serial=presented.serial, account=other.person)
     if existing:
         return UserError(
@@ -66,20 +69,23 @@ def find_doubt(
     return None
 
 
-def record(tx: Change, person: str, presented: SigningCertificate, *, confirmed: bool) -> None:
-    """Write down that a person has presented a certificate, or has signed with it."""
-    own = {"person": person, "key": presented.key}
-    facts = {value: getattr(presented, value) for value in ("name", "issuer", "serial", "until")}
-    row = tx.connection.execute(select(certificates).filter_by(**own)).first()
-    if row is None:
-        tx.insert(certificates, **own, **facts, confirmed=confirmed, presented_at=tx.now)
-    elif (row.serial, row.confirmed) != (presented.serial, confirmed or row.confirmed):
-        tx.update(certificates, row.id, **facts, confirmed=confirmed or row.confirmed)
+def record_certificate(
+    tx: Change, person: str, presented: SigningCertificate, *, confirmed: bool
+) -> None:
+    """Record that a person has presented a certificate. One that is confirmed stays so."""
+    key = {"person": person, "key": presented.key}
+    facts = {name: getattr(presented, name) for name in ("name", "issuer", "serial", "until")}
+    known = fetch_first(tx.connection, RecordedCertificate, select(certificates).filter_by(**key))
+    if known is None:
+        tx.insert(certificates, **key, **facts, confirmed=confirmed, presented_at=tx.now)
+    elif (known.serial, known.confirmed) != (presented.serial, confirmed or known.confirmed):
+        tx.update(certificates, known.id, **facts, confirmed=confirmed or known.confirmed)
 
 
 def _confirmed(
     connection: Connection, person: str, presented: SigningCertificate
-) -> Sequence[Row[Any]]:
+) -> list[RecordedCertificate]:
+    """Return the confirmed certificates of this person or with this key, the newest first."""
     concerning = or_(certificates.c.person == person, certificates.c.key == presented.key)
     query = select(certificates).where(concerning, certificates.c.confirmed)
-    return connection.execute(query.order_by(certificates.c.id.desc())).all()
+    return fetch_all(connection, RecordedCertificate, query.order_by(certificates.c.id.desc()))

@@ -12,7 +12,7 @@ from office.official.document import DATE_FIELD, NUMBER_FIELD, SEAL_FIELD
 
 
 class Verdict(StrEnum):
-    """The file as a whole. Only VALID may be relied on."""
+    """The verdict on a file as a whole. Only VALID may be relied on."""
 
     VALID = auto()
     TEST = auto()  # unchanged, but a test certificate has signed
@@ -25,6 +25,8 @@ class Verdict(StrEnum):
 
 
 class Trust(StrEnum):
+    """How far a signer's certificate is trusted."""
+
     TRUSTED = auto()
     TEST = auto()
     UNKNOWN = auto()
@@ -53,6 +55,8 @@ DAMAGE = (Since.UNREADABLE, Since.REWRITTEN, Since.INVALID)
 
 
 class Signature(Struct, frozen=True, kw_only=True):
+    """What a check found out about one signature."""
+
     field: str
     name: str = ""
     organisation: str = ""
@@ -71,7 +75,7 @@ class Signature(Struct, frozen=True, kw_only=True):
         return self.since not in HARMLESS
 
     def lines(self, language: str) -> list[str]:
-        """Return what there is to say about it, the gravest first."""
+        """Return the sentences that describe the signature, the most serious first."""
         since = text(language, f"signing.since_{self.since}")
         if self.since in DAMAGE:
             return [since]
@@ -97,7 +101,7 @@ class Signature(Struct, frozen=True, kw_only=True):
         return results
 
     def called(self, language: str) -> str:
-        """Return who signed, and as what if it is one of the organisation's three signatures."""
+        """Return the signer's name, and for number, date or seal also which of these it is."""
         who = ", ".join(dict.fromkeys(filter(None, (self.name, self.organisation))))
         if who and self.field in (NUMBER_FIELD, DATE_FIELD, SEAL_FIELD):
             return text(language, f"signing.called_{self.field}", who=who)
@@ -123,6 +127,7 @@ class Report(Struct, frozen=True):
 
 
 def verdict_on(signatures: tuple[Signature, ...]) -> Verdict:
+    """Return the verdict on a file that has these signatures."""
     trust = {signature.trust for signature in signatures}
     if not signatures:
         return Verdict.UNSIGNED

@@ -36,8 +36,8 @@ def _lacks_lists(request: PageRequest) -> bool:
 SLICE = Slice(
     pages=[
         # The list and a paper each have two addresses, for signers and for the register's readers.
-        Page(PATH, ANY_SIGNER, get=views.every),
-        Page(WAITING, OVERSEE.allowed, get=views.every),
+        Page(PATH, ANY_SIGNER, get=views.list_waiting),
+        Page(WAITING, OVERSEE.allowed, get=views.list_waiting),
         Page(ONE, ANY_SIGNER, get=paper_views.for_signer),
         Page(f"{OUT}/{{id}}", OVERSEE.allowed, get=paper_views.from_register),
         Page(
@@ -47,9 +47,9 @@ SLICE = Slice(
             post=paper_views.act,
             fields=MOST_RECIPIENTS + 10,
         ),
-        Page(f"{PATH}/sign", ANY_SIGNER, actions.question, actions.answer, FIELDS, file=True),
-        Page(actions.ISSUE, ISSUERS, actions.question, actions.answer, FIELDS, file=True),
-        Page(f"{PATH}/token/{{upload}}", ANY_SIGNER, post=exchange.go_on),
+        Page(f"{PATH}/sign", ANY_SIGNER, actions.show_form, actions.sign_chosen, FIELDS, file=True),
+        Page(actions.ISSUE, ISSUERS, actions.show_form, actions.sign_chosen, FIELDS, file=True),
+        Page(f"{PATH}/token/{{upload}}", ANY_SIGNER, post=exchange.continue_signing),
         Page(
             f"{PATH}/plugin",
             InAnySession(SIGNERS | TECHNICAL),

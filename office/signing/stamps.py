@@ -27,6 +27,8 @@ class Look(StrEnum):
 
 
 class Stamp(Struct, frozen=True):
+    """What one signature field shows."""
+
     field: str
     look: Look
     words: str = ""  # the number, or the day as ISO
@@ -40,7 +42,10 @@ class Holder(Struct, frozen=True):
     trial: bool = False
 
     def is_named(self, common_name: str) -> bool:
-        """Case and spacing don't count. Diacritics do, unless the certificate has none at all."""
+        """Return whether a certificate's common name is this holder's.
+
+        Case and spacing do not count. Diacritics do, unless the certificate has none at all.
+        """
         wanted, given = _normalize_name(self.name), _normalize_name(common_name)
         if given.isascii():
             wanted = fold(wanted)
@@ -51,7 +56,7 @@ class Holder(Struct, frozen=True):
 
 
 class SigningCertificate(Struct, frozen=True):
-    """A certificate that is fit to sign. One that is renewed for the same `key` is the same."""
+    """A certificate that is fit to sign. A renewal with the same `key` counts as the same."""
 
     key: str
     name: str

@@ -1,4 +1,6 @@
-"""The pictures that signatures show, and whose certificates are whose. No key is kept."""
+"""The pictures that signatures show, and which certificate is whose. No key is stored."""
+
+from datetime import date
 
 from sqlalchemy import (
     BigInteger,
@@ -13,6 +15,7 @@ from sqlalchemy import (
 )
 
 from db.tables import office
+from office.kit.database.records import Record
 from office.kit.files.tables import files
 
 pictures = Table(
@@ -37,3 +40,19 @@ certificates = Table(
     UniqueConstraint("person", "key"),
     sqlite_autoincrement=True,
 )
+
+
+class RecordedCertificate(Record, frozen=True):
+    """A certificate that a person has presented. It counts as theirs once it is confirmed."""
+
+    stored_in = certificates
+
+    id: int
+    person: str
+    key: str
+    name: str
+    issuer: str
+    serial: str
+    until: date
+    confirmed: bool
+    presented_at: int

@@ -9,13 +9,14 @@ from hub.web.requests import PageRequest
 from office.kit.today import Todo
 from office.outgoing.ink import needing_ink
 from office.signing.certificate_views import CERTIFICATES, count_unconfirmed
-from office.signing.papers import ISSUERS, PATH, SIGNERS, on_their_way
+from office.signing.papers import ISSUERS, PATH, SIGNERS, awaiting_signature
 
 
 def today(request: PageRequest) -> Iterator[Todo]:
+    """Yield the to-dos for certificates to confirm, papers to sign and papers to issue."""
     if not request.user.may(InAnySession(SIGNERS)):
         return
-    t, waiting = partial(text, request.user.language), on_their_way(request)
+    t, waiting = partial(text, request.user.language), awaiting_signature(request)
     if count := count_unconfirmed(request):  # a signer is held up by each
         title = t("signing.todo_confirm", count=count)
         yield Todo(title=title, path=CERTIFICATES, act=t("signing.open_confirm"), urgent=True)

@@ -1,4 +1,4 @@
-"""The papers that wait, a paper's files, and the check of a file."""
+"""The list of papers that wait, a paper's files, and the page that checks signatures."""
 
 from __future__ import annotations
 
@@ -18,7 +18,6 @@ from office.kit.processes import apart
 from office.outgoing.lists import waiting_context
 from office.outgoing.operations import State, give_back, signed_by
 from office.outgoing.recipients import Delivery, with_delivery
-from office.outgoing.series import title_of
 from office.outgoing.tables import outgoing
 from office.outgoing.today import waiting
 from office.registers.books import OUT, WAITING
@@ -26,7 +25,7 @@ from office.registers.permissions import OVERSEE
 from office.signing.access import REASON, ask_reason, page, signing_of
 from office.signing.issuing import signable
 from office.signing.mobile.views import phone_status
-from office.signing.papers import ISSUERS, ON_THEIR_WAY, SIGNERS, paper_of
+from office.signing.papers import AWAITING_SIGNATURE, ISSUERS, SIGNERS, paper_of
 from office.signing.preview import signed_page
 from office.signing.report import Report
 from office.signing.verification import check_pdf
@@ -35,14 +34,15 @@ if TYPE_CHECKING:
     from starlette.responses import Response
 
     from hub.web.requests import PageRequest
-    from office.signing.papers import Paper
+    from office.signing.papers import SignablePaper
 
 RECENT = 20
 
 
-def every(request: PageRequest) -> Response:
+def list_waiting(request: PageRequest) -> Response:
+    """List the papers that wait for a signature or a number, and those recently issued."""
     issued = signable(request, outgoing.c.state == State.ISSUED, most=RECENT)[::-1]
-    by_id = {paper.row.id: paper for paper in signable(request, ON_THEIR_WAY)}
+    by_id = {paper.row.id: paper for paper in signable(request, AWAITING_SIGNATURE)}
     return page(
         request,
         "list",
@@ -56,8 +56,8 @@ def every(request: PageRequest) -> Response:
     )
 
 
-def _unsent(request: PageRequest, among: list[Paper]) -> list[int]:
-    """Return the issued papers that the visitor has yet to send, the oldest first."""
+def _unsent(request: PageRequest, among: list[SignablePaper]) -> list[int]:
+    """Return the ids of the issued papers that the user has yet to send, the oldest first."""
     ids = [paper.row.id for paper in among if paper.roles & ISSUERS]
     query = select(outgoing.c.id).where(outgoing.c.id.in_(ids), with_delivery(Delivery.UNSENT))
     with request.site.office.connect() as connection:
@@ -66,23 +66,26 @@ def _unsent(request: PageRequest, among: list[Paper]) -> list[int]:
 
 def count(request: PageRequest) -> int:
     """Count the papers that wait for the user, as a signer or as a keeper of the register."""
-    own = [paper for paper in signable(request, ON_THEIR_WAY) if paper.may_sign or paper.may_issue]
+    own = [
+        paper
+        for paper in signable(request, AWAITING_SIGNATURE)
+        if paper.may_sign or paper.may_issue
+    ]
     return len(own) + waiting(request, besides=[paper.row.id for paper in own])
 
 
 def as_pdf(request: PageRequest) -> Response:
-    row = paper_of(request, request.path["id"]).row
-    return send_file(
-        request, row.pdf, f"{row.notation} {title_of(row.series, row.title)}.pdf", inline=True
-    )
+    paper = paper_of(request, request.path["id"])
+    return send_file(request, paper.pdf, f"{paper.row.notation} {paper.title}.pdf", inline=True)
 
 
 def as_picture(request: PageRequest) -> Response:
-    pdf = signing_of(request).read(paper_of(request, request.path["id"]).row.pdf)
+    """Respond with a picture of the paper's page that has the signatures."""
+    pdf = signing_of(request).read(paper_of(request, request.path["id"]).pdf)
     return download(request, make_file(signed_page, pdf), "trang-ky.png", inline=True)
 
 
-def _path_for_owner(request: PageRequest, paper: Paper) -> str:
+def _path_for_owner(request: PageRequest, paper: SignablePaper) -> str:
     """Return the signers' page of a paper, or the register's for an owner who signs nothing."""
     owner = paper.row.owner
     roles = (request.site.roles_of(owner) | standing_roles(request.site.auth, owner)) & OVERSEE.all
@@ -115,19 +118,22 @@ def send_back(request: PageRequest) -> Response:
 
 
 def check_own(request: PageRequest) -> Response:
-    row = paper_of(request, request.path["id"]).row
-    return _checked(request, title_of(row.series, row.title), signing_of(request).read(row.pdf))
+    """Check the signatures of one of the council's papers."""
+    paper = paper_of(request, request.path["id"])
+    return _show_report(request, paper.title, signing_of(request).read(paper.pdf))
 
 
 def check_any(request: PageRequest) -> Response:
+    """Show the form for a file, and check the signatures of the PDF that was uploaded."""
     if request.upload and request.upload.content:
-        return _checked(request, request.upload.name, request.upload.content)
+        return _show_report(request, request.upload.name, request.upload.content)
     return page(
         request, "check", report=None, refusal=UserError("signing.no_pdf") if request.form else None
     )
 
 
-def _checked(request: PageRequest, name: str, pdf: bytes) -> Response:
+def _show_report(request: PageRequest, name: str, pdf: bytes) -> Response:
+    """Show the report on a PDF, with a warning if it is a paper of ours that was annulled."""
     report = apart(Report, check_pdf, pdf, request.site.auth.settings)
     query = select(outgoing.c.notation).filter_by(pdf=hash_chunks([pdf]), by_hand=False)
     with request.site.office.connect() as connection:

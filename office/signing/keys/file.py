@@ -27,6 +27,8 @@ SIGNS_ONLY = x509.KeyUsage(True, True, False, False, False, False, False, False,
 
 
 class FileKey(Struct, frozen=True, dict=True):
+    """A key in a PKCS#12 file, with the file's password."""
+
     content: bytes
     password: str
 
@@ -46,6 +48,7 @@ class FileKey(Struct, frozen=True, dict=True):
 
     @cached_property
     def _opened(self) -> tuple[PrivateKeyTypes, list[x509.Certificate]]:
+        """The private key and its certificates, the signer's first."""
         try:
             result = pkcs12.load_key_and_certificates(self.content, self.password.encode() or None)
         except (ValueError, UnsupportedAlgorithm):

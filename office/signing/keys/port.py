@@ -1,10 +1,10 @@
-"""The port behind which a key signs. Its methods run in a child process, never in the hub."""
+"""The interface of a signing key. Its methods run in a child process, never in the hub."""
 
 from typing import Protocol
 
 
 class Key(Protocol):
-    """All that PAdES needs of a key. A token does the same from afar: see `token/`."""
+    """All that PAdES needs of a key. A token does the same through the browser: see `token/`."""
 
     def chain(self) -> tuple[bytes, ...]:
         """Return the signer's certificate and then those of its authorities, as DER."""

@@ -25,6 +25,8 @@ CREDENTIALS = 10
 
 
 class RemoteKey(Struct, frozen=True, kw_only=True):
+    """A signer's account at the service. Call `opened` first, and sign with its result."""
+
     url: str
     user: str
     password: str
@@ -46,12 +48,15 @@ class RemoteKey(Struct, frozen=True, kw_only=True):
     def sign(self, data: bytes) -> bytes:
         if self.grant:
             with suppress(UserError):  # it is used up if a number was taken meanwhile
-                return _talk(lambda session: self._sign(session, data, self.grant))
-        return _talk(lambda session: self._sign(session, data, ""))
+                return _call_service(lambda session: self._sign(session, data, self.grant))
+        return _call_service(lambda session: self._sign(session, data, ""))
 
     def opened(self, holder: Holder, signatures: int) -> RemoteKey:
-        """Sign in, find the holder's certificate, and spend the one-time code on the whole act."""
-        return _talk(lambda session: self._open(session, holder, signatures))
+        """Sign in, and return a key that has the holder's certificate.
+
+        If the service allows, the one-time code is spent on a grant for all `signatures` at once.
+        """
+        return _call_service(lambda session: self._open(session, holder, signatures))
 
     async def _open(self, session: ClientSession, holder: Holder, signatures: int) -> RemoteKey:
         basic = b64encode(f"{self.user}:{self.password}".encode()).decode()
@@ -87,6 +92,7 @@ class RemoteKey(Struct, frozen=True, kw_only=True):
         return best, result[best]
 
     async def _sign(self, session: ClientSession, data: bytes, grant: str) -> bytes:
+        """Have the service sign the data's digest. Without a grant, ask for one first."""
         from asn1crypto.x509 import Certificate
         from pyhanko.sign.signers import csc_signer as csc
 
@@ -104,13 +110,16 @@ class RemoteKey(Struct, frozen=True, kw_only=True):
         return await signer.async_sign_raw(data, "sha256")
 
     async def _authorise(self, session: ClientSession, **wanted: object) -> str:
+        """Exchange the PIN and the one-time code for a grant to sign."""
         given = {name: value for name, value in (("PIN", self.pin), ("OTP", self.otp)) if value}
         asked = {"credentialID": self.credential, **wanted, **given}
         return str((await self._post(session, "credentials/authorize", asked))["SAD"])
 
-    async def _post(self, session: ClientSession, name: str, body: object, who: str = "") -> Any:
+    async def _post(
+        self, session: ClientSession, name: str, body: object, authorization: str = ""
+    ) -> Any:
         url = self._session_info("").endpoint_url(name)
-        headers = {"Authorization": who or f"Bearer {self.access}"}
+        headers = {"Authorization": authorization or f"Bearer {self.access}"}
         async with session.post(url, json=body, headers=headers, allow_redirects=False) as answer:
             if answer.status in (400, 401, 403):
                 raise UserError("signing.remote_refused")
@@ -123,13 +132,14 @@ class RemoteKey(Struct, frozen=True, kw_only=True):
         return CSCServiceSessionInfo(self.url.rstrip("/"), credential, self.access)
 
 
-def _talk(errand: Callable[[ClientSession], Awaitable[Result]]) -> Result:
+def _call_service(call: Callable[[ClientSession], Awaitable[Result]]) -> Result:
+    """Run a call to the service in a new HTTP session. Any failure becomes a UserError."""
     from aiohttp import ClientError, ClientSession, ClientTimeout
     from pyhanko.sign.general import SigningError
 
     async def run() -> Result:
         async with ClientSession(timeout=ClientTimeout(total=CONFIRM_SECONDS)) as session:
-            return await errand(session)
+            return await call(session)
 
     try:
         return asyncio.run(run())

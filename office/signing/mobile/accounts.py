@@ -20,6 +20,8 @@ if TYPE_CHECKING:
 
 
 class Account(Struct, frozen=True):
+    """A signer's account at a service, with its user id decrypted."""
+
     id: int
     service: str
     user_id: str

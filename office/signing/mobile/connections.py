@@ -27,7 +27,7 @@ def open_service(name: str, settings: Settings, user_id: str) -> Service:
 
 
 def _test(name: str, office: Engine, settings: Settings) -> None:
-    """List a signer's certificates. Neither service has a call that needs no signer."""
+    """Test a service by listing a signer's certificates. Neither has a call without a signer."""
     linked = (account.user_id for account in read_accounts(office, settings, service=name))
     user_id = getattr(settings, f"signing_{name}_test_user") or next(linked, "")
     if not user_id:

@@ -6,7 +6,7 @@ import secrets
 from contextlib import contextmanager
 from functools import cached_property
 from hashlib import sha256
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from msgspec import Struct, convert, msgpack, structs
 from sqlalchemy import select
@@ -26,20 +26,25 @@ from office.outgoing.operations import State, check_signing
 from office.outgoing.queries import not_withheld
 from office.outgoing.series import clock_doubt, next_number
 from office.outgoing.tables import outgoing, signers
-from office.signing.child_tasks import Occasion, PreparedSignature, first_half, second_half
+from office.signing.child_tasks import (
+    Occasion,
+    PreparedSignature,
+    complete_signature,
+    prepare_signature,
+)
 from office.signing.connections import recording_use
 from office.signing.mobile import store
 from office.signing.mobile.accounts import decrypt
 from office.signing.mobile.connections import open_service
-from office.signing.mobile.store import CLEARED, PATH, Signer, dump_error, label_of
-from office.signing.mobile.tables import ItemState, Phase, batches, items
-from office.signing.operations import TRIES, Signing, Task
+from office.signing.mobile.store import CLEARED, PATH, BatchKey, dump_error, label_of
+from office.signing.mobile.tables import BatchItem, ItemState, Phase, PhoneBatch, batches, items
+from office.signing.operations import TRIES, Signing, SigningStep
 from office.signing.stamps import Holder, issuing_stamps
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
 
-    from sqlalchemy import Connection, Row
+    from sqlalchemy import Connection
 
     from office.kit.jobs import Job, Outcome
     from office.signing.mobile.services import Service
@@ -58,7 +63,7 @@ class SignArgs(Struct, frozen=True):
 class Progress(Struct, frozen=True):
     """A paper's first `step` signatures, `appended` to its PDF, and `half` of the next."""
 
-    task: Task
+    task: SigningStep
     step: int = 0
     appended: bytes = b""
     half: PreparedSignature | None = None
@@ -68,10 +73,10 @@ class Cancelled(Exception):
     """The signer has ended the batch during this run."""
 
 
-class Run:
-    """One phase of a batch. Each returns the pause before the next run."""
+class BatchRun:
+    """Runs the current phase of a batch. Each phase returns the pause before the next run."""
 
-    def __init__(self, job: Job, batch: Row[Any]) -> None:
+    def __init__(self, job: Job, batch: PhoneBatch) -> None:
         self.job = job
         self.batch = batch
         self.age = abs(job.now - batch.since)
@@ -81,10 +86,12 @@ class Run:
         self.asked = {label_of(batch, item): item for item in self.open if item.digest}
 
     @cached_property
-    def signer(self) -> Signer:
-        return msgpack.decode(decrypt(self.job.settings, self.batch.signer), type=Signer)
+    def signer(self) -> BatchKey:
+        assert self.batch.signer, "the key is dropped only when the batch ends"
+        return msgpack.decode(decrypt(self.job.settings, self.batch.signer), type=BatchKey)
 
     def advance(self) -> int:
+        """Run the phase. End the batch if it is refused, or if no paper is open any more."""
         phases = {
             Phase.PREPARING: self.prepare,
             Phase.READY: self.send,
@@ -92,7 +99,7 @@ class Run:
             Phase.FINISHING: self.finish,
         }
         try:
-            return phases[self.batch.phase]() if self.open else self._end(None)
+            return phases[Phase(self.batch.phase)]() if self.open else self._end(None)
         except UserError as error:
             return self._end(error)
 
@@ -120,11 +127,12 @@ class Run:
         return 0
 
     def send(self) -> int:
+        """Send the prepared digests to the service, which asks the signer's phone."""
         if self.age > CONFIRM_TIME:
             raise store.load_error(self.batch.error) or UserError("mobile.interrupted")
         service = self._service()
         request = service.new_request_id()
-        digests = {label: item.digest for label, item in self.asked.items()}
+        digests = {label: item.digest for label, item in self.asked.items() if item.digest}
         self._enter(Phase.WAITING, request=request)  # first, so that a crash never asks twice
         try:
             with recording(self.job.office, self.batch.service, self.job.now):
@@ -140,7 +148,11 @@ class Run:
         return POLL_INTERVAL
 
     def poll(self) -> int:
-        """Ask before looking at the time: the signer may have confirmed while the hub was off."""
+        """Ask the service for the signatures, and store those that it has.
+
+        It asks before it checks the time limit: the signer may have confirmed while the hub was
+        off.
+        """
         if not self.batch.request:
             raise UserError("mobile.answer_lost")
         try:
@@ -180,8 +192,11 @@ class Run:
         self._enter(Phase.PREPARING)
         return 0
 
-    def _prepare_item(self, item: Row[Any], numbers: dict[str, int]) -> int:
-        """Return how many signatures it still needs. `numbers` has each series' last number."""
+    def _prepare_item(self, item: BatchItem, numbers: dict[str, int]) -> int:
+        """Prepare a paper's next signature, and return how many it still needs.
+
+        `numbers` has the last number that this batch has planned in each series.
+        """
         task = self._numbered(self._current_task(item), numbers)
         progress = self._progress(item) or Progress(task)
         restarts = item.restarts
@@ -195,7 +210,7 @@ class Run:
         pdf = self._signing().read(item.pdf) + progress.appended
         stamp = progress.task.stamps[progress.step]
         chain = self.signer.credential.chain
-        half = apart(PreparedSignature, first_half, pdf, stamp, chain, self._occasion(item))
+        half = apart(PreparedSignature, prepare_signature, pdf, stamp, chain, self._occasion(item))
         self._set_item(
             item,
             progress=msgpack.encode(structs.replace(progress, half=half)),
@@ -206,7 +221,7 @@ class Run:
             numbers[task.allotment.series] = task.allotment.number
         return len(task.stamps) - progress.step
 
-    def _numbered(self, task: Task, numbers: dict[str, int]) -> Task:
+    def _numbered(self, task: SigningStep, numbers: dict[str, int]) -> SigningStep:
         """Give a paper the number that will be next once those before it are issued."""
         if (first := task.allotment) is None or first.taken_as:
             return task
@@ -214,10 +229,13 @@ class Run:
             if doubt := clock_doubt(connection, first.series, first.day):
                 raise doubt
             after = numbers.get(first.series, 0)
-            own = next_number(connection, first.series, first.day, first.drafter, after=after)
-        return Task(task.paper, task.pdf, issuing_stamps(own, task.stamps[-1].picture), own)
+            allotment = next_number(connection, first.series, first.day, first.drafter, after=after)
+        return SigningStep(
+            task.paper, task.pdf, issuing_stamps(allotment, task.stamps[-1].picture), allotment
+        )
 
-    def _finish_item(self, item: Row[Any]) -> None:
+    def _finish_item(self, item: BatchItem) -> None:
+        """Embed a paper's signature, and store the paper if that was its last."""
         progress = self._progress(item)
         if progress and self._is_done(progress.task):  # the last run stopped after its commit
             self._set_item(item, state=ItemState.DONE, **CLEARED)
@@ -230,7 +248,9 @@ class Run:
         chain = self.signer.credential.chain
         occasion = self._occasion(item)
         with recording_use(self.job.office, occasion):
-            pdf = apart(bytes, second_half, before, progress.half, item.signature, chain, occasion)
+            pdf = apart(
+                bytes, complete_signature, before, progress.half, item.signature, chain, occasion
+            )
         if progress.step + 1 < len(progress.task.stamps):
             following = Progress(progress.task, progress.step + 1, pdf[len(original) :])
             self._set_item(item, progress=msgpack.encode(following), digest=None, signature=None)
@@ -239,8 +259,8 @@ class Run:
         else:
             self._set_item(item, restarts=item.restarts + 1, **CLEARED)
 
-    def _current_task(self, item: Row[Any]) -> Task:
-        """Refuse a paper that has changed or is withheld since it was shown."""
+    def _current_task(self, item: BatchItem) -> SigningStep:
+        """Return a paper's next step. Refuse if it was changed or withheld since it was shown."""
         query = select(outgoing.c.id).filter_by(id=item.paper)
         query = query.where(*not_withheld())
         with self.job.office.connect() as connection:
@@ -248,7 +268,8 @@ class Run:
                 raise UserError("outgoing.moved_on")
         return self._signing().task(item.paper, item.pdf)
 
-    def _is_done(self, task: Task) -> bool:
+    def _is_done(self, task: SigningStep) -> bool:
+        """Return whether the register already has this step's result."""
         if task.allotment:
             query = select(outgoing.c.id).filter_by(
                 id=task.paper, state=State.ISSUED, by_hand=False
@@ -261,6 +282,7 @@ class Run:
             return connection.scalar(query) is not None
 
     def _check_signer(self) -> None:
+        """Refuse if the signer's account was closed, or their certificate removed, meanwhile."""
         with self.job.office.connect() as connection:
             recorded = store.is_recorded(connection, self.batch.person, self.signer.certificate)
             closed = connection.scalar(select(closed_account).filter_by(person=self.batch.person))
@@ -274,10 +296,10 @@ class Run:
         signer = ActingUser(self.batch.person, self.batch.address)
         return Signing(self.job.office, self.job.settings, signer, machine_time())
 
-    def _occasion(self, item: Row[Any]) -> Occasion:
+    def _occasion(self, item: BatchItem) -> Occasion:
         return Occasion(convert(item.holder, Holder), machine_time(), self.job.settings)
 
-    def _progress(self, item: Row[Any]) -> Progress | None:
+    def _progress(self, item: BatchItem) -> Progress | None:
         with self.job.office.connect() as connection:
             stored = connection.scalar(select(items.c.progress).filter_by(id=item.id))
         return msgpack.decode(stored, type=Progress) if stored else None
@@ -292,19 +314,22 @@ class Run:
             yield connection
 
     def _set(self, **values: object) -> None:
+        """Update columns of the batch."""
         with self._write() as connection:
             connection.execute(batches.update().filter_by(id=self.batch.id).values(values))
 
     def _enter(self, phase: Phase, **values: object) -> None:
+        """Move the batch to a phase, and clear its error."""
         with self.job.office.connect() as connection:
             now = queue_time(connection)
         self._set(phase=phase, since=now, error=None, **values)
 
-    def _set_item(self, item: Row[Any], **values: object) -> None:
+    def _set_item(self, item: BatchItem, **values: object) -> None:
         with self._write() as connection:
             connection.execute(items.update().filter_by(id=item.id).values(values))
 
-    def _refuse(self, item: Row[Any], error: UserError) -> None:
+    def _refuse(self, item: BatchItem, error: UserError) -> None:
+        """Give up one paper, and record why."""
         if error.reason == "outgoing.moved_on":
             error = UserError("mobile.changed")
         self._set_item(item, state=ItemState.REFUSED, error=dump_error(error), **CLEARED)
@@ -316,11 +341,15 @@ class Run:
 
 
 def expected_confirmations(papers: int, multisign: int, seal: str) -> int:
-    """Number, date and seal each cover the signature before, so they cannot share a request."""
+    """Return how often the signer will have to confirm on the phone.
+
+    Number, date and seal each cover the signature before, so they cannot share a request.
+    """
     return -(-papers // multisign) * (3 if seal else 1)
 
 
 def _end_and_notify(connection: Connection, batch: int, error: UserError | None) -> None:
+    """End a batch, and notify the signer if any of its papers stayed unsigned."""
     if not store.end_batch(connection, batch, error):
         return
     unsigned = sum(item.state != ItemState.DONE for item in store.items_of(connection, batch))
@@ -333,18 +362,20 @@ def _end_and_notify(connection: Connection, batch: int, error: UserError | None)
 
 
 def _advance(job: Job[SignArgs]) -> None:
+    """Run one phase of a batch, and schedule the next run."""
     with job.office.connect() as connection:
-        batch = connection.execute(select(batches).filter_by(id=job.args.batch)).first()
+        batch = store.find_batch(connection, id=job.args.batch)
     if batch is None or batch.phase == Phase.ENDED:
         return
     try:
-        pause = Run(job, batch).advance()
+        pause = BatchRun(job, batch).advance()
     except Cancelled:
         return
     run_again(job, pause)
 
 
 def _stopped(connection: Connection, args: SignArgs, _: Outcome | None) -> None:
+    """End a batch whose job was stopped."""
     _end_and_notify(connection, args.batch, UserError("mobile.interrupted"))
 
 

@@ -1,4 +1,4 @@
-"""Viettel MySign."""
+"""The client for Viettel MySign."""
 
 from __future__ import annotations
 
@@ -57,6 +57,7 @@ class Certificate(Struct):
     multisign: int | bool | None = None
 
     def credential(self) -> Credential | None:
+        """Return it as a credential, or None if its certificate or key is not usable."""
         cert = self.cert or Part()
         statuses = {part.status.lower() for part in (cert, self.key) if part and part.status}
         if statuses - {"valid", "enabled"}:
@@ -131,6 +132,7 @@ class MySign:
         return dict(zip(labels, map(decode_base64, answer.signatures), strict=False))
 
     def _call(self, path: str, body: Mapping[str, Any]) -> http.Reply:
+        """Call the service with a cached token, and sign in again if that has expired."""
         token, expiry = _tokens.get(self._token_key, ("", 0.0))
         reply = self._post(path, body, token if monotonic() < expiry else self._login())
         if reply.status == 401:  # nothing was done, so even a request to sign may be repeated
@@ -161,7 +163,7 @@ class MySign:
 
 
 def _check(reply: http.Reply) -> http.Reply:
-    """Raise the failure in a reply, which may come with any HTTP status."""
+    """Return a reply, or raise the failure in it, which may come with any HTTP status."""
     failure = Failure()
     with suppress(ServiceError):  # the list of certificates is no object
         failure = reply.json(Failure)

@@ -24,7 +24,7 @@ from office.signing.mobile.child_tasks import choose_credential
 from office.signing.mobile.connections import open_service
 from office.signing.mobile.jobs import SIGN, SignArgs, expected_confirmations
 from office.signing.mobile.services import Credential, clean_user_id, offered
-from office.signing.mobile.store import PATH, Signer, dump_error
+from office.signing.mobile.store import PATH, BatchKey, dump_error
 from office.signing.mobile.tables import ItemState, Phase, accounts, batches, items
 from office.signing.papers import edition_of, holder_of
 from office.signing.recorded import authorized_certificate
@@ -33,14 +33,14 @@ if TYPE_CHECKING:
     from sqlalchemy import Connection
 
     from hub.web.requests import PageRequest
-    from office.signing.papers import Paper
+    from office.signing.papers import SignablePaper
     from office.signing.stamps import Holder
 
 RETENTION = 30 * DAY
 
 
-def phone_way(request: PageRequest, paper: Paper) -> dict[str, object]:
-    """Return what the signing form shows of this way; nothing if no service is set up."""
+def phone_way(request: PageRequest, paper: SignablePaper) -> dict[str, object]:
+    """Return the values for the signing form's phone option; none if no service is set up."""
     services = offered(request.site.auth.settings)
     if not services:
         return {}
@@ -49,6 +49,7 @@ def phone_way(request: PageRequest, paper: Paper) -> dict[str, object]:
 
 
 def linked_account(request: PageRequest, seal: str) -> Account | None:
+    """Return the user's account for a seal, or with "" for their own signature."""
     settings = request.site.auth.settings
     own = read_accounts(request.site.office, settings, person=request.session.person, seal=seal)
     return next((account for account in own if account.service in offered(settings)), None)
@@ -85,7 +86,7 @@ def start_batch(request: PageRequest, shown: list[tuple[str, str]]) -> str:
             return f"{PATH}/{running}"
         _delete_old(connection, request.now)
         recorded = store.is_recorded(connection, person, certificate)
-        signer = Signer(account.user_id, credential, certificate, recorded)
+        signer = BatchKey(account.user_id, credential, certificate, recorded)
         new = batches.insert().values(
             person=person,
             address=request.acting_user.address,
@@ -115,11 +116,14 @@ def start_batch(request: PageRequest, shown: list[tuple[str, str]]) -> str:
     return f"{PATH}/{batch}"
 
 
-def _seal_of(paper: Paper) -> str:
+def _seal_of(paper: SignablePaper) -> str:
+    """Return the body whose seal the paper's next step needs, or "" for a person's signature."""
     return paper.seal if paper.may_issue else ""
 
 
-def _unchanged(request: PageRequest, editions: dict[int, str]) -> dict[int, tuple[Paper, Holder]]:
+def _unchanged(
+    request: PageRequest, editions: dict[int, str]
+) -> dict[int, tuple[SignablePaper, Holder]]:
     """Return the papers that still wait for this user as they were shown."""
     ready = {}
     for paper_id, pdf in editions.items():
@@ -134,6 +138,7 @@ def _unchanged(request: PageRequest, editions: dict[int, str]) -> dict[int, tupl
 def _credential(
     request: PageRequest, service: str, user_id: str, holder: Holder
 ) -> tuple[Credential, bool]:
+    """Return the account's key that fits the holder, and whether it is a test key."""
     office = request.site.office
     settings = request.site.auth.settings
     try:
@@ -148,7 +153,10 @@ def _credential(
 
 
 def _running(connection: Connection, person: str, papers: set[int]) -> int | None:
-    """Return the batch that a repeated form has started. Refuse to start a competing one."""
+    """Return the id of the batch that an earlier copy of this form started, or None.
+
+    Refuse if the person runs another batch, or somebody else's has one of these papers.
+    """
     if batch := store.active_batch(connection, person):
         if papers <= {item.paper for item in store.items_of(connection, batch)}:
             return batch

@@ -45,13 +45,14 @@ class Service(Protocol):
 
 
 def is_set_up(name: str, settings: Settings) -> bool:
-    """The secret is not looked at, because a page's settings lack it."""
+    """Return whether a service has an address and an id. A page's settings lack the secret."""
     if name == "smartca":
         return bool(settings.signing_smartca_url and settings.signing_smartca_id)
     return name == "mysign" and bool(settings.signing_mysign_url and settings.signing_mysign_id)
 
 
 def offered(settings: Settings) -> dict[str, str]:
+    """Return the titles of the services that are set up, by name."""
     return {name: title for name, title in NAMES.items() if is_set_up(name, settings)}
 
 
@@ -64,6 +65,7 @@ def decode_base64(value: str | None) -> bytes:
 
 
 def clean_user_id(raw_value: str) -> str:
+    """Return a typed user id without spaces, or refuse an implausible one."""
     user_id = "".join(raw_value.split())
     if not re.fullmatch(r"[\w.@+-]{3,64}", user_id, re.ASCII):
         raise UserError("mobile.bad_account")

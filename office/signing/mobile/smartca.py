@@ -1,4 +1,4 @@
-"""VNPT SmartCA, by the interface of Decision 769/QĐ-BTTTT."""
+"""The client for VNPT SmartCA, by the interface of Decision 769/QĐ-BTTTT."""
 
 from __future__ import annotations
 

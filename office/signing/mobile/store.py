@@ -8,22 +8,21 @@ from msgspec import Struct
 from sqlalchemy import select
 
 from hub.errors import UserError
+from office.kit.database.records import fetch_all, fetch_first
 from office.signing.mobile.services import Credential
-from office.signing.mobile.tables import ItemState, Phase, batches, items
+from office.signing.mobile.tables import BatchItem, ItemState, Phase, PhoneBatch, batches, items
 from office.signing.papers import PATH as SIGNING
 from office.signing.stamps import SigningCertificate
 from office.signing.tables import certificates
 
 if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from sqlalchemy import Connection, Row
+    from sqlalchemy import Connection
 
 PATH = f"{SIGNING}/phone"
 CLEARED = {"progress": None, "digest": None, "signature": None}
 
 
-class Signer(Struct, frozen=True):
+class BatchKey(Struct, frozen=True):
     """The key of a batch. A seal and a test key have no `certificate`."""
 
     user_id: str
@@ -32,8 +31,8 @@ class Signer(Struct, frozen=True):
     was_recorded: bool
 
 
-def label_of(batch: Row[Any], item: Row[Any]) -> str:
-    """Return what the phone calls a paper. Titles stay away from the service."""
+def label_of(batch: PhoneBatch, item: BatchItem) -> str:
+    """Return the label that the phone shows for a paper. The service never learns its title."""
     return f"{batch.code}-{item.paper}"
 
 
@@ -46,19 +45,29 @@ def load_error(stored: dict[str, Any] | None) -> UserError | None:
 
 
 def active_batch(connection: Connection, person: str) -> int | None:
+    """Return the id of the person's batch that has not ended, if there is one."""
     query = select(batches.c.id).filter_by(person=person).where(batches.c.phase != Phase.ENDED)
     return connection.scalar(query)
 
 
-def items_of(connection: Connection, batch: int) -> Sequence[Row[Any]]:
+def find_batch(connection: Connection, **columns: object) -> PhoneBatch | None:
+    return fetch_first(connection, PhoneBatch, select(batches).filter_by(**columns))
+
+
+def items_of(connection: Connection, batch: int) -> list[BatchItem]:
     """Return a batch's items without their progress, which is large."""
     columns = [column for column in items.c if column is not items.c.progress]
-    return connection.execute(select(*columns).filter_by(batch=batch).order_by(items.c.id)).all()
+    return fetch_all(
+        connection, BatchItem, select(*columns).filter_by(batch=batch).order_by(items.c.id)
+    )
 
 
-def is_recorded(connection: Connection, person: str, signs: SigningCertificate | None) -> bool:
+def is_recorded(
+    connection: Connection, person: str, certificate: SigningCertificate | None
+) -> bool:
+    """Return whether a certificate is confirmed as this person's."""
     query = select(certificates.c.key).filter_by(person=person, confirmed=True)
-    return signs is not None and signs.key in connection.scalars(query).all()
+    return certificate is not None and certificate.key in connection.scalars(query).all()
 
 
 def end_batch(connection: Connection, batch: int, error: UserError | None) -> bool:

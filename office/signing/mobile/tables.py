@@ -1,6 +1,7 @@
 """Linked accounts and batches that wait for a phone. They are not logged, so they can be erased."""
 
 from enum import StrEnum, auto
+from typing import Any
 
 from sqlalchemy import (
     JSON,
@@ -16,6 +17,7 @@ from sqlalchemy import (
 )
 
 from db.tables import office
+from office.kit.database.records import Record
 
 
 class Phase(StrEnum):
@@ -53,7 +55,7 @@ batches = Table(
     Column("address", Text, nullable=False),
     Column("seal", Text, nullable=False),
     Column("service", Text, nullable=False),
-    Column("signer", LargeBinary),  # an encrypted `Signer`, until the batch ends
+    Column("signer", LargeBinary),  # an encrypted `BatchKey`, until the batch ends
     Column("is_test", Boolean, nullable=False),
     Column("phase", Text, nullable=False),
     Column("since", BigInteger, nullable=False),  # when the phase began
@@ -64,6 +66,28 @@ batches = Table(
     Column("error", JSON),
     sqlite_autoincrement=True,
 )
+
+
+class PhoneBatch(Record, frozen=True):
+    """The papers that one signer confirms on a phone in one go, and how far that has come."""
+
+    stored_in = batches
+
+    id: int
+    person: str
+    address: str
+    seal: str
+    service: str
+    signer: bytes | None
+    is_test: bool
+    phase: str
+    since: int
+    confirmations: int
+    expected: int
+    code: str
+    request: str
+    error: dict[str, Any] | None
+
 
 items = Table(
     "phone_item",
@@ -81,3 +105,20 @@ items = Table(
     Column("error", JSON),
     sqlite_autoincrement=True,
 )
+
+
+class BatchItem(Record, frozen=True):
+    """One paper of a batch, without its large `progress`."""
+
+    stored_in = items
+
+    id: int
+    batch: int
+    paper: int
+    pdf: str
+    holder: dict[str, Any] | None  # a `Holder`
+    state: str
+    digest: bytes | None
+    signature: bytes | None
+    restarts: int
+    error: dict[str, Any] | None

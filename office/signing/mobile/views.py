@@ -3,17 +3,19 @@
 from __future__ import annotations
 
 from functools import partial
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from sqlalchemy import select
 
 from db.engine import write
 from hub.catalogue import text
-from hub.errors import NotFound, UserError
+from hub.errors import UserError
 from hub.meeting.kinds import Mark
 from hub.web.users import known_outlines
+from office.kit.database.records import fetch_all
 from office.kit.formats import parse_id
 from office.kit.rendering import render
+from office.kit.shortcuts import or_404
 from office.kit.text import format_timestamp
 from office.kit.today import Todo
 from office.outgoing.series import COUNCIL
@@ -23,14 +25,14 @@ from office.signing.mobile.accounts import read_accounts
 from office.signing.mobile.operations import link
 from office.signing.mobile.services import NAMES, offered
 from office.signing.mobile.store import PATH
-from office.signing.mobile.tables import Phase, accounts, batches
+from office.signing.mobile.tables import Phase, PhoneBatch, accounts, batches
 from office.signing.papers import ISSUERS, papers
 from office.signing.stamps import Holder
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
 
-    from sqlalchemy import Connection, Row
+    from sqlalchemy import Connection
     from starlette.responses import Response
 
     from hub.web.requests import PageRequest
@@ -39,10 +41,11 @@ RECENT = 10
 
 
 def index(request: PageRequest, error: UserError | None = None) -> Response:
+    """Show the user's linked accounts and recent batches."""
     own = {"person": request.session.person}
     newest = select(batches).filter_by(**own).order_by(batches.c.id.desc()).limit(RECENT)
     with request.site.office.connect() as connection:
-        recent = connection.execute(newest).all()
+        recent = fetch_all(connection, PhoneBatch, newest)
     return render(
         request,
         "mobile/accounts.html",
@@ -58,6 +61,7 @@ def index(request: PageRequest, error: UserError | None = None) -> Response:
 
 
 def save(request: PageRequest) -> Response:
+    """Link or unlink an account."""
     if "unlink" in request.form:
         own = accounts.delete().filter_by(person=request.session.person)
         with write(request.site.office) as connection:
@@ -93,6 +97,7 @@ def show_batch(request: PageRequest) -> Response:
 
 
 def cancel(request: PageRequest) -> Response:
+    """End the user's batch, unless its signatures have already been given."""
     with write(request.site.office) as connection:
         batch = _own_batch(request, connection)
         if batch.phase != Phase.FINISHING:  # a signature that was given is not taken back
@@ -101,7 +106,7 @@ def cancel(request: PageRequest) -> Response:
 
 
 def phone_status(request: PageRequest) -> dict[str, int | None]:
-    """Return the user's running batch; nothing if no service is set up."""
+    """Return the id of the user's running batch under "batch"; {} if no service is set up."""
     if not offered(request.site.auth.settings):
         return {}
     with request.site.office.connect() as connection:
@@ -124,11 +129,7 @@ def _holders(request: PageRequest) -> dict[str, str]:
     return holders
 
 
-def _own_batch(request: PageRequest, connection: Connection) -> Row[Any]:
-    query = select(batches).filter_by(
-        id=parse_id(request.path["id"]), person=request.session.person
-    )
-    batch = connection.execute(query).first()
-    if batch is None:
-        raise NotFound
-    return batch
+def _own_batch(request: PageRequest, connection: Connection) -> PhoneBatch:
+    """Return the batch whose id is in the path, or raise NotFound if it is not the user's."""
+    id = parse_id(request.path["id"])
+    return or_404(store.find_batch(connection, id=id, person=request.session.person))

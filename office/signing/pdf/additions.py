@@ -61,28 +61,28 @@ def verify_outside(
         return OutsideSignatures()
     allowed = {SEAL_FIELD, *(signer.field for signer in waiting)}
     added = _valid_additions(original, pdf, allowed, settings)
-    by_key = [list(own) for _, own in groupby(added, lambda entry: entry.signer_cert.dump())]
+    by_key = [list(group) for _, group in groupby(added, lambda entry: entry.signer_cert.dump())]
     chains: list[list[Any]] = []
-    for signer, own in zip(waiting, by_key, strict=False):
-        if chains and not Holder(signer.name).is_named(_name_of(own[0])):
+    for signer, group in zip(waiting, by_key, strict=False):
+        if chains and not Holder(signer.name).is_named(_name_of(group[0])):
             break
-        chains.append(_fit_chain(own[0], Holder(signer.name), settings))
-        _require_unlocked(own)
-        _require_own_place(own, allowed - {signer.field})
+        chains.append(_fit_chain(group[0], Holder(signer.name), settings))
+        _require_unlocked(group)
+        _require_own_place(group, allowed - {signer.field})
     kept, left_out = by_key[: len(chains)], by_key[len(chains) :]
     if left_out:
         pdf = pdf[: _end_of(kept[-1][-1])] if kept else original
-    for own, chain in zip(kept, chains, strict=True):
-        pdf = with_proofs(pdf, own[-1].pkcs7_content, chain, settings)
+    for group, chain in zip(kept, chains, strict=True):
+        pdf = with_proofs(pdf, group[-1].pkcs7_content, chain, settings)
     return OutsideSignatures(
         appended=pdf[len(original) :],
         certificates=tuple(presented(chain[0]) for chain in chains),
-        left_out=tuple(_name_of(own[0]) for own in left_out),
+        left_out=tuple(_name_of(group[0]) for group in left_out),
     )
 
 
 def has_reserved_fields(pdf: bytes) -> bool:
-    """Whether it has our fields for number and date, which outlast most ways of saving anew."""
+    """Return whether a PDF has our fields for number and date. They survive most resaving."""
     try:
         fields = enumerate_sig_fields(PdfFileReader(BytesIO(pdf), strict=False))
         return {NUMBER_FIELD, DATE_FIELD} <= {str(name) for name, _, _ in fields}
@@ -93,7 +93,10 @@ def has_reserved_fields(pdf: bytes) -> bool:
 def _valid_additions(
     original: bytes, pdf: bytes, allowed: Collection[str], settings: Settings
 ) -> list[Any]:
-    """Return the new signatures, the oldest first. Of our fields they may fill the `allowed`."""
+    """Return the new signatures, the oldest first, after verifying them.
+
+    Of our own fields, they may fill only those in `allowed`.
+    """
     if not pdf or pdf == original:
         raise UserError("signing.upload_unsigned")
     if not pdf.startswith(original):
@@ -111,6 +114,7 @@ def _valid_additions(
 
 
 def _new_signatures(original: bytes, pdf: bytes, allowed: Collection[str]) -> list[Any]:
+    """Return the signatures that follow `original`. Refuse any other change to it."""
     before = PdfFileReader(BytesIO(original), strict=False)
     after = PdfFileReader(BytesIO(pdf), strict=False)
     count = before.total_revisions
@@ -130,12 +134,14 @@ def _new_signatures(original: bytes, pdf: bytes, allowed: Collection[str]) -> li
 
 
 def _fit_chain(signature: Any, holder: Holder, settings: Settings) -> list[Any]:
+    """Return a signature's certificates, or refuse if they may not sign for the holder."""
     chain = [signature.signer_cert, *signature.other_embedded_certs[:MAX_CHAIN]]
     require_fit(chain, holder, settings)
     return chain
 
 
 def _require_unlocked(signatures: Sequence[Any]) -> None:
+    """Refuse signatures that forbid the further ones which the paper still needs."""
     if any(entry.docmdp_level is MDPPerm.NO_CHANGES or entry.fieldmdp for entry in signatures):
         raise UserError("signing.upload_locked")
 
@@ -144,16 +150,19 @@ def _require_own_place(signatures: Sequence[Any], others: Collection[str]) -> No
     """Refuse a signature in one of the `others` fields, or where number or date will stand."""
     if any(entry.field_name in others for entry in signatures):
         raise UserError("signing.upload_reserved")
-    own = {widget.container_ref for entry in signatures for widget in widgets_of(entry.sig_field)}
+    our_widgets = {
+        widget.container_ref for entry in signatures for widget in widgets_of(entry.sig_field)
+    }
     for page in pages_in(signatures[0].reader.root["/Pages"]):
         widgets = annotations_of(page)
-        drawn = [widget for widget in widgets if widget.container_ref in own]
+        drawn = [widget for widget in widgets if widget.container_ref in our_widgets]
         reserved = [widget for widget in widgets if widget.get("/T") in (NUMBER_FIELD, DATE_FIELD)]
         if any(overlaps(widget, place) for widget in drawn for place in reserved):
             raise UserError("signing.upload_reserved")
 
 
 def _require_valid(pdf: bytes, settings: Settings) -> None:
+    """Refuse a PDF whose signatures are damaged or weak, or that has changed since."""
     report = examine(pdf, settings)
     if not report.signatures or any(entry.since in DAMAGE for entry in report.signatures):
         raise UserError("signing.upload_damaged")

@@ -38,20 +38,25 @@ SMALLEST = 4
 BASELINE = 0.3  # brings number and date in line with the label before them
 
 
-def draw_into(update: Any, field: Any, stamp: Stamp, own: Certificate, when: datetime) -> None:
-    """Give the field its appearance."""
+def draw_into(
+    update: Any, field: Any, stamp: Stamp, certificate: Certificate, when: datetime
+) -> None:
+    """Draw a stamp as the appearance of a signature field."""
     widget = get_single_field_annot(field)
     width, height = (float(side) / POINTS for side in annot_width_height(widget))
     if not (width and height):
         return
-    sheet = _Sheet(width, height, b"" if is_test(own) else stamp.picture)
-    who = [(name_in(own.subject), True), (name_in(own.subject, "organization_name"), False)]
-    if is_test(own):
+    sheet = _Sheet(width, height, b"" if is_test(certificate) else stamp.picture)
+    who = [
+        (name_in(certificate.subject), True),
+        (name_in(certificate.subject, "organization_name"), False),
+    ]
+    if is_test(certificate):
         who = [*((part, True) for part in TEST_MARK.split(" - ")), (who[0][0], False)]
     if stamp.look is Look.PERSON:
         sheet.person(who, when.isoformat())
     elif stamp.look is Look.SEAL:
-        sheet.seal(who if is_test(own) else who[:1], when.isoformat())
+        sheet.seal(who if is_test(certificate) else who[:1], when.isoformat())
     elif stamp.look is Look.NUMBER:
         sheet.entry(stamp.words, FAMILY)
     else:
@@ -72,6 +77,7 @@ class _Sheet(Paper):
         self._picture, self._picture_box, self._ink = picture, (0.0, 0.0, width, height), BLACK
 
     def person(self, who: list[Line], time: str) -> None:
+        """Draw a person's signature: the picture of their handwriting, then name and time."""
         self._ink, top = BLUE, self.h * 0.6 if self._picture else 0
         self._picture_box = (0, 0, self.w, top)
         # The seal takes the left third of the last signature.
@@ -79,6 +85,7 @@ class _Sheet(Paper):
         self._write([*who, (time, False)], (left, top, self.w - left, self.h - top), 9, "L")
 
     def seal(self, who: list[Line], time: str) -> None:
+        """Draw the time and the seal: its picture, or else two rings around the name."""
         self._ink, side = RED, min(SEAL, self.w, self.h - CAPTION)
         left, top = self.w - side, CAPTION
         self._picture_box = (left, top, side, side)
@@ -92,6 +99,7 @@ class _Sheet(Paper):
         self._write(who, (left + side * 0.17, top + side * 0.2, side * 0.66, side * 0.6), 9, "C")
 
     def entry(self, words: str, family: str) -> None:
+        """Write a paper's number or date."""
         self._write([(words, False)], (0, BASELINE, self.w, self.h), 13, "L", family)
 
     def _write(
@@ -112,7 +120,7 @@ class _Sheet(Paper):
             self.put(width, size * LEADING, words, align)
 
     def _rows(self, lines: Sequence[Line], width: float, size: float, family: str) -> list[Line]:
-        """A time or a number is never broken: it is written smaller."""
+        """Wrap lines to a width. A time or a number is never broken, but written smaller."""
         rows: list[Line] = []
         for words, bold in lines:
             self.write_in(family, size, bold=bold)
@@ -133,6 +141,7 @@ class _Sheet(Paper):
         return update.add_object(generic.StreamObject(form, stream_data=content.encode()))
 
     def _stencil(self, update: Any) -> tuple[Any, str]:
+        """Add the picture to the file as a mask, and return it with the operators that place it."""
         picture = Image.open(BytesIO(self._picture)).convert("1")
         left, top, width, height = self._picture_box
         scale = min(width / picture.width, height / picture.height)
@@ -148,6 +157,7 @@ class _Sheet(Paper):
 
 
 def _dictionary(**entries: Any) -> Any:
+    """Build a PDF dictionary. Strings become names, and integers numbers."""
     plain = {str: generic.NameObject, int: generic.NumberObject}
     return generic.DictionaryObject(
         {

@@ -43,11 +43,11 @@ def is_test(certificate: x509.Certificate) -> bool:
 
 
 def load_chain(chain: Iterable[bytes]) -> list[x509.Certificate]:
+    """Parse DER certificates. Refuse an empty or unreadable chain."""
     try:
         certificates = [x509.Certificate.load(value) for value in chain]
-        if certificates and all(
-            certificate.native for certificate in certificates
-        ):  # parsing is lazy
+        # Parsing is lazy, so each one is read whole here.
+        if certificates and all(certificate.native for certificate in certificates):
             return certificates
     except (ValueError, TypeError, KeyError):
         pass
@@ -77,46 +77,53 @@ def trust_of(settings: Settings, others: Iterable[x509.Certificate] = ()) -> dic
 
 
 def missing_issuer(
-    own: x509.Certificate, listed: Sequence[x509.Certificate], embedded: Iterable[x509.Certificate]
+    certificate: x509.Certificate,
+    listed: Sequence[x509.Certificate],
+    embedded: Iterable[x509.Certificate],
 ) -> tuple[str, str]:
     """Return the name and address of the authority that the folder lacks; "" where unknown."""
     # A root counts only from the folder, whatever the file carries.
     known = [*listed, *(entry for entry in embedded if not entry.self_issued)]
     for _ in range(MAX_CHAIN):
-        if own.self_issued:
+        if certificate.self_issued:
             break
-        issuer = next((entry for entry in known if _names_as_issuer(own, entry)), None)
+        issuer = next((entry for entry in known if _names_as_issuer(certificate, entry)), None)
         if issuer is None:
-            return name_in(own.issuer) or name_in(own.issuer, "organization_name"), _issuer_url(own)
-        own = issuer
+            return name_in(certificate.issuer) or name_in(
+                certificate.issuer, "organization_name"
+            ), _issuer_url(certificate)
+        certificate = issuer
     return "", ""
 
 
 def require_fit(chain: Sequence[x509.Certificate], holder: Holder, settings: Settings) -> None:
     """Refuse a certificate that is not the holder's, in force and trusted. It asks no server."""
-    own, name = chain[0], name_in(chain[0].subject)
-    if is_test(own):
+    certificate, name = chain[0], name_in(chain[0].subject)
+    if is_test(certificate):
         if not holder.trial:
             raise UserError("signing.test_refused")
         return
     if not holder.is_named(name):
         raise UserError("signing.not_theirs", name=name, wanted=holder.name)
-    if not own.not_valid_before <= datetime.now(UTC) <= own.not_valid_after:
-        first, last = (_day(entry) for entry in (own.not_valid_before, own.not_valid_after))
+    if not certificate.not_valid_before <= datetime.now(UTC) <= certificate.not_valid_after:
+        first, last = (
+            _day(entry) for entry in (certificate.not_valid_before, certificate.not_valid_after)
+        )
         raise UserError("signing.out_of_date", first=first, last=last)
-    uses = own.key_usage_value.native if own.key_usage_value else set()
-    if own.public_key.algorithm not in ("rsa", "ec") or not uses & SIGNING_USES:
+    uses = certificate.key_usage_value.native if certificate.key_usage_value else set()
+    if certificate.public_key.algorithm not in ("rsa", "ec") or not uses & SIGNING_USES:
         raise UserError("signing.key_kind")
-    asyncio.run(path_of(own, ValidationContext(**trust_of(settings, chain))))
+    asyncio.run(path_of(certificate, ValidationContext(**trust_of(settings, chain))))
 
 
-def presented(own: x509.Certificate) -> SigningCertificate:
+def presented(certificate: x509.Certificate) -> SigningCertificate:
+    """Describe a certificate as it is recorded for its holder."""
     return SigningCertificate(
-        key=own.public_key.sha256.hex(),
-        name=name_in(own.subject),
-        issuer=name_in(own.issuer),
-        serial=f"{own.serial_number:X}",
-        until=own.not_valid_after.astimezone(HALL_ZONE).date(),
+        key=certificate.public_key.sha256.hex(),
+        name=name_in(certificate.subject),
+        issuer=name_in(certificate.issuer),
+        serial=f"{certificate.serial_number:X}",
+        until=certificate.not_valid_after.astimezone(HALL_ZONE).date(),
     )
 
 
@@ -132,7 +139,7 @@ def file_name(certificate: x509.Certificate) -> str:
 
 
 async def path_of(certificate: x509.Certificate, context: ValidationContext) -> Any:
-    """Return the way from a trusted root to a certificate."""
+    """Return the validated path from a trusted root to a certificate, or raise UserError."""
     validator = CertificateValidator(certificate, validation_context=context)
     try:
         return await validator.async_validate_path()
@@ -144,14 +151,19 @@ async def path_of(certificate: x509.Certificate, context: ValidationContext) -> 
         raise UserError("signing.untrusted", issuer=name_in(certificate.issuer)) from None
 
 
-def _names_as_issuer(own: x509.Certificate, other: x509.Certificate) -> bool:
-    """An authority may keep its name when it renews its key."""
-    keys = {own.authority_key_identifier, other.key_identifier} - {None}
-    return bool(own.issuer == other.subject) and len(keys) <= 1
+def _names_as_issuer(certificate: x509.Certificate, other: x509.Certificate) -> bool:
+    """Return whether `other` is the issuer that a certificate names.
+
+    The key identifiers are compared too, because an authority may keep its name when it renews its
+    key.
+    """
+    keys = {certificate.authority_key_identifier, other.key_identifier} - {None}
+    return bool(certificate.issuer == other.subject) and len(keys) <= 1
 
 
-def _issuer_url(own: x509.Certificate) -> str:
-    for entry in own.authority_information_access_value or ():
+def _issuer_url(certificate: x509.Certificate) -> str:
+    """Return the web address at which a certificate says its issuer's is found, or ""."""
+    for entry in certificate.authority_information_access_value or ():
         method, url = entry["access_method"].native, str(entry["access_location"].native)
         if method == "ca_issuers" and re.fullmatch(r"https?://[!-~]{1,200}", url):
             return url
@@ -159,6 +171,7 @@ def _issuer_url(own: x509.Certificate) -> str:
 
 
 def certificates_in(file: Path) -> Iterator[x509.Certificate]:
+    """Yield the certificates in a PEM or DER file, and none from any other file."""
     with suppress(OSError, ValueError, UserError):  # a note beside the certificates trusts nobody
         content = file.read_bytes()
         parts = pem.unarmor(content, multiple=True) if pem.detect(content) else [("", "", content)]

@@ -49,6 +49,7 @@ PROBLEMS = {
 
 
 def examine(pdf: bytes, settings: Settings) -> Report:
+    """Check every signature of a PDF, and return the report. It never raises for a bad file."""
     try:
         # Word writes cross-references of a kind that strict reading refuses.
         reader = PdfFileReader(BytesIO(pdf), strict=False)
@@ -60,7 +61,8 @@ def examine(pdf: bytes, settings: Settings) -> Report:
             return Report(Verdict.BROKEN)
         revisions, trust = Revisions(reader, pdf), trust_of(settings)
         checked = (
-            _one(reader, pdf, name, entry, revisions, trust) for name, entry in filled.items()
+            _check_field(reader, pdf, name, entry, revisions, trust)
+            for name, entry in filled.items()
         )
         results = [entry for entry in checked if entry]
         if not results and has_unlisted_signature(reader, pdf):
@@ -71,10 +73,13 @@ def examine(pdf: bytes, settings: Settings) -> Report:
     return Report(verdict_on(signatures), signatures, pages, "/DSS" in reader.root)
 
 
-def _one(
+def _check_field(
     reader: Any, pdf: bytes, name: str, field: Any, revisions: Revisions, trust: dict[str, Any]
 ) -> tuple[int, Signature] | None:
-    """Return a signature and its revision; nothing for a time stamp, which nobody has signed."""
+    """Check one signature field, and return its revision and the result.
+
+    Return None for a time stamp, which nobody has signed.
+    """
     try:
         value = field.get_object()["/V"]
         if not fits_file(value, pdf):
@@ -86,31 +91,32 @@ def _one(
         since = revisions.since(embedded) if status.intact else Since.ALTERED
         if not status.valid and since in HARMLESS:
             since = Since.INVALID
-        described = _described(embedded, status, stamped, since, trust["other_certs"])
+        described = _describe(embedded, status, stamped, since, trust["other_certs"])
         return embedded.signed_revision, described
     except Exception:  # as above; one unreadable signature must not hide the others
         return reader.total_revisions, Signature(field=name, since=Since.UNREADABLE)
 
 
-def _described(
+def _describe(
     embedded: Any, status: Any, stamped: datetime | None, since: Since, listed: list[Any]
 ) -> Signature:
-    own, when = embedded.signer_cert, stamped or status.signer_reported_dt
+    """Build the report's entry for a signature from pyHanko's status."""
+    certificate, when = embedded.signer_cert, stamped or status.signer_reported_dt
     trust = PROBLEMS.get(status.trust_problem_indic, Trust.UNKNOWN)
     if trust is Trust.TRUSTED and not status.trusted:
         trust = Trust.UNKNOWN
     missing, url = "", ""
-    if trust is Trust.UNKNOWN and not is_test(own):
-        missing, url = missing_issuer(own, listed, embedded.other_embedded_certs)
+    if trust is Trust.UNKNOWN and not is_test(certificate):
+        missing, url = missing_issuer(certificate, listed, embedded.other_embedded_certs)
     return Signature(
         field=embedded.field_name,
-        name=name_in(own.subject),
-        organisation=name_in(own.subject, "organization_name"),
-        issuer=name_in(own.issuer) or name_in(own.issuer, "organization_name"),
+        name=name_in(certificate.subject),
+        organisation=name_in(certificate.subject, "organization_name"),
+        issuer=name_in(certificate.issuer) or name_in(certificate.issuer, "organization_name"),
         time=when.astimezone(HALL_ZONE).isoformat(timespec="seconds") if when else "",
         time_stamped=stamped is not None,
         pages=page_count(embedded.reader.get_historical_resolver(embedded.signed_revision)),
-        trust=Trust.TEST if is_test(own) else trust,
+        trust=Trust.TEST if is_test(certificate) else trust,
         since=since,
         missing_issuer=missing,
         missing_issuer_url=url,
@@ -119,17 +125,21 @@ def _described(
 
 
 def _status(embedded: Any, trust: dict[str, Any]) -> tuple[Any, datetime | None]:
-    """Judge the certificate as of a trusted time stamp, and else as of now."""
+    """Validate a signature as of its trusted time stamp, or else as of now.
+
+    Return pyHanko's status, and the time of the stamp if one was used.
+    """
     token = next(iter(extract_tst_data_iter(embedded.signer_info, signed=False)), None)
     if token is not None:
         then = token["encap_content_info"]["content"].parsed["gen_time"].native
-        status = _validated(embedded, trust, then)
+        status = _validate_at(embedded, trust, then)
         if status.timestamp_validity and status.timestamp_validity.trusted:
             return status, then
-    return _validated(embedded, trust, None), None
+    return _validate_at(embedded, trust, None), None
 
 
-def _validated(embedded: Any, trust: dict[str, Any], moment: datetime | None) -> Any:
+def _validate_at(embedded: Any, trust: dict[str, Any], moment: datetime | None) -> Any:
+    """Return pyHanko's status of a signature at a moment, using the proofs in the file."""
     trust = trust | {"moment": moment, "retroactive_revinfo": True}
     if "/DSS" in embedded.reader.root:
         context = DocumentSecurityStore.read_dss(embedded.reader).as_validation_context(trust)

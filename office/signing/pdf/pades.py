@@ -1,4 +1,4 @@
-"""A PAdES signature in two halves, between which any key signs a few bytes."""
+"""Makes a PAdES signature in two steps, between which any key signs a few bytes."""
 
 from __future__ import annotations
 
@@ -45,7 +45,7 @@ ROOM, ROOM_FOR_TIME = 3000, 12_000  # bytes beside the certificates
 
 
 class Update(IncrementalPdfFileWriter):
-    """Appends to a PDF/A-1 file and leaves its version, Info and XMP as they are: in agreement."""
+    """Appends to a PDF/A-1 file without touching its version, Info and XMP, which must agree."""
 
     def ensure_output_version(self, version: Any) -> None:
         pass
@@ -125,19 +125,20 @@ def _signer(chain: Sequence[Certificate], signature: bytes = b"") -> ExternalSig
 async def _finish(
     output: BytesIO, half: PreparedSignature, signer: Any, settings: Settings
 ) -> None:
-    attributes, own = cms.CMSAttributes.load(half.attributes), signer.signing_cert
+    """Verify the key's signature and embed it, with a time stamp and proofs if configured."""
+    attributes, certificate = cms.CMSAttributes.load(half.attributes), signer.signing_cert
     digest = find_unique_cms_attribute(attributes, "message_digest").native
     signed = await signer.async_sign_prescribed_attributes(DIGEST, attributes)
     info = signed["content"]["signer_infos"][0]
-    if not all(validate_sig_integrity(info, own, "data", digest)):
+    if not all(validate_sig_integrity(info, certificate, "data", digest)):
         raise UserError("signing.wrong_signature")
-    vouched, known = [own], list(signer.cert_registry)
+    vouched, known = [certificate], list(signer.cert_registry)
     async with ClientSession() as session:
-        if settings.signing_time_url and not is_test(own):
+        if settings.signing_time_url and not is_test(certificate):
             signed, clock, more = await _with_time(session, signer, attributes, settings)
-            vouched, known = [own, clock], [*known, *more]
+            vouched, known = [certificate, clock], [*known, *more]
         contents = PreparedByteRangeDigest(digest, *half.gap).fill_with_cms(output, signed)
-        if settings.signing_long_term and not is_test(own):
+        if settings.signing_long_term and not is_test(certificate):
             await _add_proofs(session, output, contents, vouched, trust_of(settings, known))
 
 
@@ -162,6 +163,7 @@ async def _with_time(
 
 
 def _imprint_of(info: Any) -> Any:
+    """Return a function that hashes the signature's value, as a time stamp must cover it."""
     return lambda algorithm: hashlib.new(algorithm, info["signature"].native).digest()
 
 
@@ -172,7 +174,7 @@ async def _add_proofs(
     vouched: list[Certificate],
     trust: dict[str, Any],
 ) -> None:
-    """Ask the authorities whether the certificates are revoked, and keep their answers."""
+    """Ask the authorities whether the certificates are revoked, and embed their answers."""
     fetchers = AIOHttpFetcherBackend(session, SECONDS).get_fetchers()
     context = ValidationContext(
         **trust, allow_fetching=True, fetchers=fetchers, revocation_mode="hard-fail"

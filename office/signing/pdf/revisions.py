@@ -96,6 +96,7 @@ class Revisions:
         return not self._cover_too_much([widget for field in new for widget in widgets_of(field)])
 
     def _classify(self, later: range, embedded: Any = None) -> Since:
+        """Return what a range of revisions has done. `embedded` is the signature before them."""
         now = self._reader
         then = now.get_historical_resolver(later.start - 1)
         if page_count(then) != page_count(now):
@@ -119,6 +120,7 @@ class Revisions:
         return Since.STAMPS if any(map(_drawn_area, new)) else Since.SIGNATURES
 
     def _combined(self, revisions: range) -> DiffResult | None:
+        """Return the sum of what the revisions add, or None if one breaks the policy."""
         level, fields = ModificationLevel.NONE, set[str]()
         for revision in revisions:
             if revision not in self._differences:
@@ -137,6 +139,7 @@ class Revisions:
         return self._cover_too_much(widgets)
 
     def _cover_too_much(self, widgets: list[Any]) -> bool:
+        """Return whether the widgets cover more than `MAX_PAGE_SHARE` of any page."""
         own = {widget.container_ref for widget in widgets}
         for page in pages_in(self._reader.root["/Pages"]):
             here = (
@@ -148,7 +151,10 @@ class Revisions:
         return False
 
     def _draws_unsigned(self, field: Any) -> bool:
-        """Anybody can get a time stamp, so nobody answers for what one draws on the page."""
+        """Return whether a field draws on the page without a person's signature behind it.
+
+        Anybody can get a time stamp, so nobody answers for what one draws.
+        """
         if not _drawn_area(field):
             return False
         if "/V" not in field or is_time_stamp(field["/V"]):
@@ -171,7 +177,10 @@ def _difference(reader: Any, revision: int) -> DiffResult | None:
 
 
 def _copy_inherited_size(old: Any, new: Any) -> None:
-    """iText copies an inherited /MediaBox into a page. Do the same, so that values are compared."""
+    """Give an old page its inherited /MediaBox if the new one has its own.
+
+    iText copies it into the page, and this way only the values are compared.
+    """
     pages = zip(pages_in(old.root["/Pages"]), pages_in(new.root["/Pages"]), strict=False)
     for before, after in pages:
         if "/MediaBox" in after and "/MediaBox" not in before:
@@ -183,14 +192,20 @@ def _inherited_size(node: Any) -> Any:
 
 
 def _inline_output_intents(revision: Any) -> None:
-    """PDFBox makes each an object of its own. Put them back, so that values are compared."""
+    """Replace references to output intents by the objects themselves.
+
+    PDFBox makes each an object of its own, and this way only the values are compared.
+    """
     intents = revision.root.get("/OutputIntents")
     if isinstance(intents, ArrayObject):
         revision.root["/OutputIntents"] = ArrayObject(entry.get_object() for entry in intents)
 
 
 def _misuses_object_numbers(old: Any, new: Any) -> bool:
-    """iTextSharp frees a number that was never used. Freeing any other removes content."""
+    """Return whether a revision frees or reuses an object number that was in use.
+
+    That removes content. Freeing an unused number, as iTextSharp does, is harmless.
+    """
     if not all(map(old.is_ref_unassignable, new.refs_freed_in_revision())):
         return True
     # pyHanko takes every number from /Size upwards for unused, but /Size may be too low.
@@ -200,7 +215,10 @@ def _misuses_object_numbers(old: Any, new: Any) -> bool:
 
 
 def _replaces_through_signature(old: Any, new: Any) -> bool:
-    """pyHanko lets a new signature replace any object that it names as its /TransformParams."""
+    """Return whether a new signature replaces an older object through its /TransformParams.
+
+    pyHanko would allow that for any object.
+    """
     replaced = {ref for ref in new.explicit_refs_in_revision() if not old.is_ref_unassignable(ref)}
     before = _fields(old, filled=True)
     values = (
@@ -217,6 +235,7 @@ def _replaces_through_signature(old: Any, new: Any) -> bool:
 
 
 def _forbids(embedded: Any, fields: Iterable[str]) -> bool:
+    """Return whether a signature forbids filling these fields after it."""
     if embedded.docmdp_level is MDPPerm.NO_CHANGES:
         return True
     return embedded.fieldmdp is not None and any(map(embedded.fieldmdp.is_locked, fields))
@@ -227,7 +246,10 @@ def _fields(pdf: Any, *, filled: bool | None = None) -> dict[str, Any]:
 
 
 def _is_plain_widget(widget: Any) -> bool:
-    """Other annotations may draw outside their rectangle, and actions may run scripts."""
+    """Return whether an annotation is a widget without actions.
+
+    Other annotations may draw outside their rectangle, and actions may run scripts.
+    """
     return widget.get("/Subtype", "/Widget") == "/Widget" and not widget.keys() & {"/A", "/AA"}
 
 

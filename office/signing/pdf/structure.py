@@ -31,6 +31,7 @@ def page_area(page: Any) -> float:
 
 
 def area_of(owner: Any, key: str) -> float:
+    """Return the area of the rectangle under this key, or 0 if there is none."""
     if key not in owner:
         return 0
     left, bottom, right, top = _box(owner, key)
@@ -98,6 +99,7 @@ def _is_signed(field: Any) -> bool:
 
 
 def _is_signature(value: Any) -> bool:
+    """Return whether an object is a signature, and not a time stamp or a grant of usage rights."""
     if _entry(value, "/ByteRange") is None or is_time_stamp(value):
         return False
     # Acrobat signs the usage rights of a form that no person has signed.
@@ -108,11 +110,12 @@ def _is_signature(value: Any) -> bool:
 
 
 def _entry(owner: Any, key: str) -> Any:
-    """Unlike `get`, this follows a reference."""
+    """Return a dictionary's value, or None. Unlike `get`, this follows a reference."""
     return owner[key] if isinstance(owner, dict) and key in owner else None
 
 
 def _dictionaries(owner: Any, key: str) -> list[Any]:
+    """Return the dictionaries in the array under this key, and skip anything else."""
     array = _entry(owner, key)
     items: list[Any] = [entry.get_object() for entry in array] if isinstance(array, list) else []
     return [item for item in items if isinstance(item, dict)]

@@ -1,4 +1,4 @@
-"""Pictures for the pages: where a paper is signed, and a handwriting or a seal made into ink."""
+"""Renders a PDF's pages, finds its signature fields, and turns a picture into ink."""
 
 from __future__ import annotations
 
@@ -40,6 +40,7 @@ def layout_of(pdf: bytes) -> Layout:
 
 
 def _place(pages: list[Any], widget: Any, signed: bool) -> Place | None:
+    """Return where a widget stands, or None if it is on no page."""
     left, bottom, right, top = map(float, widget["/Rect"])
     for number, page in enumerate(pages):
         notes = page["/Annots"] if "/Annots" in page else ()  # noqa: SIM401, `get` follows no link
@@ -49,6 +50,7 @@ def _place(pages: list[Any], widget: Any, signed: bool) -> Place | None:
 
 
 def page_of(pdf: bytes, number: int) -> bytes:
+    """Render a page as a PNG. The first has the number 0."""
     document, result = pypdfium2.PdfDocument(pdf), BytesIO()
     try:
         document.init_forms()  # or no signature is drawn

@@ -48,6 +48,7 @@ class SimulatedPlugin:
         socket.send(self.answer(path, str(socket.recv(TIMEOUT))))
 
     def answer(self, path: str, message: str) -> str:
+        """Return the plug-in's JSON reply to a message. A failure has the status 1."""
         import httpx2
 
         try:
@@ -88,6 +89,7 @@ class SimulatedPlugin:
         return bytes(signed.getvalue())
 
     def upload(self, url: str, pdf: bytes) -> dict[str, Any]:
+        """Post a signed file to the hub, and return the reply's fields that name it."""
         files = {"uploadfile": ("signed.pdf", pdf, "application/pdf")}
         reply = json.loads(_http("POST", url, files=files))
         if reply["Status"] is not True:
@@ -95,6 +97,7 @@ class SimulatedPlugin:
         return {"FileName": reply["FileName"], "FileServer": reply["FileServer"]}
 
     def _call(self, path: str, message: str) -> dict[str, Any]:
+        """Do what a message asks: give the certificate, sign a digest, or sign a whole file."""
         certificate = b64encode(self.token().chain()[0]).decode()
         if (path, message) == ("/GetCertInfo", "get_cert_info"):
             return {"CertInfo": {"Base64Data": certificate}}
@@ -121,6 +124,7 @@ class SimulatedPlugin:
 
 
 def _http(method: str, url: str, **options: Any) -> bytes:
+    """Make a request to this machine, and return the body. Any other address is refused."""
     import httpx2
 
     if not re.match(f"{LOCAL}/", url):

@@ -15,7 +15,7 @@ from hub.auth.keys import token_digest
 from hub.auth.service import MINUTE
 from hub.errors import UserError
 from hub.web.requests import PageRequest
-from office.signing.operations import Task
+from office.signing.operations import SigningStep
 from office.signing.stamps import Holder
 
 KIND = "plugin_transfer"
@@ -30,13 +30,13 @@ class Transfer(Struct, frozen=True, kw_only=True):
     person: str
     session: str
     language: str
-    task: Task
+    task: SigningStep
     holder: Holder
     appended: bytes = b""  # verified signatures that wait for the check of number and date
     refusal: tuple[str, dict[str, str | int]] | None = None  # of the last upload
 
 
-def create(request: PageRequest, task: Task, holder: Holder) -> str:
+def create(request: PageRequest, task: SigningStep, holder: Holder) -> str:
     """Store a new transfer and return its key."""
     key = secrets.token_urlsafe(32)
     transfer = Transfer(

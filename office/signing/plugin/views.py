@@ -10,7 +10,7 @@ from hub.errors import UserError
 from hub.web.requests import PageRequest
 from office.kit.connections import ServiceError, record_error, record_success
 from office.kit.processes import apart
-from office.signing.access import Answer, decoded, json_step, page_with_token
+from office.signing.access import ScriptAnswer, decode_base64, json_step, page_with_token
 from office.signing.child_tasks import describe_certificate
 from office.signing.plugin.connection import NAME
 from office.signing.stamps import SigningCertificate
@@ -24,6 +24,7 @@ def show(request: PageRequest) -> Response:
 
 
 def report(request: PageRequest) -> Response:
+    """Record the result of a test of the plug-in, and tell the page whose certificate it has."""
     return json_step(request, partial(_report, request))
 
 
@@ -32,7 +33,7 @@ def require_plugin(request: PageRequest) -> None:
         raise UserError("signing.plugin_off")
 
 
-def _report(request: PageRequest) -> Answer:
+def _report(request: PageRequest) -> ScriptAnswer:
     require_plugin(request)
     try:
         certificate = _certificate(request)
@@ -47,11 +48,12 @@ def _report(request: PageRequest) -> Answer:
 
 
 def _certificate(request: PageRequest) -> SigningCertificate:
+    """Return the certificate that the page got from the plug-in, or raise the page's failure."""
     failure = request.form.get("failure")
     if failure in FAILURES:
         answer = re.sub(r"/signing-plugin/\S+", "/…", request.form.get("answer", ""))
         raise ServiceError(f"signing.plugin_{failure}", answer)
-    certificate = decoded(request.form.get("chain", ""))
+    certificate = decode_base64(request.form.get("chain", ""))
     trial = request.site.mark() is not None
     settings = request.site.auth.settings
     return apart(SigningCertificate, describe_certificate, certificate, trial, settings)

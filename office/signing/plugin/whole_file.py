@@ -25,10 +25,10 @@ from office.kit.processes import apart
 from office.outgoing.operations import State, check_signing
 from office.outgoing.series import Allotment
 from office.outgoing.tables import outgoing, signers
-from office.signing.access import Answer, json_step, signing_of
+from office.signing.access import ScriptAnswer, json_step, signing_of
 from office.signing.child_tasks import AddedSignatures, Occasion, added_signatures
-from office.signing.operations import Task
-from office.signing.papers import PATH, Paper, edition_of, holder_of
+from office.signing.operations import SigningStep
+from office.signing.papers import PATH, SignablePaper, edition_of, holder_of
 from office.signing.plugin import transfers
 from office.signing.plugin.connection import NAME
 from office.signing.plugin.transfers import Transfer
@@ -40,16 +40,16 @@ UPLOAD = "/signing-plugin/{key}/upload"
 FINISH = f"{PATH}/plugin/{{key}}"
 
 
-def begin(request: PageRequest, shown: tuple[str, str], afterwards: str) -> Answer:
+def begin(request: PageRequest, shown: tuple[str, str], afterwards: str) -> ScriptAnswer:
     """Return what the page must tell the plug-in about one paper."""
     signing = signing_of(request)
     paper = edition_of(request, *shown)
     holder = holder_of(request, paper)
     check_signing(signing.office, signing.settings, paper.row.id)
-    task = signing.task(paper.row.id, paper.row.pdf)
+    task = signing.task(paper.row.id, paper.pdf)
     stamps = tuple(replace(stamp, picture=b"") for stamp in task.stamps)  # it draws its own
     key = transfers.create(request, replace(task, stamps=stamps), holder)
-    answer: Answer = {
+    answer: ScriptAnswer = {
         "download": DOWNLOAD.format(key=key),
         "upload": UPLOAD.format(key=key),
         "to": FINISH.format(key=key),
@@ -62,8 +62,9 @@ def begin(request: PageRequest, shown: tuple[str, str], afterwards: str) -> Answ
 
 
 def download(request: PageRequest) -> Response:
+    """Give the plug-in the PDF to sign, if the step is still the signer's."""
     transfer = transfers.find(request)
-    _paper(_as_signer(request, transfer), transfer)
+    _require_unchanged(_as_signer(request, transfer), transfer)
     return send_file(request, transfer.task.pdf, FILE_NAME)
 
 
@@ -91,7 +92,10 @@ def finish(request: PageRequest) -> Response:
 
 
 def matches(allotment: Allotment, number: str, day: str) -> bool:
-    """Whether the plug-in's reply agrees with the register. Its formats are not documented."""
+    """Return whether the number and day in the plug-in's reply agree with the register.
+
+    The comparison is lenient, because the plug-in's formats are not documented.
+    """
     given = "".join(fold(number).split()).lstrip("0")
     wanted = "".join(fold(allotment.notation).split()).lstrip("0")
     if given not in ("", wanted, str(allotment.number)):
@@ -111,6 +115,7 @@ async def _uploaded_file(request: Request) -> bytes:
 
 
 def _receive(request: PageRequest, transfer: Transfer, pdf: bytes) -> None:
+    """Process an upload as its signer, and record a refusal for the page to show."""
     office = request.site.office
     try:
         call_with_profile(
@@ -125,6 +130,7 @@ def _receive(request: PageRequest, transfer: Transfer, pdf: bytes) -> None:
 
 
 def _accept(request: PageRequest, transfer: Transfer, pdf: bytes) -> None:
+    """Verify an upload. Store a person's signature, or hold a seal until `_issue` checks it."""
     signing = signing_of(request)
     viruses.scan_uploads(signing.settings, [Upload(FILE_NAME, pdf)])
     task = transfer.task
@@ -132,7 +138,7 @@ def _accept(request: PageRequest, transfer: Transfer, pdf: bytes) -> None:
     occasion = Occasion(transfer.holder, request.now, signing.settings)
     added = apart(AddedSignatures, added_signatures, original, pdf, task.stamps, occasion)
     try:
-        paper = _paper(request, transfer)
+        paper = _require_unchanged(request, transfer)
         if task.allotment:
             transfers.save(request, replace(transfer, appended=added.appended, refusal=None))
         else:
@@ -143,7 +149,8 @@ def _accept(request: PageRequest, transfer: Transfer, pdf: bytes) -> None:
             raise
 
 
-def _finish(request: PageRequest) -> Answer:
+def _finish(request: PageRequest) -> ScriptAnswer:
+    """Issue a paper whose seal is held, and return whether the step is signed."""
     transfer = transfers.find(request)
     if transfer.session != request.session.id:
         raise UserError("signing.plugin_expired")
@@ -163,8 +170,11 @@ def _finish(request: PageRequest) -> Answer:
 
 
 def _issue(request: PageRequest, transfer: Transfer, allotment: Allotment) -> None:
-    """The clerk may have typed another number in the plug-in, which only its reply tells."""
-    _paper(request, transfer)
+    """Issue the paper with the held signatures, if the plug-in used the allotted number.
+
+    The clerk may have typed another one there, which only the plug-in's reply tells.
+    """
+    _require_unchanged(request, transfer)
     if not matches(allotment, request.form.get("number", ""), request.form.get("date", "")):
         raise UserError(
             "signing.plugin_other_number",
@@ -177,20 +187,22 @@ def _issue(request: PageRequest, transfer: Transfer, allotment: Allotment) -> No
 
 
 def _as_signer(request: PageRequest, transfer: Transfer) -> PageRequest:
+    """Return the request as the transfer's signer. Refuse if they have signed out."""
     user = user_of_session(request.site, request.user, transfer.person, transfer.session)
     if user is None:
         raise UserError("signing.plugin_expired")
     return replace(request, user=user)
 
 
-def _paper(request: PageRequest, transfer: Transfer) -> Paper:
+def _require_unchanged(request: PageRequest, transfer: Transfer) -> SignablePaper:
     """Return the paper if it is unchanged and the step is still the signer's."""
     paper = edition_of(request, str(transfer.task.paper), transfer.task.pdf)
     holder_of(request, paper)
     return paper
 
 
-def _is_done(request: PageRequest, task: Task) -> bool:
+def _is_done(request: PageRequest, task: SigningStep) -> bool:
+    """Return whether the register already has this step's result."""
     if task.allotment:
         query = select(outgoing.c.id).filter_by(
             id=task.paper, state=State.ISSUED, notation=task.allotment.notation, by_hand=False

@@ -25,7 +25,7 @@ BODY = 64 * 1024
 GRANT_SECONDS = 300
 
 
-class Wish(Struct, frozen=True):
+class SignRequest(Struct, frozen=True):
     """A digest to be signed. Without a `grant`, the holder is asked for `count` signatures."""
 
     digest: Annotated[bytes, Meta(min_length=32, max_length=32)]
@@ -44,7 +44,10 @@ class Grant(Struct):
 
 
 class Agent(ThreadingHTTPServer):
-    """`ask_pin` shows the titles and the number of signatures, and returns the PIN or nothing."""
+    """A local server that signs digests with the token, for pages of one origin.
+
+    `ask_pin` shows the titles and the number of signatures, and returns the PIN or "".
+    """
 
     def __init__(
         self, port: int, origin: str, device: Device, ask_pin: Callable[[list[str], int], str]
@@ -61,11 +64,12 @@ class Agent(ThreadingHTTPServer):
             self._grant = None
 
     def answer(self, path: str, body: bytes) -> dict[str, object]:
+        """Sign a digest if the path is `/sign`, or else describe the token's certificate."""
         if not self._using.acquire(timeout=5):
             raise UserError("signing.token_busy")
         try:
             if path == "/sign":
-                return self._sign(msgspec.json.decode(body, type=Wish))
+                return self._sign(msgspec.json.decode(body, type=SignRequest))
             chain = self._device.chain()
             return {
                 "chain": " ".join(b64encode(entry.dump()).decode() for entry in chain),
@@ -75,15 +79,18 @@ class Agent(ThreadingHTTPServer):
         finally:
             self._using.release()
 
-    def _sign(self, wish: Wish) -> dict[str, object]:
+    def _sign(self, request: SignRequest) -> dict[str, object]:
+        """Sign a digest, and first ask for the PIN unless the request has a valid grant."""
         grant, self._grant = self._grant, None  # after a failure the PIN is never tried again
-        if grant is None or not secrets.compare_digest(grant.name.encode(), wish.grant.encode()):
-            titles = ["".join(filter(str.isprintable, title))[:200] for title in wish.titles]
-            pin = self._ask_pin(titles, wish.count)
+        if grant is None or not secrets.compare_digest(grant.name.encode(), request.grant.encode()):
+            titles = ["".join(filter(str.isprintable, title))[:200] for title in request.titles]
+            pin = self._ask_pin(titles, request.count)
             if not pin:
                 raise UserError("signing.token_declined")
-            grant = Grant(secrets.token_hex(16), pin, wish.count, time.monotonic() + GRANT_SECONDS)
-        signature = self._device.sign(wish.digest, grant.pin)
+            grant = Grant(
+                secrets.token_hex(16), pin, request.count, time.monotonic() + GRANT_SECONDS
+            )
+        signature = self._device.sign(request.digest, grant.pin)
         grant.left -= 1
         self._grant = grant if grant.left else None
         return {"signature": signature, "grant": grant.name}
@@ -109,7 +116,10 @@ class _Request(BaseHTTPRequestHandler):
             self._send(400, {})
 
     def _is_from_hub(self) -> bool:
-        """The host is checked too: another site's name may be made to point at this PC."""
+        """Return whether the request comes from one of the hub's pages.
+
+        The host is checked too, since another site's name may be made to point at this PC.
+        """
         wanted = (f"{HOST}:{self.server.server_port}", self.server.origin)
         return (self.headers.get("host"), self.headers.get("origin")) == wanted
 
@@ -125,4 +135,4 @@ class _Request(BaseHTTPRequestHandler):
         self.wfile.write(body)
 
     def log_message(self, format: str, *args: object) -> None:
-        """The window is the signer's, and shows only what they are asked."""
+        """Log nothing. The window is the signer's, and shows only what they are asked."""

@@ -17,7 +17,7 @@ if TYPE_CHECKING:
 
 
 class Device:
-    """It looks for the token anew each time, since people plug it in and out."""
+    """The token. It is looked for anew at each use, since people plug it in and out."""
 
     def __init__(self, library: str, label: str = "") -> None:
         try:
@@ -60,18 +60,21 @@ class Device:
 
 def _certificates(session: Any) -> tuple[bytes, list[x509.Certificate]]:
     """Return the id of the signing key, and its certificate with the authorities' ones."""
-    kept = [
+    stored = [
         (entry[Attribute.ID], x509.Certificate.load(entry[Attribute.VALUE]))
         for entry in session.get_objects({Attribute.CLASS: ObjectClass.CERTIFICATE})
     ]
-    own = [pair for pair in kept if not pair[1].ca]
-    if not own:
+    personal = [pair for pair in stored if not pair[1].ca]
+    if not personal:
         raise UserError("signing.token_empty")
-    key, certificate = max(own, key=lambda pair: _fitness(pair[1]))
-    return key, [certificate, *(entry for _, entry in kept if entry.ca)]
+    key, certificate = max(personal, key=lambda pair: _fitness(pair[1]))
+    return key, [certificate, *(entry for _, entry in stored if entry.ca)]
 
 
 def _fitness(certificate: x509.Certificate) -> tuple[bool, object]:
-    """A token may also hold a certificate for encryption, and expired ones."""
+    """Rank a certificate: one for signing first, then the one that lasts longest.
+
+    A token may also hold a certificate for encryption, and expired ones.
+    """
     uses = certificate.key_usage_value.native if certificate.key_usage_value else ()
     return "non_repudiation" in uses, certificate.not_valid_after

@@ -100,14 +100,14 @@ def test_a_worker_that_dies_after_a_commit_signs_nothing_twice(phone, bureau, mo
 
 
 def test_a_worker_whose_job_was_taken_over_sends_nothing(phone, bureau, service, monkeypatch):
-    send = jobs.Run.send
+    send = jobs.BatchRun.send
 
     def stalled(run):
-        monkeypatch.setattr(jobs.Run, "send", send)
+        monkeypatch.setattr(jobs.BatchRun, "send", send)
         phone.tick()
         return send(run)
 
-    monkeypatch.setattr(jobs.Run, "send", stalled)
+    monkeypatch.setattr(jobs.BatchRun, "send", stalled)
     bureau.submit(CHAIR)
     phone.start()
     assert "Đã ký 1/1" in phone.confirm()
