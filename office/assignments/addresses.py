@@ -3,23 +3,24 @@
 from typing import Any
 from urllib.parse import urlencode
 
-from sqlalchemy import Connection, Row, select
+from sqlalchemy import Connection, select
 from starlette.responses import Response
 
 from hub.errors import NotFound
 from hub.web.requests import PageRequest
 from office.assignments.kinds import assignment_kinds
-from office.assignments.links import Links
+from office.assignments.links import BodyLink, Links
 from office.assignments.open_work import count_open_work, mail_open_work
 from office.kit.changes import Change, change
+from office.kit.database.records import get_or_404
 from office.kit.forms import EmailField, Form
 from office.kit.rendering import render
 from office.kit.rights.actors import post_is_staffed
 from office.kit.rights.groups import OFFICE
-from office.kit.rights.tables import post, unit
+from office.kit.rights.tables import Unit, post, unit
+from office.kit.subjects import Subject
 from office.kit.tables.words import normalize_text
 from office.units.addresses import address_of, remember_address
-from office.units.queries import row_of
 from office.units.register import UNITS
 from office.units.tables import contacts
 
@@ -33,20 +34,21 @@ class BodyAddressForm(Form):
 
 def links_at(
     connection: Connection, body: str, address: str, *, with_copied: bool = False
-) -> list[tuple[Links, Row[Any]]]:
+) -> list[tuple[Links, BodyLink]]:
     """Return a body's active links of all kinds that were mailed to an address."""
     addresses = {address, ""} if with_copied else {address} - {""}  # a copied link has none
     kinds = [kind.reminders.links for kind in assignment_kinds(with_off=True)] if addresses else []
     return [
         (links, link)
         for links in kinds
-        for link in links.active(
+        for link in links.list_active(
             connection, links.table.c.body == body, links.table.c.address.in_(addresses)
         )
     ]
 
 
 def revoke_address(tx: Change, body: str, address: str, *, with_copied: bool = False) -> None:
+    """Revoke all of a body's links at an address, and with `with_copied` the copied ones too."""
     for links, link in links_at(tx.connection, body, address, with_copied=with_copied):
         links.revoke(tx, link.id)
 
@@ -68,7 +70,10 @@ def address_book(request: PageRequest, subject: str = "") -> dict[str, Any] | No
 
 
 def other_bodies(request: PageRequest, subject: str) -> dict[str, Any] | None:
-    """Add the bodies that the list lacks: ministries, and units whose page the user cannot open."""
+    """Return the address book with the bodies that the list of units lacks, or None if none does.
+
+    Those are ministries, and units whose page the user cannot open.
+    """
     book = address_book(request)
     if book and (others := {*book["known"], *book["current"]} - book["listed"]):
         return book | {"others": sorted(others, key=normalize_text)}
@@ -76,15 +81,19 @@ def other_bodies(request: PageRequest, subject: str) -> dict[str, Any] | None:
 
 
 def unit_section(request: PageRequest, subject: str) -> dict[str, Any] | None:
+    """Return the address form for a unit's page, or None if the user is not of the Office."""
     if not request.user.may(OFFICE):
         return None
     with request.site.office.connect() as connection:
-        name = row_of(connection, unit, subject.removeprefix("unit:"))["name"]
+        name = get_or_404(connection, Unit, Subject.parse(subject).id).name
     return _form_context(request, name)
 
 
 def edit(request: PageRequest) -> Response:
-    """The body is given by name, because a ministry is not a unit."""
+    """Show or save a body's address.
+
+    The body is given by name, because a ministry is not a unit.
+    """
     body = request.query.get("body", "")
     if not 0 < len(body) <= MAX_NAME or not body.isprintable():
         raise NotFound
@@ -103,6 +112,7 @@ def edit(request: PageRequest) -> Response:
 
 
 def _form_context(request: PageRequest, body: str) -> dict[str, Any]:
+    """Return the address form, with the counts of the body's links and open work."""
     with request.site.office.connect() as connection:
         address = address_of(connection, body)
         count = len(links_at(connection, body, address, with_copied=True))

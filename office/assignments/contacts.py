@@ -2,11 +2,12 @@
 
 from collections.abc import Mapping
 from datetime import date
-from typing import Any
+from typing import Any, Protocol
 
 from sqlalchemy import Connection, literal, select
 
 from hub.clock import localtime
+from office.kit.database.records import Record
 from office.kit.rights.ability import Action, Obstacle, get_obstacle
 from office.kit.rights.actors import deputy_in_force, people_in_units, post_is_staffed
 from office.kit.rights.departures import has_left, office_staff
@@ -14,16 +15,46 @@ from office.kit.rights.tables import deputy, post, unit
 from office.units.addresses import address_of
 
 
-def people_of_lead(connection: Connection, item: Mapping[Any, Any], now: int) -> list[str]:
+class Lead(Protocol):
+    """The unit that leads an item, and the account that is named for it, if any."""
+
+    @property
+    def unit(self) -> int | None: ...
+
+    @property
+    def person(self) -> str: ...
+
+
+class NamedLead(Record, frozen=True):
+    """A `Lead` on its own, without the rest of its item."""
+
+    unit: int | None
+    person: str
+
+
+class _OfUnit(Protocol):
+    @property
+    def unit(self) -> int | None: ...
+
+
+def people_of_lead(connection: Connection, item: Lead, now: int) -> list[str]:
     """Return the item's named `person` with their deputies, or else everybody in its `unit`."""
-    members = people_in_units(connection, unit.c.id == item["unit"], now)
-    if not item["person"]:
+    members = people_in_units(connection, unit.c.id == item.unit, now)
+    if not item.person:
         return members
-    return with_deputies(connection, item["person"], now, item["unit"]) or members
+    return with_deputies(connection, item.person, now, item.unit) or members
+
+
+def people_of_lead_row(connection: Connection, row: Mapping[Any, Any], now: int) -> list[str]:
+    """Call `people_of_lead` for a raw row. This is the default of `Reminders.recipients`."""
+    return people_of_lead(connection, NamedLead.from_mapping(row), now)
 
 
 def people_of_assigner(connection: Connection, item: Mapping[Any, Any], now: int) -> list[str]:
-    """Return the item's `assigner` with their deputies, or the Office if the assigner has left."""
+    """Return the item's `assigner` with their deputies, or the Office if the assigner has left.
+
+    This is the default of `Reminders.assigners`, and so takes a raw row.
+    """
     if not item["assigner"]:
         return []
     left = has_left(literal(item["assigner"]), item["told_on"], localtime(now).date())
@@ -32,15 +63,18 @@ def people_of_assigner(connection: Connection, item: Mapping[Any, Any], now: int
     return with_deputies(connection, item["assigner"], now)
 
 
-def is_reachable(connection: Connection, item: Mapping[Any, Any], now: int) -> bool:
-    """Return whether anybody would be told of a new item."""
-    return bool(people_of_lead(connection, item, now) or address_of(connection, item["body"]))
+def is_reachable(connection: Connection, body: str, lead: Lead, now: int) -> bool:
+    """Return whether a new item would reach anybody, in an account or at the body's address."""
+    return bool(people_of_lead(connection, lead, now) or address_of(connection, body))
 
 
 def with_deputies(
     connection: Connection, person: str, now: int, unit_id: int | None = None
 ) -> list[str]:
-    """Return those of a person and their deputies who can act today, if given for a unit."""
+    """Return a person and their deputies, leaving out those who cannot be notified today.
+
+    With `unit_id`, the person must be able to act in that unit.
+    """
     today = localtime(now).date()
     obstacle = get_obstacle(connection, Action.BE_NOTIFIED, person, today, unit_id)
     if obstacle not in (None, Obstacle.CLOSED):  # a post that has ended or rests has no deputy
@@ -52,7 +86,8 @@ def with_deputies(
     return deputies if obstacle else [person, *deputies]
 
 
-def heads_of(connection: Connection, item: Mapping[Any, Any], today: date) -> list[str]:
+def heads_of(connection: Connection, item: _OfUnit, today: date) -> list[str]:
+    """Return the accounts of those who head the item's unit today."""
     query = select(post.c.person).join_from(post, unit).order_by(post.c.id)
-    query = query.where(post.c.unit == item["unit"], post.c.rank == "head", post_is_staffed(today))
+    query = query.where(post.c.unit == item.unit, post.c.rank == "head", post_is_staffed(today))
     return list(connection.scalars(query))

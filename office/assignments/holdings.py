@@ -2,17 +2,16 @@
 
 from collections.abc import Iterator
 from datetime import timedelta
-from typing import Any
 
 from msgspec.structs import replace
-from sqlalchemy import ColumnElement, Connection, Row, Select, func, literal, select
+from sqlalchemy import ColumnElement, Connection, Select, func, literal, select
 
 from hub.auth.audit import ActingUser
 from hub.catalogue import text
 from hub.clock import localtime
 from hub.meeting.base import HUB_ACTOR
 from office.assignments.kinds import assignment_kinds
-from office.assignments.links import Action, Links, holder_name
+from office.assignments.links import Action, BodyLink, Links, holder_name
 from office.assignments.tables import events
 from office.kit.changes import Change, change
 from office.kit.holdings import Departure, Held, Holding
@@ -26,7 +25,7 @@ from office.units.addresses import address_of
 _SENDERS = Policy(all=DELEGATION_STAFF | LEADERS | COMMITTEES)
 
 
-def _kinds() -> dict[str, Links]:
+def _links_by_kind() -> dict[str, Links]:
     declared = (kind.reminders.links for kind in assignment_kinds(with_off=True))
     return {links.kind: links for links in declared}
 
@@ -49,56 +48,62 @@ def _copies(links: Links) -> Select[int, str, int]:
 
 
 def _unexpired(links: Links, now: int) -> ColumnElement[bool]:
+    """Return the condition that a link has a key which has not expired."""
     keys = links.keys.table
     return links.table.c.id.in_(select(keys.c.link).where(keys.c.expires_at > now))
 
 
-def _copied(connection: Connection, departure: Departure) -> Iterator[Held]:
+def _find_copied(connection: Connection, departure: Departure) -> Iterator[Held]:
+    """Yield the unexpired links that the leaver has copied or taken over."""
     able = departure.able(_SENDERS)
-    for links in _kinds().values():
-        theirs = _copies(links).where(events.c.actor == departure.person)
-        copied = links.table.c.id.in_(theirs.with_only_columns(events.c.link))
-        for link in links.active(connection, copied, _unexpired(links, departure.request.now)):
+    for links in _links_by_kind().values():
+        their_copies = _copies(links).where(events.c.actor == departure.person)
+        copied = links.table.c.id.in_(their_copies.with_only_columns(events.c.link))
+        for link in links.list_active(connection, copied, _unexpired(links, departure.request.now)):
             lost = not departure.keeps(_SENDERS.all)
-            yield replace(_held(departure, links, link, lost=lost), receivers=able)
+            yield replace(_describe(departure, links, link, lost=lost), receivers=able)
 
 
-def _mailed(connection: Connection, departure: Departure) -> Iterator[Held]:
+def _find_mailed(connection: Connection, departure: Departure) -> Iterator[Held]:
     """Yield the links that were mailed to the leaver.
 
     An address that is also the body's own stays in use.
     """
     address = connection.scalar(select(mailbox.c.address).filter_by(person=departure.person))
     left = {post.unit_name for post in departure.before.posts if post.unit in departure.left_units}
-    for links in _kinds().values() if address else ():
+    for links in _links_by_kind().values() if address else ():
         to_them = func.lower(links.table.c.address) == func.lower(address)
-        for link in links.active(connection, to_them):
-            thing = _held(departure, links, link, lost=departure.keeps_nothing or link.body in left)
+        for link in links.list_active(connection, to_them):
+            held = _describe(
+                departure, links, link, lost=departure.keeps_nothing or link.body in left
+            )
             is_shared = address_of(connection, link.body) == link.address
-            yield replace(thing, otherwise="keep") if is_shared else thing
+            yield replace(held, otherwise="keep") if is_shared else held
 
 
-def _held(departure: Departure, links: Links, link: Row[Any], *, lost: bool) -> Held:
+def _describe(departure: Departure, links: Links, link: BodyLink, *, lost: bool) -> Held:
+    """Describe a link for the hand-over page."""
     kind = text(departure.request.user.language, f"assignments.held_kind_{links.kind}")
     title = f"{kind} · {holder_name(link)}"
     return Held(id=f"{links.kind}-{link.id}", title=title, lost=lost, otherwise="end")
 
 
 def _hand_over(tx: Change, _: Departure, id: str, person: str) -> None:
+    """Log that another person answers for a copied link from now on."""
     kind, link = id.split("-")
-    _kinds()[kind].log(tx.connection, int(link), Action.HANDED_OVER, tx.now, person)
+    _links_by_kind()[kind].log(tx.connection, int(link), Action.HANDED_OVER, tx.now, person)
 
 
 def _revoke(tx: Change, _: Departure, id: str) -> None:
     kind, link = id.split("-")
-    _kinds()[kind].revoke(tx, int(link))
+    _links_by_kind()[kind].revoke(tx, int(link))
 
 
-def _revoke_left(job: Job) -> None:
+def _revoke_leavers_links(job: Job) -> None:
     """Revoke the copied links of those whose post has run out without a hand-over."""
     today = localtime(job.now).date()
     with change(job.office, ActingUser(HUB_ACTOR, ""), job.now) as tx:
-        for links in _kinds().values():
+        for links in _links_by_kind().values():
             live = select(links.table.c.id).where(_unexpired(links, job.now))
             copies = tx.connection.execute(_copies(links).where(events.c.link.in_(live))).all()
             left = {
@@ -112,17 +117,20 @@ def _revoke_left(job: Job) -> None:
                 links.revoke(tx, link)
 
 
-REVOKE_LEFT = JobKind("assignments.revoking_left", _revoke_left, every=timedelta(days=1))
+REVOKE_LEFT = JobKind("assignments.revoking_left", _revoke_leavers_links, every=timedelta(days=1))
 HOLDINGS = (
     Holding(
         label="assignments.held_copied",
-        find=_copied,
+        find=_find_copied,
         columns=[events.c.actor],
         hand_over=_hand_over,
         end=_revoke,
         is_access=True,
     ),
     Holding(
-        label="assignments.held_mailed", find=_mailed, end=_revoke, unowned="assignments.held_stays"
+        label="assignments.held_mailed",
+        find=_find_mailed,
+        end=_revoke,
+        unowned="assignments.held_stays",
     ),
 )

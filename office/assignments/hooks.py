@@ -26,7 +26,10 @@ def notice_outdated(connection: Connection, notice: Row[Any], now: int) -> bool:
 
 
 def own_page(office: Engine, person: str, path: str, now: int) -> str | None:
-    """Return a body's page for the office's page of an item, if the person may read it there."""
+    """Translate the office's page of an item into the page on which its body works on it.
+
+    Return None if the path names no item, or the person may not read it there.
+    """
     for kind in assignment_kinds():
         if not (id := _id_below(kind.reminders.assigner_path, path)):
             continue

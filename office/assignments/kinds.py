@@ -11,7 +11,7 @@ from sqlalchemy import Column, ColumnElement, Connection, RowMapping, Select, Ta
 
 from hub.web.access import Allowed
 from hub.web.requests import PageRequest
-from office.assignments.contacts import people_of_assigner, people_of_lead
+from office.assignments.contacts import people_of_assigner, people_of_lead_row
 from office.assignments.links import Links
 from office.kit.changes import Change
 from office.kit.registry import active_slices, slices
@@ -57,10 +57,40 @@ class Reminders(Struct, frozen=True, kw_only=True):
     assigner_path: str  # the same for the assigner
     links: Links
     mails: Table  # a `mail_table`, in which reminders for links wait for the morning
-    recipients: Callable[[Connection, RowMapping, int], list[str]] = people_of_lead
+    recipients: Callable[[Connection, RowMapping, int], list[str]] = people_of_lead_row
     assigners: Callable[[Connection, RowMapping, int], list[str]] = people_of_assigner
     # Takes a link's id and the time. Returns a line for its mail if the link cannot answer.
     link_note: Callable[[Connection, int, int], str] = lambda *_: ""
+
+
+class OwedItem(Struct, frozen=True):
+    """The columns that every row of `Reminders.items` has."""
+
+    id: int
+    code: str
+    body: str
+    unit: int | None
+    due: date
+    told_on: date
+    subject: int
+    row: RowMapping  # with the kind's own columns, for the hooks of `Reminders`
+
+
+def load_owed(connection: Connection, query: Select[Any]) -> list[OwedItem]:
+    """Run a query that narrows `Reminders.items`."""
+    return [
+        OwedItem(
+            row["id"],
+            row["code"],
+            row["body"],
+            row["unit"],
+            row["due"],
+            row["told_on"],
+            row["subject"],
+            row,
+        )
+        for row in connection.execute(query).mappings()
+    ]
 
 
 class Helping(Struct, frozen=True):
@@ -71,6 +101,8 @@ class Helping(Struct, frozen=True):
 
 
 class AssignmentKind(Struct, frozen=True):
+    """One kind of work that bodies owe, such as tasks or petitions."""
+
     worklist: Worklist
     reminders: Reminders
     requests: Collection[str] = ()  # keys of the notices that are mailed only while work is owed

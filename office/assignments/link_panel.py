@@ -13,10 +13,12 @@ from hub.auth import accounts
 from hub.errors import NotFound, UserError
 from hub.web.requests import PageRequest
 from office.assignments.addresses import links_at, revoke_address
-from office.assignments.links import Links, link_holder
+from office.assignments.links import BodyLink, Links, link_holder
+from office.assignments.mail import QueuedMail
 from office.assignments.tables import events
 from office.kit.acts import run_idempotent
 from office.kit.changes import Change, change
+from office.kit.database.records import Record, fetch_all, fetch_one
 from office.kit.formats import parse_id
 from office.kit.forms import EmailField, Form
 from office.kit.link_keys import VALID_DAYS
@@ -33,6 +35,18 @@ class AddressForm(Form):
     address = EmailField("assignments.recipient", width=6, required=True)
 
 
+class LinkEvent(Record, frozen=True):
+    """An entry of the log, with the body and address of its link."""
+
+    id: int
+    action: str
+    actor: str
+    at: int
+    times: int
+    body: str
+    address: str
+
+
 class LinkTarget(Struct, frozen=True, kw_only=True):
     """What the links on one page open, and for which body."""
 
@@ -44,6 +58,8 @@ class LinkTarget(Struct, frozen=True, kw_only=True):
 
 
 class LinkPanel(Struct, frozen=True):
+    """The panel for the links of one kind."""
+
     links: Links
     outbox: Outbox
     notice: str  # the key of the mail's subject
@@ -53,10 +69,13 @@ class LinkPanel(Struct, frozen=True):
 
     def deliveries(self, connection: Connection, subject: int, body: str) -> dict[str, Any]:
         """Return a body's active links and the last mail to each."""
-        links = self.links.active(connection, self.links.held_by(subject, body))
+        links = self.links.list_active(connection, self.links.held_by(subject, body))
         mails = self.outbox.table
         query = select(mails).where(mails.c.link.in_([link.id for link in links]))
-        latest = {mail.link: mail for mail in connection.execute(query.order_by(mails.c.id))}
+        latest = {
+            mail.link: mail
+            for mail in fetch_all(connection, QueuedMail, query.order_by(mails.c.id))
+        }
         return {"links": links, "mails": latest}
 
     def context(self, request: PageRequest) -> dict[str, Any]:
@@ -76,7 +95,7 @@ class LinkPanel(Struct, frozen=True):
                 for link in context["links"]
             }
             log = log.where(self.links.subject == target.subject).limit(EVENTS_PER_PAGE + 1)
-            rows = connection.execute(log).all()
+            rows = fetch_all(connection, LinkEvent, log)
         return context | {
             "target": target,
             "form": AddressForm(request.user.language, None, {"address": address}),
@@ -110,19 +129,24 @@ class LinkPanel(Struct, frozen=True):
         return request.redirect(f"{request.user.path}?{_body_query(request)}".removesuffix("?"))
 
     def _open_target(self, tx: Change, request: PageRequest) -> LinkTarget:
+        """Return the target, or refuse if it has closed or moved since the form was shown."""
         target = self.target(tx.connection, request)
         if not target.is_open or target.body != request.form.get("body"):
             raise UserError("assignments.moved_on")
         return target
 
     def _grant(self, tx: Change, request: PageRequest, target: LinkTarget, address: str) -> int:
+        """Grant a link and return its id. `check_holder` may still refuse it."""
         link = self.links.grant(tx, target.subject, target.body, address)
         if self.check_holder:
-            row = tx.connection.execute(select(self.links.table).filter_by(id=link)).one()
-            self.check_holder(tx, target.subject, link_holder(request, row).actor)
+            granted = fetch_one(
+                tx.connection, BodyLink, select(self.links.table).filter_by(id=link)
+            )
+            self.check_holder(tx, target.subject, link_holder(request, granted).actor)
         return link
 
     def _mail(self, tx: Change, request: PageRequest, address: str) -> int:
+        """Grant a link to an address and queue the mail with it. Return the link's id."""
         target = self._open_target(tx, request)
         if request.form.get("remember"):
             remember_address(tx, target.addressee, address)
@@ -131,6 +155,7 @@ class LinkPanel(Struct, frozen=True):
         return link
 
     def _copy(self, request: PageRequest) -> str:
+        """Grant a link without an address, and return its URL with a new key."""
         with change(request.site.office, request.acting_user, request.now) as tx:
             target = self._open_target(tx, request)
             link = self._grant(tx, request, target, "")
@@ -138,11 +163,12 @@ class LinkPanel(Struct, frozen=True):
         return self.links.keys.url(request.site.auth.settings, key)
 
     def _revoke(self, request: PageRequest) -> None:
+        """Revoke the chosen link, and for "revoke_all" the other links at its address."""
         chosen = self.links.table.c.id == parse_id(request.form.get("link", ""))
         with change(request.site.office, request.acting_user, request.now) as tx:
             target = self.target(tx.connection, request)
             of_subject = self.links.subject == target.subject
-            for link in self.links.active(tx.connection, chosen, of_subject):
+            for link in self.links.list_active(tx.connection, chosen, of_subject):
                 self.links.revoke(tx, link.id)
                 if request.form["act"] == "revoke_all" and link.address:
                     _drop_address(tx, target, link.body, link.address)

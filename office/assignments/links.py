@@ -5,7 +5,7 @@ from __future__ import annotations
 from contextlib import suppress
 from enum import StrEnum, auto
 from functools import partial
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, Protocol
 
 from msgspec import Struct
 from msgspec.structs import replace
@@ -18,6 +18,7 @@ from hub.auth.service import MINUTE
 from hub.errors import UserError
 from hub.web.access import ANYBODY
 from office.assignments.tables import events
+from office.kit.database.records import Record
 from office.kit.link_keys import LinkKeys
 from office.kit.slice import Page
 from office.kit.zalo.views import link_consent
@@ -37,6 +38,8 @@ MAX_LINKS = 20  # for one subject and body
 
 
 class Action(StrEnum):
+    """What the log records about a link."""
+
     GRANTED = auto()
     OPENED = auto()
     DOWNLOADED = auto()
@@ -50,6 +53,27 @@ class Action(StrEnum):
     CLOSED = auto()  # used after it expired or was revoked
     HANDED_OVER = auto()  # its `actor` answers for a copied link from now on
     MOVED_ON = auto()  # revoked because the work left the body
+
+
+class LinkFields(Protocol):
+    """The columns that the links of every kind have."""
+
+    @property
+    def id(self) -> int: ...
+
+    @property
+    def body(self) -> str: ...
+
+    @property
+    def address(self) -> str: ...
+
+
+class BodyLink(Record, frozen=True):
+    """A link of any kind, without the columns of that kind."""
+
+    id: int
+    body: str
+    address: str  # empty if a clerk has copied the link
 
 
 class Links(Struct, frozen=True, kw_only=True):
@@ -67,11 +91,22 @@ class Links(Struct, frozen=True, kw_only=True):
         return self.subject.table
 
     def held_by(self, subject: int, body: str) -> ColumnElement[bool]:
+        """Return the condition that matches a body's links to a subject."""
         return (self.subject == subject) & (self.table.c.body == body)
 
     def active(self, connection: Connection, *conditions: ColumnElement[bool]) -> list[Row[Any]]:
+        """Return the links that are valid and not revoked, oldest first.
+
+        The rows are raw, because each kind has its own columns and converts them itself.
+        """
         query = select(self.table).filter_by(revoked_at=None).where(self.valid, *conditions)
         return list(connection.execute(query.order_by(self.table.c.id)))
+
+    def list_active(
+        self, connection: Connection, *conditions: ColumnElement[bool]
+    ) -> list[BodyLink]:
+        """Return the same links as `active`, with only the columns that all kinds have."""
+        return [BodyLink.from_row(row) for row in self.active(connection, *conditions)]
 
     def authenticate(self, request: PageRequest, connection: Connection) -> Row[Any]:
         """Return the link of the URL's key. Wrong, expired and revoked keys look alike."""
@@ -94,16 +129,17 @@ class Links(Struct, frozen=True, kw_only=True):
 
     def for_mail(
         self, connection: Connection, subject: int, body: str, now: int, *, has_accounts: bool
-    ) -> list[Row[Any]]:
-        """Return the links with an address. A body without accounts gets one at its stored address.
+    ) -> list[BodyLink]:
+        """Return the links to which a body's news about a subject is mailed.
 
-        Links in the change log are only made by `grant`, as are those that a clerk has revoked.
+        A body without accounts first gets a link at its stored address. That does not apply to
+        links in the change log, or to one that a clerk has revoked: only `grant` makes those.
         """
         address = "" if has_accounts or self.in_change_log else address_of(connection, body)
         if address:
             self.ensure(connection, subject, body, address, now)
         mailed = self.gets_news & (self.table.c.address != "")
-        return self.active(connection, self.held_by(subject, body), mailed)
+        return self.list_active(connection, self.held_by(subject, body), mailed)
 
     def ensure(
         self, connection: Connection, subject: int, body: str, address: str, now: int, **more: str
@@ -117,6 +153,7 @@ class Links(Struct, frozen=True, kw_only=True):
                 self.log(connection, self._insert(connection, values), Action.GRANTED, now)
 
     def revoke(self, tx: Change, link: int) -> None:
+        """Close a link for good, and log who did so."""
         if self.in_change_log:
             tx.update(self.table, link, revoked_at=tx.now)
         else:
@@ -162,6 +199,7 @@ class Links(Struct, frozen=True, kw_only=True):
         return self.logged([page])[0]
 
     def _serve(self, handler: Handler, request: PageRequest) -> Response:
+        """Answer a request on a link, and log what came of it, even if it is refused."""
         has_key = self.keys.opens(self.table, request.path["key"], 0)  # even an expired one
         with request.site.office.connect() as connection:
             link = connection.scalar(select(self.table.c.id).where(has_key))
@@ -181,6 +219,7 @@ class Links(Struct, frozen=True, kw_only=True):
                 self.log(connection, link, action, request.now)
 
     def _was_revoked(self, connection: Connection, subject: int, body: str, address: str) -> bool:
+        """Return whether somebody has revoked one of this address's links to the subject."""
         links = (
             select(self.table.c.id).filter_by(address=address).where(self.held_by(subject, body))
         )
@@ -191,8 +230,8 @@ class Links(Struct, frozen=True, kw_only=True):
         self, connection: Connection, subject: int, body: str, address: str
     ) -> int | None:
         """Return the link for an address, or None if there is room for a new one."""
-        links = self.active(connection, self.held_by(subject, body))
-        existing = next((int(link.id) for link in links if link.address == address), None)
+        links = self.list_active(connection, self.held_by(subject, body))
+        existing = next((link.id for link in links if link.address == address), None)
         if existing is None and len(links) >= MAX_LINKS:
             raise UserError("assignments.many_links", limit=MAX_LINKS)
         return existing
@@ -202,16 +241,18 @@ class Links(Struct, frozen=True, kw_only=True):
         return int(connection.execute(insert).scalar_one())
 
 
-def link_holder(request: PageRequest, link: Row[Any]) -> ActingUser:
+def link_holder(request: PageRequest, link: LinkFields) -> ActingUser:
     """Return the name under which a link's changes are logged."""
     return ActingUser(holder_name(link), request.user.address)
 
 
-def holder_name(link: Row[Any]) -> str:
+def holder_name(link: LinkFields) -> str:
+    """Return the link's address, or else its body, followed by its id."""
     return f"{link.address or link.body} (#{link.id})"
 
 
 def _action_of(request: PageRequest, response: Response) -> Action:
+    """Return what a request on a link did, judging by its form and the response."""
     if response.status_code >= 400:
         return Action.INVALID if request.form else Action.REFUSED
     if not request.form or "check" in request.form:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from datetime import date
 from functools import partial
 from typing import TYPE_CHECKING, Any, NamedTuple
 
@@ -9,6 +10,7 @@ from sqlalchemy import func, literal, select, union_all
 
 from hub.catalogue import text
 from office.assignments.kinds import Worklist, assignment_kinds
+from office.kit.database.records import Record, fetch_all
 from office.kit.paging import Paginator
 from office.kit.rendering import render
 from office.kit.rights import actor_of
@@ -30,8 +32,21 @@ NAMED_TODAY = 3  # of each kind
 
 
 class Selection(NamedTuple):
+    """The items of one kind that meet a condition."""
+
     kind: Worklist
     condition: ColumnElement[bool]
+
+
+class _PressingItem(Record, frozen=True):
+    """An owed item on today's page. `total` counts all that are owed of its kind."""
+
+    id: int
+    code: str
+    title: str
+    deadline: date | None
+    is_urgent: bool
+    total: int
 
 
 def index(request: PageRequest) -> Response:
@@ -85,29 +100,31 @@ def today(request: PageRequest) -> Iterator[Todo]:
         ).where(_owed(kind, request).condition)
         query = query.order_by(*_by_deadline(query.selected_columns)).limit(NAMED_TODAY + 1)
         with request.site.office.connect() as connection:
-            rows = connection.execute(query).all()
-        for row in rows[:NAMED_TODAY]:
-            code = kind.format_code(row.code)
+            items = fetch_all(connection, _PressingItem, query)
+        for item in items[:NAMED_TODAY]:
+            code = kind.format_code(item.code)
             yield Todo(
-                title=gist(row.title) or code,
+                title=gist(item.title) or code,
                 detail=joined(t(f"{kind.prefix}.title"), code),
-                path=f"{kind.path}/{row.id}",
+                path=f"{kind.path}/{item.id}",
                 act=t(kind.action),
-                due=row.deadline,
-                urgent=row.is_urgent,
+                due=item.deadline,
+                urgent=item.is_urgent,
             )
-        for row in rows[NAMED_TODAY:]:
-            title = t(f"{kind.prefix}.todo_more", count=row.total - NAMED_TODAY)
+        for item in items[NAMED_TODAY:]:
+            title = t(f"{kind.prefix}.todo_more", count=item.total - NAMED_TODAY)
             yield Todo(
-                title=title, path=kind.path, act=t("assignments.open_list"), due=row.deadline
+                title=title, path=kind.path, act=t("assignments.open_list"), due=item.deadline
             )
 
 
 def _worklists(request: PageRequest) -> list[Worklist]:
+    """Return the lists that the user may open."""
     return [kind.worklist for kind in assignment_kinds() if request.user.may(kind.worklist.allowed)]
 
 
 def _owed(kind: Worklist, request: PageRequest) -> Selection:
+    """Select what the user owes of one kind."""
     actor = actor_of(request)
     return Selection(kind, kind.visible(actor) & kind.views(actor)["owed"])
 
@@ -118,13 +135,17 @@ def _count(connection: Connection, selection: Selection) -> int:
 
 
 def _by_deadline(columns: Any) -> list[ColumnElement[Any]]:
+    """Return the sort order: urgent items first, then by deadline."""
     return [columns.is_urgent.desc(), columns.deadline.asc().nulls_last(), columns.id]
 
 
 def _page(
     request: PageRequest, connection: Connection, selections: list[Selection], view: str, total: int
 ) -> dict[str, Any]:
-    """Sort and cut by ids and deadlines alone, then let each kind load its rows of the page."""
+    """Return the template's values for one page of the list.
+
+    The page is sorted and cut by ids and deadlines alone. Each kind then loads its rows of it.
+    """
     paginator = Paginator(request, total, PAGE_SIZE, first=0)
     keys = _sorted_keys(connection, selections, view, paginator.offset) if total else []
     rows = {}
@@ -145,6 +166,7 @@ def _page(
 def _sorted_keys(
     connection: Connection, selections: list[Selection], view: str, start: int
 ) -> list[tuple[str, int]]:
+    """Return the kind's prefix and the id of each item on the page that begins at `start`."""
     query: Select[Any]
     kind, condition = selections[0]
     if view in kind.orders:

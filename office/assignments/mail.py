@@ -13,7 +13,9 @@ from hub.catalogue import text
 from hub.clock import localtime
 from hub.errors import UserError
 from hub.meeting.base import SECOND
-from office.assignments.kinds import Reminders, assignment_kinds
+from office.assignments.kinds import Reminders, assignment_kinds, load_owed
+from office.assignments.links import BodyLink, LinkFields
+from office.kit.database.records import Record, fetch_all, fetch_one
 from office.kit.notices.outbox import LANGUAGE, Outbox, fresh_key, next_mail
 from office.kit.notices.rules import mail_time
 from office.kit.notices.sender import deliver_mail
@@ -34,15 +36,37 @@ JOB_NAME = "assignments.reminding"
 MAX_LINES = 100  # in one mail
 
 
+class QueuedMail(Record, frozen=True):
+    """A row of any `mail_table`."""
+
+    id: int
+    link: int
+    key: str
+    facts: dict[str, Any]
+    at: int
+    next_at: int | None
+    sent_at: int | None
+    failure: str
+
+
+class _WaitingReminder(QueuedMail, frozen=True):
+    subject: int  # what its link opens
+
+
 class _Line(NamedTuple):
+    """One paragraph of a daily mail."""
+
     kind: Reminders
-    mails: list[Row[Any]]  # all that wait for one link and deadline
+    mails: list[_WaitingReminder]  # all that wait for one link and deadline
     due: date
     headline: str
 
 
-def send_to_link(job: Job, link: Row[Any], subject: str, content: str) -> None:
-    """A ministry hears from many councils, so the last line ends with the place of this one."""
+def send_to_link(job: Job, link: LinkFields, subject: str, content: str) -> None:
+    """Mail a text to a link's address.
+
+    A ministry hears from many councils, so the last line ends with the place of this one.
+    """
     places = select(outgoing.c.place).where(outgoing.c.place != "")
     with job.office.connect() as connection:
         place = connection.scalar(places.order_by(outgoing.c.id.desc()).limit(1)) or ""
@@ -73,10 +97,12 @@ def send_digests(job: Job) -> None:
 
 
 def next_digest(connection: Connection, settings: Settings, now: int) -> int | None:
+    """Return when the next daily mail is due, if any waits."""
     return next_mail(_outboxes(), connection, settings, now)
 
 
 def _outboxes() -> Iterator[Outbox]:
+    """Yield each kind's outbox of reminders."""
     for kind in assignment_kinds():
         yield Outbox(kind.reminders.mails, JOB_NAME, partial(_send_digest, kind.reminders))
 
@@ -88,7 +114,7 @@ def _next_morning(now: int) -> int:
 def _send_digest(kind: Reminders, job: Job, mail: Row[Any]) -> None:
     """Send a reminder together with the others that wait for its body and address."""
     with job.office.connect() as connection:
-        link = connection.execute(select(kind.links.table).filter_by(id=mail.link)).one()
+        link = fetch_one(connection, BodyLink, select(kind.links.table).filter_by(id=mail.link))
         lines = [
             line
             for other in assignment_kinds()
@@ -115,22 +141,24 @@ def _send_digest(kind: Reminders, job: Job, mail: Row[Any]) -> None:
 
 
 def _waiting_lines(
-    connection: Connection, kind: Reminders, recipient: Row[Any], now: int
+    connection: Connection, kind: Reminders, recipient: BodyLink, now: int
 ) -> Iterator[_Line]:
-    """Skip work that was answered, stopped, reassigned or extended while its reminder waited."""
+    """Yield a line for each subject and deadline with reminders that wait for this recipient.
+
+    Work that was answered, stopped, reassigned or extended in the meantime is skipped.
+    """
     query = select(kind.mails, kind.links.subject.label("subject"))
     query = query.join_from(kind.mails, kind.links.table)
     query = query.filter_by(address=recipient.address, body=recipient.body, revoked_at=None)
     query = query.where(kind.links.valid, kind.mails.c.next_at.is_not(None))
-    groups: dict[tuple[int, str], list[Row[Any]]] = {}
-    for mail in connection.execute(query.order_by(kind.mails.c.id)):
+    groups: dict[tuple[int, str], list[_WaitingReminder]] = {}
+    for mail in fetch_all(connection, _WaitingReminder, query.order_by(kind.mails.c.id)):
         if mail.facts.get("at_once") or _next_morning(mail.at) <= now:
             groups.setdefault((mail.subject, mail.facts["day"]), []).append(mail)
     columns = kind.items.selected_columns
     for (subject, day), mails in groups.items():
         owed = kind.items.where(columns.subject == subject, columns.body == recipient.body)
-        rows = connection.execute(owed).mappings()
-        if items := [row for row in rows if format_value(row["due"]) == day]:
-            headline = text(LANGUAGE, mails[-1].key, **kind.facts(items))
+        if items := [item for item in load_owed(connection, owed) if format_value(item.due) == day]:
+            headline = text(LANGUAGE, mails[-1].key, **kind.facts([item.row for item in items]))
             note = kind.link_note(connection, mails[0].link, now)
-            yield _Line(kind, mails, items[0]["due"], f"{headline}\n{note}".strip())
+            yield _Line(kind, mails, items[0].due, f"{headline}\n{note}".strip())

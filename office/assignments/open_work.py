@@ -1,9 +1,9 @@
 """Mails all that a body owes to an address, as when another official has taken it over."""
 
-from sqlalchemy import Connection, RowMapping
+from sqlalchemy import Connection
 
 from hub.clock import localtime
-from office.assignments.kinds import Reminders, assignment_kinds
+from office.assignments.kinds import OwedItem, Reminders, assignment_kinds, load_owed
 from office.assignments.mail import queue_reminder
 from office.assignments.reminders import REMIND
 from office.kit.changes import Change
@@ -11,6 +11,7 @@ from office.kit.jobs.queue import run_now
 
 
 def count_open_work(connection: Connection, body: str) -> int:
+    """Return how many open items a body leads or helps with."""
     kinds = assignment_kinds()
     led = sum(len(_owed(connection, kind.reminders, body)) for kind in kinds)
     return led + sum(len(kind.helping.subjects(connection, body)) for kind in kinds if kind.helping)
@@ -23,8 +24,8 @@ def mail_open_work(tx: Change, body: str, address: str) -> None:
         reminders, links = kind.reminders, kind.reminders.links
         # The mail has one line for the items of one subject and deadline.
         owed = _owed(tx.connection, reminders, body)
-        for (subject, due), item in {(row["subject"], row["due"]): row for row in owed}.items():
-            link, key = links.grant(tx, subject, body, address), reminders.notice(item, today)
+        for (subject, due), item in {(item.subject, item.due): item for item in owed}.items():
+            link, key = links.grant(tx, subject, body, address), reminders.notice(item.row, today)
             queue_reminder(tx.connection, reminders, link, key, due, tx.now, at_once=True)
         if helping := kind.helping:
             for subject in helping.subjects(tx.connection, body):
@@ -32,6 +33,6 @@ def mail_open_work(tx: Change, body: str, address: str) -> None:
     run_now(tx.connection, REMIND)
 
 
-def _owed(connection: Connection, kind: Reminders, body: str) -> list[RowMapping]:
+def _owed(connection: Connection, kind: Reminders, body: str) -> list[OwedItem]:
     query = kind.items.where(kind.items.selected_columns.body == body)
-    return list(connection.execute(query).mappings())
+    return load_owed(connection, query)

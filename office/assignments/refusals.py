@@ -19,6 +19,7 @@ def keeping_text(pages: Iterable[Page]) -> list[Page]:
 
 
 def _post(handler: Handler, request: PageRequest) -> Response:
+    """Call a handler. If it refuses, show the error together with the text that was typed."""
     try:
         return handler(request)
     except UserError as error:

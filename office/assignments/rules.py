@@ -10,6 +10,7 @@ CLOCK_LEAP = timedelta(days=30)
 
 
 def check_later(wanted: date, due: date, today: date) -> None:
+    """Refuse a new deadline that is not after the present one, or that has passed."""
     if wanted <= due or wanted < today:
         raise UserError("assignments.due_not_later")
 

@@ -134,12 +134,12 @@ def test_a_link_asks_for_time_and_hands_the_case_back(council):
     later = council.today + 9 * DAY
     visitor.open(f"{link}/extension")
     visitor.fill_in(f"{link}/extension", until=f"{later:%d/%m/%Y}", text="Mưa")
-    assert council.case(case)["asked_due"] == later
+    assert council.case(case).asked_due == later
     visitor.open(f"{link}/not-ours")
     visitor.fill_in(f"{link}/not-ours", text="")
     assert {("extension_asked",), ("invalid",)} <= set(council.house.rows(events, "action"))
     assert visitor.fill_in(f"{link}/not-ours", text="Đường tỉnh").status_code == 200
-    assert council.case(case)["state"] == "received"
+    assert council.case(case).state == "received"
     assert visitor.open(link).status_code == 400
     assert council.house.clerk.fill_in(f"{CASE_LINKS}?copy").status_code == 400
 
@@ -186,7 +186,7 @@ def test_a_reopened_case_is_answered_on_a_new_link(council):
     link = council.copy_link(CASE_LINKS)
     visitor.open(link)
     visitor.fill_in(link, **answer)
-    assert council.case(case)["state"] == "reviewing"
+    assert council.case(case).state == "reviewing"
 
 
 @pytest.mark.slow

@@ -8,6 +8,7 @@ import pytest
 from hub.auth.service import Door
 from hub.meeting.base import SECOND
 from hub.meeting.rules.day_count import HALL_ZONE
+from office.assignments.kinds import load_owed
 from office.assignments.reminders import send_reminder
 from office.feedback import answers
 from office.kit.notices.mail import is_closed_address
@@ -151,7 +152,7 @@ def test_a_task_due_today_and_its_reminder_are_mailed_at_once(council, send):
     assert send().keys() == {OFFICIAL}
     for address in (OFFICIAL, REGISTRY):
         with council.change() as tx:
-            rows = tx.connection.execute(REMINDERS.items.filter_by(id=task)).mappings().all()
+            rows = load_owed(tx.connection, REMINDERS.items.filter_by(id=task))
             send_reminder(tx.connection, REMINDERS, rows, "reminders.notice_by_hand", None, tx.now)
         assert send().keys() == {address}
         if address == OFFICIAL:
@@ -214,7 +215,7 @@ def test_mail_about_a_reopened_case_says_why_the_old_link_cannot_answer(council,
     council.do(answers.publish, case)
     council.do(answers.object_to, case, "", "Vẫn hỏng")
     press(council, LINK_PAGES["feedback"], "?mail", address=PRIVATE)
-    for day in (0, (council.case(case)["due"] - council.today).days):
+    for day in (0, (council.case(case).due - council.today).days):
         mails = send(day)
         assert "phải do người khác trả lời" in mails[REGISTRY]
         assert "chỉ để xem" not in mails[PRIVATE]

@@ -109,7 +109,7 @@ def test_feedback_is_not_reminded_while_its_clock_is_stopped(council):
     council.answer(council.feedback(20), proof=False)
     assert reminded_on(council, 18, 20, 27) == []
     council.do(dispatch.resume, case, "")
-    due = (council.case(case)["due"] - council.today).days
+    due = (council.case(case).due - council.today).days
     assert reminded_on(council, due - 3, due - 2, due - 1, due) == [due - 2, due]
 
 
@@ -207,5 +207,5 @@ def test_feedback_has_one_request_for_more_time_at_once(council):
     with pytest.raises(UserError, match="asked_already"):
         council.do(answers.ask_extension, case, council.today + 30 * DAY, "Bão")
     council.do(answers.decide_extension, case, granted=True)
-    assert council.case(case)["first_due"] == council.today + 5 * DAY
+    assert council.case(case).first_due == council.today + 5 * DAY
     assert reminded_on(council, 3, 5, 7) == [7]
