@@ -1,4 +1,4 @@
-"""More time, asked for and decided. It moves `due` and never `first_due`."""
+"""Requests for more time, and the decisions on them. They move `due`, and never `first_due`."""
 
 from __future__ import annotations
 
@@ -9,60 +9,68 @@ from sqlalchemy import select
 from hub.clock import localtime
 from hub.errors import UserError
 from office.assignments.rules import check_extension, check_later
+from office.kit.database.records import fetch_first
 from office.kit.derived_columns import empty_text_values
 from office.tasks import notifications, store
 from office.tasks.rules import UNDECIDED, ExtensionState, check_open
-from office.tasks.tables import extensions
+from office.tasks.tables import TaskExtension, extensions
 
 if TYPE_CHECKING:
     from datetime import date
 
-    from sqlalchemy import Connection, RowMapping
+    from sqlalchemy import Connection
 
     from office.kit.changes import Change
 
 
-def undecided(connection: Connection, task: int) -> RowMapping | None:
+def undecided(connection: Connection, task: int) -> TaskExtension | None:
+    """Return the task's request for more time that awaits a decision, if there is one."""
     query = select(extensions).filter_by(task=task).where(extensions.c.state.in_(UNDECIDED))
-    return connection.execute(query).mappings().first()
+    return fetch_first(connection, TaskExtension, query)
 
 
-def ask(tx: Change, task: int, wanted: date, reason: str) -> int:
-    row, today = store.read(tx.connection, task), localtime(tx.now).date()
-    check_open(row["status"])
-    check_extension(wanted, row["due"], today, pending=bool(undecided(tx.connection, task)))
+def ask(tx: Change, task_id: int, wanted: date, reason: str) -> int:
+    """Store the lead's request for a later deadline, tell the giver, and return its id."""
+    task, today = store.read(tx.connection, task_id), localtime(tx.now).date()
+    check_open(task.status)
+    check_extension(wanted, task.due, today, pending=bool(undecided(tx.connection, task_id)))
     if not reason.strip():
         raise UserError("tasks.reason_needed")
-    whose = {"task": task, "owner": tx.by.actor, "body": row["body"], "day": today}
-    said = {"state": ExtensionState.ASKED, "asked_due": wanted, "reason": reason}
-    notifications.notify_owner(tx, row, "tasks.notice_extension_asked", reason=reason)
-    return int(tx.insert(extensions, **empty_text_values(extensions) | whose | said))
+    asker = {"task": task_id, "owner": tx.by.actor, "body": task.body, "day": today}
+    request = {"state": ExtensionState.ASKED, "asked_due": wanted, "reason": reason}
+    notifications.notify_owner(tx, task, "tasks.notice_extension_asked", reason=reason)
+    return int(tx.insert(extensions, **empty_text_values(extensions) | asker | request))
 
 
 def refer(tx: Change, extension: int) -> None:
-    """Put it before the Standing Committee; then only `DECIDE_REFERRED` may decide it."""
-    _undecided(tx, extension)
+    """Refer a request to the Standing Committee. Then only `DECIDE_REFERRED` may decide it."""
+    _require_undecided(tx, extension)
     tx.update(extensions, extension, state=ExtensionState.REFERRED)
 
 
 def decide(tx: Change, extension: int, due: date | None, verdict: str = "") -> None:
-    """Grant `due`, which need not be the day asked for; refuse with None and a reason."""
-    task, today = _undecided(tx, extension), localtime(tx.now).date()
-    before = store.read(tx.connection, task)["due"]
+    """Decide a request, and tell the lead.
+
+    `due` is the deadline that is granted, which need not be the one asked for. To refuse, pass None
+    and a reason.
+    """
+    task_id, today = _require_undecided(tx, extension), localtime(tx.now).date()
+    before = store.read(tx.connection, task_id).due
     if due:
         check_later(due, before, before)  # a decision may come late
-        store.amend(tx, task, due=due)
+        store.amend(tx, task_id, due=due)
     elif not verdict.strip():
         raise UserError("tasks.reason_needed")
     state = ExtensionState.GRANTED if due else ExtensionState.REFUSED
     decided = {"verdict": verdict, "decided_by": tx.by.actor, "decided_on": today}
     tx.update(extensions, extension, state=state, granted_due=due, **decided)
-    row, key = store.read(tx.connection, task), f"tasks.notice_extension_{state}"
-    notifications.notify_lead(tx.connection, row, key, tx.now, reason=verdict)
+    task, key = store.read(tx.connection, task_id), f"tasks.notice_extension_{state}"
+    notifications.notify_lead(tx.connection, task, key, tx.now, reason=verdict)
 
 
-def _undecided(tx: Change, extension: int) -> int:
-    row = store.read(tx.connection, extension, extensions)
-    if row["state"] not in UNDECIDED:
+def _require_undecided(tx: Change, id: int) -> int:
+    """Return the id of a request's task, or refuse if the request is already decided."""
+    extension = store.get_extension(tx.connection, id)
+    if extension.state not in UNDECIDED:
         raise UserError("tasks.moved_on")
-    return int(row["task"])
+    return extension.task

@@ -38,11 +38,14 @@ def list_link(**filters: str | Sequence[str | date | None]) -> str:
 
 
 def body_link(body: str) -> str:
-    """Return the record of one body, by its name."""
+    """Return the address of the page that shows how a body has done with its tasks."""
     return f"{PATH}/bodies/record?{urlencode({'body': body})}"
 
 
 @cached_sql
 def timeliness(today: date) -> dict[str, ColumnElement[bool]]:
-    """A task that is not done is neither yes nor no until its first deadline has passed."""
+    """Return the conditions that a task was on time ("yes") or was not ("no").
+
+    A task that is not done meets neither until its first deadline has passed.
+    """
     return {"yes": ON_TIME, "no": func.coalesce(tasks.c.done_on, today) > tasks.c.first_due}

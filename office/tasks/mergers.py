@@ -1,41 +1,44 @@
-"""A merged body's open tasks go to its heir. What has ended or was judged keeps the old name."""
+"""Hands a merged body's open tasks to its heir. What has ended or was judged keeps the old name."""
 
 from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from sqlalchemy import select
+from sqlalchemy import ColumnElement, select
 
 from office.kit.rights.actors import people_in_units
-from office.kit.rights.tables import unit
+from office.kit.rights.tables import Unit, unit
 from office.kit.unit_merge import belongs_to_body, reassign_rows, select_rows
 from office.tasks import notifications, store
 from office.tasks.escalation.rules import ExplanationStatus
 from office.tasks.escalation.tables import explanations, steps
 from office.tasks.giving.sheet import State
-from office.tasks.giving.tables import drafts
+from office.tasks.giving.tables import SavedLine, drafts
 from office.tasks.rules import UNDECIDED, ReportState
-from office.tasks.tables import extensions, helpers, reports, tasks
+from office.tasks.tables import Task, TaskHelper, TaskReport, extensions, helpers, reports, tasks
 
 if TYPE_CHECKING:
     from sqlalchemy import Row
 
     from office.kit.changes import Change
+    from office.kit.database.records import RecordT
 
 OPEN_TASKS = select(tasks.c.id).where(store.IS_OPEN)
 WAITING = {extensions: UNDECIDED, explanations: (ExplanationStatus.ASKED, ExplanationStatus.GIVEN)}
 GIVEN = "tasks.notice_given"
 
 
-def on_unit_merged(tx: Change, old: Row[Any], heir: Row[Any]) -> dict[str, int]:
-    """Unlike a reassignment, this keeps requests for time, deadlines and the ladder's steps."""
+def on_unit_merged(tx: Change, old_row: Row[Any], heir_row: Row[Any]) -> dict[str, int]:
+    """Move a merged unit's open work to its heir, and return how many tasks were moved.
+
+    Unlike a reassignment, this keeps requests for time, deadlines and escalation steps.
+    """
+    old, heir = Unit.from_row(old_row), Unit.from_row(heir_row)
     _pass_reports(tx, old, heir)
     _pass_drafts(tx, old.name, heir.name)
-    people, named = (
-        people_in_units(tx.connection, unit.c.id == heir.id, tx.now),
-        {"body": heir.name},
-    )
-    led = select_rows(tx, tasks, belongs_to_body(tasks, old), store.IS_OPEN)
+    people = people_in_units(tx.connection, unit.c.id == heir.id, tx.now)
+    named = {"body": heir.name}
+    led = _load(tx, Task, belongs_to_body(tasks, old), store.IS_OPEN)
     for task in led:
         person = task.person if task.person in people else ""
         store.amend(tx, task.id, body=heir.name, unit=heir.id, person=person)
@@ -44,46 +47,55 @@ def on_unit_merged(tx: Change, old: Row[Any], heir: Row[Any]) -> dict[str, int]:
         issued = steps.c.body == task.body, steps.c.day.is_not(None)
         reassign_rows(tx, steps, named, steps.c.task == task.id, *issued)
         if not people:  # the old links close with the old name, so the heir needs its own
-            notifications.notify_lead(
-                tx.connection, store.read(tx.connection, task.id), GIVEN, tx.now
-            )
-    for task in select_rows(tx, tasks, tasks.c.owner_unit == old.id, store.IS_OPEN):
+            moved = store.read(tx.connection, task.id)
+            notifications.notify_lead(tx.connection, moved, GIVEN, tx.now)
+    for task in _load(tx, Task, tasks.c.owner_unit == old.id, store.IS_OPEN):
         store.amend(tx, task.id, owner_unit=heir.id)
     return {"tasks.moved_led": len(led), "tasks.moved_helped": _pass_help(tx, old, heir)}
 
 
+def _load(tx: Change, kind: type[RecordT], *conditions: ColumnElement[bool]) -> list[RecordT]:
+    """Return the records that meet the conditions, oldest first."""
+    return [kind.from_row(row) for row in select_rows(tx, kind.stored_in, *conditions)]
+
+
 def _pass_drafts(tx: Change, old: str, heir: str) -> None:
-    """A task that is held back would later be given to a body that is no more."""
+    """Name the heir in tasks that are not given yet, so that none goes to the merged body."""
     named = (drafts.c.lead == old) | drafts.c.helping.contains(old, autoescape=True)
-    for row in select_rows(tx, drafts, drafts.c.state == State.OPEN, named):
-        names = (entry.strip() for entry in (row.lead, *row.helping.split(";")))
+    for line in _load(tx, SavedLine, drafts.c.state == State.OPEN, named):
+        names = (entry.strip() for entry in (line.lead, *line.helping.split(";")))
         lead, *helping = dict.fromkeys(heir if name == old else name for name in names)
-        person = "" if row.lead == old else row.person
+        person = "" if line.lead == old else line.person
         tx.update(
-            drafts, row.id, lead=lead, helping="; ".join(filter(None, helping)), person=person
+            drafts, line.id, lead=lead, helping="; ".join(filter(None, helping)), person=person
         )
 
 
-def _pass_reports(tx: Change, old: Row[Any], heir: Row[Any]) -> None:
-    """One that awaits its verdict takes the heir's name: only the lead's word ends a task."""
-    for row in select_rows(
-        tx, reports, belongs_to_body(reports, old), reports.c.task.in_(OPEN_TASKS)
+def _pass_reports(tx: Change, old: Unit, heir: Unit) -> None:
+    """Move the reports on open tasks to the heir's unit.
+
+    One that is not yet judged also takes the heir's name, because only the lead's report can end a
+    task.
+    """
+    for report in _load(
+        tx, TaskReport, belongs_to_body(reports, old), reports.c.task.in_(OPEN_TASKS)
     ):
-        judged = row.state in (ReportState.ACCEPTED, ReportState.RETURNED)
-        tx.update(reports, row.id, unit=heir.id, body=row.body if judged else heir.name)
+        judged = report.state in (ReportState.ACCEPTED, ReportState.RETURNED)
+        tx.update(reports, report.id, unit=heir.id, body=report.body if judged else heir.name)
 
 
-def _pass_help(tx: Change, old: Row[Any], heir: Row[Any]) -> int:
-    """The heir stands once in a task, and never beside itself as lead."""
+def _pass_help(tx: Change, old: Unit, heir: Unit) -> int:
+    """Make the heir co-operate in the merged body's place, and return in how many tasks that was.
+
+    The heir is listed at most once, and not at all in a task that it leads.
+    """
     is_open = helpers.c.task.in_(OPEN_TASKS)
-    there = {
-        entry.id for entry in select_rows(tx, tasks, belongs_to_body(tasks, heir), store.IS_OPEN)
-    }
-    helped = select_rows(tx, helpers, belongs_to_body(helpers, old), is_open)
-    for row in [*select_rows(tx, helpers, belongs_to_body(helpers, heir), is_open), *helped]:
-        if row.task in there:
-            tx.delete(helpers, row.id)
+    with_heir = {task.id for task in _load(tx, Task, belongs_to_body(tasks, heir), store.IS_OPEN)}
+    helped = _load(tx, TaskHelper, belongs_to_body(helpers, old), is_open)
+    for helper in [*_load(tx, TaskHelper, belongs_to_body(helpers, heir), is_open), *helped]:
+        if helper.task in with_heir:
+            tx.delete(helpers, helper.id)
         else:
-            tx.update(helpers, row.id, body=heir.name, unit=heir.id)
-        there.add(row.task)
+            tx.update(helpers, helper.id, body=heir.name, unit=heir.id)
+        with_heir.add(helper.task)
     return len(helped)

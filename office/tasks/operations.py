@@ -12,6 +12,7 @@ from hub.catalogue import text
 from hub.clock import localtime
 from hub.errors import UserError
 from office.kit.changes import history
+from office.kit.database.records import fetch_first
 from office.kit.derived_columns import derived_values, empty_text_values
 from office.kit.hooks import Origin
 from office.kit.rights import INSIDE, actor
@@ -20,17 +21,17 @@ from office.kit.rights.groups import GROUPS
 from office.tasks import notifications, store
 from office.tasks.detail.rules import status_after_reopening
 from office.tasks.rules import OPEN, UNDECIDED, ExtensionState, Source, Status, check_open, code_of
-from office.tasks.tables import extensions, helpers, tasks
+from office.tasks.tables import Task, extensions, helpers, tasks
 
 if TYPE_CHECKING:
     from collections.abc import Iterable
-
-    from sqlalchemy import RowMapping
 
     from office.kit.changes import Change
 
 
 class NewTask(Struct, frozen=True, kw_only=True):
+    """What is needed to give a task, apart from its origin."""
+
     title: str
     lead: Body
     due: date
@@ -44,130 +45,135 @@ class NewTask(Struct, frozen=True, kw_only=True):
 
 
 def give(tx: Change, origin: Origin, new: NewTask) -> int:
-    """Enter a task, and tell the bodies."""
-    task = enter(tx, origin, new)
+    """Store a task, notify its bodies, and return its id."""
+    task_id = enter(tx, origin, new)
     notifications.notify_lead(
-        tx.connection, store.read(tx.connection, task), "tasks.notice_given", tx.now
+        tx.connection, store.read(tx.connection, task_id), "tasks.notice_given", tx.now
     )
-    set_helpers(tx, task, new.helping)
-    return task
+    set_helpers(tx, task_id, new.helping)
+    return task_id
 
 
 def enter(tx: Change, origin: Origin, new: NewTask, **more: object) -> int:
-    """Give a task the next number; `more` are further columns."""
+    """Store a task under the next number, and return its id. Nobody is notified.
+
+    `more` sets further columns.
+    """
     number = (tx.connection.scalar(select(func.max(tasks.c.number))) or 0) + 1
-    row = (
+    values = (
         empty_text_values(tasks) | structs.asdict(origin) | structs.asdict(new) | new.lead._asdict()
     )
-    del row["lead"], row["helping"]
-    row |= {"number": number, "code": code_of(number), "status": Status.NOT_DONE}
-    row |= giver(tx, tx.by.actor) | {"first_due": new.due}
-    row["given_on"] = new.given_on or localtime(tx.now).date()
-    return int(tx.insert(tasks, **row | more | derived_values(tasks, row)))
+    del values["lead"], values["helping"]
+    values |= {"number": number, "code": code_of(number), "status": Status.NOT_DONE}
+    values |= giver(tx, tx.by.actor) | {"first_due": new.due}
+    values["given_on"] = new.given_on or localtime(tx.now).date()
+    return int(tx.insert(tasks, **values | more | derived_values(tasks, values)))
 
 
-def set_helpers(tx: Change, task: int, bodies: Iterable[Body]) -> None:
+def set_helpers(tx: Change, task_id: int, bodies: Iterable[Body]) -> None:
     """Make these the co-operating bodies, and tell the new ones. The lead is never among them."""
-    row = store.read(tx.connection, task)
-    wanted = {entry.body: entry for entry in bodies if entry.body and entry.body != row["body"]}
-    for helper in store.helpers_of(tx.connection, task):
-        if wanted.pop(helper["body"], None) is None:
-            tx.delete(helpers, helper["id"])
+    task = store.read(tx.connection, task_id)
+    wanted = {entry.body: entry for entry in bodies if entry.body and entry.body != task.body}
+    for helper in store.helpers_of(tx.connection, task_id):
+        if wanted.pop(helper.body, None) is None:
+            tx.delete(helpers, helper.id)
     for body in wanted.values():
-        tx.insert(helpers, task=task, **body._asdict())
-        notifications.notify_body(
-            tx.connection, body._asdict(), row, "tasks.notice_helping", tx.now
-        )
+        tx.insert(helpers, task=task_id, **body._asdict())
+        notifications.notify_body(tx.connection, body, task, "tasks.notice_helping", tx.now)
 
 
 def reassign(
-    tx: Change, task: int, lead: Body, person: str = "", *, in_error: bool = False
+    tx: Change, task_id: int, lead: Body, person: str = "", *, in_error: bool = False
 ) -> None:
-    """The deadline stays, and so does all that the former lead has reported or drafted.
+    """Give an open task to another lead or person, and notify both leads.
 
-    A missed deadline also stays in the former lead's figures, unless it got the task `in_error`.
+    The deadline stays, and so does all that the former lead has reported or drafted. A missed
+    deadline also stays in the former lead's figures, unless it got the task `in_error`.
     """
-    row = store.read(tx.connection, task)
-    check_open(row["status"])
-    if (row["body"], row["unit"], row["person"]) == (*lead, person):
+    task = store.read(tx.connection, task_id)
+    check_open(task.status)
+    if (task.body, task.unit, task.person) == (*lead, person):
         return
-    if row["body"] != lead.body:
-        _record_missed_deadline(tx, row, lead, in_error=in_error)
-        lapse_extensions(tx, task)
-        notifications.notify_lead(tx.connection, row, "tasks.notice_taken", tx.now)
-    store.amend(tx, task, **lead._asdict(), person=person)
-    helping = store.helpers_of(tx.connection, task)
-    set_helpers(tx, task, (Body(entry["body"], entry["unit"]) for entry in helping))
+    if task.body != lead.body:
+        _record_missed_deadline(tx, task, lead, in_error=in_error)
+        lapse_extensions(tx, task_id)
+        notifications.notify_lead(tx.connection, task, "tasks.notice_taken", tx.now)
+    store.amend(tx, task_id, **lead._asdict(), person=person)
+    helping = store.helpers_of(tx.connection, task_id)
+    set_helpers(tx, task_id, (Body(entry.body, entry.unit) for entry in helping))
     notifications.notify_lead(
-        tx.connection, store.read(tx.connection, task), "tasks.notice_given", tx.now
+        tx.connection, store.read(tx.connection, task_id), "tasks.notice_given", tx.now
     )
 
 
-def change_giver(tx: Change, task: int, person: str) -> None:
+def change_giver(tx: Change, task_id: int, person: str) -> None:
     """Let somebody else follow a task and decide on its reports, and tell them."""
-    row = store.read(tx.connection, task)
-    store.amend(tx, task, **giver(tx, person, row["owner_unit"]))
-    if row["owner"] != person:
-        notifications.notify_owner(tx, store.read(tx.connection, task), "tasks.notice_handed_over")
+    task = store.read(tx.connection, task_id)
+    store.amend(tx, task_id, **giver(tx, person, task.owner_unit))
+    if task.owner != person:
+        notifications.notify_owner(
+            tx, store.read(tx.connection, task_id), "tasks.notice_handed_over"
+        )
 
 
-def _record_missed_deadline(tx: Change, row: RowMapping, lead: Body, *, in_error: bool) -> None:
-    """Leave one ended task with the body that led when the deadline passed."""
-    path = f"{store.PATH}/{row['id']}"
+def _record_missed_deadline(tx: Change, task: Task, lead: Body, *, in_error: bool) -> None:
+    """Keep a missed deadline in the figures of the lead that is about to lose the task.
+
+    This stores a second, ended task for that body. It is withdrawn if the task comes back.
+    """
+    path = f"{store.PATH}/{task.id}"
     query = select(tasks).filter_by(status=Status.NOT_IMPLEMENTED, source_path=path)
     remark = text("vi", "tasks.handed_to", body=lead.body)
-    if earlier := tx.connection.execute(query).first():
+    if earlier := fetch_first(tx.connection, Task, query):
         if earlier.body == lead.body:  # the task itself counts for this body again
             store.amend(tx, earlier.id, status=Status.WITHDRAWN, remark=remark)
         return
-    if not store.has_missed_deadline(tx.connection, row, localtime(tx.now).date()):
+    if not store.has_missed_deadline(tx.connection, task, localtime(tx.now).date()):
         return
     if in_error:  # the history shows who said so
-        store.amend(tx, row["id"], remark=text("vi", "tasks.given_in_error", reason=row["body"]))
+        store.amend(tx, task.id, remark=text("vi", "tasks.given_in_error", reason=task.body))
         return
     # The work goes on, so its source still has one task. But each supervised body owes a report.
-    subject = row["subject"] if row["source"] == Source.OUTLINE else f"handover:{row['id']}"
-    origin = Origin(
-        source=row["source"], subject=subject, source_title=row["code"], source_path=path
-    )
+    subject = task.subject if task.source == Source.OUTLINE else f"handover:{task.id}"
+    origin = Origin(source=task.source, subject=subject, source_title=task.code, source_path=path)
     missed = NewTask(
-        title=text("vi", "tasks.missed_before_handover", code=row["code"]),
-        lead=Body(row["body"], row["unit"]),
-        due=row["first_due"],
-        given_on=row["given_on"],
+        title=text("vi", "tasks.missed_before_handover", code=task.code),
+        lead=Body(task.body, task.unit),
+        due=task.first_due,
+        given_on=task.given_on,
     )
     enter(tx, origin, missed, status=Status.NOT_IMPLEMENTED, remark=remark)
 
 
-def cancel(tx: Change, task: int, reason: str, *, in_error: bool = False) -> Status:
+def cancel(tx: Change, task_id: int, reason: str, *, in_error: bool = False) -> Status:
     """End an open task that is no longer wanted, and return its new status.
 
     If its lead has missed the deadline, it ends as not implemented and still counts. Otherwise it
     is withdrawn. Pass `in_error` only when a person states that the body never owed the work.
     """
-    row = store.read(tx.connection, task)
-    check_open(row["status"])
-    missed = store.has_missed_deadline(tx.connection, row, localtime(tx.now).date())
+    task = store.read(tx.connection, task_id)
+    check_open(task.status)
+    missed = store.has_missed_deadline(tx.connection, task, localtime(tx.now).date())
     status = Status.NOT_IMPLEMENTED if missed and not in_error else Status.WITHDRAWN
     remark = text("vi", "tasks.given_in_error", reason=reason) if in_error else reason
-    set_status(tx, task, status, remark)
+    set_status(tx, task_id, status, remark)
     return status
 
 
-def reopen(tx: Change, task: int, reason: str) -> None:
-    """Open an ended task as it was, with the request for more time that lapsed at its end."""
-    row = store.read(tx.connection, task)
-    if row["status"] in OPEN:
+def reopen(tx: Change, task_id: int, reason: str) -> None:
+    """Open an ended task again, and restore a request for more time that lapsed at its end."""
+    task = store.read(tx.connection, task_id)
+    if task.status in OPEN:
         raise UserError("tasks.moved_on")
-    past = history(tx.connection, tasks, task)
+    past = history(tx.connection, tasks, task_id)
     statuses = [revision.after["status"] for revision in past if revision.after]
-    set_status(tx, task, status_after_reopening([*statuses, row["status"]]), reason)
+    set_status(tx, task_id, status_after_reopening([*statuses, task.status]), reason)
     while_open = [
         revision.change
         for revision in past
         if revision.before and revision.before["status"] in OPEN
     ]
-    lapsed = select(extensions.c.id).filter_by(task=task, state=ExtensionState.LAPSED)
+    lapsed = select(extensions.c.id).filter_by(task=task_id, state=ExtensionState.LAPSED)
     for extension in tx.connection.scalars(lapsed).all():
         last = history(tx.connection, extensions, extension)[-1]
         if last.before and last.change == max(while_open, default=None):
@@ -186,6 +192,7 @@ def set_status(tx: Change, task: int, status: Status, remark: str) -> None:
 
 
 def lapse_extensions(tx: Change, task: int) -> None:
+    """Close a task's undecided requests for more time without a decision."""
     query = select(extensions.c.id).filter_by(task=task).where(extensions.c.state.in_(UNDECIDED))
     for entry in tx.connection.scalars(query).all():
         tx.update(extensions, entry, state=ExtensionState.LAPSED)

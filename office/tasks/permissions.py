@@ -8,7 +8,6 @@ from msgspec.structs import replace
 from sqlalchemy import select
 
 from hub.auth.posts import DELEGATION_POSTS, HEADS
-from hub.errors import NotFound
 from office.kit.council.cached_sql import cached_sql
 from office.kit.council.workspace import call_in_workspace
 from office.kit.council.workspace_sql import in_workspace
@@ -16,14 +15,16 @@ from office.kit.rights import INSIDE, POST_HOLDERS, Policy, PostRole, may, permi
 from office.kit.rights.departures import has_left, has_left_unit, unit_heads
 from office.kit.rights.groups import COMMITTEES, DELEGATION_STAFF, LEADERS, OFFICE
 from office.kit.rights.tables import post
+from office.kit.shortcuts import or_404
 from office.tasks.rules import ExtensionState, Status
-from office.tasks.tables import extensions, helpers, tasks
+from office.tasks.store import find_task
+from office.tasks.tables import Task, extensions, helpers, tasks
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Mapping
     from datetime import date
 
-    from sqlalchemy import ColumnElement, Connection, RowMapping, Select
+    from sqlalchemy import ColumnElement, Connection, Select
 
     from hub.web.users import Site
     from office.kit.rights import Actor
@@ -48,66 +49,85 @@ _HELP = Policy(unit=POST_HOLDERS)
 
 
 def _left_units(actor: Actor) -> Select[int]:
+    """Select the units in which somebody once held a post and now holds none."""
     ended = select(post.c.unit).where(post.c.person == actor.person, post.c.last_day.is_not(None))
     return ended.where(post.c.unit.not_in([held.unit for held in actor.posts]))
 
 
 @cached_sql
 def led_by(actor: Actor) -> ColumnElement[bool]:
-    """What `LEAD` gives somebody, less the work of the units that they have left."""
+    """Return the condition that somebody works on a task as its lead.
+
+    This is what `LEAD` allows, without the tasks of units that they have left.
+    """
     left = _left_units(actor)
     return permitted(actor, LEAD, tasks) & (tasks.c.unit.is_(None) | tasks.c.unit.not_in(left))
 
 
-def leads(connection: Connection, actor: Actor, task: Mapping[Any, Any]) -> bool:
+def leads(connection: Connection, actor: Actor, task: Task) -> bool:
     """Return whether somebody works on a task as its lead. `task` may be an older revision."""
-    return may(actor, LEAD, task) and task["unit"] not in set(
-        connection.scalars(_left_units(actor))
-    )
+    if not may(actor, LEAD, task):
+        return False
+    return task.unit not in set(connection.scalars(_left_units(actor)))
 
 
 @cached_sql
 def giver_has_left(day: date) -> ColumnElement[bool]:
+    """Return the condition that a task's giver has left the council or their unit."""
     left_unit = has_left_unit(tasks.c.owner, tasks.c.owner_unit, day)
     return has_left(tasks.c.owner, tasks.c.given_on, day) | left_unit
 
 
 @cached_sql
 def with_inherited(actor: Actor, policy: Policy, day: date) -> ColumnElement[bool]:
-    """What a policy gives somebody, once leavers' tasks have gone to their head or the Office."""
+    """Return the condition that a policy for givers covers a task for somebody.
+
+    A giver who has left loses the task. It passes to the head of their unit, or to the Office if
+    the unit has no head.
+    """
     headed = unit_heads(day).with_only_columns(post.c.unit)
     has_no_head = tasks.c.owner_unit.is_(None) | tasks.c.owner_unit.not_in(headed)
-    own_units = headed.where(post.c.unit.in_([it.unit for it in actor.posts if it.role in HEADS]))
-    inherits = tasks.c.owner_unit.in_(own_units) | (has_no_head & permitted(actor, _OFFICE, tasks))
-    has_gone = giver_has_left(day)
-    above = permitted(actor, replace(policy, mine=frozenset()), tasks)
-    return above | (permitted(actor, policy, tasks) & ~has_gone) | (inherits & has_gone)
+    own_units = headed.where(
+        post.c.unit.in_([held.unit for held in actor.posts if held.role in HEADS])
+    )
+    as_head = tasks.c.owner_unit.in_(own_units)
+    as_office = has_no_head & permitted(actor, _OFFICE, tasks)
+    giver_is_gone = giver_has_left(day)
+    as_superior = permitted(actor, replace(policy, mine=frozenset()), tasks)
+    as_giver = permitted(actor, policy, tasks) & ~giver_is_gone
+    as_heir = (as_head | as_office) & giver_is_gone
+    return as_superior | as_giver | as_heir
 
 
 def decidable(actor: Actor, day: date) -> ColumnElement[bool]:
+    """Return the condition that somebody has the giver's rights to a task."""
     return with_inherited(actor, DECIDE, day)
 
 
-def decides(connection: Connection, actor: Actor, task: Mapping[Any, Any], day: date) -> bool:
-    """Return whether somebody has the giver's rights to a task."""
-    query = select(tasks.c.id).filter_by(id=task["id"]).where(decidable(actor, day))
+def decides(
+    connection: Connection, actor: Actor, task: Task | Mapping[Any, Any], day: date
+) -> bool:
+    """Return whether somebody has the giver's rights to a task. Extensions may pass a raw row."""
+    id = task.id if isinstance(task, Task) else task["id"]
+    query = select(tasks.c.id).filter_by(id=id).where(decidable(actor, day))
     return connection.scalar(query) is not None
 
 
-def possible_givers(
-    site: Site, people: Iterable[Actor], task: Mapping[Any, Any]
-) -> tuple[str, ...]:
+def possible_givers(site: Site, people: Iterable[Actor], task: Task) -> tuple[str, ...]:
     """Return those who could take the giver's place. A body's own task stays with that body."""
-    able = [who for who in people if call_in_workspace(task["workspace"], may, who, GIVE, None)]
+    able = [who for who in people if call_in_workspace(task.workspace, may, who, GIVE, None)]
     schedule = site.sessions.schedule()
-    if task["session"] in schedule.private:
-        able = [who for who in able if schedule.roles_in(who.person, task["session"])]
+    if task.session in schedule.private:
+        able = [who for who in able if schedule.roles_in(who.person, task.session)]
     return tuple(who.person for who in able)
 
 
 @cached_sql
 def assigned_to(actor: Actor) -> ColumnElement[bool]:
-    """What somebody works on, as lead or in co-operation. A body outside sees nothing else."""
+    """Return the condition that somebody works on a task, as its lead or in co-operation.
+
+    A body outside the council sees no other tasks.
+    """
     helping = select(helpers.c.task).where(permitted(actor, _HELP, helpers))
     own = led_by(actor) | tasks.c.id.in_(helping)
     return own & (tasks.c.status != Status.WITHDRAWN)
@@ -115,7 +135,11 @@ def assigned_to(actor: Actor) -> ColumnElement[bool]:
 
 @cached_sql
 def readable(actor: Actor) -> ColumnElement[bool]:
-    """A task from a body's meeting is also read by those who owe it or must decide on it."""
+    """Return the condition that somebody may read a task on the council's pages.
+
+    A task from a meeting that is hidden from them is readable only if they owe it, or must decide
+    on it.
+    """
     if not (actor.hidden_meetings and may(actor, READ, None)):
         return permitted(actor, READ, tasks)
     referred = select(extensions.c.task).where(
@@ -130,17 +154,18 @@ def readable(actor: Actor) -> ColumnElement[bool]:
     return in_workspace(tasks) & tasks.c.id.not_in(hidden.correlate(None))
 
 
-def get_readable(connection: Connection, actor: Actor, task: int) -> RowMapping:
+def get_readable(connection: Connection, actor: Actor, task_id: int) -> Task:
     """Return a task. One that the actor may not read is reported as not found."""
-    query = select(tasks).filter_by(id=task).where(readable(actor))
-    if row := connection.execute(query).mappings().first():
-        return row
-    raise NotFound
+    return or_404(find_task(connection, task_id, readable(actor)))
 
 
-def may_decide(connection: Connection, actor: Actor, task: RowMapping, day: date) -> bool:
-    """A request that is referred to the leaders is theirs, even from another body's meeting."""
+def may_decide(connection: Connection, actor: Actor, task: Task, day: date) -> bool:
+    """Return whether somebody has the giver's rights, or must decide a referred request.
+
+    A request that is referred to the leaders is theirs, even if the task comes from another body's
+    meeting.
+    """
     if decides(connection, actor, task, day):
         return True
-    referred = select(extensions.c.id).filter_by(task=task["id"], state=ExtensionState.REFERRED)
+    referred = select(extensions.c.id).filter_by(task=task.id, state=ExtensionState.REFERRED)
     return may(actor, DECIDE_REFERRED, task) and connection.scalar(referred.limit(1)) is not None

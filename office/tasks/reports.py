@@ -4,99 +4,109 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
+from msgspec import structs
 from sqlalchemy import func, select
 
 from hub.clock import localtime
 from hub.errors import UserError
 from office.kit.derived_columns import empty_text_values
 from office.kit.files.tables import attachments
+from office.kit.rights.bodies import Body
 from office.tasks import notifications, store
 from office.tasks.operations import lapse_extensions
 from office.tasks.rules import ENDING, ReportState, Status, check_report, is_short, status_after
-from office.tasks.tables import reports
+from office.tasks.tables import TaskReport, reports
 
 if TYPE_CHECKING:
     from sqlalchemy import Connection
 
     from office.kit.changes import Change
-    from office.kit.rights.bodies import Body
 
 
-def draft(tx: Change, task: int, body: Body, *, on_paper: bool = False, **said: Any) -> int:
-    """Save a body's one draft of a task; evidence is attached to it. `said` are its columns."""
-    whose = {"task": task, "body": body.body, "on_paper": on_paper, "state": ReportState.DRAFT}
-    values = {"owner": tx.by.actor, "day": localtime(tx.now).date()} | said
-    if result := tx.connection.scalar(select(reports.c.id).filter_by(**whose)):
-        tx.update(reports, result, **values)
-        return int(result)
-    return int(tx.insert(reports, **empty_text_values(reports) | whose | values, unit=body.unit))
+def draft(tx: Change, task: int, body: Body, *, on_paper: bool = False, **columns: Any) -> int:
+    """Save a body's only draft of a report on a task, and return its id.
+
+    `columns` are what was typed. Evidence is attached to the draft.
+    """
+    identity = {"task": task, "body": body.body, "on_paper": on_paper, "state": ReportState.DRAFT}
+    values = {"owner": tx.by.actor, "day": localtime(tx.now).date()} | columns
+    if existing := tx.connection.scalar(select(reports.c.id).filter_by(**identity)):
+        tx.update(reports, existing, **values)
+        return int(existing)
+    return int(tx.insert(reports, **empty_text_values(reports) | identity | values, unit=body.unit))
 
 
-def send(tx: Change, report: int, *, as_it_is: bool = False) -> None:
+def send(tx: Change, report_id: int, *, as_it_is: bool = False) -> None:
     """Hand in a draft. It is taken even if the task has meanwhile ended or changed hands."""
-    row = _in_state(tx.connection, report, ReportState.DRAFT)
-    evidence = bool(row["notation"] and row["on_paper"]) or _has_files(tx.connection, report)
-    if not as_it_is:  # else its writer can no longer mend it
-        check_report(row["claim"], has_text=bool(row["text"].strip()), has_evidence=evidence)
-    day = row["day"] if row["on_paper"] else localtime(tx.now).date()
-    tx.update(reports, report, state=ReportState.SENT, day=day)
-    task = store.read(tx.connection, row["task"])
-    store.amend(tx, task["id"], reported_on=max(day, task["reported_on"] or day))
-    notifications.notify_owner(tx, task, "tasks.notice_reported", body=row["body"])
+    report = _get_in_state(tx.connection, report_id, ReportState.DRAFT)
+    evidence = bool(report.notation and report.on_paper) or _has_files(tx.connection, report_id)
+    if not as_it_is:  # a report whose writer can no longer correct it is not checked
+        check_report(report.claim, has_text=bool(report.text.strip()), has_evidence=evidence)
+    day = report.day if report.on_paper else localtime(tx.now).date()
+    tx.update(reports, report_id, state=ReportState.SENT, day=day)
+    task = store.read(tx.connection, report.task)
+    store.amend(tx, task.id, reported_on=max(day, task.reported_on or day))
+    notifications.notify_owner(tx, task, "tasks.notice_reported", body=report.body)
 
 
 def judge(
-    tx: Change, report: int, *, accepted: bool, verdict: str = "", amount_done: int | None = None
+    tx: Change, report_id: int, *, accepted: bool, verdict: str = "", amount_done: int | None = None
 ) -> None:
     """Accept a report or return it with a reason. Nobody accepts their own.
 
     `amount_done` is accepted in place of the report's own amount.
     """
-    row = _in_state(tx.connection, report, ReportState.SENT)
+    report = _get_in_state(tx.connection, report_id, ReportState.SENT)
     if not accepted and not verdict.strip():
         raise UserError("tasks.reason_needed")
-    if accepted and row["owner"] == tx.by.actor and not row["on_paper"]:
+    if accepted and report.owner == tx.by.actor and not report.on_paper:
         raise UserError("tasks.own_report")
     state = ReportState.ACCEPTED if accepted else ReportState.RETURNED
     judged = {"verdict": verdict, "judged_by": tx.by.actor, "judged_on": localtime(tx.now).date()}
-    tx.update(reports, report, state=state, **judged)
-    _follow(
-        tx, row if amount_done is None else {**row, "amount_done": amount_done}, accepted=accepted
+    tx.update(reports, report_id, state=state, **judged)
+    _update_task(
+        tx,
+        report if amount_done is None else structs.replace(report, amount_done=amount_done),
+        accepted=accepted,
     )
-    task, key = store.read(tx.connection, row["task"]), f"tasks.notice_report_{state}"
-    if row["body"] == task["body"]:
+    task, key = store.read(tx.connection, report.task), f"tasks.notice_report_{state}"
+    if report.body == task.body:
         notifications.notify_lead(tx.connection, task, key, tx.now, reason=verdict)
     else:
-        notifications.notify_body(tx.connection, row, task, key, tx.now, reason=verdict)
-
-
-def _follow(tx: Change, report: Any, *, accepted: bool) -> None:
-    task = store.read(tx.connection, report["task"])
-    of_lead = report["body"] == task["body"]
-    amount_done = task["amount_done"]
-    # An older report that is accepted after the final one must not lower the amount.
-    if accepted and of_lead and report["amount_done"] is not None and not task["done_on"]:
-        amount_done = report["amount_done"]
-    claim = report["claim"]
-    if accepted and claim == Status.DONE and is_short(task["amount"], amount_done):
-        claim = Status.PARTLY_DONE
-    status = status_after(task["status"], claim, accepted=accepted, of_lead=of_lead)
-    values: dict[str, Any] = {"status": status, "amount_done": amount_done}
-    if status != task["status"] and status in ENDING:
-        lapse_extensions(tx, task["id"])
-        values |= (
-            {"done_on": report["day"]} if status is Status.DONE else {"remark": report["text"]}
+        notifications.notify_body(
+            tx.connection, Body(report.body, report.unit), task, key, tx.now, reason=verdict
         )
-    store.amend(tx, task["id"], **values)
 
 
-def _in_state(connection: Connection, report: int, state: ReportState) -> Any:
-    row = store.read(connection, report, reports)
-    if row["state"] != state:
+def _update_task(tx: Change, report: TaskReport, *, accepted: bool) -> None:
+    """Bring a task's status and amount into line with a report that was just judged."""
+    task = store.read(tx.connection, report.task)
+    of_lead = report.body == task.body
+    amount_done = task.amount_done
+    # An older report that is accepted after the final one must not lower the amount.
+    if accepted and of_lead and report.amount_done is not None and not task.done_on:
+        amount_done = report.amount_done
+    claim = report.claim
+    if accepted and claim == Status.DONE and is_short(task.amount, amount_done):
+        claim = Status.PARTLY_DONE
+    status = status_after(task.status, claim, accepted=accepted, of_lead=of_lead)
+    values: dict[str, Any] = {"status": status, "amount_done": amount_done}
+    if status != task.status and status in ENDING:
+        lapse_extensions(tx, task.id)
+        values |= {"done_on": report.day} if status is Status.DONE else {"remark": report.text}
+    store.amend(tx, task.id, **values)
+
+
+def _get_in_state(connection: Connection, report_id: int, state: ReportState) -> TaskReport:
+    """Return a report, or refuse if it is no longer in this state."""
+    report = store.get_report(connection, report_id)
+    if report.state != state:
         raise UserError("tasks.moved_on")
-    return row
+    return report
 
 
 def _has_files(connection: Connection, report: int) -> bool:
-    own = {"table_name": reports.name, "row_id": str(report), "removed_at": None}
-    return bool(connection.scalar(select(func.count()).select_from(attachments).filter_by(**own)))
+    attached = {"table_name": reports.name, "row_id": str(report), "removed_at": None}
+    return bool(
+        connection.scalar(select(func.count()).select_from(attachments).filter_by(**attached))
+    )

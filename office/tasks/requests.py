@@ -12,10 +12,11 @@ from typing import TYPE_CHECKING, Any
 from sqlalchemy import select
 
 from db.engine import chunked
+from office.kit.database.records import fetch_all
 from office.kit.hooks import Origin
 from office.tasks import notifications, operations, store
 from office.tasks.rules import OPEN, ReportState, Source, Status, status_on
-from office.tasks.tables import reports, tasks
+from office.tasks.tables import Task, reports, tasks
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterator
@@ -31,6 +32,8 @@ PREFIX = f"{Source.REQUEST}:"
 
 @dataclass(frozen=True)
 class Request:
+    """A task that a procedure has asked for. Extensions read it, so it holds raw rows."""
+
     task: Row[Any]
     report: Row[Any] | None  # the lead's last that was handed in; files are attached to it
 
@@ -55,7 +58,10 @@ class Request:
 
 
 def request_origin(key: str, title: str, path: str, quote: str = "") -> Origin:
-    """`title` and `path` name the procedure's page, and `quote` tells the body what it is about."""
+    """Return the origin of the request with this key, for `request_work`.
+
+    `title` and `path` name the procedure's page, and `quote` tells the body what it is about.
+    """
     return Origin(
         source=Source.REQUEST,
         subject=PREFIX + key,
@@ -76,12 +82,12 @@ def request_work(
     key = origin.subject.removeprefix(PREFIX)
     earlier = load_requests(tx.connection, [key]).get(key)
     if earlier is None or not (earlier.is_open or earlier.is_done):
-        task = operations.give(tx, origin, new)
-        store.amend(tx, task, paper=paper, **operations.giver(tx, owner or tx.by.actor))
-        return task
-    row = earlier.task
+        task_id = operations.give(tx, origin, new)
+        store.amend(tx, task_id, paper=paper, **operations.giver(tx, owner or tx.by.actor))
+        return task_id
+    task = Task.from_row(earlier.task)
     if earlier.is_done:
-        return int(row.id)
+        return task.id
     values = {
         "title": new.title,
         "quote": origin.quote,
@@ -89,35 +95,35 @@ def request_work(
         "source_path": origin.source_path,
         "paper": paper,
     }
-    if new.due != row.first_due:
-        values |= _moved_deadline(row, new.due, new.due_basis)
-    if changed := {name: value for name, value in values.items() if getattr(row, name) != value}:
-        store.amend(tx, row.id, **changed)
-    if new.lead.body != row.body:
-        operations.reassign(tx, row.id, new.lead, new.person)
+    if new.due != task.first_due:
+        values |= _moved_deadline(task, new.due, new.due_basis)
+    if changed := {name: value for name, value in values.items() if getattr(task, name) != value}:
+        store.amend(tx, task.id, **changed)
+    if new.lead.body != task.body:
+        operations.reassign(tx, task.id, new.lead, new.person)
     elif changed.keys() & {"due", "quote"}:
-        updated = store.read(tx.connection, row.id)
+        updated = store.read(tx.connection, task.id)
         notifications.notify_lead(tx.connection, updated, "tasks.notice_updated", tx.now)
-    return int(row.id)
+    return task.id
 
 
 def move_deadlines(tx: Change, subject: str, due: date, basis: str) -> None:
     """Give the open tasks of a subject the deadline that their source now sets, and tell them."""
     query = select(tasks).filter_by(subject=subject).where(store.IS_OPEN, tasks.c.first_due != due)
-    for row in tx.connection.execute(query).all():
-        store.amend(tx, row.id, **_moved_deadline(row, due, basis))
-        updated = store.read(tx.connection, row.id)
+    for task in fetch_all(tx.connection, Task, query):
+        store.amend(tx, task.id, **_moved_deadline(task, due, basis))
+        updated = store.read(tx.connection, task.id)
         notifications.notify_lead(tx.connection, updated, "tasks.notice_updated", tx.now)
 
 
-def _moved_deadline(row: Row[Any], due: date, basis: str) -> dict[str, Any]:
-    """More time that was granted is not taken away."""
-    extended = row.due > row.first_due
-    return {"due": max(due, row.due) if extended else due, "first_due": due, "due_basis": basis}
+def _moved_deadline(task: Task, due: date, basis: str) -> dict[str, Any]:
+    """Return the columns for a new first deadline. More time that was granted is not taken away."""
+    extended = task.due > task.first_due
+    return {"due": max(due, task.due) if extended else due, "first_due": due, "due_basis": basis}
 
 
 def withdraw_requests(tx: Change, keys: Collection[str], reason: str) -> None:
-    """Cancel those that are still open. A missed deadline still counts."""
+    """Cancel the requests with these keys that are still open. A missed deadline still counts."""
     for request in load_requests(tx.connection, keys).values():
         if request.is_open:
             operations.cancel(tx, request.task.id, reason)
@@ -126,12 +132,12 @@ def withdraw_requests(tx: Change, keys: Collection[str], reason: str) -> None:
 def load_requests(connection: Connection, keys: Collection[str]) -> dict[str, Request]:
     """Return the newest task of each key that has one."""
     requests = {}
-    for some in chunked([PREFIX + key for key in keys]):
-        query = select(tasks).where(tasks.c.subject.in_(some)).order_by(tasks.c.id)
+    for subjects in chunked([PREFIX + key for key in keys]):
+        query = select(tasks).where(tasks.c.subject.in_(subjects)).order_by(tasks.c.id)
         handed_in = (
             select(reports)
             .join(tasks)
-            .where(tasks.c.subject.in_(some), reports.c.body == tasks.c.body)
+            .where(tasks.c.subject.in_(subjects), reports.c.body == tasks.c.body)
             .where(reports.c.state != ReportState.DRAFT)
             .order_by(reports.c.id)
         )

@@ -1,4 +1,7 @@
-"""How far a task is. A body claims, whoever assigned it decides, and the calendar says overdue."""
+"""The statuses of a task, and how they change.
+
+A body claims a status and the giver decides on it. "Overdue" follows from the date alone.
+"""
 
 from datetime import date
 from enum import StrEnum, auto
@@ -19,6 +22,8 @@ class Status(StrEnum):
 
 
 class Source(StrEnum):
+    """Where a task comes from."""
+
     RESOLUTION = auto()
     PROMISE = auto()
     CONCLUSION = auto()
@@ -61,11 +66,10 @@ class ExtensionState(StrEnum):
     LAPSED = auto()  # the task has ended, or has another lead
 
 
-S = Status
-OFFICIAL = tuple(status for status in S if status is not S.WITHDRAWN)
-OPEN = (S.NOT_DONE, S.PARTLY_DONE, S.UNSATISFACTORY)
-ENDING = (S.DONE, S.NOT_IMPLEMENTED)
-CLAIMS = (S.NOT_DONE, S.PARTLY_DONE, *ENDING)
+OFFICIAL = tuple(status for status in Status if status is not Status.WITHDRAWN)
+OPEN = (Status.NOT_DONE, Status.PARTLY_DONE, Status.UNSATISFACTORY)
+ENDING = (Status.DONE, Status.NOT_IMPLEMENTED)
+CLAIMS = (Status.NOT_DONE, Status.PARTLY_DONE, *ENDING)
 # The lead may no longer owe such a task, and so is neither reminded nor urged.
 SUSPENDING = (
     SourceChange.GONE,
@@ -82,11 +86,13 @@ def code_of(number: int) -> str:
 
 
 def days_late(status: str, due: date, today: date) -> int:
+    """Return by how many days an open task is overdue. Any other task gives 0."""
     return max(0, (today - due).days) if status in OPEN else 0
 
 
 def status_on(status: str, due: date, today: date) -> Status:
-    return S.OVERDUE if days_late(status, due, today) else S(status)
+    """Return the status that is shown on a day: the stored one, or "overdue"."""
+    return Status.OVERDUE if days_late(status, due, today) else Status(status)
 
 
 def is_short(amount: int | None, amount_done: int | None) -> bool:
@@ -96,27 +102,33 @@ def is_short(amount: int | None, amount_done: int | None) -> bool:
 
 def amount_in_doubt(claim: str, amount: int | None, amount_done: int | None) -> bool:
     """Return whether a report claims "done" with a missing or short amount."""
-    return claim == S.DONE and is_short(amount, amount_done or 0)
+    return claim == Status.DONE and is_short(amount, amount_done or 0)
 
 
 def check_open(status: str) -> None:
+    """Refuse if the task has ended."""
     if status not in OPEN:
         raise UserError("tasks.ended")
 
 
 def check_report(claim: str, *, has_text: bool, has_evidence: bool) -> None:
+    """Refuse a report that lacks a claim or a text, or that claims "done" without evidence."""
     if claim not in CLAIMS:
         raise UserError("tasks.claim_needed")
     if not has_text:
         raise UserError("tasks.text_needed")
-    if claim == S.DONE and not has_evidence:
+    if claim == Status.DONE and not has_evidence:
         raise UserError("tasks.evidence_needed")
 
 
 def status_after(status: str, claim: str, *, accepted: bool, of_lead: bool) -> Status:
-    """Only the lead's word moves an open task. "Done" that is returned is unsatisfactory."""
+    """Return a task's status once a report on it is judged.
+
+    Only the lead's report changes an open task. A claim of "done" that is returned makes the task
+    unsatisfactory.
+    """
     if not of_lead or status not in OPEN:
-        return S(status)
+        return Status(status)
     if accepted:
-        return S(status if claim == S.NOT_DONE else claim)
-    return S.UNSATISFACTORY if claim == S.DONE else S(status)
+        return Status(status if claim == Status.NOT_DONE else claim)
+    return Status.UNSATISFACTORY if claim == Status.DONE else Status(status)

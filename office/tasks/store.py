@@ -1,23 +1,32 @@
-"""Reads and amends a task, and says in SQL what `rules.py` says of one."""
+"""Loads and amends tasks, and expresses the rules of `rules.py` as SQL conditions."""
 
 from __future__ import annotations
 
+from datetime import date
 from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import case, select
 
 from office.kit.council.cached_sql import cached_sql
+from office.kit.database.records import Record, fetch_all, fetch_first, get_or_404
 from office.kit.derived_columns import derived_values
 from office.kit.registry import slices
-from office.kit.shortcuts import get_row_or_404
 from office.tasks.rules import OPEN, SUSPENDING, UNDECIDED, ReportState, Status
-from office.tasks.tables import extensions, helpers, reports, tasks
+from office.tasks.tables import (
+    Task,
+    TaskExtension,
+    TaskHelper,
+    TaskReport,
+    extensions,
+    helpers,
+    reports,
+    tasks,
+)
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping, Sequence
-    from datetime import date
+    from collections.abc import Sequence
 
-    from sqlalchemy import ColumnElement, Connection, RowMapping, Table
+    from sqlalchemy import ColumnElement, Connection
 
     from office.kit.changes import Change
 
@@ -35,50 +44,78 @@ BACKLOG = IS_OPEN & tasks.c.imported_on.is_not(None) & (tasks.c.due < tasks.c.im
 ON_TIME = (tasks.c.status == Status.DONE) & (tasks.c.done_on <= tasks.c.first_due)
 
 
+class TaskSummary(Record, frozen=True):
+    """The columns of a task that a notice quotes."""
+
+    id: int
+    code: str
+    title: str
+    body: str
+    due: date
+
+
 @cached_sql
 def overdue(today: date) -> ColumnElement[bool]:
+    """Return the condition that a task is open and past its deadline."""
     return IS_OPEN & (tasks.c.due < today)
 
 
 @cached_sql
 def status_on(today: date) -> ColumnElement[str]:
+    """Return a task's status as it is shown on a day, which may be "overdue"."""
     return case((overdue(today), Status.OVERDUE.value), else_=tasks.c.status)
 
 
-def read(connection: Connection, id: int, table: Table = tasks) -> RowMapping:
-    """Return a task, or with `table` a report or an extension."""
-    return get_row_or_404(connection, table, id)
+def read(connection: Connection, id: int) -> Task:
+    """Return a task, or raise NotFound. The caller checks the user's rights."""
+    return get_or_404(connection, Task, id)
 
 
-def has_missed_deadline(connection: Connection, task: RowMapping, today: date) -> bool:
+def get_report(connection: Connection, id: int) -> TaskReport:
+    """Return a report, or raise NotFound. The caller checks the user's rights."""
+    return get_or_404(connection, TaskReport, id)
+
+
+def get_extension(connection: Connection, id: int) -> TaskExtension:
+    """Return a request for more time, or raise NotFound. The caller checks the user's rights."""
+    return get_or_404(connection, TaskExtension, id)
+
+
+def find_task(connection: Connection, id: int, *conditions: ColumnElement[bool]) -> Task | None:
+    """Return a task, or None if it does not exist or does not meet the conditions."""
+    return fetch_first(connection, Task, select(tasks).filter_by(id=id).where(*conditions))
+
+
+def has_missed_deadline(connection: Connection, task: Task, today: date) -> bool:
     """Return whether an open task is past its first deadline, by which all figures judge it.
 
     A report of "done" that came in time and is still unread is not the lead's delay.
     """
-    if task["status"] not in OPEN or today <= task["first_due"]:
+    if task.status not in OPEN or today <= task.first_due:
         return False
     unread = select(reports.c.id).filter_by(
-        task=task["id"], body=task["body"], state=ReportState.SENT, claim=Status.DONE
+        task=task.id, body=task.body, state=ReportState.SENT, claim=Status.DONE
     )
-    return connection.scalar(unread.where(reports.c.day <= task["first_due"]).limit(1)) is None
+    return connection.scalar(unread.where(reports.c.day <= task.first_due).limit(1)) is None
 
 
-def helpers_of(connection: Connection, task: int) -> Sequence[RowMapping]:
+def helpers_of(connection: Connection, task: int) -> Sequence[TaskHelper]:
+    """Return the bodies that co-operate on a task, in the order in which they were added."""
     query = select(helpers).filter_by(task=task).order_by(helpers.c.id)
-    return connection.execute(query).mappings().all()
+    return fetch_all(connection, TaskHelper, query)
 
 
 def amend(tx: Change, task: int, /, **values: Any) -> None:
-    """Set columns, and those that follow from them."""
-    row = read(tx.connection, task)
-    tx.update(tasks, task, **values, **derived_values(tasks, {**row, **values}))
+    """Update some columns of a task, and its derived columns for search and sorting."""
+    before = read(tx.connection, task)
+    tx.update(tasks, task, **values, **derived_values(tasks, before.as_dict() | values))
 
 
-def is_correctable(connection: Connection, task: Mapping[Any, Any]) -> bool:
-    """Say whether a task is done, and the procedure that gave it still takes corrected files."""
+def is_correctable(connection: Connection, task: Task) -> bool:
+    """Return whether a task is done, and the procedure that gave it still takes corrected files."""
     queries = (entry.correctable_subjects for entry in slices())
-    return task["status"] == Status.DONE and any(
-        connection.scalar(query.where(query.selected_columns.subject == task["subject"]))
+    return task.status == Status.DONE and any(
+        connection.scalar(query.where(query.selected_columns.subject == task.subject))
         for query in queries
         if query is not None
     )

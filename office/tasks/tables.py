@@ -1,6 +1,7 @@
 """Tasks, the bodies that help with them, their reports, and requests for more time.
 
-A body stands as the words of its time; the key beside it gives rights and is empty for a stranger.
+`body` is a body's name at the time. `unit` beside it gives rights, and is empty for a body that the
+office does not keep as a unit.
 """
 
 from datetime import date

@@ -16,7 +16,7 @@ from office.kit.forms import (
     TextField,
 )
 from office.kit.tables.cells import format_value
-from office.tasks.giving.forms import in_force
+from office.tasks.giving.forms import check_body_exists
 
 if TYPE_CHECKING:
     from datetime import date
@@ -46,6 +46,8 @@ class WithdrawalForm(ReasonForm):
 
 
 class DayForm(Form):
+    """Grants another deadline than the one that was asked for."""
+
     present: date
 
     due = DateField("detail.new_due", deadline=True, required=True)
@@ -57,6 +59,8 @@ class DayForm(Form):
 
 
 class RedatingForm(Form):
+    """Corrects a deadline that was entered wrongly."""
+
     earliest: date
 
     due = DateField("detail.right_due", deadline=True, required=True)
@@ -68,6 +72,8 @@ class RedatingForm(Form):
 
 
 class LeadForm(Form):
+    """Chooses a new lead: a unit, or as `stranger` a body that is not one."""
+
     directory: Directory
     today: date
 
@@ -78,7 +84,7 @@ class LeadForm(Form):
     def validate_stranger(self, field: Field) -> None:
         if self.lead.data:
             raise Invalid(field, "detail.one_lead")
-        in_force(field, field.data, self.directory, self.today)
+        check_body_exists(field, field.data, self.directory, self.today)
 
 
 class GiverForm(Form):

@@ -41,29 +41,33 @@ COLUMNS = (
         {change: f"tasks.change_{change}" for change in SourceChange},
     ),
 )
-_DEEDS = {reports.name: "report", extensions.name: "extension"}
+_NOUNS = {reports.name: "report", extensions.name: "extension"}
 
 
 def revisions_of(connection: Connection, task: int) -> list[Revision]:
-    """Return the latest first. A draft is its body's own affair."""
+    """Return the revisions of a task, its reports, requests and helpers, the latest first.
+
+    Drafts are left out, because only their own body may see them.
+    """
     revisions = history(connection, tasks, task)
     for table in (reports, extensions, helper_changes):
         for id in connection.scalars(select(table.c.id).filter_by(task=task)).all():
             revisions += history(connection, table, id)
-    told = (revision for revision in revisions if _state(revision) != ReportState.DRAFT)
-    return sorted(told, key=lambda revision: -revision.change)
+    shown = (revision for revision in revisions if _state(revision) != ReportState.DRAFT)
+    return sorted(shown, key=lambda revision: -revision.change)
 
 
 def task_history(
     connection: Connection, task: int, names: Mapping[str, str], language: str
 ) -> Iterator[HistoryEntry]:
+    """Yield the entries of a task's history, the latest first."""
     for _, group in groupby(revisions_of(connection, task), lambda revision: revision.change):
         revisions = list(group)
-        told = [line for revision in revisions for line in _lines(revision, names, language)]
-        deeds = dict.fromkeys(filter(None, map(_history_verb, reversed(revisions))))
+        lines = [line for revision in revisions for line in _lines(revision, names, language)]
+        verbs = dict.fromkeys(filter(None, map(_history_verb, reversed(revisions))))
         when, who = format_timestamp(revisions[0].at), revisions[0].actor
-        for at, deed in enumerate(deeds or (["changed"] if told else [])):
-            yield HistoryEntry(when, names.get(who, who), deed, [] if at else told)
+        for at, verb in enumerate(verbs or (["changed"] if lines else [])):
+            yield HistoryEntry(when, names.get(who, who), verb, [] if at else lines)
 
 
 def _state(revision: Revision) -> object:
@@ -71,6 +75,7 @@ def _state(revision: Revision) -> object:
 
 
 def _history_verb(revision: Revision) -> str:
+    """Return the word that names what a revision did, or "" if its changed values say enough."""
     if revision.undoes:
         return "undone"
     if revision.table == tasks.name:
@@ -80,14 +85,15 @@ def _history_verb(revision: Revision) -> str:
         if revision.before:
             return ""
         return "imported" if (revision.after or {}).get("source") == Source.IMPORTED else "given"
-    moved = _state(revision) != (revision.before or {}).get("state")
-    told = moved and _state(revision) != ExtensionState.LAPSED
-    return f"{_DEEDS[revision.table]}_{_state(revision)}" if told else ""
+    state_changed = _state(revision) != (revision.before or {}).get("state")
+    is_shown = state_changed and _state(revision) != ExtensionState.LAPSED
+    return f"{_NOUNS[revision.table]}_{_state(revision)}" if is_shown else ""
 
 
 def _lines(
     revision: Revision, names: Mapping[str, str], language: str
 ) -> Iterator[tuple[str, str, str]]:
+    """Yield the label, the old value and the new value of each thing that a revision changed."""
     before, after = revision.before or {}, revision.after or {}
     if revision.table == helper_changes.name:
         yield "detail.helping", str(after["former"]), str(after["present"])

@@ -15,7 +15,7 @@ SLICE = Slice(
         Page(ONE, READ.allowed, get=views.one),
         Page(f"{ONE}/decide/{{step}}", DECIDE.allowed, step_views.form_page, step_views.take),
         Page(f"{ONE}/undo", DECIDE.allowed, post=step_views.undo),
-        Page(f"{ONE}/moment", RECORD_READERS, get=origin.look_back),
+        Page(f"{ONE}/moment", RECORD_READERS, get=origin.show_moment),
     ],
     manual="tasks",
 )

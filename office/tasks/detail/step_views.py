@@ -14,7 +14,7 @@ from office.kit.rendering import render
 from office.kit.rights import actor_of
 from office.tasks import notifications, store
 from office.tasks.detail.history import revisions_of
-from office.tasks.detail.steps import STEPS, Step, get_task, matter_of
+from office.tasks.detail.steps import STEPS, Decision, get_requested_task, load_target
 from office.tasks.permissions import decides
 from office.tasks.review.queries import review_of
 from office.tasks.rules import Status
@@ -30,32 +30,33 @@ if TYPE_CHECKING:
 
 def form_page(request: PageRequest, error: UserError | None = None) -> Response:
     """Show the form; one that was sent comes back with what was typed."""
-    step = _step(request)
+    step = _get_step(request)
     with request.site.office.connect() as connection:
-        matter = matter_of(connection, request, step)
-        form = step.form(connection, request, matter)
-        review = review_of(connection, request, matter.task)
+        target = load_target(connection, request, step)
+        form = step.form(connection, request, target)
+        review = review_of(connection, request, target.task)
     if request.form:
         form.accepted()
     about = step.about.name if step.about is not None else ""
-    own = {"form": form, "step": request.path["step"], "about": about, **matter._asdict()}
-    return render(request, "detail/step.html", refusal=error, review=review, **own)
+    values = {"form": form, "step": request.path["step"], "about": about, **target._asdict()}
+    return render(request, "detail/step.html", refusal=error, review=review, **values)
 
 
 def take(request: PageRequest) -> Response:
-    step = _step(request)
+    """Take the decision in the address, or show its form again with what is wrong."""
+    step = _get_step(request)
 
     def work(tx: Change) -> str | None:
-        matter = matter_of(tx.connection, request, step)
-        form = step.form(tx.connection, request, matter)
+        target = load_target(tx.connection, request, step)
+        form = step.form(tx.connection, request, target)
         if not form.accepted():
             return None
-        step.do(tx, matter, form.data)
+        step.do(tx, target, form.data)
         name = request.path["step"]
-        status = store.read(tx.connection, matter.task["id"])["status"]
+        status = store.read(tx.connection, target.task.id).status
         if name == "withdraw" and status == Status.NOT_IMPLEMENTED:
             name = "give_up"
-        return _mark(matter.task["id"], name)
+        return _result_of(target.task.id, name)
 
     try:
         # Leaving a field should not wait for the write lock.
@@ -69,52 +70,56 @@ def take(request: PageRequest) -> Response:
     )
 
 
-def just_taken(
+def find_undoable_step(
     connection: Connection, action: str, person: str, task: int
 ) -> tuple[str, int] | None:
-    """Return the step and the change of a person's act on this page, while it stands."""
+    """Return the step's name and the change's id, if a person's action here can be undone."""
     for created in undoable_changes(connection, action, person):
         result = connection.scalar(select(action_batches.c.result).filter_by(act=action))
-        return next(((name, created) for name in STEPS if _mark(task, name) == result), None)
+        return next(((name, created) for name in STEPS if _result_of(task, name) == result), None)
     return None
 
 
 def undo(request: PageRequest) -> Response:
+    """Take back the user's last decision on a task, unless something has happened since."""
+
     def work(tx: Change) -> int:
-        task = get_task(tx.connection, request)
-        taken = just_taken(
-            tx.connection, request.form.get("undo", ""), request.session.person, task["id"]
+        task = get_requested_task(tx.connection, request)
+        taken = find_undoable_step(
+            tx.connection, request.form.get("undo", ""), request.session.person, task.id
         )
         if taken is None:
             raise UserError("data.undone")
-        # Who has handed a task over no longer decides on it, but may take that back.
-        if taken[0] != "hand_over" and not decides(
+        step, change = taken
+        # Whoever has handed a task over no longer decides on it, but may take that back.
+        if step != "hand_over" and not decides(
             tx.connection, actor_of(request), task, request.today
         ):
             raise NotFound
         # A later request or report may rest on the decision without touching its rows.
-        if any(revision.change > taken[1] for revision in revisions_of(tx.connection, task["id"])):
+        if any(revision.change > change for revision in revisions_of(tx.connection, task.id)):
             raise UserError("data.changed_since")
-        _unsay(tx, task["id"], tx.undo(taken[1])[0].at)
-        if taken[0] not in ("refer", "correct", "keep", "hand_over"):
-            restored = store.read(tx.connection, task["id"])
+        _delete_unread_notices(tx, task.id, tx.undo(change)[0].at)
+        if step not in ("refer", "correct", "keep", "hand_over"):
+            restored = store.read(tx.connection, task.id)
             notifications.notify_lead(tx.connection, restored, "tasks.notice_undone", tx.now)
-        return int(task["id"])
+        return task.id
 
     return request.redirect(f"{PATH}/{run_idempotent(request, work)}?undone")
 
 
-def _unsay(tx: Change, task: int, at: int) -> None:
+def _delete_unread_notices(tx: Change, task: int, at: int) -> None:
     """Drop the notices of a change that nobody has read."""
-    own = notice.c.at == at, notice.c.link.in_((f"{PATH}/{task}", f"{WORK}/{task}"))
-    tx.connection.execute(notice.delete().where(*own, notice.c.read_at.is_(None)))
+    of_change = notice.c.at == at, notice.c.link.in_((f"{PATH}/{task}", f"{WORK}/{task}"))
+    tx.connection.execute(notice.delete().where(*of_change, notice.c.read_at.is_(None)))
 
 
-def _step(request: PageRequest) -> Step:
+def _get_step(request: PageRequest) -> Decision:
     if request.path["step"] not in STEPS:
         raise NotFound
     return STEPS[request.path["step"]]
 
 
-def _mark(task: int, step: str) -> str:
+def _result_of(task: int, step: str) -> str:
+    """Return the text that is stored as the result of an action, by which it is found again."""
     return f"task {task} {step}"

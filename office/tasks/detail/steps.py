@@ -11,13 +11,14 @@ from hub.auth import accounts
 from hub.catalogue import text
 from hub.clock import localtime
 from hub.errors import NotFound, UserError
+from office.kit.database.records import get_or_404
 from office.kit.formats import format_number, parse_id
 from office.kit.forms import Form
 from office.kit.holdings.departure import departure_of
 from office.kit.rights import actor_of, may
 from office.kit.rights.actors import people_in_units
 from office.kit.rights.bodies import Body
-from office.kit.rights.tables import unit
+from office.kit.rights.tables import Unit, unit
 from office.petitions.directory import Directory
 from office.tasks import extensions as task_extensions
 from office.tasks import notifications, operations, store
@@ -47,251 +48,290 @@ from office.tasks.review import operations as review_operations
 from office.tasks.review.forms import UpdateForm
 from office.tasks.review.sources import Sources, SourceState
 from office.tasks.rules import ExtensionState, Status, check_open
-from office.tasks.tables import extensions, reports
+from office.tasks.tables import Task, TaskExtension, TaskReport, extensions, reports
 
 if TYPE_CHECKING:
     from collections.abc import Callable
 
-    from sqlalchemy import Connection, RowMapping, Table
+    from sqlalchemy import Connection, Table
 
     from hub.web.requests import PageRequest
     from office.kit.changes import Change
 
-Typed = dict[str, Any]
+FormData = dict[str, Any]
 MOST_HELPERS = 40
 
 
-class Matter(NamedTuple):
-    """A task, and the report or request that a step is about; else the task again."""
+class DecisionTarget(NamedTuple):
+    """What a decision is about: a task, and perhaps one of its reports or requests."""
 
-    task: RowMapping
-    of: RowMapping
+    task: Task
+    of: TaskReport | TaskExtension | None = None
+
+    @property
+    def report(self) -> TaskReport:
+        assert isinstance(self.of, TaskReport)  # the decision's `about` says so
+        return self.of
+
+    @property
+    def extension(self) -> TaskExtension:
+        assert isinstance(self.of, TaskExtension)  # the decision's `about` says so
+        return self.of
 
 
-class Step(NamedTuple):
-    form: Callable[[Connection, PageRequest, Matter], Form]
-    do: Callable[[Change, Matter, Typed], None]
+class Decision(NamedTuple):
+    """One step on a task's page: its form, its effect, and the table of what it judges."""
+
+    form: Callable[[Connection, PageRequest, DecisionTarget], Form]
+    do: Callable[[Change, DecisionTarget, FormData], None]
     about: Table | None = None
 
 
-def get_task(connection: Connection, request: PageRequest) -> RowMapping:
+def get_requested_task(connection: Connection, request: PageRequest) -> Task:
+    """Return the task in the page's address, if the user may read it."""
     return get_readable(connection, actor_of(request), parse_id(request.path["id"]))
 
 
-def matter_of(connection: Connection, request: PageRequest, step: Step) -> Matter:
-    task = get_task(connection, request)
+def load_target(connection: Connection, request: PageRequest, step: Decision) -> DecisionTarget:
+    """Load what the page's address names, and refuse if the user may not decide on it."""
+    task = get_requested_task(connection, request)
     if not may_decide(connection, actor_of(request), task, request.today):
         raise UserError("detail.not_yours")
     if step.about is None:
-        return Matter(task, task)
-    of = store.read(connection, parse_id(request.query.get("of", "")), step.about)
-    if of["task"] != task["id"] or of["state"] == "draft":
+        return DecisionTarget(task)
+    load = store.get_report if step.about is reports else store.get_extension
+    of = load(connection, parse_id(request.query.get("of", "")))
+    if of.task != task.id or of.state == "draft":
         raise NotFound
-    if of["state"] == ExtensionState.REFERRED and not may(actor_of(request), DECIDE_REFERRED, task):
+    if of.state == ExtensionState.REFERRED and not may(actor_of(request), DECIDE_REFERRED, task):
         raise UserError("detail.referred_already")
-    return Matter(task, of)
+    return DecisionTarget(task, of)
 
 
-def _form_factory(kind: type[Form]) -> Callable[[Connection, PageRequest, Matter], Form]:
+def _form_factory(kind: type[Form]) -> Callable[[Connection, PageRequest, DecisionTarget], Form]:
+    """Return the `form` of a decision whose form needs nothing from the task."""
     return lambda _, request, __: kind(request.user.language, request.form or None)
 
 
-def _accept_form(connection: Connection, request: PageRequest, matter: Matter) -> Form:
-    kind = AmountForm if asks_amount(*matter) else RemarkForm
+def _accept_form(connection: Connection, request: PageRequest, target: DecisionTarget) -> Form:
+    """Return the form that accepts a report. It asks for the amount if that is in doubt."""
+    kind = AmountForm if asks_amount(target.task, target.report) else RemarkForm
     return kind(request.user.language, request.form or None)
 
 
-def _day_form(connection: Connection, request: PageRequest, matter: Matter) -> Form:
+def _day_form(connection: Connection, request: PageRequest, target: DecisionTarget) -> Form:
     form = DayForm(request.user.language, request.form or None)
-    form.present = matter.task["due"]
+    form.present = target.task.due
     return form
 
 
-def _redating_form(connection: Connection, request: PageRequest, matter: Matter) -> Form:
+def _redating_form(connection: Connection, request: PageRequest, target: DecisionTarget) -> Form:
     form = RedatingForm(request.user.language, request.form or None)
-    form.earliest = matter.task["given_on"] if matter.task["imported_on"] else request.today
+    form.earliest = target.task.given_on if target.task.imported_on else request.today
     return form
 
 
-def _lead_form(connection: Connection, request: PageRequest, matter: Matter) -> Form:
+def _lead_form(connection: Connection, request: PageRequest, target: DecisionTarget) -> Form:
+    """Return the form that offers the other units, and asks about a missed deadline if any."""
     form = LeadForm(request.user.language, request.form or None)
     form.directory, form.today = Directory(connection), request.today
-    standing = unit.c.last_day.is_(None) | (unit.c.last_day >= request.today)
-    others = select(*unit.c["id", "name"]).where(standing, unit.c.id != (matter.task["unit"] or 0))
+    exists = unit.c.last_day.is_(None) | (unit.c.last_day >= request.today)
+    others = select(*unit.c["id", "name"]).where(exists, unit.c.id != (target.task.unit or 0))
     rows = connection.execute(others.order_by(unit.c.name_order))
     form.lead.choices = {str(id): name for id, name in rows}
-    if not store.has_missed_deadline(connection, matter.task, request.today):
+    if not store.has_missed_deadline(connection, target.task, request.today):
         del form["missed"]
     return form
 
 
-def _giver_form(connection: Connection, request: PageRequest, matter: Matter) -> Form:
+def _giver_form(connection: Connection, request: PageRequest, target: DecisionTarget) -> Form:
+    """Return the form that offers those who could take the giver's place."""
     form = GiverForm(request.user.language, request.form or None)
-    present = departure_of(connection, request, matter.task["owner"])
-    able = possible_givers(request.site, present.colleagues.values(), matter.task)
+    present = departure_of(connection, request, target.task.owner)
+    able = possible_givers(request.site, present.colleagues.values(), target.task)
     form.owner.choices = {person: f"{present.names[person]} ({person})" for person in able}
     return form
 
 
-def _withdrawal_form(connection: Connection, request: PageRequest, matter: Matter) -> Form:
-    missed = store.has_missed_deadline(connection, matter.task, request.today)
+def _withdrawal_form(connection: Connection, request: PageRequest, target: DecisionTarget) -> Form:
+    """Return the form that asks for a reason, and whether a missed deadline counts."""
+    missed = store.has_missed_deadline(connection, target.task, request.today)
     kind = WithdrawalForm if missed else ReasonForm
     return kind(request.user.language, request.form or None)
 
 
-def _correction_form(connection: Connection, request: PageRequest, matter: Matter) -> Form:
-    task, names = matter.task, accounts.names(request.site.auth)
-    stored = {**task, "helping": "\n".join(_helping(connection, task["id"]))}
+def _correction_form(connection: Connection, request: PageRequest, target: DecisionTarget) -> Form:
+    task, names = target.task, accounts.names(request.site.auth)
+    stored = {**task.as_dict(), "helping": "\n".join(_helper_names(connection, task.id))}
     form = CorrectionForm(request.user.language, request.form or None, stored)
-    people = [task["person"], *people_in_units(connection, unit.c.id == task["unit"], request.now)]
+    people = [task.person, *people_in_units(connection, unit.c.id == task.unit, request.now)]
     form.person.choices = {person: names.get(person, person) for person in people if person}
     return form
 
 
-def _helping(connection: Connection, task: int) -> list[str]:
-    return [helper["body"] for helper in store.helpers_of(connection, task)]
+def _helper_names(connection: Connection, task: int) -> list[str]:
+    return [helper.body for helper in store.helpers_of(connection, task)]
 
 
-def _accept(tx: Change, matter: Matter, typed: Typed) -> None:
-    verdict = typed["remark"]
-    amount_done = typed.get("amount_done")
+def _accept(tx: Change, target: DecisionTarget, data: FormData) -> None:
+    """Accept a report. An amount that the giver states is also written into the verdict."""
+    verdict = data["remark"]
+    amount_done = data.get("amount_done")
     if amount_done is not None:
         done = format_number("vi", amount_done)  # it is stored with the report
-        total = format_number("vi", matter.task["amount"])
-        amount = text("vi", "detail.so_far", done=done, total=total, unit=matter.task["amount_of"])
+        assert target.task.amount is not None  # the form asks only if the task has one
+        total = format_number("vi", target.task.amount)
+        amount = text("vi", "detail.so_far", done=done, total=total, unit=target.task.amount_of)
         verdict = f"{amount.strip()}. {verdict}".strip()
-    task_reports.judge(tx, matter.of["id"], accepted=True, verdict=verdict, amount_done=amount_done)
+    task_reports.judge(
+        tx, target.report.id, accepted=True, verdict=verdict, amount_done=amount_done
+    )
 
 
-def _return(tx: Change, matter: Matter, typed: Typed) -> None:
-    task_reports.judge(tx, matter.of["id"], accepted=False, verdict=typed["remark"])
+def _return(tx: Change, target: DecisionTarget, data: FormData) -> None:
+    task_reports.judge(tx, target.report.id, accepted=False, verdict=data["remark"])
 
 
-def _decide(tx: Change, matter: Matter, typed: Typed) -> None:
-    task_extensions.decide(tx, matter.of["id"], typed.get("due"), typed["remark"])
-    state = ExtensionState.GRANTED if typed.get("due") else ExtensionState.REFUSED
-    task = store.read(tx.connection, matter.task["id"])
-    notifications.notify_owner(tx, task, f"tasks.notice_extension_{state}", reason=typed["remark"])
+def _decide(tx: Change, target: DecisionTarget, data: FormData) -> None:
+    """Grant the deadline in `data`, or refuse the request if `data` has none."""
+    task_extensions.decide(tx, target.extension.id, data.get("due"), data["remark"])
+    state = ExtensionState.GRANTED if data.get("due") else ExtensionState.REFUSED
+    task = store.read(tx.connection, target.task.id)
+    notifications.notify_owner(tx, task, f"tasks.notice_extension_{state}", reason=data["remark"])
 
 
-def _grant(tx: Change, matter: Matter, typed: Typed) -> None:
-    _decide(tx, matter, typed | {"due": matter.of["asked_due"]})
+def _grant(tx: Change, target: DecisionTarget, data: FormData) -> None:
+    """Grant the deadline that was asked for."""
+    _decide(tx, target, data | {"due": target.extension.asked_due})
 
 
-def _refer(tx: Change, matter: Matter, typed: Typed) -> None:
-    task_extensions.refer(tx, matter.of["id"])
+def _refer(tx: Change, target: DecisionTarget, data: FormData) -> None:
+    task_extensions.refer(tx, target.extension.id)
 
 
-def _withdraw(tx: Change, matter: Matter, typed: Typed) -> None:
-    in_error = typed.get("missed") == IN_ERROR
-    operations.cancel(tx, matter.task["id"], typed["remark"], in_error=in_error)
+def _withdraw(tx: Change, target: DecisionTarget, data: FormData) -> None:
+    in_error = data.get("missed") == IN_ERROR
+    operations.cancel(tx, target.task.id, data["remark"], in_error=in_error)
 
 
-def _give_up(tx: Change, matter: Matter, typed: Typed) -> None:
-    check_open(matter.task["status"])
-    operations.set_status(tx, matter.task["id"], Status.NOT_IMPLEMENTED, typed["remark"])
+def _give_up(tx: Change, target: DecisionTarget, data: FormData) -> None:
+    """End an open task as not implemented."""
+    check_open(target.task.status)
+    operations.set_status(tx, target.task.id, Status.NOT_IMPLEMENTED, data["remark"])
 
 
-def _reopen(tx: Change, matter: Matter, typed: Typed) -> None:
-    if matter.task["title"] in erased_titles():
+def _reopen(tx: Change, target: DecisionTarget, data: FormData) -> None:
+    if target.task.title in erased_titles():
         raise UserError("tasks.moved_on")
-    operations.reopen(tx, matter.task["id"], typed["remark"])
+    operations.reopen(tx, target.task.id, data["remark"])
 
 
-def _reassign(tx: Change, matter: Matter, typed: Typed) -> None:
-    if typed["lead"]:
-        chosen = store.read(tx.connection, int(typed["lead"]), unit)
-        lead = Body(chosen["name"], chosen["id"])
+def _reassign(tx: Change, target: DecisionTarget, data: FormData) -> None:
+    if data["lead"]:
+        chosen = get_or_404(tx.connection, Unit, int(data["lead"]))
+        lead = Body(chosen.name, chosen.id)
     else:
-        lead = Body(**Directory(tx.connection).body(typed["stranger"]))
-    if not lead.body or lead == (matter.task["body"], matter.task["unit"]):
+        lead = Body(**Directory(tx.connection).body(data["stranger"]))
+    if not lead.body or lead == (target.task.body, target.task.unit):
         raise UserError("detail.lead_needed")
-    operations.reassign(tx, matter.task["id"], lead, in_error=typed.get("missed") == IN_ERROR)
+    operations.reassign(tx, target.task.id, lead, in_error=data.get("missed") == IN_ERROR)
 
 
-def _change_giver(tx: Change, matter: Matter, typed: Typed) -> None:
-    operations.change_giver(tx, matter.task["id"], typed["owner"])
+def _change_giver(tx: Change, target: DecisionTarget, data: FormData) -> None:
+    operations.change_giver(tx, target.task.id, data["owner"])
 
 
-def _correct(tx: Change, matter: Matter, typed: Typed) -> None:
-    task = matter.task
-    own = {name: typed[name] for name in ("product", "amount", "amount_of")}
-    store.amend(tx, task["id"], title=" ".join(typed["title"].split()), **own)
-    if typed["person"] != task["person"]:
-        operations.reassign(tx, task["id"], Body(task["body"], task["unit"]), typed["person"])
-    former = _helping(tx.connection, task["id"])
-    if typed["helping"] != "\n".join(former):
-        _set_helpers(tx, task["id"], typed["helping"], former)
+def _correct(tx: Change, target: DecisionTarget, data: FormData) -> None:
+    """Save a task's corrected words, amount, named person and co-operating bodies."""
+    task = target.task
+    terms = {name: data[name] for name in ("product", "amount", "amount_of")}
+    store.amend(tx, task.id, title=" ".join(data["title"].split()), **terms)
+    if data["person"] != task.person:
+        operations.reassign(tx, task.id, Body(task.body, task.unit), data["person"])
+    former = _helper_names(tx.connection, task.id)
+    if data["helping"] != "\n".join(former):
+        _set_helpers(tx, task.id, data["helping"], former)
 
 
-def _redate(tx: Change, matter: Matter, typed: Typed) -> None:
-    id, due, reason = matter.task["id"], typed["due"], " ".join(typed["remark"].split())
+def _redate(tx: Change, target: DecisionTarget, data: FormData) -> None:
+    """Replace both deadlines of a task that was entered wrongly, and notify its bodies."""
+    id, due, reason = target.task.id, data["due"], " ".join(data["remark"].split())
     asked = tx.connection.scalar(select(extensions.c.id).filter_by(task=id).limit(1))
-    if not may_redate(matter.task, localtime(tx.now).date(), asked=bool(asked)):
+    if not may_redate(target.task, localtime(tx.now).date(), asked=bool(asked)):
         raise UserError("detail.too_late_to_redate", days=DAYS_TO_REDATE)
     basis = text("vi", "detail.by_redating", reason=reason)  # it is stored with the task
     store.amend(tx, id, due=due, first_due=due, due_basis=basis)
     task, key = store.read(tx.connection, id), "tasks.notice_redated"
     notifications.notify_lead(tx.connection, task, key, tx.now, reason=reason)
     for helper in store.helpers_of(tx.connection, id):
-        notifications.notify_body(tx.connection, helper, task, key, tx.now, reason=reason)
+        notifications.notify_body(
+            tx.connection, Body(helper.body, helper.unit), task, key, tx.now, reason=reason
+        )
 
 
-def _update_form(connection: Connection, request: PageRequest, matter: Matter) -> Form:
-    state = Sources(connection, request.today).get(matter.task["subject"])
-    terms = review_operations.propose(connection, matter.task, state)
+def _update_form(connection: Connection, request: PageRequest, target: DecisionTarget) -> Form:
+    """Return the form with the terms that are proposed after the task's source has changed."""
+    state = Sources(connection, request.today).get(target.task.subject)
+    terms = review_operations.propose(connection, target.task, state)
     form = UpdateForm(request.user.language, request.form or None, terms)
     form.directory = Directory(connection)
     form.today = request.today
     return form
 
 
-def _changed_source(tx: Change, task: RowMapping) -> SourceState:
-    """Refuse a decision if it is taken already, or the source has changed since it was shown."""
-    state = Sources(tx.connection, localtime(tx.now).date()).get(task["subject"])
+def _changed_source(tx: Change, task: Task) -> SourceState:
+    """Return the present state of a task's changed source.
+
+    Refuse if the change was already decided on, or if the source has changed again since the form
+    was shown.
+    """
+    state = Sources(tx.connection, localtime(tx.now).date()).get(task.subject)
     shown = tx.request and tx.request.form.get("source")
-    if not task["source_change"] or (shown and shown != state.fingerprint):
+    if not task.source_change or (shown and shown != state.fingerprint):
         raise UserError("tasks.moved_on")
     return state
 
 
-def _keep(tx: Change, matter: Matter, typed: Typed) -> None:
-    review_operations.keep(tx, matter.task, _changed_source(tx, matter.task))
+def _keep(tx: Change, target: DecisionTarget, data: FormData) -> None:
+    """Leave a task as it is, although its source has changed."""
+    review_operations.keep(tx, target.task, _changed_source(tx, target.task))
 
 
-def _update(tx: Change, matter: Matter, typed: Typed) -> None:
-    state = _changed_source(tx, matter.task)
+def _update(tx: Change, target: DecisionTarget, data: FormData) -> None:
+    """Make a task follow its changed source."""
+    state = _changed_source(tx, target.task)
     if state.ended:
         raise UserError("review.nothing_to_follow")
-    terms = review_operations.propose(tx.connection, matter.task, state)
-    review_operations.update(tx, matter.task, state, terms | typed)
+    terms = review_operations.propose(tx.connection, target.task, state)
+    review_operations.update(tx, target.task, state, terms | data)
 
 
 def _set_helpers(tx: Change, task: int, raw_value: str, former: list[str]) -> None:
+    """Set the co-operating bodies from typed names, and record the change for the history."""
     names = [name for value in re.split(r"[\n;]", raw_value) if (name := value.strip())]
     if len(names) > MOST_HELPERS:
         raise UserError("detail.too_many_helpers", limit=MOST_HELPERS)
     directory = Directory(tx.connection)
     operations.set_helpers(tx, task, (Body(**directory.body(name)) for name in names))
-    if (present := _helping(tx.connection, task)) != former:
+    if (present := _helper_names(tx.connection, task)) != former:
         tx.insert(helper_changes, task=task, former="; ".join(former), present="; ".join(present))
 
 
 _REMARK, _REASON = _form_factory(RemarkForm), _form_factory(ReasonForm)
 STEPS = {
-    "accept": Step(_accept_form, _accept, reports),
-    "return": Step(_REASON, _return, reports),
-    "grant": Step(_REMARK, _grant, extensions),
-    "other_day": Step(_day_form, _decide, extensions),
-    "refuse": Step(_REASON, _decide, extensions),
-    "refer": Step(_form_factory(Form), _refer, extensions),
-    "keep": Step(_form_factory(Form), _keep),
-    "update": Step(_update_form, _update),
-    "correct": Step(_correction_form, _correct),
-    "redate": Step(_redating_form, _redate),
-    "reassign": Step(_lead_form, _reassign),
-    "hand_over": Step(_giver_form, _change_giver),
-    "withdraw": Step(_withdrawal_form, _withdraw),
-    "give_up": Step(_REASON, _give_up),
-    "reopen": Step(_REASON, _reopen),
+    "accept": Decision(_accept_form, _accept, reports),
+    "return": Decision(_REASON, _return, reports),
+    "grant": Decision(_REMARK, _grant, extensions),
+    "other_day": Decision(_day_form, _decide, extensions),
+    "refuse": Decision(_REASON, _decide, extensions),
+    "refer": Decision(_form_factory(Form), _refer, extensions),
+    "keep": Decision(_form_factory(Form), _keep),
+    "update": Decision(_update_form, _update),
+    "correct": Decision(_correction_form, _correct),
+    "redate": Decision(_redating_form, _redate),
+    "reassign": Decision(_lead_form, _reassign),
+    "hand_over": Decision(_giver_form, _change_giver),
+    "withdraw": Decision(_withdrawal_form, _withdraw),
+    "give_up": Decision(_REASON, _give_up),
+    "reopen": Decision(_REASON, _reopen),
 }

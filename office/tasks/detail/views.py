@@ -9,6 +9,7 @@ from sqlalchemy import literal, select
 from hub.auth import accounts
 from hub.catalogue import text
 from hub.meeting.base import HUB_ACTOR
+from office.kit.database.records import fetch_all
 from office.kit.files.evidence import IMAGE_TYPES
 from office.kit.hooks import Slot
 from office.kit.registry import load_sections
@@ -19,30 +20,31 @@ from office.roster.in_office import has_left_council, has_mandate
 from office.tasks import store
 from office.tasks.detail import origin, rules
 from office.tasks.detail.history import task_history
-from office.tasks.detail.step_views import just_taken
-from office.tasks.detail.steps import get_task
+from office.tasks.detail.step_views import find_undoable_step
+from office.tasks.detail.steps import get_requested_task
 from office.tasks.doing.evidence import LETTERS, evidence_of
-from office.tasks.doing.link_views import reach_of
+from office.tasks.doing.link_views import describe_reach
 from office.tasks.erased import erased_titles
-from office.tasks.escalation.steps import ladder_of
+from office.tasks.escalation.steps import load_escalation
 from office.tasks.links import body_link, list_link
 from office.tasks.permissions import DECIDE_REFERRED, assigned_to, giver_has_left, may_decide
 from office.tasks.reminders.absence import warning
 from office.tasks.reminders.record import reminders_of
 from office.tasks.review.queries import review_of
 from office.tasks.rules import OPEN, UNDECIDED, ReportState
-from office.tasks.tables import extensions, reports, tasks
+from office.tasks.tables import Task, TaskExtension, TaskReport, extensions, reports, tasks
 
 if TYPE_CHECKING:
     from datetime import date
 
-    from sqlalchemy import Connection, RowMapping
+    from sqlalchemy import Connection
     from starlette.responses import Response
 
     from hub.web.requests import PageRequest
 
 
 def one(request: PageRequest) -> Response:
+    """Show a task with its reports, its history, and the decisions that the user may take."""
     language, person, done = (
         request.user.language,
         request.session.person,
@@ -50,20 +52,20 @@ def one(request: PageRequest) -> Response:
     )
     names = accounts.names(request.site.auth) | {HUB_ACTOR: text(language, "parts.the_system")}
     with request.site.office.connect() as connection:
-        task = get_task(connection, request)
-        query = select(tasks.c.id).where(tasks.c.id == task["id"], assigned_to(actor_of(request)))
+        task = get_requested_task(connection, request)
+        query = select(tasks.c.id).where(tasks.c.id == task.id, assigned_to(actor_of(request)))
         values = _decisions(connection, request, task) | {
-            "helping": [helper["body"] for helper in store.helpers_of(connection, task["id"])],
-            "story": list(task_history(connection, task["id"], names, language)),
-            "taken": just_taken(connection, done, person, task["id"]),
-            "ladder": (ladder := ladder_of(connection, task, request.today)),
+            "helping": [helper.body for helper in store.helpers_of(connection, task.id)],
+            "story": list(task_history(connection, task.id, names, language)),
+            "taken": find_undoable_step(connection, done, person, task.id),
+            "escalation": (escalation := load_escalation(connection, task, request.today)),
             "review": review_of(connection, request, task),
-            "urging": ladder.next,
-            "away": warning(connection, language, task["unit"], task["person"], task["due"]),
-            "reach": reach_of(connection, request, task),
-            "reminders": reminders_of(connection, task["id"], request.today),
+            "urging": escalation.next,
+            "away": warning(connection, language, task.unit, task.person, task.due),
+            "reach": describe_reach(connection, request, task),
+            "reminders": reminders_of(connection, task.id, request.today),
             "giver_has_left": connection.scalar(
-                select(giver_has_left(request.today)).where(tasks.c.id == task["id"])
+                select(giver_has_left(request.today)).where(tasks.c.id == task.id)
             ),
             "person_has_left": _person_has_left(connection, task, request.today),
             "works": connection.scalar(query) is not None,
@@ -71,13 +73,13 @@ def one(request: PageRequest) -> Response:
         }
     values |= {
         "task": task,
-        "sections": load_sections(request, Slot.TASK_ORIGIN, task["subject"]),
-        "is_open": task["status"] in OPEN,
+        "sections": load_sections(request, Slot.TASK_ORIGIN, task.subject),
+        "is_open": task.status in OPEN,
         "today": request.today,
         "names": names,
     }
     values |= {
-        "heard": origin.in_the_record(task),
+        "heard": origin.place_in_record(task),
         "done": done,
         "undone": "undone" in request.query,
     }
@@ -85,48 +87,50 @@ def one(request: PageRequest) -> Response:
     return render(request, "detail/task.html", 200, **values)
 
 
-def _person_has_left(connection: Connection, task: RowMapping, today: date) -> bool:
-    """A re-elected delegate who waits for new posts has not left."""
-    if not task["person"] or has_mandate(connection, task["person"], today):
+def _person_has_left(connection: Connection, task: Task, today: date) -> bool:
+    """Return whether the person who is named for a task has left.
+
+    A re-elected delegate who waits for new posts has not.
+    """
+    if not task.person or has_mandate(connection, task.person, today):
         return False
-    person = literal(task["person"])
-    gone = has_left(person, task["given_on"], today) | has_left_council(person, today)
+    person = literal(task.person)
+    gone = has_left(person, task.given_on, today) | has_left_council(person, today)
     return bool(connection.scalar(select(gone)))
 
 
-def _decisions(
-    connection: Connection, page_request: PageRequest, task: RowMapping
-) -> dict[str, Any]:
-    sent = select(reports).filter_by(task=task["id"]).where(reports.c.state != ReportState.DRAFT)
-    query = select(extensions).filter_by(task=task["id"]).order_by(extensions.c.id.desc())
+def _decisions(connection: Connection, request: PageRequest, task: Task) -> dict[str, Any]:
+    """Return the page's values for the task's reports and requests, and who may decide them."""
+    sent = select(reports).filter_by(task=task.id).where(reports.c.state != ReportState.DRAFT)
+    query = select(extensions).filter_by(task=task.id).order_by(extensions.c.id.desc())
     newest = sent.order_by(reports.c.day.desc(), reports.c.id.desc())
-    rows, requests = (connection.execute(entry).mappings().all() for entry in (newest, query))
-    request = next((row for row in requests if row["state"] in UNDECIDED), None)
-    decides = may_decide(connection, actor_of(page_request), task, page_request.today)
-    leads = decides and may(actor_of(page_request), DECIDE_REFERRED, task)
+    handed_in = fetch_all(connection, TaskReport, newest)
+    requests = fetch_all(connection, TaskExtension, query)
+    undecided = next((row for row in requests if row.state in UNDECIDED), None)
+    decides = may_decide(connection, actor_of(request), task, request.today)
+    leads = decides and may(actor_of(request), DECIDE_REFERRED, task)
     rights = {"decides": decides, "leads": leads}
-    offered = rules.extension_steps(request["state"], task["source"], **rights) if request else ()
+    offered = rules.extension_steps(undecided.state, task.source, **rights) if undecided else ()
     waiting = [
-        row for row in reversed(rows) if decides and _may_judge(row, page_request.session.person)
+        row for row in reversed(handed_in) if decides and _may_judge(row, request.session.person)
     ]
     return {
-        "reports": rows,
-        "files": evidence_of(connection, [row["id"] for row in rows]),
+        "reports": handed_in,
+        "files": evidence_of(connection, [row.id for row in handed_in]),
         "requests": requests,
-        "letters": LETTERS.of(connection, [row["id"] for row in requests]),
-        "request": request,
+        "letters": LETTERS.of(connection, [row.id for row in requests]),
+        "request": undecided,
         "offered": offered,
-        "erased": task["title"] in erased_titles(),
-        "redates": rules.may_redate(task, page_request.today, asked=bool(requests)),
+        "erased": task.title in erased_titles(),
+        "redates": rules.may_redate(task, request.today, asked=bool(requests)),
         "decides": decides,
         "waiting": waiting,
-        "first": rules.comes_first(waiting, task["body"], extension=bool(offered)),
-        "line": rules.life_line(
-            task, request["asked_due"] if request else None, page_request.today
-        ),
+        "first": rules.comes_first(waiting, task.body, extension=bool(offered)),
+        "line": rules.life_line(task, undecided.asked_due if undecided else None, request.today),
     }
 
 
-def _may_judge(report: RowMapping, person: str) -> bool:
-    own = report["owner"] == person and not report["on_paper"]
-    return bool(report["state"] == ReportState.SENT and not own)
+def _may_judge(report: TaskReport, person: str) -> bool:
+    """Return whether a report awaits its verdict, and is not this person's own."""
+    is_own = report.owner == person and not report.on_paper
+    return bool(report.state == ReportState.SENT and not is_own)

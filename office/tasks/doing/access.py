@@ -1,14 +1,16 @@
-"""Who is at a task: somebody it is given to, the holder of a link, or the office with a paper."""
+"""Finds out who is visiting a task's page.
+
+That is somebody to whom it is given, the holder of a link, or the office entering a paper.
+"""
 
 from __future__ import annotations
 
 from functools import partial
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 from urllib.parse import urlencode
 
 from msgspec import Struct
 from msgspec.structs import replace
-from sqlalchemy import select
 
 from hub.auth.audit import ActingUser
 from hub.errors import NotFound, UserError
@@ -21,53 +23,76 @@ from office.kit.rights.groups import OFFICE
 from office.tasks import permissions, store
 from office.tasks.doing.links import LINKS
 from office.tasks.doing.personal_links import body_served
-from office.tasks.doing.roles import Hold, hold_of
+from office.tasks.doing.roles import TaskRole, find_role
+from office.tasks.doing.tables import TaskLink
 from office.tasks.store import OWN, PATH, WORK
-from office.tasks.tables import tasks
 
 if TYPE_CHECKING:
-    from sqlalchemy import Connection, RowMapping
+    from sqlalchemy import Connection
     from starlette.responses import Response
+
+    from office.tasks.tables import Task
 
 ENTER = Policy(all=OFFICE, meeting_column="session")  # what came on paper; and the links
 
 
-class Doer(Struct, frozen=True, kw_only=True):
+class TaskVisitor(Struct, frozen=True, kw_only=True):
     """One visitor's way in to one task, and where its pages are."""
 
-    ask: PageRequest
+    request: PageRequest
     by: ActingUser
-    hold: Hold
+    role: TaskRole
     home: str  # the task's page
-    link: Any = None
+    link: TaskLink | None = None
     on_paper: bool = False
 
     @property
+    def hold(self) -> TaskRole:
+        """The former name of `role`."""
+        return self.role
+
+    @property
     def by_pin(self) -> bool:
+        """Whether the visitor came through My work, with a card and PIN."""
         return self.home.startswith(OWN)
 
     @property
     def layout(self) -> str:
+        """The template that the task's pages extend."""
         if self.link:
             return "assignments/outside.html"
         return "members/base.html" if self.by_pin else "office/base.html"
 
     @property
     def report(self) -> str:
+        """The address of the page on which a report is written."""
         return f"{self.home}/report" if self.on_paper else self.home
 
     def address(self, path: str, **query: object) -> str:
-        """A paper stays its body's even if the task changes hands while it is typed."""
-        whose = {"body": self.hold.body.body} if self.on_paper else {}
+        """Return a path with its query.
+
+        For a paper the query names the body, so that the paper stays that body's even if the task
+        changes hands while it is typed.
+        """
+        whose = {"body": self.role.body.body} if self.on_paper else {}
         return f"{path}?{urlencode(whose | query)}".removesuffix("?")
 
     def show(self, template: str, **values: object) -> Response:
-        values |= {"who": self, "hold": self.hold, "task": self.hold.task, "today": self.ask.today}
-        return render(self.ask, f"doing/{template}", layout=self.layout, **values)
+        """Render one of the task's pages for this visitor."""
+        values |= {
+            "who": self,
+            "role": self.role,
+            "task": self.role.task,
+            "today": self.request.today,
+        }
+        return render(self.request, f"doing/{template}", layout=self.layout, **values)
 
 
-def doer(request: PageRequest, connection: Connection) -> Doer:
-    """Return who asks; somebody else's task looks like none."""
+def get_visitor(request: PageRequest, connection: Connection) -> TaskVisitor:
+    """Return the visitor of the task in the address.
+
+    Somebody else's task is reported as not found.
+    """
     if "key" in request.path:
         return _by_link(request, connection)
     task = store.read(connection, parse_id(request.path["id"]))
@@ -81,54 +106,56 @@ def own_actor(request: PageRequest) -> Actor:
     return replace(actor_of(request), posts=request.user.own_posts())
 
 
-def _signed_in(request: PageRequest, connection: Connection, task: RowMapping) -> Doer:
+def _signed_in(request: PageRequest, connection: Connection, task: Task) -> TaskVisitor:
+    """Return a user who works on the task for its lead or a helper, or who did so before."""
     by_pin = request.user.path.startswith(OWN)
     actor = own_actor(request) if by_pin else actor_of(request)
-    leads, units = (
-        partial(permissions.leads, connection, actor),
-        {post.unit for post in actor.posts},
-    )
-    if hold := hold_of(connection, task, leads, lambda helper: helper["unit"] in units):
-        home = f"{OWN if by_pin else WORK}/{task['id']}"
-        return Doer(ask=request, by=request.acting_user, hold=hold, home=home)
+    leads = partial(permissions.leads, connection, actor)
+    units = {post.unit for post in actor.posts}
+    if role := find_role(connection, task, leads, lambda helper: helper.unit in units):
+        home = f"{OWN if by_pin else WORK}/{task.id}"
+        return TaskVisitor(request=request, by=request.acting_user, role=role, home=home)
     raise NotFound
 
 
-def _on_paper(request: PageRequest, connection: Connection, task: RowMapping) -> Doer:
-    name = request.query.get("body") or task["body"]
-    if name == task["body"] and permissions.leads(connection, actor_of(request), task):
-        return _signed_in(
-            request, connection, task
-        )  # as a paper, they could accept their own report
-    if hold := _hold_by_name(connection, task, name):
-        return Doer(
-            ask=request,
+def _on_paper(request: PageRequest, connection: Connection, task: Task) -> TaskVisitor:
+    """Return a clerk who enters a paper for the body in the query, or else for the lead."""
+    name = request.query.get("body") or task.body
+    if name == task.body and permissions.leads(connection, actor_of(request), task):
+        # If they entered it as a paper, they could accept their own report.
+        return _signed_in(request, connection, task)
+    if role := _role_of_body(connection, task, name):
+        return TaskVisitor(
+            request=request,
             by=request.acting_user,
-            hold=hold,
-            home=f"{PATH}/{task['id']}",
+            role=role,
+            home=f"{PATH}/{task.id}",
             on_paper=True,
         )
     raise NotFound
 
 
-def _hold_by_name(connection: Connection, task: RowMapping, name: str) -> Hold | None:
-    return hold_of(connection, task, *[lambda row: row["body"] == name] * 2)
+def _role_of_body(connection: Connection, task: Task, name: str) -> TaskRole | None:
+    return find_role(
+        connection, task, lambda led: led.body == name, lambda helper: helper.body == name
+    )
 
 
-def _by_link(request: PageRequest, connection: Connection) -> Doer:
-    link = LINKS.authenticate(request, connection)
-    task = connection.execute(select(tasks).filter_by(id=link.task)).mappings().first()
-    hold = task and _hold_by_name(connection, task, link.body)
+def _by_link(request: PageRequest, connection: Connection) -> TaskVisitor:
+    """Return the holder of the link in the address, or refuse if the link no longer opens."""
+    link = TaskLink.from_row(LINKS.authenticate(request, connection))
+    task = store.find_task(connection, link.task)
+    role = _role_of_body(connection, task, link.body) if task else None
     has_left = link.person and (
         body_served(connection, link.task, link.person, request.now) != link.body
     )
-    if has_left or not isinstance(hold, Hold):
+    if has_left or role is None:
         raise UserError("assignments.link_closed")
     acting_user = link_holder(request, link)
-    return Doer(
-        ask=request,
+    return TaskVisitor(
+        request=request,
         by=acting_user,
-        hold=hold,
+        role=role,
         home=f"{LINKS.keys.path}/{request.path['key']}",
         link=link,
     )

@@ -1,28 +1,28 @@
 """Tells the outgoing register when a task puts a paper into its lead's accounts."""
 
-from collections.abc import Mapping
-from typing import Any
-
 from sqlalchemy import select
 
 from db.engine import chunked
 from office.assignments.contacts import people_of_lead
 from office.kit.changes import Change
+from office.kit.database.records import fetch_all
 from office.outgoing.reached import note_shown
 from office.tasks.doing.personal_links import has_my_work
 from office.tasks.store import COUNTED
-from office.tasks.tables import tasks
+from office.tasks.tables import Task, tasks
 
 
 def on_change(tx: Change) -> None:
-    """Note the papers of the tasks that `tx` wrote."""
+    """Record the delivery of the papers of all tasks that `tx` wrote."""
     for ids in chunked(list(tx.touched.get(tasks.name, {}))):
         query = select(tasks).where(tasks.c.id.in_(ids), tasks.c.paper.is_not(None), COUNTED)
-        for task in tx.connection.execute(query).mappings().all():
-            note_shown_to_lead(tx, task, task["paper"])
+        for task in fetch_all(tx.connection, Task, query):
+            assert task.paper is not None  # the query asks for one
+            note_shown_to_lead(tx, task, task.paper)
 
 
-def note_shown_to_lead(tx: Change, task: Mapping[Any, Any], paper: int) -> None:
+def note_shown_to_lead(tx: Change, task: Task, paper: int) -> None:
+    """Record in the outgoing register that the lead's accounts can now read a paper."""
     people = people_of_lead(tx.connection, task, tx.now)
     by_pin = [person for person in people if has_my_work(tx.connection, person, tx.now)]
-    note_shown(tx.connection, paper, [task["body"]], people, by_pin)
+    note_shown(tx.connection, paper, [task.body], people, by_pin)

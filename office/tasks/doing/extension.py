@@ -8,10 +8,10 @@ from hub.catalogue import text
 from hub.errors import UserError
 from office.kit.changes import change
 from office.tasks import extensions as task_extensions
-from office.tasks.doing.access import Doer, doer
+from office.tasks.doing.access import TaskVisitor, get_visitor
 from office.tasks.doing.drafts import get_reports
 from office.tasks.doing.evidence import LETTERS
-from office.tasks.doing.forms import ExtensionForm, well_dated
+from office.tasks.doing.forms import ExtensionForm, check_paper_day
 from office.tasks.tables import extensions
 
 if TYPE_CHECKING:
@@ -23,15 +23,16 @@ if TYPE_CHECKING:
 
 
 def page(request: PageRequest) -> Response:
+    """Show the form that asks for more time, or send the request."""
     with request.site.office.connect() as connection:
         who = get_reports(request, connection).who
-        waiting = task_extensions.undecided(connection, who.hold.task["id"])
+        waiting = task_extensions.undecided(connection, who.role.task.id)
     form, error = ExtensionForm(request.user.language, request.form or None), None
     if not who.on_paper:
         del form["day"]
     try:
-        _check(who)
-        if request.form and form.accepted() and well_dated(form, who.hold.task, request.today):
+        _check_may_ask(who)
+        if request.form and form.accepted() and check_paper_day(form, who.role.task, request.today):
             return _send(who, form)
         if waiting and not request.form:
             raise UserError("assignments.asked_already")
@@ -43,31 +44,34 @@ def page(request: PageRequest) -> Response:
     return who.show("extension.html", form=form, refusal=error)
 
 
-def _check(who: Doer) -> None:
-    if not who.hold.open:
-        raise UserError("doing.moved" if who.hold.lost else "tasks.ended")
-    if not who.hold.leads:
+def _check_may_ask(who: TaskVisitor) -> None:
+    """Refuse unless the visitor acts for the lead of an open task."""
+    if not who.role.open:
+        raise UserError("doing.moved" if who.role.lost else "tasks.ended")
+    if not who.role.leads:
         raise UserError("doing.lead_asks")
 
 
-def _send(who: Doer, form: ExtensionForm) -> Response:
-    request = who.ask
-    letters, unfit = LETTERS.keep_uploads(request, 0)
-    if unfit:
-        raise unfit
+def _send(who: TaskVisitor, form: ExtensionForm) -> Response:
+    """Store the request with its letters, and redirect to the task's report."""
+    request = who.request
+    letters, upload_error = LETTERS.keep_uploads(request, 0)
+    if upload_error:
+        raise upload_error
     with change(request.site.office, who.by, request.now) as tx:
-        _ask(tx, doer(request, tx.connection), form, letters)
+        _ask(tx, get_visitor(request, tx.connection), form, letters)
     return request.redirect(who.address(who.report, done=tx.id, asked=1))
 
 
-def _ask(tx: Change, who: Doer, form: ExtensionForm, letters: StoredFiles) -> None:
-    _check(who)
-    said, task = form.data, who.hold.task["id"]
-    reason = f"{said['reason']} ({said['notation']})" if said["notation"] else said["reason"]
+def _ask(tx: Change, who: TaskVisitor, form: ExtensionForm, letters: StoredFiles) -> None:
+    """Store the request, unless the same one is already waiting."""
+    _check_may_ask(who)
+    typed, task = form.data, who.role.task.id
+    reason = f"{typed['reason']} ({typed['notation']})" if typed["notation"] else typed["reason"]
     waiting = task_extensions.undecided(tx.connection, task)
-    if waiting and (waiting["asked_due"], waiting["reason"]) == (said["asked_due"], reason):
+    if waiting and (waiting.asked_due, waiting.reason) == (typed["asked_due"], reason):
         return  # the form came twice
-    asked = task_extensions.ask(tx, task, said["asked_due"], reason)
+    asked = task_extensions.ask(tx, task, typed["asked_due"], reason)
     LETTERS.amend(tx, asked, letters, "")
     if who.on_paper:
-        tx.update(extensions, asked, day=said["day"])
+        tx.update(extensions, asked, day=typed["day"])

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from hub.catalogue import text
 from hub.errors import UserError
@@ -12,8 +12,9 @@ from office.petitions.answering.forms import PromisedDay
 from office.tasks.rules import CLAIMS, amount_in_doubt, check_report
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping
     from datetime import date
+
+    from office.tasks.tables import Task
 
 LONGEST = 10_000
 
@@ -27,22 +28,22 @@ class ReportForm(Form):
     amount_done = NumberField("doing.amount")
     notation = TextField("doing.notation", longest=60)
 
-    def complete(self, task: Mapping[Any, Any], today: date, *, has_files: bool) -> bool:
-        """Say that an accepted form may be sent, or put what it lacks beside its fields."""
-        said = self.data
-        proven = has_files or ("day" in said and bool(said["notation"]))
+    def complete(self, task: Task, today: date, *, has_files: bool) -> bool:
+        """Return whether a valid form may be sent. If not, show beside its fields what it lacks."""
+        typed = self.data
+        proven = has_files or ("day" in typed and bool(typed["notation"]))
         try:
-            check_report(said["claim"], has_text=bool(said["text"]), has_evidence=proven)
+            check_report(typed["claim"], has_text=bool(typed["text"]), has_evidence=proven)
         except UserError as error:
             name = "text" if error.reason == "tasks.text_needed" else "claim"
             self[name].errors = [text(self.language, error.reason)]
-        return well_dated(self, task, today) and not self.errors
+        return check_paper_day(self, task, today) and not self.errors
 
-    def question_amount(self, task: Mapping[Any, Any]) -> None:
-        """Ask beside the amount if the lead claims "done" without all of it."""
-        said = self.data
-        if "amount_done" in said and amount_in_doubt(
-            said["claim"], task["amount"], said["amount_done"]
+    def question_amount(self, task: Task) -> None:
+        """Show a question beside the amount if the lead claims "done" without all of it."""
+        typed = self.data
+        if "amount_done" in typed and amount_in_doubt(
+            typed["claim"], task.amount, typed["amount_done"]
         ):
             self.amount_questioned = True
             self["amount_done"].errors = [text(self.language, "doing.amount_question")]
@@ -58,9 +59,12 @@ class ExtensionForm(Form):
     day = DateField("doing.day", required=True)
 
 
-def well_dated(form: Form, task: Mapping[Any, Any], today: date) -> bool:
-    """Only a paper has a day of its own, which counts instead of the day of typing."""
-    day, first = form.data.get("day", today), min(task["given_on"], today)
+def check_paper_day(form: Form, task: Task, today: date) -> bool:
+    """Return whether a paper's day lies between the giving of the task and today.
+
+    If not, show an error beside it. A form without that field counts as written today.
+    """
+    day, first = form.data.get("day", today), min(task.given_on, today)
     if not (day and first <= day <= today):
         form["day"].errors = [text(form.language, "answering.needs_day", first=format_value(first))]
         return False

@@ -13,13 +13,14 @@ from office.assignments.link_panel import LinkPanel, LinkTarget
 from office.kit.formats import parse_id
 from office.kit.rendering import render
 from office.kit.rights import actor_of, require
+from office.kit.rights.bodies import Body
 from office.tasks import notifications, store
 from office.tasks.doing.access import ENTER
 from office.tasks.doing.links import LINKS, as_helper
 from office.tasks.doing.mail import OUTBOX
 from office.tasks.doing.reach import locked_out
 from office.tasks.rules import OPEN
-from office.tasks.tables import helpers, tasks
+from office.tasks.tables import Task, helpers, tasks
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
@@ -29,12 +30,11 @@ if TYPE_CHECKING:
 
     from hub.web.requests import PageRequest
     from office.kit.changes import Change
-    from office.tasks.doing.roles import Values
 
 
-def reach_of(connection: Connection, request: PageRequest, task: Values) -> dict[str, Any]:
+def describe_reach(connection: Connection, request: PageRequest, task: Task) -> dict[str, Any]:
     """Return how the lead hears of a task: its accounts, its links and the last mail to each."""
-    deliveries = LINK_PANEL.deliveries(connection, task["id"], task["body"])
+    deliveries = LINK_PANEL.deliveries(connection, task.id, task.body)
     people = people_of_lead(connection, task, request.now)
     names = locked_out(connection, request.site, people)
     return deliveries | {"accounts": len(people), "locked_out": names}
@@ -43,13 +43,14 @@ def reach_of(connection: Connection, request: PageRequest, task: Values) -> dict
 def page(request: PageRequest, links: dict[str, Any] | None = None) -> Response:
     links = links or LINK_PANEL.context(request)
     with request.site.office.connect() as connection:
-        task = _task(connection, request)
-        bodies = [store.read(connection, task["id"]), *store.helpers_of(connection, task["id"])]
+        task = _get_task_for_body(connection, request)
+        bodies = [store.read(connection, task.id).body]
+        bodies += [helper.body for helper in store.helpers_of(connection, task.id)]
         context = {
             "task": task,
             "links": links,
-            "bodies": [row["body"] for row in bodies],
-            "reach": reach_of(connection, request, task),
+            "bodies": bodies,
+            "reach": describe_reach(connection, request, task),
         }
     return render(request, "doing/link.html", form=links["form"], **context)
 
@@ -58,29 +59,30 @@ def act(request: PageRequest) -> Response:
     return LINK_PANEL.handle(request, page)
 
 
-def _task(connection: Connection, request: PageRequest) -> Values:
-    """Return the task as the lead's, or as that of the co-operating body which is asked for."""
+def _get_task_for_body(connection: Connection, request: PageRequest) -> Task:
+    """Return the task, with the co-operating body that the query names in the lead's place."""
     task = require(actor_of(request), ENTER, store.read(connection, parse_id(request.path["id"])))
-    if (name := request.query.get("body") or task["body"]) == task["body"]:
+    if (name := request.query.get("body") or task.body) == task.body:
         return task
-    for helper in store.helpers_of(connection, task["id"]):
-        if helper["body"] == name:
-            return as_helper(task, helper)
+    for helper in store.helpers_of(connection, task.id):
+        if helper.body == name:
+            return as_helper(task, Body(helper.body, helper.unit))
     raise UserError("tasks.moved_on")
 
 
 def _link_target(connection: Connection, request: PageRequest) -> LinkTarget:
-    task = _task(connection, request)
+    task = _get_task_for_body(connection, request)
     return LinkTarget(
-        subject=task["id"],
-        body=task["body"],
-        addressee=task["body"],
+        subject=task.id,
+        body=task.body,
+        addressee=task.body,
         facts=notifications.facts_of(task),
-        is_open=task["status"] in OPEN or store.is_correctable(connection, task),
+        is_open=task.status in OPEN or store.is_correctable(connection, task),
     )
 
 
 def _helped_tasks(connection: Connection, body: str) -> Sequence[int]:
+    """Return the ids of the open tasks in which a body co-operates."""
     query = (
         select(tasks.c.id).join_from(tasks, helpers).where(store.IS_OPEN, helpers.c.body == body)
     )
@@ -88,6 +90,7 @@ def _helped_tasks(connection: Connection, body: str) -> Sequence[int]:
 
 
 def _mail_helper(tx: Change, task: int, link: int) -> None:
+    """Queue the mail that brings a co-operating body its link."""
     facts = notifications.facts_of(store.read(tx.connection, task))
     OUTBOX.post(tx.connection, link, LINK_PANEL.notice, facts, tx.now)
 

@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
+from msgspec import structs
 from sqlalchemy import exists
 
 from office.assignments.links import Links
@@ -13,9 +14,9 @@ from office.kit.notices.tables import mailbox
 from office.tasks.doing.tables import keys, links
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping
+    from office.kit.rights.bodies import Body
+    from office.tasks.tables import Task
 
-    Task = Mapping[Any, Any]
 
 _IS_BODYS = links.c.person == ""
 _IS_AT_OWN_ADDRESS = exists().where(
@@ -30,6 +31,6 @@ LINKS = Links(
 )
 
 
-def as_helper(task: Task, helper: Task) -> Task:
+def as_helper(task: Task, helper: Body) -> Task:
     """Return the task with a co-operating body in the lead's place, for its links and notices."""
-    return {**task, "body": helper["body"], "unit": helper["unit"], "person": ""}
+    return structs.replace(task, body=helper.body, unit=helper.unit, person="")

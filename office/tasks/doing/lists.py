@@ -5,11 +5,12 @@ from __future__ import annotations
 from functools import lru_cache
 from typing import TYPE_CHECKING, Any
 
-from sqlalchemy import RowMapping, exists, select
+from sqlalchemy import exists, select
 
 from hub.catalogue import text
 from hub.web.rendering import may_see
 from office.assignments.kinds import Worklist
+from office.kit.database.records import Record, fetch_all
 from office.kit.rights import actor_of, may
 from office.kit.search.index import MAX_HITS
 from office.kit.search.rules import terms_of
@@ -18,11 +19,11 @@ from office.kit.tables.words import normalize_text
 from office.kit.text import gist
 from office.kit.today import Todo
 from office.tasks.doing.access import own_actor
-from office.tasks.escalation.steps import ladder_of
+from office.tasks.escalation.steps import load_escalation
 from office.tasks.permissions import LEAD, READ, assigned_to, led_by
 from office.tasks.rules import ENDING, ReportState
 from office.tasks.store import IS_OPEN, OWN, SUSPENDED, TO_EXTEND, WORK
-from office.tasks.tables import helpers, reports, tasks
+from office.tasks.tables import Task, helpers, reports, tasks
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping, Sequence
@@ -38,8 +39,18 @@ NAMED = 5  # among the to-dos
 FINISHED_SHOWN = 25
 
 
+class _ListedReport(Record, frozen=True):
+    """What the list shows of a report."""
+
+    task: int
+    body: str
+    unit: int | None
+    state: str
+    verdict: str
+
+
 def _reported(actor: Actor, *which: ColumnElement[bool]) -> ColumnElement[bool]:
-    """Say of a task that the actor's side has such a report on it."""
+    """Return the condition that the actor's body has a report on a task that meets `which`."""
     named = (T.person == actor.person) & (R.body == T.body)
     own = R.unit.in_([post.unit for post in actor.posts]) | named
     return T.id.in_(select(R.task).join(tasks).where(own, *which).correlate(None))
@@ -47,20 +58,24 @@ def _reported(actor: Actor, *which: ColumnElement[bool]) -> ColumnElement[bool]:
 
 @lru_cache(maxsize=256)  # every page's counts need these, and building them is slow
 def views_of(actor: Actor) -> Mapping[str, ColumnElement[bool]]:
-    """A task is owed until a report that would end it waits; a helper's, until that is accepted."""
+    """Return the condition of each view of somebody's list of tasks.
+
+    A task is owed until the body hands in a report that would end it. For a helper, the task is
+    finished once such a report is accepted.
+    """
     units, ending = [post.unit for post in actor.posts], R.claim.in_(ENDING)
     helped = select(helpers.c.task).join(reports, R.task == helpers.c.task).correlate(None)
     helped = helped.where(helpers.c.unit.in_(units), R.unit == helpers.c.unit, ending)
-    going = IS_OPEN & T.id.not_in(helped.where(R.state.concat("") == ReportState.ACCEPTED))
+    unfinished = IS_OPEN & T.id.not_in(helped.where(R.state.concat("") == ReportState.ACCEPTED))
     later = reports.alias().c
-    mended = exists().where(
+    has_successor = exists().where(
         later.task == R.task, later.body == R.body, later.id > R.id, later.state != "draft"
     )
     return {
-        "owed": going & ~SUSPENDED & ~_reported(actor, R.state == ReportState.SENT, ending),
+        "owed": unfinished & ~SUSPENDED & ~_reported(actor, R.state == ReportState.SENT, ending),
         "waiting": _reported(actor, R.state == ReportState.SENT) | SUSPENDED,
-        "returned": going & _reported(actor, R.state == ReportState.RETURNED, ~mended),
-        "finished": ~going,
+        "returned": unfinished & _reported(actor, R.state == ReportState.RETURNED, ~has_successor),
+        "finished": ~unfinished,
     }
 
 
@@ -80,13 +95,15 @@ def _load(request: PageRequest, connection: Connection, ids: Sequence[int]) -> l
     readable = select(*R["task", "body", "unit", "state", "verdict"]).where(
         R.task.in_(rows), ~R.on_paper | (R.state != ReportState.DRAFT)
     )
-    for report in connection.execute(readable.order_by(R.id)):
+    for report in fetch_all(connection, _ListedReport, readable.order_by(R.id)):
         task = rows[report.task]
         if report.unit in units or (task["leads"] and report.body == task["body"]):
             task["draft" if report.state == ReportState.DRAFT else "last"] = report
     first = rows.get(ids[0])
     if first and first["leads"]:
-        first["explain"] = ladder_of(connection, first, request.today).asked
+        first["explain"] = load_escalation(
+            connection, Task.from_mapping(first), request.today
+        ).asked
     return list(rows.values())
 
 
@@ -106,7 +123,7 @@ WORKLIST = Worklist(
 
 
 def find(request: PageRequest, query: Query) -> tuple[list[Hit], bool]:
-    """Search a body's own tasks; who reads them all finds them in the office's list."""
+    """Search a body's own tasks. Those who may read all tasks find them in the office's list."""
     if not request.user.posts() or may(actor_of(request), READ, None):
         return [], False
     near = (T.words.contains(normalize_text(word), autoescape=True) for word in query.words)
@@ -120,9 +137,8 @@ def find(request: PageRequest, query: Query) -> tuple[list[Hit], bool]:
         Hit(row.title, f"{WORK}/{row.id}", joined(row.code, row.source_title), day=row.given_on)
         for row in rows
     )
-    return [hit for hit in hits if query.matches(terms_of(hit.title, hit.text))], len(
-        rows
-    ) == MAX_HITS
+    matching = [hit for hit in hits if query.matches(terms_of(hit.title, hit.text))]
+    return matching, len(rows) == MAX_HITS
 
 
 def todos(request: PageRequest) -> Iterator[Todo]:
@@ -134,21 +150,22 @@ def todos(request: PageRequest) -> Iterator[Todo]:
         owed = own_tasks(connection, request, "owed")
     for task in owed[:NAMED]:
         yield Todo(
-            title=gist(task["title"]),
-            detail=joined(task["code"], task["body"]),
-            path=f"{OWN}/{task['id']}",
+            title=gist(task.title),
+            detail=joined(task.code, task.body),
+            path=f"{OWN}/{task.id}",
             act=text(language, "doing.report"),
-            due=task["due"],
+            due=task.due,
         )
     if rest := owed[NAMED:]:
         title = text(language, "doing.todo_more", count=len(rest))
         action = text(language, "assignments.open_list")
-        yield Todo(title=title, path=OWN, act=action, due=rest[0]["due"])
+        yield Todo(title=title, path=OWN, act=action, due=rest[0].due)
 
 
-def own_tasks(connection: Connection, request: PageRequest, view: str) -> Sequence[RowMapping]:
+def own_tasks(connection: Connection, request: PageRequest, view: str) -> Sequence[Task]:
+    """Return the user's tasks in one of the views of `views_of`."""
     actor = own_actor(request)
     query = select(tasks).where(assigned_to(actor), views_of(actor)[view])
     if view == "finished":
         query = query.order_by(tasks.c.due.desc()).limit(FINISHED_SHOWN)
-    return connection.execute(query.order_by(tasks.c.due, tasks.c.id)).mappings().all()
+    return fetch_all(connection, Task, query.order_by(tasks.c.due, tasks.c.id))

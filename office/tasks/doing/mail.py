@@ -8,17 +8,18 @@ from sqlalchemy import exists, select
 
 from hub.catalogue import text
 from hub.errors import UserError
-from office.assignments.mail import send_to_link
+from office.assignments.mail import QueuedMail, send_to_link
 from office.kit.council.workspace import COUNCIL_WORK, call_in_workspace
+from office.kit.database.records import fetch_one
 from office.kit.notices.formatting import format_notice
 from office.kit.notices.outbox import LANGUAGE, Outbox, fresh_key
 from office.kit.tables.cells import format_value
 from office.outgoing.reached import note_mailed
 from office.tasks.doing.links import LINKS
-from office.tasks.doing.tables import keys, links, mails
+from office.tasks.doing.tables import TaskLink, keys, links, mails
 from office.tasks.rules import ENDING, OPEN, ReportState
-from office.tasks.store import COUNTED, is_correctable
-from office.tasks.tables import helpers, reports, tasks
+from office.tasks.store import COUNTED, find_task, is_correctable
+from office.tasks.tables import Task, helpers, reports, tasks
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
@@ -27,7 +28,6 @@ if TYPE_CHECKING:
 
     from office.kit.jobs import Job
 
-    Values = Mapping[Any, Any]
 
 GIVEN, TAKEN, WITHDRAWN = "tasks.notice_given", "tasks.notice_taken", "tasks.notice_withdrawn"
 # These ask for work, and are not mailed once it is done.
@@ -50,39 +50,47 @@ FOR_CORRECTIONS = ("tasks.notice_report_returned", "doing.notice_link")
 
 
 def mail_lead(
-    connection: Connection, task: Values, key: str, facts: Values, now: int, *, has_accounts: bool
+    connection: Connection,
+    task: Task,
+    key: str,
+    facts: Mapping[str, Any],
+    now: int,
+    *,
+    has_accounts: bool,
 ) -> None:
-    theirs = LINKS.held_by(task["id"], task["body"])
+    """Queue a notice for each link of the task's `body`, and mark or revoke links as it moves."""
+    theirs = LINKS.held_by(task.id, task.body)
     if key == TAKEN:
         connection.execute(links.update().where(theirs).values(taken_at=now))
     elif key == GIVEN:  # a task that comes back does not open its old links again
         LINKS.revoke_all(connection, theirs & links.c.taken_at.is_not(None), now)
-    for link in LINKS.for_mail(
-        connection, task["id"], task["body"], now, has_accounts=has_accounts
-    ):
+    for link in LINKS.for_mail(connection, task.id, task.body, now, has_accounts=has_accounts):
         OUTBOX.post(connection, link.id, key, facts, now)
 
 
-def _send(job: Job, mail: Row[Any]) -> None:
+def _send(job: Job, row: Row[Any]) -> None:
+    """Send a queued mail, in the workspace of its task."""
+    mail = QueuedMail.from_row(row)
     query = select(tasks.c.workspace).where(tasks.c.id == links.c.task, links.c.id == mail.link)
     with job.office.connect() as connection:
         workspace = connection.scalar(query) or COUNCIL_WORK  # the task may have been undone
-    call_in_workspace(workspace, _send_if_true, job, mail)
+    call_in_workspace(workspace, _send_if_current, job, mail)
 
 
-def _send_if_true(job: Job, mail: Row[Any]) -> None:
-    """What has become untrue while it waited is not sent."""
+def _send_if_current(job: Job, mail: QueuedMail) -> None:
+    """Send a queued mail, unless it has become untrue or needless while it waited."""
     with job.office.connect() as connection:
-        link = connection.execute(select(links).filter_by(id=mail.link)).one()
+        link = fetch_one(connection, TaskLink, select(links).filter_by(id=mail.link))
         theirs = tasks.c.body == link.body
         if mail.at > (link.taken_at or 0):  # what waited for a lead is not for a helper
             theirs |= exists().where(helpers.c.task == link.task, helpers.c.body == link.body)
-        query = select(tasks).filter_by(id=link.task).where(theirs, COUNTED)
-        task = connection.execute(query).first()
+        task = find_task(connection, link.task, theirs, COUNTED)
         reached = connection.scalar(select(keys.c.link).filter_by(link=link.id).limit(1))
-        is_done = task is not None and _is_done(connection, task, link, mail, bool(reached))
-    last = mail.key in (TAKEN, WITHDRAWN)
-    if link.revoked_at or is_done or last == bool(task) or (last and not reached):
+        is_needless = task is not None and _is_needless(connection, task, link, mail, bool(reached))
+    says_task_is_gone = mail.key in (TAKEN, WITHDRAWN)
+    is_untrue = says_task_is_gone != (task is None)
+    never_knew_task = says_task_is_gone and not reached
+    if link.revoked_at or is_needless or is_untrue or never_knew_task:
         raise UserError("assignments.mail_outdated")
     if task is None:
         _deliver(job, link, mail, "doing.mail_closed")
@@ -90,15 +98,18 @@ def _send_if_true(job: Job, mail: Row[Any]) -> None:
     about = {"code": task.code, "title": task.title, "day": format_value(task.due)}
     with fresh_key(job, LINKS.keys, link.id) as key:
         _deliver(job, link, mail, "doing.mail_text", source=task.source_title, **about, **key)
-    for paper in {task.paper, mail.facts.get("paper")} - {None}:  # the link opens these
+    for paper in filter(None, {task.paper, mail.facts.get("paper")}):  # the link opens these
         note_mailed(job, paper, [link.body])
 
 
-def _is_done(
-    connection: Connection, task: Row[Any], link: Row[Any], mail: Row[Any], reached: bool
+def _is_needless(
+    connection: Connection, task: Task, link: TaskLink, mail: QueuedMail, reached: bool
 ) -> bool:
-    """Of a finished task, only the last news is sent, and only to those who knew of the task."""
-    if mail.key in FOR_CORRECTIONS and is_correctable(connection, task._mapping):
+    """Return whether a mail need not be sent, because the work is done or handed in.
+
+    Of a finished task only the last news is sent, and only to a link that was `reached` before.
+    """
+    if mail.key in FOR_CORRECTIONS and is_correctable(connection, task):
         return False
     if task.status not in OPEN:
         later = exists().where(mails.c.link == link.id, mails.c.id > mail.id)
@@ -108,7 +119,8 @@ def _is_done(
     return mail.key in REQUESTS and connection.scalar(handed_in.limit(1)) is not None
 
 
-def _deliver(job: Job, link: Row[Any], mail: Row[Any], wording: str, **facts: str) -> None:
+def _deliver(job: Job, link: TaskLink, mail: QueuedMail, wording: str, **facts: str) -> None:
+    """Put the notice into the letter whose catalogue key is `wording`, and send it."""
     headline, detail = format_notice(mail, LANGUAGE)
     repeated = "title" in facts and detail == mail.facts.get("title")
     news = headline if repeated else f"{headline}\n{detail}".strip()

@@ -10,7 +10,10 @@ WITH_PIN = WithPin(DELEGATES | DEPUTIES)
 
 
 def work_pages(below: str, get: Handler) -> list[Page]:
-    """Return a page below a task, in the office and under My work. Handlers must call `doer`."""
+    """Return a page below a task, both in the office and under My work.
+
+    Its handler must call `get_visitor`, which checks the rights.
+    """
     return [
         Page(f"{WORK}/{{id}}{below}", LEAD.allowed, get),
         Page(f"{OWN}/{{id}}{below}", WITH_PIN, get, doors=SEAT_DOOR),

@@ -1,33 +1,37 @@
 """Mails a link in place of a task's notice to somebody who cannot sign in to the task."""
 
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
-from sqlalchemy import Connection, Row, select
+from sqlalchemy import Connection, Row
 
 from hub.auth.posts import DELEGATION_POSTS
 from hub.clock import localtime
 from office.assignments.contacts import people_of_lead
 from office.kit.formats import parse_id
 from office.kit.notices.mail import get_mailbox
+from office.kit.notices.tables import Notice
 from office.kit.rights.actors import actor, people_in_units
 from office.kit.rights.tables import unit
 from office.roster.in_office import has_mandate
 from office.tasks.doing.links import LINKS
 from office.tasks.doing.mail import OUTBOX
 from office.tasks.doing.tables import links
-from office.tasks.store import COUNTED, WORK, helpers_of
-from office.tasks.tables import tasks
+from office.tasks.store import COUNTED, WORK, find_task, helpers_of
+
+if TYPE_CHECKING:
+    from office.tasks.tables import Task, TaskHelper
 
 
-def mail_with_link(connection: Connection, notice: Row[Any], has_pin: bool, now: int) -> bool:
+def mail_with_link(connection: Connection, row: Row[Any], has_pin: bool, now: int) -> bool:
     """Queue a task's notice for its reader's personal link. Return False for other notices."""
+    notice = Notice.from_row(row)
     task, person = parse_id(notice.link.removeprefix(f"{WORK}/")), notice.person
     box = get_mailbox(connection, person)
     if not task or box is None or (has_pin and has_my_work(connection, person, now)):
         return False
     if body := body_served(connection, task, person, now):
         LINKS.ensure(connection, task, body, box.address, now, person=person)
-    own = LINKS.active(connection, links.c.task == task, links.c.person == person)
+    own = LINKS.list_active(connection, links.c.task == task, links.c.person == person)
     if own:
         OUTBOX.post(connection, own[-1].id, notice.key, notice.facts, now)
     return True
@@ -35,14 +39,15 @@ def mail_with_link(connection: Connection, notice: Row[Any], has_pin: bool, now:
 
 def body_served(connection: Connection, task: int, person: str, now: int) -> str | None:
     """Return the lead or co-operating body for which a person works on a task today."""
-    lead = connection.execute(select(tasks).filter_by(id=task).where(COUNTED)).mappings().first()
+    lead = find_task(connection, task, COUNTED)
     if lead is None:
         return None
     if person in people_of_lead(connection, lead, now):
-        return str(lead["body"])
-    for body in (lead, *helpers_of(connection, task)):
-        if person in people_in_units(connection, unit.c.id == body["unit"], now):
-            return str(body["body"])
+        return lead.body
+    bodies: list[Task | TaskHelper] = [lead, *helpers_of(connection, task)]
+    for body in bodies:
+        if person in people_in_units(connection, unit.c.id == body.unit, now):
+            return body.body
     return None
 
 

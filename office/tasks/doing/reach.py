@@ -12,14 +12,20 @@ from office.kit.notices.mail import receiving_mailbox
 
 
 def locked_out(connection: Connection, site: Site, people: Sequence[str]) -> list[str]:
-    """Return the names of those told of a task, if none can sign in to it or be mailed a link."""
+    """Return the names of these people if none of them can open a task, and else an empty list.
+
+    A person can open it by signing in, or on a link that is mailed to them.
+    """
     if not people or (
-        site.auth.settings.sends_mail and any(receiving_mailbox(connection, one) for one in people)
+        site.auth.settings.sends_mail
+        and any(receiving_mailbox(connection, person) for person in people)
     ):
         return []
-    told = [account for account in accounts.list_accounts(site.auth) if account.person in people]
-    can_open = any(_can_sign_in(site, account) for account in told)
-    return [] if can_open else [account.name for account in told]
+    notified = [
+        account for account in accounts.list_accounts(site.auth) if account.person in people
+    ]
+    can_open = any(_can_sign_in(site, account) for account in notified)
+    return [] if can_open else [account.name for account in notified]
 
 
 def _can_sign_in(site: Site, account: accounts.Account) -> bool:

@@ -2,31 +2,33 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
-from typing import TYPE_CHECKING, Any
+from collections.abc import Callable
+from typing import TYPE_CHECKING
 
 from msgspec import Struct
 from sqlalchemy import select
 
 from hub.auth.service import DAY
 from office.kit.changes import history
-from office.kit.database.rows import decode
+from office.kit.database.rows import Values, decode
 from office.kit.database.tables import changed_rows, changes
 from office.kit.rights.bodies import Body
 from office.tasks.rules import OPEN
 from office.tasks.store import helpers_of, is_correctable
-from office.tasks.tables import helpers, tasks
+from office.tasks.tables import Task, TaskHelper, helpers, tasks
 
 if TYPE_CHECKING:
     from sqlalchemy import Connection
 
 GRACE = 3 * DAY  # a form that was left open over a weekend is still taken
-Values = Mapping[Any, Any]
-Is = Callable[[Values], bool]
+LeadTest = Callable[[Task], bool]
+HelperTest = Callable[[Body], bool]
 
 
-class Hold(Struct, frozen=True):
-    task: Values  # for a former lead, as it was on its last day
+class TaskRole(Struct, frozen=True):
+    """The part that a body has, or had, in a task. It ended at `lost_at`, if that is set."""
+
+    task: Task  # for a former lead, as it was on its last day
     body: Body
     leads: bool
     lost_at: int | None = None
@@ -38,49 +40,63 @@ class Hold(Struct, frozen=True):
 
     @property
     def open(self) -> bool:
-        return not self.lost and self.task["status"] in OPEN
+        """Whether the body still has its part, and the task has not ended."""
+        return not self.lost and self.task.status in OPEN
 
     @property
     def takes_reports(self) -> bool:
         return self.open or self.corrects
 
 
-def hold_of(connection: Connection, task: Values, leads: Is, helps: Is) -> Hold | None:
-    """The change log says who had it, so nobody's typing is lost when it changes hands."""
+def find_role(
+    connection: Connection, task: Task, leads: LeadTest, helps: HelperTest
+) -> TaskRole | None:
+    """Return the role of the present or former lead or helper that the two tests recognise.
+
+    Former ones are found in the change log, so that nobody's typing is lost when a task changes
+    hands.
+    """
     if leads(task):
-        return Hold(task, _body(task), leads=True, corrects=is_correctable(connection, task))
-    if helper := next(filter(helps, helpers_of(connection, task["id"])), None):
-        return Hold(task, _body(helper), leads=False)
-    for revision in reversed(history(connection, tasks, task["id"])):
-        if revision.before and leads(revision.before):
-            return Hold(revision.before, _body(revision.before), leads=True, lost_at=revision.at)
-    return _former_helper(connection, task["id"], helps)
+        return TaskRole(task, _body(task), leads=True, corrects=is_correctable(connection, task))
+    if helper := next(filter(helps, map(_body, helpers_of(connection, task.id))), None):
+        return TaskRole(task, helper, leads=False)
+    for revision in reversed(history(connection, tasks, task.id)):
+        if revision.before and leads(earlier := _as_it_was(task, revision.before)):
+            return TaskRole(earlier, _body(earlier), leads=True, lost_at=revision.at)
+    return _former_helper(connection, task, helps)
 
 
-def just_ended(connection: Connection, hold: Hold, now: int) -> bool:
-    """Say that a hold which is no longer open was so when a form may have been begun."""
-    past = history(connection, tasks, hold.task["id"])
+def just_ended(connection: Connection, role: TaskRole, now: int) -> bool:
+    """Return whether a role that is no longer open ended less than `GRACE` ago."""
+    past = history(connection, tasks, role.task.id)
     ended = (
         revision.at for revision in past if revision.before and revision.before["status"] in OPEN
     )
-    return now < (hold.lost_at or max(ended, default=0)) + GRACE
+    return now < (role.lost_at or max(ended, default=0)) + GRACE
 
 
-def _former_helper(connection: Connection, task: int, helps: Is) -> Hold | None:
-    it = changed_rows.c
-    removed = select(it.before, changes.c.id, changes.c.at).join_from(changed_rows, changes)
-    removed = removed.where(it.table_name == helpers.name, it.after.is_(None))
-    near = removed.where(it.before.contains(str(task))).order_by(changes.c.id.desc())
-    for line, change, at in connection.execute(near).all():
-        if (helper := decode(helpers, line))["task"] == task and helps(helper):
-            then = [
-                revision.after
-                for revision in history(connection, tasks, task)
-                if revision.change <= change
-            ]
-            return Hold(then[-1] or {}, _body(helper), leads=False, lost_at=at) if then else None
+def _former_helper(connection: Connection, task: Task, helps: HelperTest) -> TaskRole | None:
+    """Return the role of a helper that was removed, with the task as it was then."""
+    logged = changed_rows.c
+    removed = select(logged.before, changes.c.id, changes.c.at).join_from(changed_rows, changes)
+    removed = removed.where(logged.table_name == helpers.name, logged.after.is_(None))
+    candidates = removed.where(logged.before.contains(str(task.id))).order_by(changes.c.id.desc())
+    for line, change, at in connection.execute(candidates).all():
+        helper = TaskHelper.from_mapping(decode(helpers, line))
+        if helper.task != task.id or not helps(_body(helper)):
+            continue
+        past = history(connection, tasks, task.id)
+        until_then = [revision.after for revision in past if revision.change <= change]
+        if not (until_then and until_then[-1]):
+            return None
+        return TaskRole(_as_it_was(task, until_then[-1]), _body(helper), leads=False, lost_at=at)
     return None
 
 
-def _body(row: Values) -> Body:
-    return Body(row["body"], row["unit"])
+def _as_it_was(task: Task, logged: Values) -> Task:
+    """Return a task with the values of a revision, which lacks columns that were added later."""
+    return Task.from_mapping(task.as_dict() | logged)
+
+
+def _body(holder: Task | TaskHelper) -> Body:
+    return Body(holder.body, holder.unit)

@@ -25,7 +25,8 @@ TASK = f"{PATH}/{{id}}"
 LINKED = f"{LINKS.keys.path}/{{key}}"
 
 
-def _of_one(home: str, path: str, allowed: Allowed, doors: tuple[Door, ...]) -> list[Page]:
+def _task_pages(home: str, path: str, allowed: Allowed, doors: tuple[Door, ...]) -> list[Page]:
+    """Return the pages of one task for one way in. The report is written at `path`."""
     return [
         Page(path, allowed, views.page, views.save, file=True, doors=doors),
         Page(f"{path}/files/{{file}}", allowed, views.file, doors=doors),
@@ -39,14 +40,14 @@ SLICE = Slice(
         [
             Page(WORK, LEAD.allowed, partial(filtered, lists.WORKLIST)),
             changes_page(f"{WORK}/changes", LEAD.allowed, tables=tasks.name),
-            *_of_one(f"{WORK}/{{id}}", f"{WORK}/{{id}}", LEAD.allowed, STAFF_DOOR),
+            *_task_pages(f"{WORK}/{{id}}", f"{WORK}/{{id}}", LEAD.allowed, STAFF_DOOR),
             Page(OWN, WITH_PIN, own_views.index, doors=SEAT_DOOR),
-            *_of_one(f"{OWN}/{{id}}", f"{OWN}/{{id}}", WITH_PIN, SEAT_DOOR),
+            *_task_pages(f"{OWN}/{{id}}", f"{OWN}/{{id}}", WITH_PIN, SEAT_DOOR),
             *work_pages("/paper", views.asking_paper),
             LINKS.zalo_page(),
             *LINKS.logged([Page(f"{LINKED}/paper", ANYBODY, views.asking_paper, doors=())]),
-            *LINKS.logged(_of_one(LINKED, LINKED, ANYBODY, ())),
-            *_of_one(TASK, f"{TASK}/report", ENTER.allowed, STAFF_DOOR),
+            *LINKS.logged(_task_pages(LINKED, LINKED, ANYBODY, ())),
+            *_task_pages(TASK, f"{TASK}/report", ENTER.allowed, STAFF_DOOR),
             Page(f"{TASK}/files/{{file}}", READ.allowed, views.sent_file),
             Page(f"{TASK}/link", ENTER.allowed, link_views.page, link_views.act),
         ]

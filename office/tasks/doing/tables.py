@@ -3,6 +3,7 @@
 from sqlalchemy import BigInteger, Column, Integer, Table, Text
 
 from db.tables import office
+from office.kit.database.records import Record
 from office.kit.link_keys import key_table
 from office.kit.notices.outbox import mail_table
 
@@ -21,5 +22,22 @@ links = Table(
     Column("person", Text, nullable=False, server_default=""),
     sqlite_autoincrement=True,
 )
+
+
+class TaskLink(Record, frozen=True):
+    """A link on which a body, or one person, works on a task without signing in."""
+
+    stored_in = links
+
+    id: int
+    task: int
+    body: str
+    address: str
+    owner: str
+    taken_at: int | None
+    revoked_at: int | None
+    person: str
+
+
 keys = key_table("task_link_key", links)
 mails = mail_table("task_mail", links)

@@ -23,11 +23,11 @@ from office.paperwork.store import load_editions
 from office.tasks import reports as task_reports
 from office.tasks import store
 from office.tasks.doing import drafts
-from office.tasks.doing.access import Doer, doer
+from office.tasks.doing.access import TaskVisitor, get_visitor
 from office.tasks.doing.drafts import TaskReports, get_reports
 from office.tasks.doing.evidence import EVIDENCE, LETTERS
 from office.tasks.doing.roles import just_ended
-from office.tasks.escalation.steps import as_lead_sees
+from office.tasks.escalation.steps import load_for_lead
 from office.tasks.permissions import get_readable
 from office.tasks.rules import ReportState, Status
 from office.tasks.tables import extensions, reports
@@ -44,10 +44,10 @@ if TYPE_CHECKING:
 def asking_paper(request: PageRequest) -> Response:
     """Send the issued paper that asks for the work, or its correction."""
     with request.site.office.connect() as connection:
-        hold = get_reports(request, connection).who.hold
-        if hold.lost or hold.task["status"] == Status.WITHDRAWN:
+        role = get_reports(request, connection).who.role
+        if role.lost or role.task.status == Status.WITHDRAWN:
             raise NotFound
-        asking = outgoing.c.id == hold.task["paper"], outgoing.c.state == State.ISSUED
+        asking = outgoing.c.id == role.task.paper, outgoing.c.state == State.ISSUED
         [first] = truthy_or_404(load_editions(connection, *asking, *not_withheld()))
         paper = first.current
     return send_file(request, or_404(paper.pdf), paper.notation.replace("/", "-"))
@@ -60,26 +60,30 @@ def page(
     *,
     late: bool = False,
 ) -> Response:
+    """Show a task with the form of its report. `late` says that the task takes no more reports."""
     with request.site.office.connect() as connection:
         written = get_reports(request, connection)
-        hold, task = written.who.hold, written.who.hold.task
-        urged = hold.leads and not (hold.lost or written.who.on_paper)
+        role, task = written.who.role, written.who.role.task
+        sees_escalation = role.leads and not (role.lost or written.who.on_paper)
         values = {
-            "in_grace": hold.lost and just_ended(connection, hold, request.now),
-            "helping": () if hold.lost else store.helpers_of(connection, task["id"]),
-            "ladder": as_lead_sees(connection, task, request.today) if urged else None,
+            "in_grace": role.lost and just_ended(connection, role, request.now),
+            "helping": () if role.lost else store.helpers_of(connection, task.id),
+            "escalation": load_for_lead(connection, task, request.today)
+            if sees_escalation
+            else None,
         }
     form, language = form or written.form(), request.user.language
     if refusal and not form.errors:
         form.validate()  # or what no field can read would be shown as empty
-    for name, field in form.fields.items():  # a draft needs none, yet none is "optional"
+    for name, field in form.fields.items():  # a draft may lack them, but a report may not
         field.required = name not in ("notation", "amount_done")
-    if hold.corrects:
+    if role.corrects:
         form["text"].label.text = text(language, "doing.correction_text")
     if "amount_done" in form:
-        whole = f"{format_number(language, task['amount'])} {task['amount_of']}".strip()
+        assert task.amount is not None  # the form has the field only for a task with an amount
+        whole = f"{format_number(language, task.amount)} {task.amount_of}".strip()
         form["amount_done"].label.text = text(language, "doing.amount_of", whole=whole)
-    sections = load_sections(request, Slot.WORK, task["subject"])
+    sections = load_sections(request, Slot.WORK, task.subject)
     shown = {"form": form, "refusal": refusal, "sections": sections}
     return written.who.show(
         "report.html", written=written, late=late, pictures=IMAGE_TYPES, **shown, **values
@@ -91,64 +95,74 @@ def save(request: PageRequest) -> Response:
     with request.site.office.connect() as connection:
         before = get_reports(request, connection)
     try:
-        uploads, unfit = EVIDENCE.keep_uploads(request, before.draft["id"] if before.draft else 0)
+        uploads, upload_error = EVIDENCE.keep_uploads(
+            request, before.draft.id if before.draft else 0
+        )
         with change(request.site.office, before.who.by, request.now) as tx:
             written = get_reports(request, tx.connection)
-            if not (who := written.who).hold.takes_reports and unfit:
-                raise unfit  # what is handed in cannot be mended afterwards
-            keep = _draft if who.hold.takes_reports else _hand_in
-            form, report = keep(tx, written, uploads)
+            if not (who := written.who).role.takes_reports and upload_error:
+                raise upload_error  # what is handed in cannot be corrected afterwards
+            store_form = _save_draft if who.role.takes_reports else _hand_in
+            form, report = store_form(tx, written, uploads)
     except UserError as error:
         return page(request, refusal=error)
-    if form is not None or unfit or not who.hold.takes_reports:
-        return page(request, form, unfit, late=not who.hold.takes_reports)
+    if form is not None or upload_error or not who.role.takes_reports:
+        return page(request, form, upload_error, late=not who.role.takes_reports)
     if request.form.get("act") == "send":
         return _send(who, report)
     place = "#evidence" if uploads or "remove" in request.form else ""
     return request.redirect(who.address(who.report, saved=1) + place)
 
 
-def _send(who: Doer, report: int) -> Response:
-    request = who.ask
+def _send(who: TaskVisitor, report: int) -> Response:
+    """Hand in the saved draft, and redirect to the report's page."""
+    request = who.request
     with change(request.site.office, who.by, request.now) as tx:
-        if store.read(tx.connection, report, reports)["state"] == ReportState.DRAFT:
+        if store.get_report(tx.connection, report).state == ReportState.DRAFT:
             task_reports.send(tx, report)  # a change of its own, so that undoing leaves the draft
     return request.redirect(who.address(who.report, done=tx.id))
 
 
-def _draft(tx: Change, written: TaskReports, uploads: StoredFiles) -> tuple[ReportForm | None, int]:
-    """Return the form if it must be shown again. Its files are kept in any case."""
-    request, form = written.who.ask, written.form()
+def _save_draft(
+    tx: Change, written: TaskReports, uploads: StoredFiles
+) -> tuple[ReportForm | None, int]:
+    """Save the draft. Return the form if it must be shown again, and the draft's id.
+
+    The files are kept even if the form is not valid.
+    """
+    request, form = written.who.request, written.form()
     sending, accepted = request.form.get("act") == "send", form.accepted()
     if sending and accepted and written.last and written.repeats(form.data, uploads):
-        return None, written.last["id"]
+        return None, written.last.id
     digests = {entry.file for entry in written.files_of(written.start)} | {
         value for value, _ in uploads
     }
     if sending and accepted:
-        accepted = form.complete(written.who.hold.task, request.today, has_files=bool(digests))
+        accepted = form.complete(written.who.role.task, request.today, has_files=bool(digests))
     if (
         sending
         and accepted
         and written.start
-        and written.says(written.returned, form.data, digests)
+        and written.has_content(written.returned, form.data, digests)
     ):
         form["text"].errors, accepted = [text(form.language, "doing.unmended")], False
     draft = drafts.save(tx, written, form.data if accepted else {}, uploads)
     if sending and accepted and not request.form.get("anyway"):
-        form.question_amount(written.who.hold.task)
-    return None if accepted and not form.errors else form, draft
+        form.question_amount(written.who.role.task)
+    is_complete = accepted and not form.errors
+    return (None if is_complete else form), draft
 
 
 def _hand_in(tx: Change, written: TaskReports, uploads: StoredFiles) -> tuple[None, int]:
-    """The task has ended or changed hands under somebody's hands: the office gets all they had."""
-    said = drafts.as_typed(written)
-    if written.repeats(said, uploads):
+    """Hand in whatever was typed for a task that has meanwhile ended or changed hands."""
+    typed = drafts.as_typed(written)
+    if written.repeats(typed, uploads):
         return None, 0
-    begun = written.draft or just_ended(tx.connection, written.who.hold, tx.now)
-    if not (begun and (written.draft or uploads or written.who.ask.form.get("text", "").strip())):
+    was_begun = written.draft or just_ended(tx.connection, written.who.role, tx.now)
+    has_content = written.draft or uploads or written.who.request.form.get("text", "").strip()
+    if not (was_begun and has_content):
         raise UserError("doing.not_taken")
-    report = drafts.save(tx, written, said, uploads)
+    report = drafts.save(tx, written, typed, uploads)
     task_reports.send(tx, report, as_it_is=True)
     return None, report
 
@@ -156,12 +170,12 @@ def _hand_in(tx: Change, written: TaskReports, uploads: StoredFiles) -> tuple[No
 def undo(request: PageRequest) -> Response:
     """Take back one's own report or request, unless somebody has gone on with it."""
     with request.site.office.connect() as connection:
-        acting_user = doer(request, connection).by
+        acting_user = get_visitor(request, connection).by
     with change(request.site.office, acting_user, request.now) as tx:
         written, asked = get_reports(request, tx.connection), parse_id(request.form.get("undo", ""))
         who, done = written.who, revisions(tx.connection, asked)
-        sent = [revision for revision in done if _sends(revision, who.hold.task["id"])]
-        if not (sent and who.hold.takes_reports):
+        sent = [revision for revision in done if _is_sending(revision, who.role.task.id)]
+        if not (sent and who.role.takes_reports):
             raise UserError("data.not_yours")
         if written.draft and sent[0].table == reports.name:
             raise UserError("data.changed_since")
@@ -169,7 +183,8 @@ def undo(request: PageRequest) -> Response:
     return request.redirect(who.address(who.report))
 
 
-def _sends(revision: Revision, task: int) -> bool:
+def _is_sending(revision: Revision, task: int) -> bool:
+    """Return whether a revision handed in a report on this task, or asked for more time."""
     after = revision.after or {}
     steps = (reports.name, ReportState.DRAFT, ReportState.SENT), (extensions.name, None, "asked")
     step = revision.table, (revision.before or {}).get("state"), after.get("state")
@@ -177,6 +192,7 @@ def _sends(revision: Revision, task: int) -> bool:
 
 
 def file(request: PageRequest) -> Response:
+    """Send a file of one of the reports or requests that the visitor may read."""
     with request.site.office.connect() as connection:
         written = get_reports(request, connection)
     return send_attachment(request, [*written.files, *written.letters])
@@ -186,8 +202,8 @@ def sent_file(request: PageRequest) -> Response:
     """Hand the council the evidence of any report or request that was sent."""
     with request.site.office.connect() as connection:
         task = get_readable(connection, actor_of(request), parse_id(request.path["id"]))
-        sent = select(reports.c.id).filter_by(task=task["id"])
+        sent = select(reports.c.id).filter_by(task=task.id)
         ids = connection.scalars(sent.where(reports.c.state != ReportState.DRAFT)).all()
-        asked = connection.scalars(select(extensions.c.id).filter_by(task=task["id"])).all()
+        asked = connection.scalars(select(extensions.c.id).filter_by(task=task.id)).all()
         rows = [*EVIDENCE.of(connection, ids), *LETTERS.of(connection, asked)]
     return send_attachment(request, rows)

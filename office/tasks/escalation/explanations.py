@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from hub.errors import UserError
 from office.deadlines.calculator import Deadlines
@@ -10,69 +10,77 @@ from office.kit.derived_columns import empty_text_values
 from office.kit.tables.cells import format_value
 from office.tasks import notifications
 from office.tasks.escalation.rules import ExplanationStatus
-from office.tasks.escalation.tables import explanations
+from office.tasks.escalation.tables import DelayExplanation, explanations
 
 if TYPE_CHECKING:
     from datetime import date
 
-    from sqlalchemy import Row
-
     from office.kit.changes import Change
-    from office.tasks.escalation.steps import Ladder
+    from office.tasks.escalation.steps import Escalation
 
 
-def ask(tx: Change, ladder: Ladder, question: str, limit: str, day: date) -> int:
-    """`limit` is a code of the rule table; it counts from `day`."""
-    if not ladder.failing:
+def ask(tx: Change, escalation: Escalation, question: str, limit: str, day: date) -> int:
+    """Ask the lead to explain its delay, and return the request's id.
+
+    `limit` is the code of a time limit in the rule table. It counts from `day`.
+    """
+    if not escalation.failing:
         raise UserError("escalation.no_cause")
-    if ladder.asked or ladder.given:
+    if escalation.asked or escalation.given:
         raise UserError("escalation.asked_already")
-    due, task = Deadlines(tx.connection).due(limit, day), ladder.task
-    whose = {"task": task["id"], "body": task["body"], "owner": tx.by.actor, "on_paper": False}
-    said = {"state": ExplanationStatus.ASKED, "question": question, "asked_on": day}
+    due, task = Deadlines(tx.connection).due(limit, day), escalation.task
+    asker = {"task": task.id, "body": task.body, "owner": tx.by.actor, "on_paper": False}
+    content = {"state": ExplanationStatus.ASKED, "question": question, "asked_on": day}
     dated = {"due": due.day, "basis": due.rule.basis}
     payload = {"until": format_value(due.day), "reason": question}
     notifications.notify_lead(tx.connection, task, "escalation.notice_asked", tx.now, **payload)
-    return int(tx.insert(explanations, **empty_text_values(explanations) | whose | said | dated))
+    return int(tx.insert(explanations, **empty_text_values(explanations) | asker | content | dated))
 
 
 def give(
-    tx: Change, ladder: Ladder, text: str, notation: str, paper_day: date | None = None
+    tx: Change, escalation: Escalation, text: str, notation: str, paper_day: date | None = None
 ) -> int:
-    """Answer the open request, also after its deadline. The office gives the day of a paper."""
-    row = _owed(ladder)
-    given = {"given_by": tx.by.actor, "given_on": paper_day or ladder.today}
-    said = {"text": text, "notation": notation, "on_paper": paper_day is not None}
-    tx.update(explanations, row.id, state=ExplanationStatus.GIVEN, **given, **said)
-    notifications.notify_owner(tx, ladder.task, "escalation.notice_given")
-    return int(row.id)
+    """Answer the open request, even after its deadline, and return its id.
+
+    `paper_day` is set when the office enters an answer that came on paper.
+    """
+    explanation = _require_owed(escalation)
+    given = {"given_by": tx.by.actor, "given_on": paper_day or escalation.today}
+    content = {"text": text, "notation": notation, "on_paper": paper_day is not None}
+    tx.update(explanations, explanation.id, state=ExplanationStatus.GIVEN, **given, **content)
+    notifications.notify_owner(tx, escalation.task, "escalation.notice_given")
+    return explanation.id
 
 
-def withdraw(tx: Change, ladder: Ladder) -> int:
-    row = _owed(ladder)
-    tx.update(explanations, row.id, state=ExplanationStatus.WITHDRAWN)
-    notifications.notify_lead(tx.connection, ladder.task, "escalation.notice_withdrawn", tx.now)
-    return int(row.id)
+def withdraw(tx: Change, escalation: Escalation) -> int:
+    """Withdraw the open request, notify the lead, and return the request's id."""
+    explanation = _require_owed(escalation)
+    tx.update(explanations, explanation.id, state=ExplanationStatus.WITHDRAWN)
+    notifications.notify_lead(tx.connection, escalation.task, "escalation.notice_withdrawn", tx.now)
+    return explanation.id
 
 
-def judge(tx: Change, ladder: Ladder, seen: int, *, accepted: bool, verdict: str) -> int:
-    """`seen` is the explanation that was read. Nobody accepts their own."""
-    if (row := ladder.given) is None or row.id != seen:
+def judge(tx: Change, escalation: Escalation, seen: int, *, accepted: bool, verdict: str) -> int:
+    """Accept or refuse the explanation that awaits its verdict. Nobody accepts their own.
+
+    `seen` is the id of the explanation that the user has read.
+    """
+    if (explanation := escalation.given) is None or explanation.id != seen:
         raise UserError("tasks.moved_on")
     if not accepted and not verdict:
         raise UserError("tasks.reason_needed")
-    if accepted and row.given_by == tx.by.actor and not row.on_paper:
+    if accepted and explanation.given_by == tx.by.actor and not explanation.on_paper:
         raise UserError("escalation.own_explanation")
     state = ExplanationStatus.ACCEPTED if accepted else ExplanationStatus.REFUSED
-    judged = {"verdict": verdict, "judged_by": tx.by.actor, "judged_on": ladder.today}
-    tx.update(explanations, row.id, state=state, **judged)
-    if row.body == ladder.task["body"]:
+    judged = {"verdict": verdict, "judged_by": tx.by.actor, "judged_on": escalation.today}
+    tx.update(explanations, explanation.id, state=state, **judged)
+    if explanation.body == escalation.task.body:
         key = f"escalation.notice_{state}"
-        notifications.notify_lead(tx.connection, ladder.task, key, tx.now, reason=verdict)
+        notifications.notify_lead(tx.connection, escalation.task, key, tx.now, reason=verdict)
     return seen
 
 
-def _owed(ladder: Ladder) -> Row[Any]:
-    if ladder.asked is None:
+def _require_owed(escalation: Escalation) -> DelayExplanation:
+    if escalation.asked is None:
         raise UserError("escalation.none_owed")
-    return ladder.asked
+    return escalation.asked

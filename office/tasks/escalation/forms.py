@@ -12,7 +12,7 @@ LIMITS = {code: f"escalation.limit_{code}" for code in EXPLAINING_LIMITS}
 
 
 class PastForm(Form):
-    """Its `day` lies between two days that the page sets."""
+    """A form whose `day` must lie between `first` and `last`, which the page sets."""
 
     first, last = date.min, date.max
 
@@ -28,6 +28,8 @@ class LetterForm(Form):
 
 
 class EnteredForm(PastForm):
+    """A step whose paper was written elsewhere."""
+
     notation = TextField("escalation.field_notation", required=True, longest=60)
     day = DateField("escalation.field_day", required=True)
 
@@ -44,6 +46,8 @@ class ExplainForm(Form):
 
 
 class PaperForm(ExplainForm, PastForm):
+    """An explanation that came on paper."""
+
     day = DateField("escalation.field_day", required=True)
 
 

@@ -15,26 +15,28 @@ from office.tasks.doing.drafts import get_reports
 from office.tasks.escalation import explanations
 from office.tasks.escalation.forms import ExplainForm
 from office.tasks.escalation.papers import get_step
-from office.tasks.escalation.steps import Ladder, as_lead_sees
+from office.tasks.escalation.steps import Escalation, load_for_lead
 
 if TYPE_CHECKING:
     from sqlalchemy import Connection
     from starlette.responses import Response
 
     from hub.web.requests import PageRequest
-    from office.tasks.doing.access import Doer
+    from office.tasks.doing.access import TaskVisitor
 
 
-def _lead(request: PageRequest, connection: Connection) -> tuple[Doer, Ladder]:
+def _get_lead(request: PageRequest, connection: Connection) -> tuple[TaskVisitor, Escalation]:
+    """Return the visitor and what they may see. Anybody but the present lead gets NotFound."""
     who = get_reports(request, connection).who
-    if not who.hold.leads or who.hold.lost:
+    if not who.role.leads or who.role.lost:
         raise NotFound
-    return who, as_lead_sees(connection, who.hold.task, request.today)
+    return who, load_for_lead(connection, who.role.task, request.today)
 
 
 def page(request: PageRequest) -> Response:
+    """Show the lead its explanations, or save the one that it has sent."""
     with request.site.office.connect() as connection:
-        who, ladder = _lead(request, connection)
+        who, escalation = _get_lead(request, connection)
     form, error = ExplainForm(request.user.language, request.form or None), None
     try:
         if request.form and form.accepted():
@@ -42,22 +44,22 @@ def page(request: PageRequest) -> Response:
             return request.redirect(f"{who.home}/explain")
     except UserError as refused:
         error = refused
-    values = {"who": who, "ladder": ladder, "form": form, "refusal": error}
+    values = {"who": who, "escalation": escalation, "form": form, "refusal": error}
     return render(request, "escalation/explain.html", layout=who.layout, **values)
 
 
-def _give(request: PageRequest, who: Doer, text: str, notation: str) -> None:
+def _give(request: PageRequest, who: TaskVisitor, text: str, notation: str) -> None:
     with change(request.site.office, who.by, request.now) as tx:
-        ladder = _lead(request, tx.connection)[1]
-        if not (ladder.given and ladder.given.text == text):  # else the form came twice
-            explanations.give(tx, ladder, text, notation)
+        escalation = _get_lead(request, tx.connection)[1]
+        if not (escalation.given and escalation.given.text == text):  # else the form came twice
+            explanations.give(tx, escalation, text, notation)
 
 
 def paper(request: PageRequest) -> Response:
     """Send the lead a step's issued paper, or its correction."""
     with request.site.office.connect() as connection:
-        ladder = _lead(request, connection)[1]
-        step = get_step(request, ladder)
+        escalation = _get_lead(request, connection)[1]
+        step = get_step(request, escalation)
         edition = or_404(get_edition(connection, step.paper or 0)).current
-    name = f"{say(f'escalation.rung_{step.rung}')} {ladder.task['code']}.pdf"
+    name = f"{say(f'escalation.rung_{step.rung}')} {escalation.task.code}.pdf"
     return send_file(request, or_404(edition.pdf), name)

@@ -9,6 +9,7 @@ from sqlalchemy import func, select
 from hub.catalogue import text
 from office.kit.council.cached_sql import cached_sql
 from office.kit.council.workspace_sql import in_workspace
+from office.kit.database.records import fetch_all
 from office.kit.paging import Paginator
 from office.kit.rendering import render
 from office.kit.rights import actor_of, may
@@ -16,12 +17,12 @@ from office.kit.today import Todo
 from office.outgoing.operations import STANDING, UNISSUED
 from office.outgoing.tables import outgoing
 from office.tasks.escalation.rules import SETTLED, ExplanationStatus, Rung
-from office.tasks.escalation.steps import ladders_of
+from office.tasks.escalation.steps import load_escalations
 from office.tasks.escalation.tables import explanations, steps
 from office.tasks.permissions import GIVE, decidable, led_by, readable
 from office.tasks.rules import Status
 from office.tasks.store import BACKLOG, PATH, SUSPENDED, WORK, overdue
-from office.tasks.tables import tasks
+from office.tasks.tables import Task, tasks
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -46,16 +47,16 @@ _OWED = (
 
 @cached_sql
 def views(today: date) -> dict[str, ColumnElement[bool]]:
-    """Say in SQL what `Ladder.next` says of one task."""
+    """Return the condition of each view of the list. "due" is `Escalation.next` in SQL."""
     stepped = select(steps.c.task).select_from(_STEPS)
     unissued = stepped.where(outgoing.c.state.in_(UNISSUED))
     given = select(explanations.c.task).filter_by(state=ExplanationStatus.GIVEN)
-    resting = stepped.where(
+    not_due = stepped.where(
         steps.c.body == _TASK.c.body,
         steps.c.paper.is_(None) | outgoing.c.state.in_(STANDING),
         (steps.c.wait_until >= today) | (steps.c.rung == Rung.COUNCIL),
     )
-    query = unissued.union(given, resting, _OWED.where(explanations.c.due >= today))
+    query = unissued.union(given, not_due, _OWED.where(explanations.c.due >= today))
     failing = overdue(today) | (tasks.c.status == Status.UNSATISFACTORY)
     untouched = BACKLOG & tasks.c.id.not_in(select(steps.c.task))  # Today has its own line for it
     return {
@@ -71,6 +72,7 @@ def views(today: date) -> dict[str, ColumnElement[bool]]:
 def _count_each(
     whose: ColumnElement[bool], *conditions: ColumnElement[bool]
 ) -> Select[*tuple[Any, ...]]:
+    """Select one row that counts the tasks of `whose` for each condition."""
     each = (
         select(func.count())
         .select_from(tasks)
@@ -82,41 +84,48 @@ def _count_each(
 
 
 def _counts(
-    connection: Connection, among: dict[str, ColumnElement[bool]], whose: ColumnElement[bool]
+    connection: Connection, conditions: dict[str, ColumnElement[bool]], whose: ColumnElement[bool]
 ) -> dict[str, int]:
+    """Return how many tasks of `whose` meet each named condition."""
     return dict(
-        zip(among, connection.execute(_count_each(whose, *among.values())).one(), strict=True)
+        zip(
+            conditions,
+            connection.execute(_count_each(whose, *conditions.values())).one(),
+            strict=True,
+        )
     )
 
 
 def every(request: PageRequest) -> Response:
+    """Show one view of the list, with all readable tasks or only those that the user decides."""
     day = request.today
-    among, mine = views(day), request.query.get("mine") == "yes"
-    view = request.query.get("view", "") if request.query.get("view") in among else "due"
+    conditions, mine = views(day), request.query.get("mine") == "yes"
+    view = request.query.get("view", "") if request.query.get("view") in conditions else "due"
     whose = decidable(actor_of(request), day) if mine else readable(actor_of(request))
     listed = (
         select(tasks)
-        .where(among[view], whose, in_workspace(tasks))
+        .where(conditions[view], whose, in_workspace(tasks))
         .order_by(tasks.c.due, tasks.c.id)
     )
     with request.site.office.connect() as connection:
-        counts = _counts(connection, among, whose)
+        counts = _counts(connection, conditions, whose)
         paginator = Paginator(request, counts[view], PAGE, first=0)
-        rows = connection.execute(listed.limit(PAGE).offset(paginator.offset)).mappings().all()
-        ladders = ladders_of(connection, rows, day)
-    values = {"ladders": ladders, "counts": counts, "view": view, "mine": mine}
+        rows = fetch_all(connection, Task, listed.limit(PAGE).offset(paginator.offset))
+        escalations = load_escalations(connection, rows, day)
+    values = {"escalations": escalations, "counts": counts, "view": view, "mine": mine}
     return render(request, "escalation/every.html", paginator=paginator, **values)
 
 
 def today(request: PageRequest) -> Iterator[Todo]:
+    """Yield the explanations that the user owes, and a line for each view that has their tasks."""
     actor, language = actor_of(request), request.user.language
-    among = {
+    conditions = {
         value: condition for value, condition in views(request.today).items() if value != "all"
     }
     with request.site.office.connect() as connection:
         owed = connection.execute(_own_owed(led_by(actor))).all()
         giving = may(actor, GIVE, None)
-        counts = _counts(connection, among, decidable(actor, request.today)) if giving else {}
+        counts = _counts(connection, conditions, decidable(actor, request.today)) if giving else {}
     for row in owed:
         title, action = (
             text(language, "escalation.todo_explain", code=row.code),
@@ -137,6 +146,7 @@ def today(request: PageRequest) -> Iterator[Todo]:
 
 @cached_sql
 def _own_owed(condition: ColumnElement[bool]) -> Select[int, str, str, date]:
+    """Select the tasks that meet a condition and whose lead owes an explanation."""
     query = select(tasks.c.id, tasks.c.code, tasks.c.title, explanations.c.due)
     owed = explanations.c.state == ExplanationStatus.ASKED, explanations.c.body == tasks.c.body
     query = query.join_from(explanations, tasks).where(

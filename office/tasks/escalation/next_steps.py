@@ -12,22 +12,22 @@ from office.tasks.escalation.rules import Rung
 
 if TYPE_CHECKING:
     from hub.web.requests import PageRequest
-    from office.tasks.escalation.steps import Ladder
+    from office.tasks.escalation.steps import Escalation
 
 
-def ways_on(request: PageRequest, ladder: Ladder) -> dict[str, str]:
-    """Return the page of each such step that was begun, if the visitor may open it."""
-    task, session = ladder.task, request.site.sessions.schedule().council
-    title = say("escalation.supervised_again", title=task["title"])
-    begun = {"title": title[:300], "bodies": task["body"]}
-    ways = {
+def arrangement_pages(request: PageRequest, escalation: Escalation) -> dict[str, str]:
+    """Return the page of each such step that was begun, if the user may open it."""
+    task, session = escalation.task, request.site.sessions.schedule().council
+    title = say("escalation.supervised_again", title=task.title)
+    begun = {"title": title[:300], "bodies": task.body}
+    pages = {
         Rung.HEARING: "/office/import",
         Rung.QUESTIONING: f"{SESSION}/questioning".format(session=session) if session else "",
         Rung.SUPERVISION: f"/office/supervision/new?{urlencode(begun)}",
     }
-    taken = {row.rung for row in ladder.of_lead if ladder.failing}
+    taken = {step.rung for step in escalation.of_lead if escalation.failing}
     return {
-        rung: way
-        for rung, way in ways.items()
-        if rung in taken and way and may_see(request.site, request.user, way)
+        rung: page
+        for rung, page in pages.items()
+        if rung in taken and page and may_see(request.site, request.user, page)
     }

@@ -8,6 +8,8 @@ from office.tasks.rules import Status, status_on
 
 
 class Rung(StrEnum):
+    """The kinds of step that the council takes about a late task, the mildest first."""
+
     URGE = auto()
     URGE_AGAIN = auto()
     SUPERIOR = auto()
@@ -34,6 +36,7 @@ SETTLED = (Status.DONE, Status.WITHDRAWN)  # nothing is left to urge or to expla
 
 
 def is_failing(status: str, due: date, today: date) -> bool:
+    """Return whether a task is overdue, unsatisfactory or not implemented."""
     return status_on(status, due, today) in FAILING
 
 

@@ -1,4 +1,4 @@
-"""Registers the ladder of a late task, its papers, and explanations of delay."""
+"""Registers the escalation of a late task, its papers, and explanations of delay."""
 
 from sqlalchemy import select
 
@@ -19,7 +19,7 @@ _BELOW = ("", "/{form}", "/steps/{rung}/entered")
 OWN_PAGES = tuple(ONE + value for value in _BELOW)
 
 
-def _of_lead(home: str, allowed: Allowed, doors: tuple[Door, ...]) -> list[Page]:
+def _lead_pages(home: str, allowed: Allowed, doors: tuple[Door, ...]) -> list[Page]:
     return [
         Page(f"{home}/explain", allowed, lead_views.page, lead_views.page, doors=doors),
         Page(f"{home}/papers/{{step}}", allowed, lead_views.paper, doors=doors),
@@ -37,9 +37,9 @@ SLICE = Slice(
         Page(f"{ONE}/steps/{{rung}}/entered", GIVE.allowed, views.enter_step, views.enter_step),
         Page(f"{ONE}/papers/{{step}}", GIVE.allowed, papers.paper, papers.withdraw),
         Page(f"{ONE}/papers/{{step}}/{{format}}", READ.allowed, papers.file),
-        *_of_lead(f"{WORK}/{{id}}", LEAD.allowed, STAFF_DOOR),
-        *_of_lead(f"{OWN}/{{id}}", WITH_PIN, SEAT_DOOR),
-        *LINKS.logged(_of_lead(f"{LINKS.keys.path}/{{key}}", ANYBODY, ())),
+        *_lead_pages(f"{WORK}/{{id}}", LEAD.allowed, STAFF_DOOR),
+        *_lead_pages(f"{OWN}/{{id}}", WITH_PIN, SEAT_DOOR),
+        *LINKS.logged(_lead_pages(f"{LINKS.keys.path}/{{key}}", ANYBODY, ())),
     ],
     entries=[
         Entry(Area.FOLLOW_UP, "escalation.title", LIST, pages=OWN_PAGES, parent="/office/tasks")

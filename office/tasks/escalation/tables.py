@@ -1,10 +1,13 @@
 """The steps that were taken, the explanations that were asked for, and the letters' wording."""
 
+from datetime import date
+
 from sqlalchemy import Boolean, Column, Date, ForeignKey, Integer, Table, Text
 
 from db.tables import office
 from office.kit import citizen_words
 from office.kit.citizen_words import Whose
+from office.kit.database.records import Record
 from office.outgoing.tables import outgoing
 from office.tasks.tables import tasks
 
@@ -23,6 +26,23 @@ steps = Table(
     Column("wait_until", Date),  # the last day for an answer to it
     sqlite_autoincrement=True,
 )
+
+
+class EscalationStep(Record, frozen=True):
+    """A step that was taken about a late task."""
+
+    stored_in = steps
+
+    id: int
+    task: int
+    rung: str
+    owner: str
+    body: str
+    paper: int | None
+    day: date | None
+    notation: str
+    wait_until: date | None
+
 
 explanations = Table(
     "task_explanation",
@@ -46,6 +66,31 @@ explanations = Table(
     Column("judged_on", Date),
     sqlite_autoincrement=True,
 )
+
+
+class DelayExplanation(Record, frozen=True):
+    """A request to explain a delay, with the answer and the verdict on it."""
+
+    stored_in = explanations
+
+    id: int
+    task: int
+    owner: str
+    body: str
+    state: str
+    question: str
+    asked_on: date
+    due: date
+    basis: str
+    text: str
+    notation: str
+    on_paper: bool
+    given_by: str
+    given_on: date | None
+    verdict: str
+    judged_by: str
+    judged_on: date | None
+
 
 wordings = Table(
     "task_step_wording",

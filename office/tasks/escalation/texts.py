@@ -23,7 +23,7 @@ if TYPE_CHECKING:
 
     from hub.web.requests import PageRequest
     from office.official.document import Signer
-    from office.tasks.escalation.steps import Ladder
+    from office.tasks.escalation.steps import Escalation
 
 SLOTS = ("body", "to", "council", "task", "source", "due", "status", "earlier", "limit")
 WORDING = Wording("escalation", wordings, SLOTS, (*RUNGS, "above", "capacity", "recipients"))
@@ -50,63 +50,69 @@ class WordingForm(Form):
 
 
 def usual_signers(request: PageRequest, words: Mapping[str, str]) -> tuple[Signer, ...]:
+    """Return the signers that the office has chosen for these papers in their templates."""
     is_usual = words["capacity"] == say("escalation.usual_capacity")
     return preferred_signers(request, words["signer"], "" if is_usual else words["capacity"])
 
 
 def addressee_of(words: Mapping[str, str], rung: Rung, body: str, council: str) -> str:
-    highest = say("delegation.reports_to") if for_delegation() else _named(council)
+    """Return whom a step's paper goes to: the body, its superior, or the council."""
+    highest = say("delegation.reports_to") if for_delegation() else _council_name(council)
     return {Rung.SUPERIOR: words["above"], Rung.COUNCIL: highest}.get(rung) or body
 
 
 def recipients_of(words: Mapping[str, str], to: str, body: str) -> tuple[str, ...]:
+    """Return the paper's list of recipients, each once."""
     return tuple(filter(None, dict.fromkeys((to, body, *words["recipients"].splitlines()))))
 
 
-def quoted_values(connection: Connection, ladder: Ladder) -> tuple[str, ...]:
+def quoted_values(connection: Connection, escalation: Escalation) -> tuple[str, ...]:
     """Return what the record puts into a step's template."""
-    return tuple(filter(None, _values(connection, ladder).values()))
+    return tuple(filter(None, _values(connection, escalation).values()))
 
 
-def proposed_text(connection: Connection, ladder: Ladder, rung: Rung, to: str, council: str) -> str:
+def proposed_text(
+    connection: Connection, escalation: Escalation, rung: Rung, to: str, council: str
+) -> str:
     """Return the salutation and the filled template of a step."""
-    values = _values(connection, ladder) | {"to": to, "council": _named(council)}
+    values = _values(connection, escalation) | {"to": to, "council": _council_name(council)}
     filled = WORDING.filled(WORDING.read(connection)[rung], values)
     lines = (say("escalation.dear", body=to), *map(str.strip, filled.splitlines()))
     return "\n".join(filter(None, lines))
 
 
-def _values(connection: Connection, ladder: Ladder) -> dict[str, str]:
-    task = ladder.task
-    rule = Deadlines(connection).due(ANSWER_LIMIT, ladder.today).rule
+def _values(connection: Connection, escalation: Escalation) -> dict[str, str]:
+    """Return the values for a template's slots that come from the task and its steps."""
+    task = escalation.task
+    rule = Deadlines(connection).due(ANSWER_LIMIT, escalation.today).rule
     unit = say("deadlines.unit_working" if rule.working else "deadlines.unit_calendar")
-    status = status_on(task["status"], task["due"], ladder.today)
-    title = task["title"].rstrip(".").replace("“", "\u2018").replace("”", "\u2019")
+    status = status_on(task.status, task.due, escalation.today)
+    title = task.title.rstrip(".").replace("“", "\u2018").replace("”", "\u2019")
     return {
-        "body": task["body"],
-        "source": task["source_title"],
+        "body": task.body,
+        "source": task.source_title,
         "task": f"“{title}”",
-        "due": _due(ladder),
+        "due": _describe_deadline(escalation),
         "status": say(f"tasks.status_{status}").lower(),
         "limit": f"{rule.days} {unit}",
-        "earlier": _earlier(ladder),
+        "earlier": _cite_earlier_papers(escalation),
     }
 
 
-def _named(council: str) -> str:
+def _council_name(council: str) -> str:
     return council or say("escalation.the_council")
 
 
-def _due(ladder: Ladder) -> str:
-    first, due = format_value(ladder.task["first_due"]), format_value(ladder.task["due"])
+def _describe_deadline(escalation: Escalation) -> str:
+    first, due = format_value(escalation.task.first_due), format_value(escalation.task.due)
     return due if first == due else say("escalation.paper_extended", first=first, day=due)
 
 
-def _earlier(ladder: Ladder) -> str:
+def _cite_earlier_papers(escalation: Escalation) -> str:
     cited = (
-        say("escalation.paper_cited", number=row.notation, day=format_value(row.day))
-        for row in ladder.of_lead
-        if row.day
+        say("escalation.paper_cited", number=step.notation, day=format_value(step.day))
+        for step in escalation.of_lead
+        if step.day
     )
     joined = "; ".join(cited)
     return say("escalation.paper_earlier", papers=joined) if joined else ""

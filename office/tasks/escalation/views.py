@@ -1,4 +1,4 @@
-"""A task's ladder and explanations for those inside the council, and the forms that add to them."""
+"""The council's page of a task's escalation, and the forms that add to it."""
 
 from __future__ import annotations
 
@@ -15,9 +15,9 @@ from office.kit.rights import actor_of, may, require
 from office.tasks.escalation import explanations as escalation_explanations
 from office.tasks.escalation import operations
 from office.tasks.escalation.forms import AskForm, EnteredForm, PaperForm, PastForm, VerdictForm
-from office.tasks.escalation.next_steps import ways_on
+from office.tasks.escalation.next_steps import arrangement_pages
 from office.tasks.escalation.rules import EXPLAINING_LIMITS, RUNGS, Rung
-from office.tasks.escalation.steps import Ladder, ladder_of, path_of
+from office.tasks.escalation.steps import Escalation, load_escalation, path_of
 from office.tasks.escalation.tables import explanations, steps
 from office.tasks.permissions import GIVE, LEAD, decides, get_readable
 
@@ -30,12 +30,13 @@ if TYPE_CHECKING:
     from hub.web.requests import PageRequest
     from office.kit.changes import Change
 
-    Save = Callable[[Change, Ladder, Mapping[str, Any]], int]
+    Save = Callable[[Change, Escalation, Mapping[str, Any]], int]
 
 
-def get_ladder(connection: Connection, request: PageRequest) -> Ladder:
+def get_escalation(connection: Connection, request: PageRequest) -> Escalation:
+    """Load the escalation of the task in the address, if the user may read that task."""
     task = get_readable(connection, actor_of(request), parse_id(request.path["id"]))
-    return ladder_of(connection, task, request.today)
+    return load_escalation(connection, task, request.today)
 
 
 def get_rung(request: PageRequest) -> Rung:
@@ -45,41 +46,44 @@ def get_rung(request: PageRequest) -> Rung:
 
 
 def index(request: PageRequest, refusal: UserError | None = None) -> Response:
+    """Show a task's steps and explanations."""
     actor, form = actor_of(request), VerdictForm(request.user.language, request.form or None)
     with request.site.office.connect() as connection:
-        ladder = get_ladder(connection, request)
-        may_judge = decides(connection, actor, ladder.task, request.today)
+        escalation = get_escalation(connection, request)
+        may_judge = decides(connection, actor, escalation.task, request.today)
         done = (
             get_action_summary(connection, request, steps),
             get_action_summary(connection, request, explanations),
         )
     rights = {
-        "may_give": may(actor, GIVE, ladder.task),
+        "may_give": may(actor, GIVE, escalation.task),
         "may_judge": may_judge,
     }
-    values = {"ladder": ladder, "form": form, "done": done, "refusal": refusal}
-    values |= {"ways": ways_on(request, ladder)}
+    values = {"escalation": escalation, "form": form, "done": done, "refusal": refusal}
+    values |= {"ways": arrangement_pages(request, escalation)}
     return render(request, "escalation/front.html", **values, **rights)
 
 
 def act(request: PageRequest) -> Response:
+    """Handle a button of that page."""
     try:
         if "undo" in request.form:
             undo_action(request, steps, explanations)
         else:
             run_idempotent(
-                request, lambda tx: _act(tx, request, get_ladder(tx.connection, request))
+                request, lambda tx: _act(tx, request, get_escalation(tx.connection, request))
             )
     except UserError as error:
         return index(request, error)
-    return _back(request)
+    return _redirect_back(request)
 
 
-def _act(tx: Change, request: PageRequest, ladder: Ladder) -> int:
+def _act(tx: Change, request: PageRequest, escalation: Escalation) -> int:
+    """Judge or withdraw an explanation, or remove an entered step. Return the id of its row."""
     name, seen = request.form.get("act"), parse_id(request.form.get("seen", ""))
     if name not in ("accept", "refuse"):
-        require(actor_of(request), GIVE, ladder.task)
-    elif not decides(tx.connection, actor_of(request), ladder.task, request.today):
+        require(actor_of(request), GIVE, escalation.task)
+    elif not decides(tx.connection, actor_of(request), escalation.task, request.today):
         raise NotFound
     if name in ("accept", "refuse"):
         form = VerdictForm(request.user.language, request.form)
@@ -87,33 +91,35 @@ def _act(tx: Change, request: PageRequest, ladder: Ladder) -> int:
             raise UserError("escalation.verdict_too_long", most=form.verdict.longest)
         verdict = form.data["verdict"]
         return escalation_explanations.judge(
-            tx, ladder, seen, accepted=name == "accept", verdict=verdict
+            tx, escalation, seen, accepted=name == "accept", verdict=verdict
         )
-    if name == "withdraw" and ladder.asked and ladder.asked.id == seen:
-        return escalation_explanations.withdraw(tx, ladder)
-    if name == "remove" and any(row.id == seen and not row.paper for row in ladder.taken):
+    if name == "withdraw" and escalation.asked and escalation.asked.id == seen:
+        return escalation_explanations.withdraw(tx, escalation)
+    if name == "remove" and any(step.id == seen and not step.paper for step in escalation.taken):
         tx.delete(steps, seen)
         return seen
     raise UserError("tasks.moved_on")
 
 
-def _back(request: PageRequest) -> Response:
+def _redirect_back(request: PageRequest) -> Response:
     return request.redirect(
         f"{path_of(parse_id(request.path['id']))}?done={submission_key(request)}"
     )
 
 
 def enter_step(request: PageRequest) -> Response:
+    """Show or save the form for a step whose paper was written elsewhere."""
     rung = get_rung(request)
 
-    def save(tx: Change, ladder: Ladder, typed: Mapping[str, Any]) -> int:
-        return operations.enter(tx, ladder, rung, typed["day"], typed["notation"])
+    def save(tx: Change, escalation: Escalation, typed: Mapping[str, Any]) -> int:
+        return operations.enter(tx, escalation, rung, typed["day"], typed["notation"])
 
     about = [text(request.user.language, f"escalation.rung_{rung}")]
-    return _fill(request, EnteredForm, save, "enter", about)
+    return _handle_form(request, EnteredForm, save, "enter", about)
 
 
 def ask_why(request: PageRequest) -> Response:
+    """Show or save the form that asks the lead to explain its delay."""
     language, today = request.user.language, request.today
     with request.site.office.connect() as connection:
         deadlines = Deadlines(connection)
@@ -124,45 +130,54 @@ def ask_why(request: PageRequest) -> Response:
         for due in [deadlines.due(code, today)]
     ]
 
-    def save(tx: Change, ladder: Ladder, typed: Mapping[str, Any]) -> int:
+    def save(tx: Change, escalation: Escalation, typed: Mapping[str, Any]) -> int:
         return escalation_explanations.ask(
-            tx, ladder, typed["question"], typed["limit"], typed["day"]
+            tx, escalation, typed["question"], typed["limit"], typed["day"]
         )
 
-    return _fill(request, AskForm, save, "ask", about)
+    return _handle_form(request, AskForm, save, "ask", about)
 
 
 def enter_explanation(request: PageRequest) -> Response:
-    def save(tx: Change, ladder: Ladder, typed: Mapping[str, Any]) -> int:
-        # As a paper, the lead's own people could accept what they have written.
-        day = None if may(actor_of(request), LEAD, ladder.task) else typed["day"]
+    """Show or save the form for an explanation that came on paper."""
+
+    def save(tx: Change, escalation: Escalation, typed: Mapping[str, Any]) -> int:
+        # If it counted as a paper, the lead's own people could accept what they have written.
+        day = None if may(actor_of(request), LEAD, escalation.task) else typed["day"]
         return escalation_explanations.give(
-            tx, ladder, typed["explanation"], typed["notation"], day
+            tx, escalation, typed["explanation"], typed["notation"], day
         )
 
-    return _fill(request, PaperForm, save, "copy", [])
+    return _handle_form(request, PaperForm, save, "copy", [])
 
 
-def _fill(
+def _handle_form(
     request: PageRequest, kind: type[PastForm], save: Save, name: str, about: list[str]
 ) -> Response:
+    """Save a valid form with `save`, or else show it. `name` chooses the page's words."""
+
     def read(connection: Connection) -> PastForm:
-        ladder = get_ladder(connection, request)
-        begun = {"day": ladder.today, "question": text("vi", "escalation.usual_question")}
+        escalation = get_escalation(connection, request)
+        begun = {"day": escalation.today, "question": text("vi", "escalation.usual_question")}
         form = kind(request.user.language, request.form or None, None if request.form else begun)
-        owed = ladder.asked if kind is PaperForm else None
-        form.first, form.last = owed.asked_on if owed else ladder.task["given_on"], ladder.today
+        owed = escalation.asked if kind is PaperForm else None
+        form.first, form.last = (
+            owed.asked_on if owed else escalation.task.given_on,
+            escalation.today,
+        )
         return form
 
     error = None
     try:
         if save_form(
-            request, read, lambda tx, form: save(tx, get_ladder(tx.connection, request), form.data)
+            request,
+            read,
+            lambda tx, form: save(tx, get_escalation(tx.connection, request), form.data),
         ):
-            return _back(request)
+            return _redirect_back(request)
     except UserError as refused:
         error = refused
     with request.site.office.connect() as connection:
-        form, ladder = read(connection), get_ladder(connection, request)
-    values = {"ladder": ladder, "name": name, "about": about, "refusal": error}
+        form, escalation = read(connection), get_escalation(connection, request)
+    values = {"escalation": escalation, "name": name, "about": about, "refusal": error}
     return render_form(request, form, "escalation/form.html", **values)

@@ -50,6 +50,7 @@ _LONGER_NAME = re.compile(
 
 
 def _usual_bodies() -> tuple[str, ...]:
+    """Return the names of the bodies that every council of this level deals with."""
     profile = current_profile()
     if not profile.is_commune:
         return _USUAL
@@ -62,13 +63,15 @@ def _usual_bodies() -> tuple[str, ...]:
 
 
 class Charge(NamedTuple):
+    """Whom a sentence asks to do something, and what."""
+
     lead: str
     helping: list[str]
     work: str  # the sentence without those who are addressed
 
 
 class Bodies:
-    """Read once for many sentences."""
+    """Recognises the names of bodies in text. Create it once for many sentences."""
 
     def __init__(self, connection: Connection, today: date) -> None:
         self._guesser = Guesser(connection, today)
@@ -91,7 +94,10 @@ class Bodies:
         ]
 
     def name_of(self, raw_value: str) -> str:
-        """`UBND tỉnh` is the unit `UBND tỉnh Hương Giang`, if the office keeps just one such."""
+        """Return the name under which the office keeps a body.
+
+        `UBND tỉnh` gives the unit `UBND tỉnh Hương Giang`, if the office keeps just one such.
+        """
         result = self.directory.body(raw_value)
         longer = [
             unit.name for unit in self._guesser.units if unit.name.startswith(f"{raw_value} ")
@@ -100,6 +106,7 @@ class Bodies:
         return longer[0] if usual else str(result["body"])
 
     def named_in(self, words: str) -> list[PhraseMatch]:
+        """Return each place in a text that names a body, with the body's name as its meaning."""
         bare = normalize_text(words)
         phrases = [(value, name) for key, value, name in self._phrases if key in bare]
         phrases += [(entry, entry) for entry in _INITIALS.findall(words)]
@@ -111,7 +118,10 @@ class Bodies:
         ]
 
     def charge(self, words: str) -> Charge:
-        """A body that is only spoken of, as the one to be reported to, has no part in the task."""
+        """Return the lead, the co-operating bodies and the work that a sentence names.
+
+        A body that is only mentioned, such as the one to be reported to, has no part in the task.
+        """
         phrase_matches, masked = self.named_in(words), words
         for phrase_match in phrase_matches:
             masked = (
@@ -134,7 +144,7 @@ class Bodies:
         return Charge(lead, others, words[start.end() :] if start else words)
 
     def likely(self, words: str, place: str) -> list[str]:
-        """For words that charge nobody: the commune they name, and who usually has the subject."""
+        """Suggest leads for words that name none: a commune in them, or the usual body."""
         bare = normalize_text(text := f"{words} {place}")
         places = [
             (commune.name, commune.title)
@@ -151,12 +161,16 @@ class Bodies:
 
 
 def _is_whole(match: PhraseMatch, words: str) -> bool:
-    """`Văn phòng` is the council's own, but not in `Văn phòng Tỉnh ủy` or `văn phòng phẩm`."""
+    """Return whether a short name stands alone, and is not the start of a longer one.
+
+    `Văn phòng` is the council's own office, but not in `Văn phòng Tỉnh ủy` or `văn phòng phẩm`.
+    """
     rest = words[match.end :]
     return not (rest[:1] == " " and (rest[1:2].isupper() or _LONGER_NAME.match(rest)))
 
 
 def _spellings(name: str) -> set[str]:
+    """Return the ways to write a body's name, in full and abbreviated."""
     short = long = name
     for letters, words in _SHORT.items():
         short, long = short.replace(words, letters), long.replace(letters, words)

@@ -129,6 +129,7 @@ def deadline_in(words: str, since: date, works: Works) -> Deadline | None:
 
 
 def _named_periods(bare: str, since: date) -> Iterator[tuple[re.Match[str], date]]:
+    """Yield each date, month, quarter or year that is named as a limit, with its deadline."""
     for pattern, span in _PERIODS:
         for match in pattern.finditer(bare):
             year = match.groupdict().get("year")
@@ -141,11 +142,12 @@ def _named_periods(bare: str, since: date) -> Iterator[tuple[re.Match[str], date
 
 
 def _is_fraction(match: re.Match[str]) -> bool:
-    """`đến 3/4 số hộ` names no day."""
+    """Return whether what looks like a day and month is a fraction, as in `đến 3/4 số hộ`."""
     return match["by"] in ("den", "trong", "vao") and "ngay" not in match[0]
 
 
 def _end(match: re.Match[str], span: Callable[..., Span], year: int, since: date) -> date | None:
+    """Return the deadline that a matched period sets in a year, or None if there is no such day."""
     try:
         first, last = span(match, year, since)
     except ValueError:  # 31/9
@@ -154,15 +156,18 @@ def _end(match: re.Match[str], span: Callable[..., Span], year: int, since: date
 
 
 def _counted(bare: str, since: date, works: Works) -> Iterator[tuple[re.Match[str], date]]:
+    """Yield each length of time, such as "trong 10 ngày", with its last day from `since`."""
     for match in _WITHIN.finditer(bare):
         yield match, _after(since, int(match["count"]), match["of"], works)
 
 
 def _after(start: date, count: int, of: str, works: Works) -> date:
+    """Return the last day of `count` days, working days, weeks or months from `start`."""
     return last_day(start, _days(start, count, of), working=of == "ngay lam viec", works=works)
 
 
 def _days(start: date, count: int, of: str) -> int:
+    """Convert `count` days, weeks or months from `start` into days."""
     if of == "thang":
         first, last = _months(start.year, start.month + count, 1)
         return (min(first + (start.day - 1) * DAY, last) - start).days
@@ -188,7 +193,7 @@ def _relative(match: re.Match[str], since: date, works: Works) -> tuple[date | N
 
 
 def _months(year: int, month: int, count: int) -> Span:
-    """A month above 12 lies in a later year."""
+    """Return the first and last day of `count` months. A month above 12 lies in a later year."""
     first, last = (divmod(year * 12 + month - 1 + more, 12) for more in (0, count - 1))
     length = monthrange(last[0], last[1] + 1)[1]
     return date(first[0], first[1] + 1, 1), date(last[0], last[1] + 1, length)
@@ -208,14 +213,17 @@ def _quarter(match: re.Match[str], year: int, since: date) -> Span:
 
 
 def _year(match: re.Match[str], year: int, since: date) -> Span:
-    """The middle of a year is a day, which "trước" includes."""
+    """Return the span of a year or its first half.
+
+    "Giữa năm" is one day, which "trước" includes.
+    """
     if match["half"] == "giua ":
         return date(year, 6, 30), date(year, 6, 30)
     return _months(year, 1, 6 if "dau" in (match["half"] or "") else 12)
 
 
 def _near(match: re.Match[str], year: int, since: date) -> Span:
-    """This or the next week, month, quarter or year. A week ends on its Friday."""
+    """Return the span of this or the next week, month, quarter or year. A week ends on Friday."""
     ahead = match["which"] != "nay"
     if match["of"] == "tuan":
         monday = since + (7 * ahead - since.weekday()) * DAY

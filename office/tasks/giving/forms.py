@@ -24,8 +24,8 @@ class TitleField(TextField):
     control, longest, width = "textarea", LONGEST_TITLE, 6
 
 
-def in_force(field: Field, raw_value: str, directory: Directory, today: date) -> str:
-    """Return the name of a body that is typed. One that has ended gets no work."""
+def check_body_exists(field: Field, raw_value: str, directory: Directory, today: date) -> str:
+    """Return the stored name of a typed body, or raise Invalid if that body has been dissolved."""
     result = directory.body(raw_value)
     last = result["unit"] and directory.units[result["unit"]].last_day
     if last and last < today:
@@ -47,12 +47,12 @@ class LineForm(Form):
     today = since = date.min
 
     def validate_lead(self, field: Field) -> None:
-        field.data = self._in_force(field, field.data)
+        field.data = self._check_body(field, field.data)
 
     def validate_helping(self, field: Field) -> None:
         if len(names := bodies_in(field.data)) > MOST_HELPERS:
             raise Invalid(field, "giving.too_many_helpers", most=MOST_HELPERS)
-        field.data = "; ".join(self._in_force(field, name) for name in names)
+        field.data = "; ".join(self._check_body(field, name) for name in names)
 
     def validate_due(self, field: Field) -> None:
         if field.data < self.since and field.data != field.object_data:
@@ -61,8 +61,8 @@ class LineForm(Form):
     def validate_amount(self, field: Field) -> None:
         field.data = field.data or None
 
-    def _in_force(self, field: Field, raw_value: str) -> str:
-        return in_force(field, raw_value, self.directory, self.today)
+    def _check_body(self, field: Field, raw_value: str) -> str:
+        return check_body_exists(field, raw_value, self.directory, self.today)
 
 
 class InstructionForm(Form):

@@ -6,8 +6,9 @@ from typing import TYPE_CHECKING
 
 from sqlalchemy import select
 
-from hub.errors import NotFound, UserError
+from hub.errors import UserError
 from office.kit.acts import run_idempotent
+from office.kit.database.records import get_or_404
 from office.kit.formats import parse_id
 from office.kit.rendering import render
 from office.tasks.giving.forms import InstructionForm
@@ -15,7 +16,7 @@ from office.tasks.giving.operations import save_line
 from office.tasks.giving.queries import NEW, address_of
 from office.tasks.giving.sheet import Sheet, State
 from office.tasks.giving.sources import passages_of
-from office.tasks.giving.tables import drafts, instructions
+from office.tasks.giving.tables import Instruction, drafts, instructions
 from office.tasks.store import COUNTED
 from office.tasks.tables import tasks
 
@@ -28,6 +29,7 @@ if TYPE_CHECKING:
 
 
 def page(request: PageRequest) -> Response:
+    """Show or save the form of a new instruction, or of the one in the query."""
     id = parse_id(request.query.get("instruction", ""))
     if request.form and (subject := run_idempotent(request, lambda tx: _save(tx, request, id))):
         return request.redirect(address_of(subject))
@@ -40,19 +42,21 @@ def page(request: PageRequest) -> Response:
 
 
 def _form(connection: Connection, request: PageRequest, id: int) -> InstructionForm:
-    row = connection.execute(select(instructions).filter_by(id=id)).mappings().first()
-    if id and row is None:
-        raise NotFound
+    """Return the form of an instruction, or refuse if tasks were already given from it."""
+    stored = get_or_404(connection, Instruction, id).as_dict() if id else None
     if connection.scalar(select(tasks.c.id).filter_by(subject=f"instruction:{id}").where(COUNTED)):
         raise UserError("giving.instruction_given")
     begun = None if request.form else {"day": request.today}
-    form = InstructionForm(request.user.language, request.form or None, row or begun)
+    form = InstructionForm(request.user.language, request.form or None, stored or begun)
     form.today = request.today
     return form
 
 
 def _save(tx: Change, request: PageRequest, id: int) -> str | None:
-    """Its lines are kept at once, so that "Việc hôm nay" leads back to them."""
+    """Save an instruction and return its subject, or None if the form is not valid.
+
+    Its proposed lines are saved at once, so that "Việc hôm nay" leads back to them.
+    """
     form = _form(tx.connection, request, id)
     if not form.accepted():
         return None

@@ -28,7 +28,10 @@ NEW = "new"
 
 
 def line_of(sheet: Sheet, key: str) -> SheetRow | None:
-    """A further task begins with the body and the deadline of the last words."""
+    """Return the sheet's line with this key, or for `NEW` a further line.
+
+    A further line begins with the body and the deadline of the source's last words.
+    """
     if key != NEW or not sheet.pieces:
         return sheet.line(key)
     last = list(sheet.pieces.values())[-1]
@@ -37,6 +40,7 @@ def line_of(sheet: Sheet, key: str) -> SheetRow | None:
 
 
 def form_of(connection: Connection, request: PageRequest, sheet: Sheet, line: SheetRow) -> LineForm:
+    """Return the form that edits a line."""
     sent = request.form if request.form.get("act") == "save" else None
     form = LineForm(request.user.language, sent, structs.asdict(line.draft) | {"piece": line.piece})
     form.directory, form.today = sheet.proposer.bodies.directory, request.today
@@ -53,7 +57,7 @@ def form_of(connection: Connection, request: PageRequest, sheet: Sheet, line: Sh
 
 
 def save(tx: Change, request: PageRequest, sheet: Sheet, line: SheetRow) -> str | None:
-    """Return the key of the line, or None if its form is to be shown again."""
+    """Save a line's form and return the line's key, or None if the form is not valid."""
     form = form_of(tx.connection, request, sheet, line)
     if line.key == NEW and (words := sheet.pieces.get(form.piece.data)):
         line = structs.replace(words, key=submission_key(request), draft=line.draft)
@@ -69,6 +73,7 @@ def save(tx: Change, request: PageRequest, sheet: Sheet, line: SheetRow) -> str 
 
 
 def choose_lead(tx: Change, sheet: Sheet, line: SheetRow, lead: str) -> str:
+    """Make one of the suggested bodies the lead of a line, and return the line's key."""
     if lead not in sheet.proposer.bodies.likely(line.quote, line.passage.place):
         raise UserError("giving.changed_meanwhile")
     draft = structs.replace(line.draft, lead=lead, person="")

@@ -5,13 +5,15 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from msgspec import structs
-from sqlalchemy import select
 
 from hub.clock import localtime
 from office.incoming import book
 from office.incoming import tables as arrivals
+from office.incoming.tables import IncomingPaper
+from office.kit.database.records import get_or_404
 from office.kit.notices.inbox import delete_notices
 from office.kit.rights.bodies import Body
+from office.kit.subjects import Subject
 from office.tasks.giving.sheet import State
 from office.tasks.giving.tables import drafts
 from office.tasks.operations import NewTask, give
@@ -28,6 +30,7 @@ if TYPE_CHECKING:
 
 
 def save_line(tx: Change, line: SheetRow, state: State, task: int | None = None) -> None:
+    """Store a line in this state, with the task that was given from it, if any."""
     values = structs.asdict(line.draft) | {"piece": line.piece, "quote": line.quote}
     values |= {"subject": line.passage.origin.subject, "owner": tx.by.actor}
     if line.row:
@@ -50,6 +53,7 @@ def give_ready(tx: Change, sheet: Sheet) -> int:
 
 
 def undo(tx: Change, change: int) -> None:
+    """Take back a change that gave tasks, and delete their notices."""
     done = tx.undo(change)
     forget_notices(
         tx,
@@ -62,17 +66,22 @@ def undo(tx: Change, change: int) -> None:
 
 
 def forget_notices(tx: Change, gone: Iterable[int]) -> None:
+    """Delete all notices about these tasks."""
     for task in gone:
         for register in (PATH, WORK):
             delete_notices(tx.connection, f"{register}/{task}")
 
 
 def bodies_in(raw_value: str) -> list[str]:
+    """Split a list of bodies at its semicolons."""
     return [name for value in raw_value.split(";") if (name := value.strip())]
 
 
 def _give(tx: Change, line: SheetRow, directory: Directory) -> int:
-    """With a deadline that has passed, the task is entered late and dates from its source."""
+    """Give a line as a task, and return the task's id.
+
+    If its deadline has passed, the task is being entered late, and dates from its source.
+    """
     values, today = structs.asdict(line.draft), localtime(tx.now).date()
     values["lead"] = Body(**directory.body(line.draft.lead))
     values["helping"] = tuple(
@@ -84,11 +93,11 @@ def _give(tx: Change, line: SheetRow, directory: Directory) -> int:
 
 
 def _note_in_register(tx: Change, sheet: Sheet) -> None:
-    """A paper that nobody had is now with the leads of its tasks."""
-    paper = int(sheet.passages[0].origin.subject.partition(":")[2])
-    row = tx.connection.execute(select(arrivals.incoming).filter_by(id=paper)).mappings().one()
-    if row["state"] == arrivals.State.NEW:
-        handler = ", ".join(dict.fromkeys(sheet_row.draft.lead for sheet_row in sheet.ready))
-        due = max(sheet_row.draft.due for sheet_row in sheet.ready if sheet_row.draft.due)
+    """Mark an incoming paper that was not yet assigned as assigned to the leads of its tasks."""
+    paper_id = Subject.parse(sheet.passages[0].origin.subject).id
+    paper = get_or_404(tx.connection, IncomingPaper, paper_id)
+    if paper.state == arrivals.State.NEW:
+        handler = ", ".join(dict.fromkeys(line.draft.lead for line in sheet.ready))
+        due = max(line.draft.due for line in sheet.ready if line.draft.due)
         order = {"handler": handler, "due": due, "passed_on": localtime(tx.now).date()}
-        book.amend(tx, row, state=arrivals.State.ASSIGNED, **order)
+        book.amend(tx, paper, state=arrivals.State.ASSIGNED, **order)

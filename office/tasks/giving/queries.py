@@ -9,6 +9,7 @@ from sqlalchemy import Select, func, select
 
 from hub.catalogue import text
 from office.kit.council.cached_sql import cached_sql
+from office.kit.database.records import fetch_all
 from office.kit.rights import actor_of
 from office.kit.today import Todo
 from office.tasks.giving.sheet import State
@@ -16,13 +17,13 @@ from office.tasks.giving.sources import passages_of
 from office.tasks.giving.tables import drafts
 from office.tasks.permissions import GIVE, READ
 from office.tasks.store import COUNTED, PATH
-from office.tasks.tables import tasks
+from office.tasks.tables import Task, tasks
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
     from datetime import date
 
-    from sqlalchemy import ColumnElement, Connection, RowMapping
+    from sqlalchemy import ColumnElement, Connection
 
     from hub.web.requests import PageRequest
 
@@ -31,10 +32,13 @@ NEW = f"{PATH}/new"
 
 
 class Part(NamedTuple):
-    """One subject. `address` is empty where this person can give no task for it."""
+    """The tasks of one subject, and the number of its lines that are `held` back.
+
+    `address` is the page that gives more. It is empty if this user can give none for the subject.
+    """
 
     address: str
-    tasks: list[RowMapping]
+    tasks: list[Task]
     held: int
 
 
@@ -47,6 +51,7 @@ class AssignedTasks(NamedTuple):
 
 
 def address_of(subject: str) -> str:
+    """Return the address of the page that gives tasks from a subject."""
     return f"{NEW}?subject={quote(subject, safe=':')}"
 
 
@@ -57,7 +62,10 @@ def open_drafts_of(person: str) -> ColumnElement[bool]:
 def assigned_tasks_for(
     request: PageRequest, subject: str, *, in_parts: bool = False
 ) -> AssignedTasks:
-    """With `in_parts` the subject is a whole resolution, whose articles have the tasks."""
+    """Return the tasks that were given from a subject, for the subject's own page.
+
+    With `in_parts` the subject is a whole resolution, whose articles have the tasks.
+    """
     with request.site.office.connect() as connection:
         offered = [
             passage.origin.subject
@@ -74,6 +82,10 @@ def assigned_tasks_for(
 def parts_of(
     connection: Connection, request: PageRequest, offered: list[str], condition: ColumnElement[bool]
 ) -> dict[str, Part]:
+    """Group the tasks that meet a condition by the last part of their subject.
+
+    `offered` are the subjects from which tasks can be given, whether or not they have any.
+    """
     if not request.user.may(READ.allowed):
         return {}
     offered = offered if request.user.may(GIVE.allowed) else []
@@ -81,21 +93,21 @@ def parts_of(
     counted = counted.where(drafts.c.subject.in_(offered), drafts.c.state == State.OPEN)
     held = {row[0]: row[1] for row in connection.execute(counted)}
     parts = {value: Part(address_of(value), [], held.get(value, 0)) for value in offered}
-    for row in connection.execute(
-        select(tasks).where(condition, COUNTED).order_by("id")
-    ).mappings():
-        parts.setdefault(row["subject"], Part("", [], 0)).tasks.append(row)
+    for task in fetch_all(connection, Task, select(tasks).where(condition, COUNTED).order_by("id")):
+        parts.setdefault(task.subject, Part("", [], 0)).tasks.append(task)
     return {subject.rpartition(":")[2]: part for subject, part in parts.items()}
 
 
 @cached_sql
 def _drafts_by_subject(person: str) -> Select[str, int, str]:
+    """Select each subject in which a person has lines held back, their count and a title."""
     query = select(drafts.c.subject, func.count(), func.min(drafts.c.title))
     query = query.where(open_drafts_of(person)).group_by(drafts.c.subject)
     return query.order_by(func.min(drafts.c.id)).limit(MOST_TODOS)
 
 
 def today(request: PageRequest) -> Iterator[Todo]:
+    """Yield a to-do for each subject in which the user has lines that are not yet given."""
     with request.site.office.connect() as connection:
         rows = connection.execute(_drafts_by_subject(request.session.person)).all()
     for subject, count, detail in rows:

@@ -1,4 +1,4 @@
-"""Withdraws the tasks of what turns out to be a state secret, and strikes its words from them."""
+"""Withdraws the tasks of a source that turns out to be a state secret, and erases their words."""
 
 from __future__ import annotations
 
@@ -31,6 +31,8 @@ _WORDS = {"quote": "", "product": "", "amount_of": "", "due_basis": ""}
 
 
 def forget(tx: Change, subjects: Collection[str]) -> None:
+    """Erase the words of these subjects' tasks, drafts and reports, and withdraw the tasks."""
+
     def ids(table: Table) -> list[int]:
         query = select(table.c.id).where(
             table.c.subject.in_(subjects), table.c.title.not_in(erased_titles())
@@ -68,7 +70,10 @@ def _withhold_letters(tx: Change, task: int) -> None:
 
 
 def forget_resolutions(tx: Change) -> None:
-    """Their own slice, which comes first, has deleted the text of each that is secret."""
+    """Erase the tasks of every resolution that has no text.
+
+    The resolutions' own slice runs first, and has deleted the text of each that is secret.
+    """
     textless = select(resolutions).outerjoin(texts).where(texts.c.id.is_(None))
     for row in tx.connection.execute(textless).all():
         forget(tx, subjects_with_prefix(tx.connection, f"resolution:{row.session}:{row.item}:"))
@@ -79,6 +84,7 @@ def on_made_secret(tx: Change, session: int, items: Collection[str]) -> None:
 
 
 def subjects_with_prefix(connection: Connection, start: str) -> set[str]:
+    """Return the subjects of tasks and drafts that begin with `start`."""
     columns = (tasks.c.subject, drafts.c.subject)
     queries = (
         select(column).where(column.startswith(start, autoescape=True)) for column in columns

@@ -6,25 +6,28 @@ not become a task. The actor is None where no user is asking.
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import select
 
 from hub.catalogue import text
 from office.incoming import tables as arrivals
+from office.incoming.tables import IncomingPaper
+from office.kit.database.records import fetch_first
 from office.kit.formats import parse_id
 from office.kit.hooks import Origin, Passage
 from office.kit.registry import slices
 from office.kit.rights import may
 from office.kit.rights.tables import post, unit
+from office.kit.subjects import Subject
 from office.kit.tables.cells import format_value
 from office.outgoing.operations import UNISSUED
 from office.petitions.rules import State
-from office.petitions.tables import petitions
+from office.petitions.tables import Petition, petitions
 from office.record.resolutions.articles import articles_of, resolution_of
 from office.record.resolutions.store import ISSUED, path_of
 from office.registers.books import IN
-from office.tasks.giving.tables import instructions
+from office.tasks.giving.tables import Instruction, instructions
 from office.tasks.rules import Source
 
 if TYPE_CHECKING:
@@ -39,6 +42,7 @@ UNFINISHED = (arrivals.State.NEW, arrivals.State.ASSIGNED)
 
 
 def task_sources() -> dict[str, TaskSource]:
+    """Return the function that reads each kind of subject."""
     sources = dict(SOURCES)
     for office_slice in slices():
         sources.update(office_slice.task_sources)
@@ -46,7 +50,8 @@ def task_sources() -> dict[str, TaskSource]:
 
 
 def passages_of(connection: Connection, subject: str, actor: Actor | None) -> list[Passage]:
-    prefix, _, key = subject.partition(":")
+    """Return the texts of a subject from which tasks can be given. An unknown subject has none."""
+    prefix, key = Subject.parse(subject)
     if not subject.isprintable():
         return []
     sources = task_sources()
@@ -54,70 +59,89 @@ def passages_of(connection: Connection, subject: str, actor: Actor | None) -> li
 
 
 def _resolution(connection: Connection, key: str, actor: Actor | None) -> list[Passage]:
-    """`session:item` gives all its articles, `session:item:article` one."""
-    row, wanted = resolution_of(connection, key), None
-    if row is None:
+    """Return all articles for `session:item`, or one for `session:item:article`."""
+    resolution, wanted = resolution_of(connection, key), None
+    if resolution is None:
         key, _, wanted = key.rpartition(":")
-        row = resolution_of(connection, key)
-    if row is None:
+        resolution = resolution_of(connection, key)
+    if resolution is None:
         return []
-    about = row.title[:1].lower() + row.title[1:]
-    notation = "" if row.state in UNISSUED else row.notation  # that of an annulled edition
+    about = resolution.title[:1].lower() + resolution.title[1:]
+    notation = (
+        "" if resolution.state in UNISSUED else resolution.notation
+    )  # that of an annulled edition
     name = text("vi", "giving.of_resolution", name=notation or about)
-    path = f"{ISSUED}/{row.id}" if notation else path_of(row.session, row.item)
+    path = f"{ISSUED}/{resolution.id}" if notation else path_of(resolution.session, resolution.item)
     passages = []
-    for number, lines in articles_of(connection, row.id).items():
+    for number, lines in articles_of(connection, resolution.id).items():
         title = text("vi", "giving.of_article", number=number, name=name)
-        origin = _origin(Source.RESOLUTION, f"{key}:{number}", title, path, row.session)
+        origin = _origin(Source.RESOLUTION, f"{key}:{number}", title, path, resolution.session)
         if wanted in (None, number):
             passages.append(
                 Passage(
-                    origin=origin, text="\n".join(lines), day=row.day, whole=name, paper=row.paper
+                    origin=origin,
+                    text="\n".join(lines),
+                    day=resolution.day,
+                    whole=name,
+                    paper=resolution.paper,
                 )
             )
     return passages
 
 
 def _petition(connection: Connection, key: str, actor: Actor | None) -> list[Passage]:
-    row = connection.execute(select(petitions).filter_by(id=parse_id(key))).first()
-    if row is None or row.state in UNCOUNTED:
+    petition = fetch_first(connection, Petition, select(petitions).filter_by(id=parse_id(key)))
+    if petition is None or petition.state in UNCOUNTED:
         return []
-    title = text("vi", "giving.of_petition", code=row.code)
-    origin = _origin(Source.PETITION, row.id, title, f"/office/petitions/{row.id}", row.session)
-    helping = tuple(filter(None, map(str.strip, row.helping.split(";"))))
-    known = {"lead": row.body, "helping": helping, "due": row.result_due, "place": row.place}
-    return [Passage(origin=origin, text=row.text, day=row.received, single=True, **known)]
+    title = text("vi", "giving.of_petition", code=petition.code)
+    origin = _origin(
+        Source.PETITION, petition.id, title, f"/office/petitions/{petition.id}", petition.session
+    )
+    helping = tuple(filter(None, map(str.strip, petition.helping.split(";"))))
+    known: dict[str, Any] = {
+        "lead": petition.body,
+        "helping": helping,
+        "due": petition.result_due,
+        "place": petition.place,
+    }
+    return [Passage(origin=origin, text=petition.text, day=petition.received, single=True, **known)]
 
 
 def _document(connection: Connection, key: str, actor: Actor | None) -> list[Passage]:
+    """Return the instruction on an incoming paper, or its title if it has none."""
     query = select(arrivals.incoming).filter_by(id=parse_id(key))
-    row = connection.execute(query).mappings().first()
-    if not row or row["state"] == arrivals.State.RETURNED:
+    paper = fetch_first(connection, IncomingPaper, query)
+    if not paper or paper.state == arrivals.State.RETURNED:
         return []
     # A finished paper gets no new tasks, but still stands for those that it has.
-    if actor and not (row["state"] in UNFINISHED and may(actor, arrivals.READ, row)):
+    if actor and not (paper.state in UNFINISHED and may(actor, arrivals.READ, paper)):
         return []
-    title = text("vi", "giving.of_document", serial=row["serial"], sender=row["sender"])
-    origin = _origin(Source.DOCUMENT, row["id"], title, f"{IN}/{row['id']}", None)
-    lead = _own_unit(connection, row["assignee"]) or row["handler"]
-    known = {"lead": lead, "person": row["assignee"], "due": row["due"]}
-    if row["instruction"]:
-        known |= {"text": row["instruction"], "whole": row["title"]}
+    title = text("vi", "giving.of_document", serial=paper.serial, sender=paper.sender)
+    origin = _origin(Source.DOCUMENT, paper.id, title, f"{IN}/{paper.id}", None)
+    lead = _own_unit(connection, paper.assignee) or paper.handler
+    known: dict[str, Any] = {"lead": lead, "person": paper.assignee, "due": paper.due}
+    if paper.instruction:
+        known |= {"text": paper.instruction, "whole": paper.title}
     else:
-        known |= {"text": row["title"], "single": True}
-    return [Passage(origin=origin, day=row["arrived"], **known)]
+        known |= {"text": paper.title, "single": True}
+    return [Passage(origin=origin, day=paper.arrived, **known)]
 
 
 def _instruction(connection: Connection, key: str, actor: Actor | None) -> list[Passage]:
-    row = connection.execute(select(instructions).filter_by(id=parse_id(key))).first()
-    if row is None:
+    instruction = fetch_first(
+        connection, Instruction, select(instructions).filter_by(id=parse_id(key))
+    )
+    if instruction is None:
         return []
-    title = text("vi", "giving.of_instruction", name=row.title, day=format_value(row.day))
-    origin = _origin(Source.INSTRUCTION, row.id, title, "", None)
-    return [Passage(origin=origin, text=row.text, day=row.day)]
+    title = text(
+        "vi", "giving.of_instruction", name=instruction.title, day=format_value(instruction.day)
+    )
+    origin = _origin(Source.INSTRUCTION, instruction.id, title, "", None)
+    return [Passage(origin=origin, text=instruction.text, day=instruction.day)]
 
 
 def _own_unit(connection: Connection, person: str) -> str:
+    """Return the name of the office or committee in which a person has a post, or ""."""
     query = select(unit.c.name).join_from(post, unit).order_by(post.c.id.desc())
     query = query.where(
         post.c.person == person, post.c.last_day.is_(None), unit.c.last_day.is_(None)

@@ -34,6 +34,7 @@ class Paragraph(NamedTuple):
 
 
 def cut(text: str, *, single: bool = False) -> list[Paragraph]:
+    """Split a text into paragraphs and their pieces. With `single`, all of it is one piece."""
     if single:
         return [Paragraph("", [tidy(text)], 0, heading=False)]
     lines = [_marked(line) for line in map(tidy, text.splitlines()) if line]
@@ -51,29 +52,33 @@ def cut(text: str, *, single: bool = False) -> list[Paragraph]:
 
 
 def asks_for_work(words: str) -> bool:
+    """Return whether words begin as an order does: with a directive, a verb or a body."""
     return bool(search_words(f"^(?:{DIRECTIVE}|{_VERBS}|{_BODIES})", words)) and not only_states(
         words
     )
 
 
 def only_states(words: str) -> bool:
+    """Return whether words begin as a statement does, such as an approval or a legal ground."""
     return bool(search_words(f"^(?:{_STATEMENT})", words))
 
 
 def _marked(line: str) -> tuple[str, str]:
+    """Split a line into its marker, such as "Điều 2." or "a)", and its words."""
     if article := _ARTICLE.match(line):
         return article[0].strip(), line[article.end() :]
     return split_marker(line)
 
 
 def _is_heading(words: str, *, over: bool, last: bool) -> bool:
+    """Return whether a line only introduces others. `over` says that a deeper level follows."""
     if not words or words.startswith("|"):  # a row of a table
         return True
     return not last and (words.isupper() or words[-1] == ":" or (over and words[-1] not in ".;"))
 
 
 def _pieces(words: str) -> list[str]:
-    """A sentence or clause stays with the one before it unless it asks for work of its own."""
+    """Split a paragraph before each sentence or clause that asks for work of its own."""
     first, *others = _GAP.split(words)
     results = [first]
     for other in others:

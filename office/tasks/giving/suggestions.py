@@ -1,4 +1,4 @@
-"""What the machine makes of a passage. It stores nothing and gives nothing."""
+"""Proposes tasks from a passage. It stores nothing and gives nothing."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ if TYPE_CHECKING:
     from office.kit.hooks import Passage
 
 
-class Draft(Struct, frozen=True, kw_only=True):
+class TaskDraft(Struct, frozen=True, kw_only=True):
     """A task before it is given. `helping` has semicolons between its bodies."""
 
     title: str = ""
@@ -39,13 +39,15 @@ class Draft(Struct, frozen=True, kw_only=True):
 
 
 class Proposal(NamedTuple):
+    """The task that is proposed for a piece of text. Unless `is_work`, it is left out at first."""
+
     quote: str
-    draft: Draft
+    draft: TaskDraft
     is_work: bool
 
 
-class Above(NamedTuple):
-    """What a heading, or the start of a paragraph, says for the words after it."""
+class Inherited(NamedTuple):
+    """The lead and deadline that a heading or an earlier piece passes on to later words."""
 
     level: int = -1
     lead: str = ""
@@ -53,12 +55,15 @@ class Above(NamedTuple):
 
 
 class Proposer:
+    """Reads passages and proposes their tasks. Create it once for many passages."""
+
     def __init__(self, connection: Connection, today: date) -> None:
         self.today, self.bodies = today, Bodies(connection, today)
         self._deadlines = Deadlines(connection)
 
     def read(self, passage: Passage) -> Iterator[tuple[Paragraph, list[Proposal]]]:
-        headings = [Above()]
+        """Yield each paragraph of a passage with the proposals for its pieces."""
+        headings = [Inherited()]
         for paragraph in cut(passage.text, single=passage.single):
             if paragraph.marker:
                 headings = [heading for heading in headings if heading.level < paragraph.level]
@@ -66,37 +71,42 @@ class Proposer:
                 headings.append(self._heading(passage, paragraph, headings[-1]))
                 yield paragraph, []
                 continue
-            above, proposals = headings[-1], []
+            inherited, proposals = headings[-1], []
             for piece in paragraph.pieces:
-                proposals.append(self._propose(passage, piece, above))
-                above = above._replace(lead=proposals[-1].draft.lead)
+                proposals.append(self._propose(passage, piece, inherited))
+                inherited = inherited._replace(lead=proposals[-1].draft.lead)
             yield paragraph, proposals
 
-    def _heading(self, passage: Passage, paragraph: Paragraph, above: Above) -> Above:
+    def _heading(self, passage: Passage, paragraph: Paragraph, inherited: Inherited) -> Inherited:
+        """Return what a heading passes on to the paragraphs below it."""
         words = paragraph.pieces[0]
         if words.startswith("|"):
-            return above
+            return inherited
         phrase_matches = self.bodies.named_in(words)
         lead = self.bodies.charge(words).lead or (
-            phrase_matches[0].meaning if phrase_matches else above.lead
+            phrase_matches[0].meaning if phrase_matches else inherited.lead
         )
         # A heading without a number stands over any list, until the next such heading.
         level = paragraph.level if paragraph.marker else 0
-        return Above(level, lead, self._deadline(passage, words) or above.deadline)
+        return Inherited(level, lead, self._deadline(passage, words) or inherited.deadline)
 
     def _deadline(self, passage: Passage, words: str) -> Deadline | None:
-        """In a complaint or a paper's title, "trước Tết" tells when something happened."""
+        """Return the deadline that some words name, if any.
+
+        An unclear one is ignored in a complaint or a paper's title, where "trước Tết" tells when
+        something happened.
+        """
         deadline = deadline_in(words, passage.day or self.today, self._deadlines.works)
         return deadline if deadline and (deadline.day or not passage.single) else None
 
-    def _propose(self, passage: Passage, piece: str, above: Above) -> Proposal:
+    def _propose(self, passage: Passage, piece: str, inherited: Inherited) -> Proposal:
         charge, deadline = self.bodies.charge(piece), self._deadline(passage, piece)
         known = self.bodies.name_of(passage.lead)
-        lead = (passage.single and known) or charge.lead or above.lead or known
-        title, amount, amount_of = _worded(passage, charge.work or piece, deadline)
+        lead = (passage.single and known) or charge.lead or inherited.lead or known
+        title, amount, amount_of = _title_and_amount(passage, charge.work or piece, deadline)
         helping = dict.fromkeys([*charge.helping, *map(self.bodies.name_of, passage.helping)])
-        due, basis = self._due(passage, deadline or above.deadline)
-        draft = Draft(
+        due, basis = self._due(passage, deadline or inherited.deadline)
+        draft = TaskDraft(
             title=title,
             lead=lead,
             helping="; ".join(value for value in helping if value != lead),
@@ -110,7 +120,11 @@ class Proposer:
         return Proposal(piece, draft, _is_work(passage, piece, bool(lead or deadline)))
 
     def _due(self, passage: Passage, deadline: Deadline | None) -> tuple[date | None, str]:
-        """A day that is unclear or has passed is left to a person: no machine makes one late."""
+        """Return a proposal's deadline and the words that explain it.
+
+        A day that is unclear or has passed gives None and is left to a person, so that no task is
+        made late automatically.
+        """
         recorded = passage.single or passage.origin.source == Source.PROMISE
         if passage.due and (recorded or not (deadline and deadline.day)):
             day, basis = passage.due, say("giving.by_source", name=passage.origin.source_title)
@@ -130,8 +144,13 @@ class Proposer:
         return day, basis
 
 
-def _worded(passage: Passage, work: str, deadline: Deadline | None) -> tuple[str, int | None, str]:
-    """A complaint or a paper's title describes: "xa 27 km" is no amount to be done."""
+def _title_and_amount(
+    passage: Passage, work: str, deadline: Deadline | None
+) -> tuple[str, int | None, str]:
+    """Return a task's title, its amount and the amount's unit.
+
+    A complaint or a paper's title only describes, so its "xa 27 km" is no amount to be done.
+    """
     title = title_of(work, deadline.words if deadline and deadline.day else "")
     if passage.single and not asks_for_work(title):
         return title_of(say("giving.deal_with", title=title)), None, ""
@@ -139,7 +158,10 @@ def _worded(passage: Passage, work: str, deadline: Deadline | None) -> tuple[str
 
 
 def _is_work(passage: Passage, piece: str, charged: bool) -> bool:
-    """Much of a resolution only states; other sources are there to ask for something."""
+    """Return whether a piece asks for work. `charged` says that it has a lead or a deadline.
+
+    Much of a resolution only states something, while other sources exist to ask for work.
+    """
     if passage.single or passage.origin.source == Source.PROMISE:
         return True
     if passage.origin.source == Source.RESOLUTION and not (charged or asks_for_work(piece)):

@@ -1,11 +1,14 @@
 """Tasks that are not given yet, and the instructions of leaders as they were typed."""
 
+from datetime import date
+
 from sqlalchemy import BigInteger, Column, Date, ForeignKey, Index, Integer, Table, Text
 
 from db.tables import office
 from office.kit import citizen_words
 from office.kit.citizen_words import Whose
 from office.kit.council.workspace_sql import workspace_column
+from office.kit.database.records import Record
 from office.kit.derived_columns import text_columns
 from office.kit.doubles import listed_once
 from office.tasks.tables import tasks
@@ -26,6 +29,31 @@ drafts = Table(
     sqlite_autoincrement=True,
 )
 
+
+class SavedLine(Record, frozen=True):
+    """A line of a sheet that somebody has changed, held back, left out or given."""
+
+    stored_in = drafts
+
+    id: int
+    key: str
+    subject: str
+    task: int | None
+    owner: str
+    state: str
+    piece: str
+    quote: str
+    title: str
+    lead: str
+    helping: str
+    person: str
+    product: str
+    amount_of: str
+    due_basis: str
+    amount: int | None
+    due: date | None
+
+
 instructions = Table(
     "task_instruction",
     office,
@@ -36,6 +64,20 @@ instructions = Table(
     sqlite_autoincrement=True,
     info=listed_once("title", same=("workspace", "owner", "day", "text")),
 )
+
+
+class Instruction(Record, frozen=True):
+    """A leader's instruction, from which tasks are given."""
+
+    stored_in = instructions
+
+    id: int
+    owner: str
+    title: str
+    text: str
+    day: date
+    workspace: str
+
 
 citizen_words.masked(drafts.c.subject, Whose.SUBJECT, "piece", "quote", "title", "product")
 citizen_words.copied(instructions, "title", "text")

@@ -31,7 +31,7 @@ _AMOUNT = re.compile(
 
 
 def title_of(work: str, deadline: str = "") -> str:
-    """The words of the deadline go if they stand at either end."""
+    """Return a title for some work. The deadline's words are cut if they stand at either end."""
     title = work.strip(" ,;:./")
     if deadline and not re.match("hoàn thành|xong", deadline, re.I):
         rest = title.removesuffix(deadline).removeprefix(deadline)
@@ -42,10 +42,12 @@ def title_of(work: str, deadline: str = "") -> str:
 
 
 def product_of(title: str) -> str:
+    """Return what a task with this title usually delivers."""
     return first_matching_key(_PRODUCTS, title) or USUAL_PRODUCT
 
 
 def amount_in(title: str) -> tuple[int | None, str]:
+    """Return the first amount in a title and its unit, such as `(12, "trạm")`."""
     if not (match := _AMOUNT.search(title)):
         return None, ""
     figures = match[1].replace(".", "")

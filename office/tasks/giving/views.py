@@ -8,7 +8,7 @@ from sqlalchemy import select
 
 from hub.auth import accounts
 from hub.errors import UserError
-from office.assignments.contacts import is_reachable, people_of_lead
+from office.assignments.contacts import NamedLead, is_reachable, people_of_lead
 from office.kit.acts import get_action_summary, run_idempotent, submission_key, undoable_changes
 from office.kit.rendering import render
 from office.kit.rights import actor_of
@@ -30,14 +30,15 @@ if TYPE_CHECKING:
 
 
 def index(request: PageRequest, refusal: UserError | None = None) -> Response:
+    """Show the sheet of the subject in the query, or without one the form of an instruction."""
     if not (subject := request.query.get("subject", "")):
         return instructions.page(request)
     with request.site.office.connect() as connection:
         sheet = _sheet(connection, request)
         if sheet is None:
-            held = len(_own_held(connection, request))
+            held = len(_held_line_ids(connection, request))
             return render(request, "giving/gone.html", 400, count=held, address=address_of(subject))
-        values = _editor(connection, request, sheet) | _remarks(connection, request, sheet)
+        values = _editor(connection, request, sheet) | _warnings(connection, request, sheet)
         values |= {
             "done": get_action_summary(connection, request, tasks),
             "address": address_of(subject),
@@ -47,10 +48,11 @@ def index(request: PageRequest, refusal: UserError | None = None) -> Response:
 
 
 def act(request: PageRequest) -> Response:
+    """Handle a form of the sheet."""
     if not (subject := request.query.get("subject", "")):
         return instructions.page(request)
     try:
-        key = run_idempotent(request, lambda tx: _work(tx, request))
+        key = run_idempotent(request, lambda tx: _apply_form(tx, request))
     except UserError as error:
         return index(request, error)
     if key is None:
@@ -63,6 +65,8 @@ def act(request: PageRequest) -> Response:
 
 
 def undo(request: PageRequest) -> Response:
+    """Take back the user's last action on a sheet."""
+
     def work(tx: Change) -> bool:
         for change in undoable_changes(
             tx.connection, request.form.get("undo", ""), request.session.person
@@ -74,16 +78,16 @@ def undo(request: PageRequest) -> Response:
     return request.redirect(address_of(request.form.get("query", "")))
 
 
-def _work(tx: Change, request: PageRequest) -> str | None:
-    """Return the key of the line that was changed, "" for all of them, None for none."""
-    sheet, wish = _sheet(tx.connection, request), request.form.get("act")
-    if wish == "discard":
-        for row in _own_held(tx.connection, request):
+def _apply_form(tx: Change, request: PageRequest) -> str | None:
+    """Do what the form asks. Return the changed line's key, "" for all lines, or None for none."""
+    sheet, action = _sheet(tx.connection, request), request.form.get("act")
+    if action == "discard":
+        for row in _held_line_ids(tx.connection, request):
             tx.update(drafts, row, state=State.LEFT_OUT)
         return ""
     if sheet is None:
         return None
-    if wish == "give":
+    if action == "give":
         if not sheet.ready or request.form.get("seen") != sheet.mark:
             raise UserError("giving.changed_meanwhile")
         operations.give_ready(tx, sheet)
@@ -92,12 +96,13 @@ def _work(tx: Change, request: PageRequest) -> str | None:
 
 
 def _change_line(tx: Change, request: PageRequest, sheet: Sheet) -> str | None:
-    line, wish = line_form.line_of(sheet, request.query.get("line", "")), request.form.get("act")
-    if line and wish == "save":
+    """Save a line, choose its lead or leave it out. Return its key, or None if it is not valid."""
+    line, action = line_form.line_of(sheet, request.query.get("line", "")), request.form.get("act")
+    if line and action == "save":
         return line_form.save(tx, request, sheet, line)
-    if line is None or line.key == line_form.NEW or wish not in ("choose", "leave"):
+    if line is None or line.key == line_form.NEW or action not in ("choose", "leave"):
         raise UserError("giving.changed_meanwhile")
-    if wish == "choose":
+    if action == "choose":
         return line_form.choose_lead(tx, sheet, line, request.form.get("lead", ""))
     operations.save_line(tx, line, State.LEFT_OUT)
     return line.key
@@ -108,7 +113,8 @@ def _sheet(connection: Connection, request: PageRequest) -> Sheet | None:
     return Sheet(connection, passages, request.today) if passages else None
 
 
-def _own_held(connection: Connection, request: PageRequest) -> list[int]:
+def _held_line_ids(connection: Connection, request: PageRequest) -> list[int]:
+    """Return the ids of the user's saved lines for this subject that are not yet given."""
     subject = request.query["subject"]
     query = select(drafts.c.id).where(
         open_drafts_of(request.session.person), drafts.c.subject == subject
@@ -117,7 +123,7 @@ def _own_held(connection: Connection, request: PageRequest) -> list[int]:
 
 
 def _editor(connection: Connection, request: PageRequest, sheet: Sheet) -> dict[str, object]:
-    """The line in hand is the one being edited, or else the first that is held back."""
+    """Return the page's values for the current line: the edited one, or the first held back."""
     edited = line_form.line_of(sheet, request.query.get("line", ""))
     form = line_form.form_of(connection, request, sheet, edited) if edited else None
     if form and request.form.get("act") == "save":
@@ -129,37 +135,30 @@ def _editor(connection: Connection, request: PageRequest, sheet: Sheet) -> dict[
     return {"edited": edited, "form": form, "current": current, "likely": likely}
 
 
-def _remarks(connection: Connection, request: PageRequest, sheet: Sheet) -> dict[str, object]:
+def _warnings(connection: Connection, request: PageRequest, sheet: Sheet) -> dict[str, object]:
+    """Return the page's values that say which leads are away, unreachable or cannot sign in."""
     directory, language = sheet.proposer.bodies.directory, request.user.language
-    units = {
-        sheet_row.draft.lead: directory.body(sheet_row.draft.lead)["unit"]
-        for sheet_row in sheet.open
-    }
-    wanted = {
-        (sheet_row.draft.lead, sheet_row.draft.person, sheet_row.draft.due)
-        for sheet_row in sheet.ready
-    }
+    units = {line.draft.lead: directory.body(line.draft.lead)["unit"] for line in sheet.open}
+    wanted = {(line.draft.lead, line.draft.person, line.draft.due) for line in sheet.ready}
     absences = {
         (lead, person, due): warning(connection, language, units[lead], person, due)
         for lead, person, due in wanted
         if due
     }
-    named = any(sheet_row.draft.person for sheet_row in sheet.open)
+    named = any(line.draft.person for line in sheet.open)
     names = accounts.names(request.site.auth) if named else {}
     unreachable = {
         (lead, person)
         for lead, person, _ in wanted
-        if not is_reachable(
-            connection, {"body": lead, "unit": units[lead], "person": person}, request.now
-        )
+        if not is_reachable(connection, lead, NamedLead(units[lead], person), request.now)
     }
-    told = {
-        (lead, person): people_of_lead(
-            connection, {"unit": units[lead], "person": person}, request.now
-        )
+    recipients = {
+        (lead, person): people_of_lead(connection, NamedLead(units[lead], person), request.now)
         for lead, person, _ in wanted
     }
-    shut_out = {key for key, people in told.items() if locked_out(connection, request.site, people)}
+    shut_out = {
+        key for key, people in recipients.items() if locked_out(connection, request.site, people)
+    }
     return {
         "units": units,
         "unreachable": unreachable,

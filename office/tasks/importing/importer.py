@@ -32,6 +32,7 @@ if TYPE_CHECKING:
 
 class TaskImporter(Importer):
     def reader(self, request: PageRequest) -> TaskReader:
+        """Return the reader of a file, which knows the stored tasks and so can find duplicates."""
         query = select(*tasks.c["subject", "code", "title", "body"])
         with request.site.office.connect() as connection:
             stored = connection.execute(query.where(readable(actor_of(request)), COUNTED)).all()
@@ -43,6 +44,7 @@ class TaskImporter(Importer):
         return TaskReader(schema(), RowForm, language, subjects, codes, request.today, spellings)
 
     def add_all(self, tx: Change, actor: Actor, records: list[Any]) -> None:
+        """Store the tasks that were read. One that was imported before is skipped unless forced."""
         bodies = Bodies(tx.connection, localtime(tx.now).date())
         for values, forced in records:
             old = msgspec.json.decode(values, type=OldTask)

@@ -36,7 +36,7 @@ _LINE_BREAK = re.compile(r"\n(?![-–+] |Sở |Ban |UBND |Phối hợp)")  # ins
 
 
 class TaskReader(FormReader, frozen=True, dict=True):
-    """A record holds an `OldTask`."""
+    """Reads a file's rows. Each resulting `Record` holds an `OldTask` as JSON."""
 
     subjects: set[str]  # of the imported tasks
     codes: dict[tuple[str, str], str]  # of all tasks, by `likeness_of`
@@ -44,11 +44,13 @@ class TaskReader(FormReader, frozen=True, dict=True):
     spellings: Spellings = Spellings()
 
     def arrange(self, blocks: list[Block]) -> None:
+        """Join the rows of a task that is spread over merged cells, then arrange as usual."""
         for block in blocks:
             join_merged_rows(block, {field: field for field in ("helping", "product", "remark")})
         super().arrange(blocks)
 
     def records(self, rows: list[Row]) -> dict[str, Record]:
+        """Return the record of each usable row, by the row's id."""
         for row in rows:
             _take_body_from_heading(row)
             _split_bodies(row)
@@ -58,6 +60,7 @@ class TaskReader(FormReader, frozen=True, dict=True):
         return records
 
     def _record(self, row: Row) -> Record | None:
+        """Return a row's record, or None if the task has ended or the row cannot be used."""
         status = self._settle_status(row)
         if status in STATUSES.ended:  # whatever its other cells hold
             leave_out_finished(row, "status", self.language)

@@ -22,6 +22,8 @@ if TYPE_CHECKING:
 
 
 class OldTask(Struct, frozen=True, kw_only=True):
+    """A task as an earlier register lists it."""
+
     subject: str  # identifies the row, also after the task has been edited
     title: str
     source_title: str

@@ -9,13 +9,14 @@ from sqlalchemy import extract, func, literal, select
 
 from hub.catalogue import text
 from office.kit.council.workspace_sql import in_workspace
+from office.kit.database.records import fetch_all
 from office.kit.tables.cells import format_value
 from office.kit.tables.words import normalize_text
 from office.petitions import links as petition_links
 from office.petitions import store as petition_records
 from office.petitions.tables import petitions
 from office.tasks import links, store
-from office.tasks.kpi.papers import Papers
+from office.tasks.kpi.papers import DatedSession, Papers
 from office.tasks.kpi.rules import MEASURES, OF_PAPERS, OF_WORK, QUARTERS, USUAL, Period, Target
 from office.tasks.kpi.tables import sessions, targets
 from office.tasks.rules import OFFICIAL, Source, Status
@@ -31,7 +32,7 @@ Filters = dict[str, Any]
 
 
 class IndicatorRow(NamedTuple):
-    """`part` of `whole`. `extended` are those of the rest that were given more time."""
+    """One line of a measure: `part` of `whole` met it. `extended` of the rest got more time."""
 
     label: str = ""
     part: int = 0
@@ -48,8 +49,8 @@ class IndicatorRow(NamedTuple):
         return self.whole - self.part
 
 
-class Work(NamedTuple):
-    """A measure of rows, said twice: in SQL, and as the filters of their list."""
+class WorkMeasure(NamedTuple):
+    """How tasks or petitions are counted: as SQL conditions, and as the filters of their list."""
 
     day: Column[date]
     whole: ColumnElement[bool]
@@ -59,7 +60,8 @@ class Work(NamedTuple):
     filters: dict[str, Filters]
 
 
-def _tasks(today: date) -> Work:
+def _tasks(today: date) -> WorkMeasure:
+    """Return the measure of tasks that were done by their first deadline."""
     timely = links.timeliness(today)
     filters: dict[str, Filters] = {"whole": {"timely": ("yes", "no")}, "part": {"timely": "yes"}}
     filters |= {"missed": {"timely": "no"}, "extended": {"timely": "no", "extended": "yes"}}
@@ -67,12 +69,13 @@ def _tasks(today: date) -> Work:
         store.COUNTED & in_workspace(tasks) & (timely["yes"] | timely["no"]),
         links.EXTENDED,
     )
-    return Work(
+    return WorkMeasure(
         tasks.c.first_due, whole, timely["yes"], timely["no"] & extended, links.list_link, filters
     )
 
 
-def _recommendations(today: date) -> Work:
+def _recommendations(today: date) -> WorkMeasure:
+    """Return the measure of tasks from supervision's conclusions that were done at all."""
     every, done = _tasks(today), tasks.c.status == Status.DONE
     missed: Filters = {
         "timely": "no",
@@ -88,12 +91,13 @@ def _recommendations(today: date) -> Work:
     )
 
 
-def _petitions(today: date) -> Work:
+def _petitions(today: date) -> WorkMeasure:
+    """Return the measure of petitions that were answered in time."""
     timely = petition_links.timeliness(today)
     whole = petition_records.COUNTED & (timely["yes"] | timely["missed"])
     kinds = {"whole": ("yes", "missed"), "part": "yes", "missed": "missed"}
     filters = {name: {"timely": kind} for name, kind in kinds.items()}
-    return Work(
+    return WorkMeasure(
         petitions.c.due, whole, timely["yes"], literal(False), petition_links.list_link, filters
     )
 
@@ -102,7 +106,7 @@ WORK = dict(zip(OF_WORK, (_tasks, _recommendations, _petitions), strict=True))
 
 
 @lru_cache(maxsize=8)
-def _work(measure: str, today: date) -> Work:
+def _work(measure: str, today: date) -> WorkMeasure:
     return WORK[measure](today)
 
 
@@ -113,9 +117,12 @@ class Figures:
         self.connection, self.period, self.today = connection, period, today
         self.language = language
         of_year = select(sessions).where(sessions.c.day.between(*Period(period.year).days))
-        self._sessions = connection.execute(of_year.order_by(sessions.c.day, sessions.c.id)).all()
+        self._sessions = fetch_all(
+            connection, DatedSession, of_year.order_by(sessions.c.day, sessions.c.id)
+        )
 
     def total(self, measure: str) -> IndicatorRow:
+        """Return a measure's figure for the whole period."""
         if measure not in WORK:
             return _sum(self.lines(measure))
         ((part, whole, extended),) = self._count(measure, self.period)
@@ -138,14 +145,15 @@ class Figures:
         )
         return sorted(
             result,
-            key=lambda indicator_row: (
-                -indicator_row.missed,
-                -indicator_row.whole,
-                normalize_text(indicator_row.label),
+            key=lambda line: (
+                -line.missed,
+                -line.whole,
+                normalize_text(line.label),
             ),
         )
 
     def quarters(self, measure: str) -> dict[Period, IndicatorRow]:
+        """Return a measure's figure for each quarter of the period's year."""
         each = [Period(self.period.year, quarter) for quarter in QUARTERS]
         if measure not in WORK:
             return {period: _sum(self._listed(measure, period)) for period in each}
@@ -159,6 +167,7 @@ class Figures:
         }
 
     def missed_tasks(self, visible: ColumnElement[bool]) -> list[list[Any]]:
+        """Return the cells of each visible task that missed its first deadline in the period."""
         work = _work("tasks", self.today)
         query = select(*tasks.c["code", "title", "body", "first_due", "due", "done_on"])
         query = query.where(work.day.between(*self.period.days), work.whole, visible)
@@ -170,12 +179,15 @@ class Figures:
         return self.connection.scalar(select(func.count()).where(sessions.c.counts.is_(None))) or 0
 
     def _count(self, measure: str, period: Period, *by: ColumnElement[Any]) -> Iterable[Any]:
+        """Return rows of part, whole and extended, after the columns `by` that group them."""
         work = _work(measure, self.today)
         counts = func.count().filter(work.part), func.count(), func.count().filter(work.extended)
         counted = select(*by, *counts).where(work.day.between(*period.days), work.whole)
         return self.connection.execute(counted.group_by(*by)).all()
 
     def _link(self, measure: str, period: Period, **scope: str) -> Callable[[str], str]:
+        """Return the function that gives the address of the list behind each count of a line."""
+
         def link(kind: str) -> str:
             work = _work(measure, self.today)
             days = {work.day.name: [format_value(day) for day in period.days]}
@@ -184,6 +196,7 @@ class Figures:
         return link
 
     def _listed(self, measure: str, period: Period) -> list[IndicatorRow]:
+        """Return the lines of a measure of papers or of sessions."""
         if measure in OF_PAPERS:
             papers = Papers(self.connection, self.today, self.language, self._sessions)
             results = papers.of(measure, period)
@@ -193,11 +206,11 @@ class Figures:
             ]
         first, last = period.days
         return [
-            IndicatorRow(row.name, *row.counts[measure])._replace(
-                session=row.id, running=not row.closed
-            )
-            for row in self._sessions
-            if first <= row.day <= last and row.counts[measure][1]
+            IndicatorRow(session.name, part, whole, session=session.id, running=not session.closed)
+            for session in self._sessions
+            if first <= session.day <= last
+            for part, whole in [session.counts[measure]]
+            if whole
         ]
 
 
@@ -207,6 +220,7 @@ def _sum(lines: list[IndicatorRow]) -> IndicatorRow:
 
 
 def targets_of(connection: Connection, year: int, language: str) -> dict[str, Target]:
+    """Return each measure's target in a year: the latest that was set, or else the usual one."""
     usual = text(language, "kpi.usual_basis")
     result = {
         measure: Target(USUAL.get(measure), usual if measure in USUAL else "")

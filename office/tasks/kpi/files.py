@@ -21,7 +21,7 @@ from office.record.annexes.contents import Chart
 from office.record.annexes.files import render_drawing
 from office.tasks.kpi.figures import targets_of
 from office.tasks.kpi.rules import EXTENSIBLE, MEASURES, line_of, verdict
-from office.tasks.kpi.views import figures_of, note_of, period_told
+from office.tasks.kpi.views import figures_of, format_period, note_of
 from office.tasks.views.conditions import visible
 
 if TYPE_CHECKING:
@@ -37,6 +37,7 @@ SUMMARY_WIDTHS = (50, 18, 18, 22, 22, 28)
 
 
 def as_file(request: PageRequest) -> Response:
+    """Send the sheet as a PDF or a workbook."""
     kind, language = request.query.get("kind", "pdf"), request.user.language
     if kind not in ("pdf", "xlsx"):
         raise NotFound
@@ -60,6 +61,7 @@ def as_file(request: PageRequest) -> Response:
 def _sheets(
     figures: Figures, totals: dict[str, IndicatorRow], targets: dict[str, Target]
 ) -> Sheets:
+    """Return the headings and rows of the summary, and of each measure that counts anything."""
     t = partial(text, figures.language)
     heads = [
         t(f"kpi.{value}") for value in ("measure", "part", "whole", "share", "target", "verdict")
@@ -82,6 +84,7 @@ def _cells(line: IndicatorRow) -> list[Any]:
 
 
 def _missed(request: PageRequest, figures: Figures) -> Sheets:
+    """Return the table of tasks that missed their deadline, if there are any."""
     t, rows = partial(text, figures.language), figures.missed_tasks(visible(request))
     heads = [t(f"kpi.{value}") for value in ("code", "task", "body", "first_due", "due", "done_on")]
     return {t("kpi.tab_missed"): (heads, rows)} if rows else {}
@@ -90,6 +93,7 @@ def _missed(request: PageRequest, figures: Figures) -> Sheets:
 def _summary(
     language: str, totals: dict[str, IndicatorRow], targets: dict[str, Target]
 ) -> Iterator[list[Any]]:
+    """Yield the summary's row for each measure."""
     t = partial(text, language)
     for measure, line in totals.items():
         percent, basis = targets[measure]
@@ -104,7 +108,7 @@ def _paper(request: PageRequest, figures: Figures, note: str, sheets: Sheets) ->
     language = figures.language
     return Official(
         kind=text(language, "kpi.title").upper(),
-        title=period_told(language, figures.period),
+        title=format_period(language, figures.period),
         council=request.site.council(),
         blocks=(Paragraph(note), *_blocks(language, sheets)),
         mark=paper_mark(request.site.at_hand(), language),
@@ -115,14 +119,16 @@ def _paper(request: PageRequest, figures: Figures, note: str, sheets: Sheets) ->
 
 
 def _blocks(language: str, sheets: Sheets) -> Iterator[Block]:
+    """Yield the paper's tables, followed by how each measure is counted."""
+
     def table(heads: list[str], rows: list[list[Any]], widths: tuple[int, ...]) -> Table:
-        told = (
+        formatted = (
             [format_number(language, value) if type(value) is int else value for value in row]
             for row in rows
         )
         wide = min(len(heads), len(widths))
         return Table(
-            tuple(heads[:wide]), tuple(tuple(entry[:wide]) for entry in told), widths[:wide]
+            tuple(heads[:wide]), tuple(tuple(entry[:wide]) for entry in formatted), widths[:wide]
         )
 
     (_, (heads, summary)), *others = sheets.items()
@@ -146,6 +152,6 @@ def _chart(language: str, totals: dict[str, IndicatorRow]) -> Chart:
 
 
 def with_chart(paper: Official, chart: Chart) -> bytes:
-    """Run in a child process. The chart follows the note and the summary."""
+    """Return the paper as a PDF, with the chart after the summary. This runs in a child process."""
     pictures = (Picture(render_drawing(chart), chart.description),) if chart.bars else ()
     return official_pdf(replace(paper, blocks=(*paper.blocks[:2], *pictures, *paper.blocks[2:])))

@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
+from datetime import date
 from functools import partial
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import TYPE_CHECKING, NamedTuple
 
 from sqlalchemy import exists, func, select
 
@@ -13,6 +14,7 @@ from office.deadlines.calculator import Deadlines
 from office.documents.dossiers.paths import item_path, list_path
 from office.documents.rules import Kind, State
 from office.documents.tables import documents, paper_items, versions
+from office.kit.database.records import Record, fetch_all
 from office.kit.tables.cells import format_value
 from office.record.life.publication import publication_due
 from office.record.life.queries import lives_of
@@ -20,20 +22,31 @@ from office.record.life.rules import Stage
 from office.record.life.tables import stages
 from office.record.resolutions.effect import Effects
 from office.tasks.kpi.rules import Period, in_time
-from office.tasks.kpi.tables import entries
+from office.tasks.kpi.tables import KpiEntry, entries
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Sequence
-    from datetime import date
 
-    from sqlalchemy import Connection, Row
+    from sqlalchemy import Connection
 
 _SECRET = exists().where(
     paper_items.c.session == documents.c.session, paper_items.c.item == documents.c.item
 )
 
 
-class Paper(NamedTuple):
+class DatedSession(Record, frozen=True):
+    """A `CountedSession` that has a day, and so has its counts."""
+
+    id: int
+    name: str
+    day: date
+    closed: bool
+    counts: dict[str, list[int]]
+
+
+class PaperLine(NamedTuple):
+    """One line of a measure of papers: `part` of `whole` met it."""
+
     day: date  # which puts it into a period
     label: str
     part: int
@@ -42,21 +55,22 @@ class Paper(NamedTuple):
     path: str = ""
 
 
-def load_entries(connection: Connection, measure: str, period: Period) -> Sequence[Row[Any]]:
+def load_entries(connection: Connection, measure: str, period: Period) -> Sequence[KpiEntry]:
+    """Return what the office has entered by hand for a measure in a period."""
     query = select(entries).filter_by(measure=measure).where(entries.c.day.between(*period.days))
-    return connection.execute(query.order_by(entries.c.day, entries.c.id)).all()
+    return fetch_all(connection, KpiEntry, query.order_by(entries.c.day, entries.c.id))
 
 
 class Papers:
-    """`held` are the year's rows of `kpi_session`."""
+    """Counts the measures of papers. `sessions` are those of the year."""
 
     def __init__(
-        self, connection: Connection, today: date, language: str, rows: Sequence[Row[Any]]
+        self, connection: Connection, today: date, language: str, sessions: Sequence[DatedSession]
     ) -> None:
         self.connection, self.today, self.say = connection, today, partial(text, language)
-        self.held = {row.id: row for row in rows}
+        self.sessions = {session.id: session for session in sessions}
 
-    def of(self, measure: str, period: Period) -> list[Paper]:
+    def of(self, measure: str, period: Period) -> list[PaperLine]:
         """Return the lines of a period, the missed ones first."""
         count = {
             "digital": self._digital,
@@ -68,19 +82,23 @@ class Papers:
         papers = (paper for paper in count(period) if paper.whole and first <= paper.day <= last)
         return sorted(papers, key=lambda paper: (paper.part == paper.whole, paper.day))
 
-    def _digital(self, period: Period) -> Iterator[Paper]:
+    def _digital(self, period: Period) -> Iterator[PaperLine]:
+        """Yield each session's digitally issued documents, and those sent only on paper."""
         sent = select(documents.c.session, func.count(documents.c.id.distinct())).join(versions)
-        sent = sent.where(documents.c.session.in_(self.held), versions.c.state == State.ISSUED)
+        sent = sent.where(documents.c.session.in_(self.sessions), versions.c.state == State.ISSUED)
         for id, count in self.connection.execute(
             sent.where(~_SECRET).group_by(documents.c.session)
         ):
-            yield Paper(self.held[id].day, self.held[id].name, count, count, path=list_path(id))
+            yield PaperLine(
+                self.sessions[id].day, self.sessions[id].name, count, count, path=list_path(id)
+            )
         for row in load_entries(self.connection, "digital", period):
-            yield Paper(
+            yield PaperLine(
                 row.day, row.title, 0, 1, f"{format_value(row.day)}, {self.say('kpi.by_hand')}"
             )
 
-    def _published(self, period: Period) -> Iterator[Paper]:
+    def _published(self, period: Period) -> Iterator[PaperLine]:
+        """Yield a line for each of the year's resolutions, met if it was published in time."""
         query = select(stages.c.resolution, stages.c.day).filter_by(stage=Stage.PUBLISHED)
         days = {row.resolution: row.day for row in self.connection.execute(query)}
         deadlines = Deadlines(self.connection)
@@ -90,33 +108,42 @@ class Papers:
                 continue
             if due := publication_due(self.connection, deadlines, life):
                 label = f"{life.notation} {life.title}"
-                yield Paper(issued.day, label, *self._judged("published", due.day, done), life.path)
+                yield PaperLine(
+                    issued.day, label, *self._judged("published", due.day, done), life.path
+                )
 
-    def _verified(self, period: Period) -> Iterator[Paper]:
-        """A line has no title: a closed sitting may be withholding it."""
+    def _verified(self, period: Period) -> Iterator[PaperLine]:
+        """Yield a line for each verification report, which counts if it was issued in time.
+
+        The line has no title, because a closed sitting may be withholding it.
+        """
         facts = documents.c["id", "session", "item", "number", "body"]
         reports = select(*facts, func.min(versions.c.issued_at).label("sent")).join(versions)
-        reports = reports.where(documents.c.session.in_(self.held), ~_SECRET)
+        reports = reports.where(documents.c.session.in_(self.sessions), ~_SECRET)
         reports = reports.where(documents.c.kind == Kind.VERIFICATION).group_by(*facts)
         condition = func.count().filter(versions.c.state != State.WITHDRAWN) > 0
         deadlines = Deadlines(self.connection)
         for row in self.connection.execute(reports.having(condition).order_by(documents.c.id)):
-            day = self.held[row.session].day
+            day = self.sessions[row.session].day
             due = deadlines.as_on(day).before("verification_report", day).day
             judged = self._judged("verified", due, localtime(row.sent).date() if row.sent else None)
             label = " ".join((self.say("documents.kind_verification"), row.number, row.body))
-            yield Paper(day, label.strip(), *judged, item_path(row.session, row.item))
+            yield PaperLine(day, label.strip(), *judged, item_path(row.session, row.item))
 
-    def _hearings(self, period: Period) -> Iterator[Paper]:
-        """Only a year that is over, and of which sessions are recorded, has failed to hold one."""
+    def _hearings(self, period: Period) -> Iterator[PaperLine]:
+        """Yield one line that says whether an explanation session was held in the period.
+
+        Only a year that is over, and of which sessions are recorded, has failed to hold one.
+        """
         rows = load_entries(self.connection, "hearings", period)
-        owed = bool(self.held) and not period.quarter and period.year < self.today.year
+        owed = bool(self.sessions) and not period.quarter and period.year < self.today.year
         named = [f"{format_value(row.day)} {row.title}" for row in rows]
         note = f"{'; '.join(named)} ({self.say('kpi.by_hand')})" if rows else ""
         label = self.say("kpi.year", year=period.year)
-        yield Paper(period.days[0], label, int(bool(rows)), int(bool(rows) or owed), note)
+        yield PaperLine(period.days[0], label, int(bool(rows)), int(bool(rows) or owed), note)
 
     def _judged(self, measure: str, due: date, done: date | None) -> tuple[int, int, str]:
+        """Return the part, the whole and the note for something that was due on a day."""
         key = f"kpi.{measure}_{'on' if done else 'never'}"
         return *in_time(due, done, self.today), self.say(
             key, due=format_value(due), day=format_value(done)

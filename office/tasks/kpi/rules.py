@@ -24,6 +24,8 @@ QUARTERS = (1, 2, 3, 4)
 
 
 class Period(NamedTuple):
+    """A year, or one of its quarters."""
+
     year: int
     quarter: int = 0  # 0 for the whole year
 
@@ -43,7 +45,7 @@ class Target(NamedTuple):
 
 
 def period_in(raw_value: str, today: date) -> Period:
-    """Read `2027` or `2027-3`; nothing is this year."""
+    """Parse `2027` or `2027-3`. An empty text gives the present year."""
     match = re.fullmatch(r"(20[0-9]{2})(?:-([1-4]))?", raw_value or str(today.year))
     if match is None:
         raise UserError("kpi.no_period")
@@ -56,12 +58,12 @@ def line_of(measure: str) -> str:
 
 
 def in_time(due: date, done: date | None, today: date) -> tuple[int, int]:
-    """Return part and whole. What is not done counts once its deadline has passed."""
+    """Return `(1, 1)` if it was done in time, `(0, 1)` if it is late, and `(0, 0)` until then."""
     return int(done is not None and done <= due), int(done is not None or due < today)
 
 
 def verdict(part: int, whole: int, percent: int | None) -> str:
-    """Compare unrounded: 84.996 % does not reach 85."""
+    """Return how a figure compares with its target. It is not rounded: 84.996 % misses 85."""
     if not whole:
         return "empty"
     if percent is None:

@@ -19,15 +19,16 @@ from hub.meeting.state.question_state import QuestionStage
 from hub.record.sketch import council_journals
 from office.documents.access import secrets_of
 from office.kit.database.live import read_live
+from office.kit.database.records import fetch_all
 from office.kit.jobs import Job, JobKind
 from office.kit.tables.words import normalize_text
 from office.record.account import to_local_time
 from office.record.loader import strictly_open_account
 from office.record.resolutions.decided import draft_decisions
-from office.tasks.kpi.tables import sessions
+from office.tasks.kpi.tables import CountedSession, sessions
 
 if TYPE_CHECKING:
-    from sqlalchemy import Connection, Engine, Row
+    from sqlalchemy import Connection, Engine
 
     from hub.record.shapes import Export
     from hub.settings import Settings
@@ -42,9 +43,10 @@ _ENDS = ("SittingClosed", "SessionClosed")
 
 
 def count(job: Job) -> None:
+    """Count each session again whose journal or state secrets have changed since the last count."""
     office, settings = job.office, job.settings
     with read_live(settings) as journals, office.connect() as connection:
-        seen = {row.id: row for row in connection.execute(select(sessions))}
+        seen = {row.id: row for row in fetch_all(connection, CountedSession, select(sessions))}
         secrets = {
             meeting: secrets_of(connection, meeting) for meeting in council_journals(journals)
         }
@@ -63,8 +65,13 @@ def count(job: Job) -> None:
                 connection.execute(sessions.insert().values(marks | values))
 
 
-def _has_news(journals: Connection, session: int, seen: Row[Any] | None, secrets: str) -> bool:
-    """A replay takes seconds, so a running session is counted only when a sitting has ended."""
+def _has_news(
+    journals: Connection, session: int, seen: CountedSession | None, secrets: str
+) -> bool:
+    """Return whether a session must be counted again.
+
+    A replay takes seconds, so a running session is counted only when a sitting has ended.
+    """
     if seen and seen.secrets != secrets:
         return True
     event = journal.event.c
@@ -75,6 +82,10 @@ def _has_news(journals: Connection, session: int, seen: Row[Any] | None, secrets
 
 
 def _read(office: Engine, settings: Settings, session: int) -> dict[str, Any] | None:
+    """Return a session's columns, or None if its record is not ready yet.
+
+    A session whose record cannot be proven gets no counts.
+    """
     try:
         account = strictly_open_account(settings, office, session)
     except UserError as refused:
@@ -94,6 +105,7 @@ def _read(office: Engine, settings: Settings, session: int) -> dict[str, Any] | 
 
 
 def counts_of(account: Account) -> dict[str, Share]:
+    """Return the part and the whole of each measure for one session."""
     export = account.export
     sittings = [sitting for sitting in export.sittings if sitting.opened_at]
     delegates = account.delegates
@@ -107,7 +119,7 @@ def counts_of(account: Account) -> dict[str, Share]:
     drafts = draft_decisions(account)
     return {
         "discussion": _discussion(account),
-        "evoting": _whether(export, bool(forms & {Form.NAMED, Form.SECRET}), owed=bool(forms)),
+        "evoting": _yes_or_no(export, bool(forms & {Form.NAMED, Form.SECRET}), owed=bool(forms)),
         "questioning": _questioning(export, asked=bool(questions)),
         "attendance": (
             sum(sitting.present for sitting in sittings),
@@ -120,7 +132,10 @@ def counts_of(account: Account) -> dict[str, Share]:
 
 
 def _discussion(account: Account) -> Share:
-    """Return minutes: all of an item that is a debate, and of another the speeches in debate."""
+    """Return the minutes of debate and all minutes.
+
+    An item that is a debate counts whole. Of another item, only the speeches in debate count.
+    """
     spoken = Counter[str | None]()
     for speech in (entry for entry in account.export.speeches if entry.kind not in NO_DEBATE):
         spoken[speech.item] += speech.spoken_ms or 0
@@ -132,14 +147,18 @@ def _discussion(account: Account) -> Share:
 
 
 def _questioning(export: Export, *, asked: bool) -> Share:
+    """Return whether a regular session held questioning. Other sessions do not count."""
     if not _REGULAR.search(normalize_text(export.session.kind or export.session.name)):
         return 0, 0
     taken = any(item.kind is ItemKind.QUESTIONING and item.started_at for item in export.agenda)
-    return _whether(export, asked or taken, owed=True)
+    return _yes_or_no(export, asked or taken, owed=True)
 
 
-def _whether(export: Export, done: bool, *, owed: bool) -> Share:
-    """A session that is still running has not failed to do anything."""
+def _yes_or_no(export: Export, done: bool, *, owed: bool) -> Share:
+    """Return the share for something that a session does or fails to do.
+
+    It has failed only if the thing was `owed` and the session is closed.
+    """
     return int(done), int(done or (owed and export.session.stage is Stage.CLOSED))
 
 

@@ -1,8 +1,11 @@
 """The targets that a council sets itself, and what a job has counted in each session's journal."""
 
+from datetime import date
+
 from sqlalchemy import JSON, Boolean, Column, Date, Integer, Table, Text, UniqueConstraint
 
 from db.tables import office
+from office.kit.database.records import Record
 from office.kit.doubles import listed_once
 
 targets = Table(
@@ -29,6 +32,18 @@ entries = Table(
     info=listed_once("title", same=("measure", "day")),
 )
 
+
+class KpiEntry(Record, frozen=True):
+    """Something that counts for a measure, and that the office has entered by hand."""
+
+    stored_in = entries
+
+    id: int
+    measure: str
+    day: date
+    title: str
+
+
 # Not logged: it is counted again whenever the journal has more to tell.
 sessions = Table(
     "kpi_session",
@@ -41,3 +56,17 @@ sessions = Table(
     Column("closed", Boolean, nullable=False),
     Column("counts", JSON(none_as_null=True)),  # part and whole by measure; none if it is unfit
 )
+
+
+class CountedSession(Record, frozen=True):
+    """What a job has counted in one session's journal."""
+
+    stored_in = sessions
+
+    id: int
+    number: int
+    secrets: str
+    name: str
+    day: date | None
+    closed: bool
+    counts: dict[str, list[int]] | None

@@ -57,18 +57,20 @@ def figures_of(connection: Connection, request: PageRequest) -> Figures:
     return Figures(connection, _period(request), request.today, request.user.language)
 
 
-def period_told(language: str, period: Period) -> str:
+def format_period(language: str, period: Period) -> str:
     key = "kpi.quarter_of" if period.quarter else "kpi.year"
     return text(language, key, year=period.year, quarter=period.quarter)
 
 
 def note_of(request: PageRequest) -> str:
+    """Return the line that names the period, and the moment at which it was counted."""
     language, now = request.user.language, localtime(request.now)
     dated = text(language, "report.as_of", hour=f"{now:%H:%M}", day=f"{now:%d/%m/%Y}")
-    return f"{period_told(language, _period(request))} · {dated}"
+    return f"{format_period(language, _period(request))} · {dated}"
 
 
 def sheet(request: PageRequest) -> Response:
+    """Show every measure beside its target."""
     with request.site.office.connect() as connection:
         figures = figures_of(connection, request)
         totals, unfit = {measure: figures.total(measure) for measure in MEASURES}, figures.unfit()
@@ -77,6 +79,7 @@ def sheet(request: PageRequest) -> Response:
 
 
 def one(request: PageRequest) -> Response:
+    """Show one measure, by quarter and line by line."""
     measure = _measure(request)
     with request.site.office.connect() as connection:
         figures = figures_of(connection, request)
@@ -86,11 +89,12 @@ def one(request: PageRequest) -> Response:
         target = targets_of(connection, figures.period.year, request.user.language)[measure]
         rows = load_entries(connection, measure, figures.period) if measure in ENTERED else ()
         counted |= {"entered": rows, "done_entry": get_action_summary(connection, request, entries)}
-    own = {"measure": measure, "target": target, "done": done, "most": MOST_LINES}
-    return _render_page(request, "kpi/measure.html", by_quarter=quarters, **counted, **own)
+    values = {"measure": measure, "target": target, "done": done, "most": MOST_LINES}
+    return _render_page(request, "kpi/measure.html", by_quarter=quarters, **counted, **values)
 
 
 def set_target(request: PageRequest) -> Response:
+    """Show or save a measure's target from the period's year on, or undo the last change."""
     measure, period, language = _measure(request), _period(request), request.user.language
     if "undo" in request.form:
         undo_action(request, targets, entries)
@@ -139,7 +143,7 @@ def _render_page(request: PageRequest, template: str, **values: object) -> Respo
         "period": period,
         "periods": [Period(period.year, value) for value in (0, *QUARTERS)],
     }
-    values |= {"told": partial(period_told, request.user.language), "as_of": note_of(request)}
+    values |= {"told": partial(format_period, request.user.language), "as_of": note_of(request)}
     return render(request, template, rules=rules, share=share, today=request.today, **values)
 
 

@@ -12,22 +12,24 @@ from hub.catalogue import text
 from hub.errors import NotFound, UserError
 from office.kit.acts import get_action_summary, run_idempotent, submission_key, undoable_changes
 from office.kit.council.cached_sql import cached_sql
+from office.kit.database.records import fetch_all, fetch_first, get_or_404
+from office.kit.formats import parse_id
 from office.kit.forms import DateField, Field, Invalid
 from office.kit.rendering import render
 from office.kit.rights import Policy, actor_of, may, require
 from office.kit.rights.actors import people_in_units
-from office.kit.rights.tables import absences, deputy, post, unit
+from office.kit.rights.tables import HeldPost, Unit, absences, deputy, unit
 from office.kit.tables.cells import format_value
 from office.kit.today import Todo
 from office.tasks.reminders import leave
-from office.tasks.reminders.absence import A, clashes, stands_in
+from office.tasks.reminders.absence import A, Absence, Clash, clashes, stands_in
 from office.tasks.reminders.permissions import EVERYBODY, SET_DAYS, task_home
 from office.tasks.store import PATH as TASKS
 from office.tasks.tables import tasks
 from office.units import appointments
 from office.units.forms import DatedForm, OfferedField
 from office.units.permissions import in_own_right
-from office.units.queries import colleagues, row_of
+from office.units.queries import colleagues
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -50,7 +52,7 @@ class AbsenceForm(DatedForm):
 
     def __init__(self, connection: Connection, request: PageRequest) -> None:
         super().__init__(request.user.language, request.form or None)
-        self._connection, self._ask = connection, request
+        self._connection, self._request = connection, request
         for held in in_own_right(request).posts:
             more = colleagues(connection, request, {"unit": held.unit, "person": held.holder})
             self.deputy.choices = {**self.deputy.choices, **more}
@@ -58,11 +60,11 @@ class AbsenceForm(DatedForm):
     def validate_last_day(self, field: Field) -> None:
         super().validate_last_day(field)
         first, last = self.first_day.data or field.data, field.data
-        if last < self._ask.today:
+        if last < self._request.today:
             raise Invalid(field, "reminders.over_already")
         if last - first > YEAR:
             raise Invalid(field, "reminders.too_long")
-        if row := leave.overlapping(self._connection, self._ask.session.person, first, last):
+        if row := leave.overlapping(self._connection, self._request.session.person, first, last):
             days = {"first": format_value(row.first_day), "last": format_value(row.last_day)}
             raise Invalid(field, "reminders.overlaps", "", **days)
 
@@ -78,20 +80,20 @@ def page(request: PageRequest) -> Response:
             connection, unit.c.id.in_([entry.unit for entry in actor.posts]), request.now
         )
         coming = select(absences).where(A.person.in_([actor.person, *near]), A.last_day >= today)
-        rows = connection.execute(coming.order_by(A.first_day, A.id)).all()
+        rows = fetch_all(connection, Absence, coming.order_by(A.first_day, A.id))
         query = clashes(actor.person, today, today + YEAR).order_by(tasks.c.due, tasks.c.id)
         values = {
             "absences": [
                 (
-                    row,
-                    stands_in(connection, row, max(today, row.first_day)),
+                    absence,
+                    stands_in(connection, absence, max(today, absence.first_day)),
                     leave.overlapping(
-                        connection, row.deputy, max(today, row.first_day), row.last_day
+                        connection, absence.deputy, max(today, absence.first_day), absence.last_day
                     ),
                 )
-                for row in rows
+                for absence in rows
             ],
-            "clashes": connection.execute(query.limit(LISTED)).all(),
+            "clashes": fetch_all(connection, Clash, query.limit(LISTED)),
             "done": get_action_summary(connection, request, absences),
             "sets_days": any(may(actor, SET_DAYS, {"id": value}) for value in _units(request)),
         }
@@ -100,12 +102,15 @@ def page(request: PageRequest) -> Response:
 
 
 def save(request: PageRequest) -> Response:
+    """Enter or remove one of the user's absences, or undo that."""
+
     def work(tx: Change) -> bool | None:
         if "undo" in request.form:
             _undo(tx, request.form["undo"])
         elif "remove" in request.form:
-            row = row_of(tx.connection, absences, request.form["remove"])
-            leave.remove(tx, require(actor_of(request), OWN, row))
+            chosen = select(absences).filter_by(id=parse_id(request.form["remove"]))
+            absence = fetch_first(tx.connection, Absence, chosen)
+            leave.remove(tx, require(actor_of(request), OWN, absence))
         elif (form := AbsenceForm(tx.connection, request)).accepted():
             names, person = accounts.names(request.site.auth), request.session.person
             called = {"name": names[person], "deputy_name": names.get(form.deputy.data, "")}
@@ -120,6 +125,10 @@ def save(request: PageRequest) -> Response:
 
 @cached_sql
 def _clashes_ahead(person: str, day: date) -> Select[*tuple[Any, ...]]:
+    """Select the count and the first of the coming deadlines that fall into an absence.
+
+    There is one row for the person's own absences, and one for those of others.
+    """
     subquery = clashes(person, day, day + AHEAD).subquery()
     condition = subquery.c.absent == person
     sums = func.count(subquery.c.id.distinct()), func.min(subquery.c.due)
@@ -142,6 +151,7 @@ def _units(request: PageRequest) -> list[int | None]:
 
 
 def _undo(tx: Change, action: str) -> None:
+    """Undo the entry or removal of an absence, and notify the deputy whose rights change."""
     result = undoable_changes(tx.connection, action, tx.by.actor)
     if not result:
         raise UserError("data.undone")
@@ -153,5 +163,5 @@ def _undo(tx: Change, action: str) -> None:
         for revision in done
         if revision.table == deputy.name
     ):
-        held = row_of(tx.connection, post, row["post"])
-        appointments.notify_of_change(tx, row["person"], row_of(tx.connection, unit, held["unit"]))
+        held = get_or_404(tx.connection, HeldPost, row["post"])
+        appointments.notify_of_change(tx, row["person"], get_or_404(tx.connection, Unit, held.unit))

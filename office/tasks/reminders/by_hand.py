@@ -3,18 +3,21 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from sqlalchemy import select
 
 from db.engine import write
 from hub.errors import UserError
+from office.assignments.kinds import load_owed
 from office.assignments.reminders import send_reminder
+from office.kit.database.records import fetch_all
 from office.kit.lists.page import parse_ids
 from office.kit.rendering import render
 from office.tasks.reminders.reminders import REMINDERS, R, T
 from office.tasks.reminders.tables import reminded
 from office.tasks.store import PATH as TASKS
+from office.tasks.store import TaskSummary
 
 if TYPE_CHECKING:
     from starlette.responses import Response
@@ -25,8 +28,15 @@ PATH = f"{TASKS}/remind"
 MOST = 200
 
 
+class _RemindedTask(TaskSummary, frozen=True):
+    reached: bool | None  # by today's last reminder; None if it has had none today
+
+
 def send(request: PageRequest) -> Response:
-    """Take the tasks as `task`. None is reminded twice on one day, whoever presses."""
+    """Remind the leads of the tasks in the form's field `task`.
+
+    None is reminded twice on one day.
+    """
     ids = sorted(set(parse_ids(request.form_lists.get("task", ()))))
     if not 0 < len(ids) <= MOST:
         raise UserError("reminders.choose_tasks", limit=MOST)
@@ -35,9 +45,9 @@ def send(request: PageRequest) -> Response:
     )
     wanted = REMINDERS.items.where(T.id.in_(ids), ~already.exists()).order_by(T.due, T.id)
     with write(request.site.office) as connection:
-        for task in connection.execute(wanted).mappings().all():
-            unheard = reminded.delete().filter_by(task=task["id"], day=request.today, step=None)
-            connection.execute(unheard.where(~R.reached))
+        for task in load_owed(connection, wanted):
+            unreached = reminded.delete().filter_by(task=task.id, day=request.today, step=None)
+            connection.execute(unreached.where(~R.reached))
             send_reminder(
                 connection, REMINDERS, [task], "reminders.notice_by_hand", None, request.now
             )
@@ -45,13 +55,14 @@ def send(request: PageRequest) -> Response:
 
 
 def page(request: PageRequest) -> Response:
+    """Show for each task in the query whether today's reminder reached its lead."""
     ids = parse_ids(request.query.get("tasks", "").split("-"))[:MOST]
     today = select(R.reached).where(R.task == T.id, R.body == T.body, R.day == request.today)
     reached = today.order_by(R.id.desc()).limit(1).scalar_subquery().label("reached")
     query = select(T.id, T.code, T.title, T.body, T.due, reached).where(T.id.in_(ids))
-    bodies = defaultdict[str, list[Any]](list)
+    bodies = defaultdict[str, list[_RemindedTask]](list)
     with request.site.office.connect() as connection:
-        for row in connection.execute(query.order_by(T.body_order, T.due, T.id)):
-            bodies[row.body].append(row)
-    count = sum(any(entry.reached for entry in rows) for rows in bodies.values())
+        for task in fetch_all(connection, _RemindedTask, query.order_by(T.body_order, T.due, T.id)):
+            bodies[task.body].append(task)
+    count = sum(any(task.reached for task in of_body) for of_body in bodies.values())
     return render(request, "reminders/reminded.html", bodies=bodies, count=count)

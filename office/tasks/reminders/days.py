@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from sqlalchemy import func, select
 
 from office.deadlines.reminder_days import DaysField
 from office.kit.acts import run_idempotent
+from office.kit.database.records import Record, fetch_first
+from office.kit.formats import parse_id
 from office.kit.forms import Form
 from office.kit.rendering import render
 from office.kit.rights import actor_of, may, permitted, require
@@ -16,11 +18,8 @@ from office.tasks.reminders.permissions import SET_DAYS
 from office.tasks.reminders.reminders import Schedules
 from office.tasks.reminders.tables import schedules
 from office.tasks.store import PATH as TASKS
-from office.units.queries import row_of
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping
-
     from sqlalchemy import Connection
     from starlette.responses import Response
 
@@ -28,7 +27,16 @@ if TYPE_CHECKING:
     from office.kit.changes import Change
 
 PATH = f"{TASKS}/reminders"
-COUNCIL = {"id": None, "name": ""}
+
+
+class ScheduleOwner(Record, frozen=True):
+    """The unit whose days of reminders are set. The council itself has no id."""
+
+    id: int | None
+    name: str
+
+
+COUNCIL = ScheduleOwner(None, "")
 
 
 class DaysForm(Form):
@@ -37,26 +45,29 @@ class DaysForm(Form):
 
 
 def page(request: PageRequest) -> Response:
+    """Show the days of reminders of the council or of one unit."""
     actor = actor_of(request)
     lasting = func.coalesce(unit.c.last_day, request.today) >= request.today
     offered = select(unit.c.id, unit.c.name).where(permitted(actor, SET_DAYS, unit), lasting)
     with request.site.office.connect() as connection:
-        whose, chosen = _whose(connection, request), Schedules(connection)
+        owner, chosen = _get_owner(connection, request), Schedules(connection)
         units = connection.execute(offered.order_by(unit.c.name_order)).all()
-    form = DaysForm(request.user.language, request.form or None, chosen.days_of(whose["id"]))
+    form = DaysForm(request.user.language, request.form or None, chosen.days_of(owner.id))
     if request.form:
         form.accepted()
-    values = {"whose": whose, "chosen": chosen, "units": units, "action": _path(whose)}
+    values = {"whose": owner, "chosen": chosen, "units": units, "action": _path(owner)}
     flags = {"may_set_council": may(actor, SET_DAYS, COUNCIL), "saved": "saved" in request.query}
     return render(request, "reminders/days.html", form=form, **flags, **values)
 
 
 def save(request: PageRequest) -> Response:
+    """Save the chosen days, or delete them so that the usual ones apply again."""
+
     def work(tx: Change) -> str | None:
-        whose = _whose(tx.connection, request)
-        known = tx.connection.scalar(select(schedules.c.id).filter_by(unit=whose["id"]))
+        owner = _get_owner(tx.connection, request)
+        known = tx.connection.scalar(select(schedules.c.id).filter_by(unit=owner.id))
         form = DaysForm(
-            request.user.language, request.form, Schedules(tx.connection).days_of(whose["id"])
+            request.user.language, request.form, Schedules(tx.connection).days_of(owner.id)
         )
         if "usual" in request.form:
             if known:
@@ -66,21 +77,22 @@ def save(request: PageRequest) -> Response:
         elif known:
             tx.update(schedules, known, **form.data)
         else:
-            tx.insert(schedules, unit=whose["id"], **form.data)
-        return _path(whose)
+            tx.insert(schedules, unit=owner.id, **form.data)
+        return _path(owner)
 
     done = None if "check" in request.form else run_idempotent(request, work)
     return request.redirect(f"{done}{'&' if '?' in done else '?'}saved") if done else page(request)
 
 
-def _whose(connection: Connection, request: PageRequest) -> Mapping[Any, Any]:
+def _get_owner(connection: Connection, request: PageRequest) -> ScheduleOwner:
     """Return the unit that is asked for; without one, the council or the visitor's own."""
     actor = actor_of(request)
     if not (asked := request.query.get("unit")) and may(actor, SET_DAYS, COUNCIL):
         return COUNCIL
     own = next((post.unit for post in actor.posts if post.role in SET_DAYS.unit), 0)
-    return require(actor, SET_DAYS, row_of(connection, unit, asked or own))
+    query = select(unit).filter_by(id=parse_id(asked) if asked else own)
+    return require(actor, SET_DAYS, fetch_first(connection, ScheduleOwner, query))
 
 
-def _path(whose: Mapping[Any, Any]) -> str:
-    return f"{PATH}?unit={whose['id']}" if whose["id"] else PATH
+def _path(owner: ScheduleOwner) -> str:
+    return f"{PATH}?unit={owner.id}" if owner.id else PATH

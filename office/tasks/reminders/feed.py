@@ -10,6 +10,7 @@ from sqlalchemy import func, select
 
 from hub.catalogue import LANGUAGES, text
 from hub.web.users import roles_held
+from office.kit.database.records import fetch_all
 from office.kit.download import download
 from office.kit.ical import Appointment, build_calendar
 from office.kit.rendering import render
@@ -19,12 +20,11 @@ from office.tasks.notifications import facts_of
 from office.tasks.permissions import assigned_to
 from office.tasks.reminders.permissions import reads_all, task_home
 from office.tasks.reminders.tables import feeds
-from office.tasks.store import IS_OPEN
+from office.tasks.store import IS_OPEN, TaskSummary
 from office.tasks.store import PATH as TASKS
 from office.tasks.tables import extensions, tasks
 
 if TYPE_CHECKING:
-    from sqlalchemy import RowMapping
     from starlette.responses import Response
 
     from hub.web.requests import PageRequest
@@ -35,22 +35,29 @@ MOST, OVERDUE_FOR = 500, timedelta(days=90)
 FEEDS = Subscriptions(feeds, "task feed", SECRET_PATH)
 
 
+class _Deadline(TaskSummary, frozen=True):
+    moved: int  # how often more time was granted
+
+
 def page(request: PageRequest) -> Response:
+    """Show the secret address of the user's calendar."""
     shown = FEEDS.context(request)
     return render(request, "reminders/feed.html", 200, revoked="revoked" in request.query, **shown)
 
 
 def save(request: PageRequest) -> Response:
+    """Create or revoke that address."""
     FEEDS.save(request)
     return request.redirect(f"{PATH}?revoked" if "revoke" in request.form else PATH)
 
 
 def my_calendar(request: PageRequest) -> Response:
+    """Send the signed-in user's calendar as a file."""
     return _calendar(request, actor_of(request), request.user.language)
 
 
 def subscribed(request: PageRequest) -> Response:
-    """Rights are read each time."""
+    """Send the calendar at a secret address, with its owner's present rights."""
     account = FEEDS.owner(request)
     person = account.person
     with request.site.office.connect() as connection:
@@ -59,6 +66,7 @@ def subscribed(request: PageRequest) -> Response:
 
 
 def _calendar(request: PageRequest, who: Actor, language: str) -> Response:
+    """Send the deadlines of the open tasks that somebody works on or has given."""
     theirs = (
         assigned_to(who) | (tasks.c.owner == who.person) if reads_all(who) else assigned_to(who)
     )
@@ -69,22 +77,22 @@ def _calendar(request: PageRequest, who: Actor, language: str) -> Response:
         tasks.c.due, tasks.c.id
     )
     with request.site.office.connect() as connection:
-        rows = connection.execute(query.limit(MOST)).mappings().all()
+        rows = fetch_all(connection, _Deadline, query.limit(MOST))
     home = request.origin + task_home(who)
     events = (_event(row, home, language, request.now) for row in rows)
     name = text(language, "reminders.calendar_name")
     return download(request, build_calendar("Tasks", events, name=name), "han-viec.ics")
 
 
-def _event(task: RowMapping, home: str, language: str, now: int) -> Appointment:
-    day = task["due"].isoformat()
+def _event(task: _Deadline, home: str, language: str, now: int) -> Appointment:
+    day = task.due.isoformat()
     return Appointment(
-        uid=f"task-{task['id']}@{urlsplit(home).hostname}",
-        sequence=task["moved"],
+        uid=f"task-{task.id}@{urlsplit(home).hostname}",
+        sequence=task.moved,
         changed_at=now,
         summary=text(language, "reminders.event", **facts_of(task)),
         starts=day,
         ends=day,
-        place=task["body"],
-        link=f"{home}/{task['id']}",
+        place=task.body,
+        link=f"{home}/{task.id}",
     )

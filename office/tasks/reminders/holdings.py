@@ -39,6 +39,7 @@ def _deputyships(connection: Connection, departure: Departure) -> dict[str, list
 
 
 def _find(connection: Connection, departure: Departure) -> Iterator[Held]:
+    """Yield each coming period in which the leaver stands in for a colleague."""
     own_units = {held.unit for held in departure.after.posts}
     for id, group in _deputyships(connection, departure).items():
         first = group[0]
@@ -73,6 +74,7 @@ def _hand_over(tx: Change, departure: Departure, id: str, person: str = "") -> N
 
 
 def _absences(connection: Connection, covered: Deputyship, person: str) -> Sequence[int]:
+    """Return the ids of the absences for which a person holds this deputyship."""
     query = select(absences.c.id).filter_by(
         person=covered.holder, deputy=person, first_day=covered.first_day, last_day=covered.last_day
     )
@@ -80,6 +82,7 @@ def _absences(connection: Connection, covered: Deputyship, person: str) -> Seque
 
 
 def _unattended(day: date) -> Select[str]:
+    """Select the people who are a present or coming deputy, but cannot work in that unit."""
     covered = post.alias()
     query = select(deputy.c.person).join_from(deputy, covered).where(deputy.c.last_day >= day)
     query = query.where(func.coalesce(covered.c.last_day, day) >= day)

@@ -6,25 +6,32 @@ from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import func, select
 
-from office.kit.rights.tables import absences, deputy, post, unit
+from office.kit.database.records import fetch_first, get_or_404
+from office.kit.rights.tables import Unit, absences, deputy, post
+from office.tasks.reminders.absence import Absence
 from office.units import appointments
-from office.units.queries import row_of
 
 if TYPE_CHECKING:
     from datetime import date
 
-    from sqlalchemy import Connection, Row
+    from sqlalchemy import Connection
 
     from office.kit.changes import Change
 
 
-def overlapping(connection: Connection, person: str, first: date, last: date) -> Row[Any] | None:
+def overlapping(connection: Connection, person: str, first: date, last: date) -> Absence | None:
+    """Return one of a person's absences that overlaps these days, if there is any."""
     during = absences.c.first_day <= last, absences.c.last_day >= first
-    return connection.execute(select(absences).filter_by(person=person).where(*during)).first()
+    return fetch_first(
+        connection, Absence, select(absences).filter_by(person=person).where(*during)
+    )
 
 
 def enter(tx: Change, **absence: Any) -> int:
-    """The deputy stands in for every post that the absent person holds in a unit they share."""
+    """Store an absence and return its id.
+
+    The deputy is appointed for every post that the absent person holds in a unit they share.
+    """
     days = {name: absence[name] for name in ("first_day", "last_day")}
     lasting = func.coalesce(post.c.last_day, days["first_day"]) >= days["first_day"]
     shared = select(post.c.unit).where(post.c.person == absence["deputy"], lasting).correlate(None)
@@ -36,11 +43,12 @@ def enter(tx: Change, **absence: Any) -> int:
     return int(tx.insert(absences, **absence))
 
 
-def remove(tx: Change, absence: Any) -> None:
-    days = (deputy.c[name] == absence[name] for name in ("first_day", "last_day"))
-    people = deputy.c.person == absence["deputy"], post.c.person == absence["person"]
+def remove(tx: Change, absence: Absence) -> None:
+    """Delete an absence and the deputy's appointments for it, and notify the deputy."""
+    days = deputy.c.first_day == absence.first_day, deputy.c.last_day == absence.last_day
+    people = deputy.c.person == absence.deputy, post.c.person == absence.person
     query = select(deputy.c.id, post.c.unit).join_from(deputy, post).where(*people, *days)
     for row in tx.connection.execute(query).all():
         tx.delete(deputy, row.id)
-        appointments.notify_of_change(tx, absence["deputy"], row_of(tx.connection, unit, row.unit))
-    tx.delete(absences, absence["id"])
+        appointments.notify_of_change(tx, absence.deputy, get_or_404(tx.connection, Unit, row.unit))
+    tx.delete(absences, absence.id)

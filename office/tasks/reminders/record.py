@@ -6,8 +6,9 @@ from typing import Any
 from sqlalchemy import Connection, select
 
 from office.assignments.reminders import next_reminder
+from office.kit.database.records import fetch_all
 from office.tasks.reminders.reminders import REMINDERS, R
-from office.tasks.reminders.tables import reminded
+from office.tasks.reminders.tables import TaskReminder, reminded
 
 SHOWN = 12
 
@@ -15,5 +16,5 @@ SHOWN = 12
 def reminders_of(connection: Connection, task: int, today: date) -> dict[str, Any]:
     """Return the values of `reminders/panel.html`: the latest reminders, and the next one's day."""
     given = select(reminded).where(R.task == task, R.day <= today).order_by(R.id.desc())
-    rows = connection.execute(given.limit(SHOWN)).all()
+    rows = fetch_all(connection, TaskReminder, given.limit(SHOWN))
     return {"given": rows, "next": next_reminder(connection, REMINDERS, task, today)}

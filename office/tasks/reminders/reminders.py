@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from datetime import date
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from sqlalchemy import case, func, select
 
@@ -13,7 +13,7 @@ from office.tasks import notifications
 from office.tasks.doing.links import LINKS
 from office.tasks.reminders.tables import mails, reminded, schedules
 from office.tasks.rules import ENDING, ExtensionState, ReportState
-from office.tasks.store import BACKLOG, IS_OPEN, PATH, SUSPENDED, WORK
+from office.tasks.store import BACKLOG, IS_OPEN, PATH, SUSPENDED, WORK, TaskSummary
 from office.tasks.tables import extensions, reports, tasks
 
 if TYPE_CHECKING:
@@ -37,20 +37,23 @@ class Schedules:
     """The days that were chosen, read once for many tasks."""
 
     def __init__(self, connection: Connection) -> None:
-        rows = connection.execute(select(schedules)).mappings()
-        self.days: dict[int | None, Mapping[Any, Any]] = {None: USUAL}
-        self.days |= {row["unit"]: row for row in rows}
+        chosen = connection.execute(select(*schedules.c["unit", "before", "after"]))
+        self.days: dict[int | None, Mapping[str, str]] = {None: USUAL}
+        self.days |= {unit: {"before": before, "after": after} for unit, before, after in chosen}
         self.steps = {unit: steps_of(days) for unit, days in self.days.items()}
 
-    def days_of(self, unit: int | None) -> Mapping[Any, Any]:
+    def days_of(self, unit: int | None) -> Mapping[str, str]:
+        """Return a unit's days `before` and `after` a deadline as typed, or else the council's."""
         return self.days.get(unit, self.days[None])
 
     def steps_of(self, unit: int | None) -> list[int]:
+        """Return the same days as numbers, counted from the deadline."""
         return self.steps.get(unit, self.steps[None])
 
 
-def _notice(task: RowMapping, today: date) -> str:
-    return "reminders.notice_late" if task["due"] < today else "reminders.notice_soon"
+def _notice(row: RowMapping, today: date) -> str:
+    """Return the key of the reminder's text on a day."""
+    return "reminders.notice_late" if row["due"] < today else "reminders.notice_soon"
 
 
 _EXTENDED_ON = select(func.max(extensions.c.decided_on)).where(
@@ -67,10 +70,10 @@ REMINDERS = Reminders(
     marks=R.task,
     steps=lambda connection: Schedules(connection).steps,
     notice=_notice,
-    facts=lambda rows: notifications.facts_of(rows[0]),
+    facts=lambda rows: notifications.facts_of(TaskSummary.from_mapping(rows[0])),
     path=WORK,
     assigner_path=PATH,
-    assigners=notifications.followers,
+    assigners=lambda connection, row, now: notifications.followers(connection, row["id"], now),
     links=LINKS,
     mails=mails,
 )

@@ -1,8 +1,11 @@
 """The days of reminders, those that were given, and who has a calendar feed."""
 
+from datetime import date
+
 from sqlalchemy import Boolean, Column, Date, ForeignKey, Integer, Table, Text
 
 from db.tables import office
+from office.kit.database.records import Record
 from office.kit.notices.outbox import mail_table
 from office.kit.rights.tables import unit
 from office.kit.subscriptions import subscription_table
@@ -31,6 +34,21 @@ reminded = Table(
     Column("reached", Boolean, nullable=False),  # the body had an account or an address
     sqlite_autoincrement=True,
 )
+
+
+class TaskReminder(Record, frozen=True):
+    """A reminder that was sent to a task's lead."""
+
+    stored_in = reminded
+
+    id: int
+    task: int
+    due: date
+    step: int | None
+    day: date
+    body: str
+    reached: bool
+
 
 mails = mail_table("task_reminder_mail", links)
 

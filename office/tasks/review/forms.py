@@ -4,7 +4,7 @@ from datetime import date
 
 from office.kit.forms import DateField, Field, Form, LongTextField, NumberField, TextField
 from office.petitions.directory import Directory
-from office.tasks.giving.forms import in_force
+from office.tasks.giving.forms import check_body_exists
 
 
 class UpdateForm(Form):
@@ -21,7 +21,7 @@ class UpdateForm(Form):
         field.data = " ".join(field.data.split())
 
     def validate_lead(self, field: Field) -> None:
-        field.data = in_force(field, field.data, self.directory, self.today)
+        field.data = check_body_exists(field, field.data, self.directory, self.today)
 
     def validate_amount(self, field: Field) -> None:
         field.data = field.data or None

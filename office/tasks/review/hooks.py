@@ -1,4 +1,4 @@
-"""Brings the marks up to date after every change, and as days pass."""
+"""Marks the tasks whose source has changed, after every change and as days pass."""
 
 from __future__ import annotations
 
@@ -36,7 +36,10 @@ ROWS = {"document": "incoming_paper", "petition": "petition", "instruction": "ta
 
 
 def on_change(tx: Change) -> None:
-    """Only the tasks that `tx` wrote are marked within it, so that marks never block an undo."""
+    """Update the marks of the tasks that `tx` wrote, and of those whose source it changed.
+
+    The latter are marked in a follow-up change, so that marks never block an undo.
+    """
     today = localtime(tx.now).date()
     written = tx.touched.get(tasks.name, {})
     new = {id for id, inserted in written.items() if inserted}
@@ -50,6 +53,7 @@ def on_change(tx: Change) -> None:
 
 
 def _affected(tx: Change) -> Iterator[ColumnElement[bool]]:
+    """Yield conditions that match the tasks whose source `tx` may have changed."""
     for prefix, table in ROWS.items():
         rows = tx.touched.get(table, {})
         for subjects in chunked([f"{prefix}:{id}" for id in rows]):
@@ -80,12 +84,12 @@ def _mark(tx: Change, updates: Updates) -> None:
         return
     marked = [store.read(tx.connection, id) for id in ids]
     if tx.choice == Choice.ASK:
-        raise ConfirmationNeeded({whole_of(task["subject"]) for task in marked})
+        raise ConfirmationNeeded({whole_of(task.subject) for task in marked})
     operations.apply_choice(tx, tx.request, marked)
 
 
 def _sweep(job: Job) -> None:
-    """Find what no change announces: a repeal's day, and tasks from earlier releases."""
+    """Mark what no change announces: a repeal whose day has come, and tasks of earlier releases."""
     today = localtime(job.now).date()
     unchecked = tasks.c.source.not_in(ROWS) | (tasks.c.source_seen == "")
     with job.office.connect() as connection:

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 from sqlalchemy import false, or_, select
 
 from hub.catalogue import text
+from office.kit.database.records import fetch_all
 from office.kit.hooks import Dependent
 from office.kit.rights import actor_of, permitted
 from office.kit.slice import SigningNote
@@ -23,35 +24,43 @@ from office.tasks.permissions import READ, decidable, decides
 from office.tasks.review.marks import changes_of
 from office.tasks.review.operations import propose
 from office.tasks.review.sources import Sources, SourceState
-from office.tasks.store import IS_OPEN, PATH
-from office.tasks.tables import tasks
+from office.tasks.store import IS_OPEN, PATH, TaskSummary
+from office.tasks.tables import Task, tasks
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterator
 
-    from sqlalchemy import Connection, RowMapping
+    from sqlalchemy import Connection
 
     from hub.web.requests import PageRequest
 
 
 class Review(NamedTuple):
-    """`terms` are proposed for an update, or None if the source has ended or is not the user's."""
+    """How a task's source has changed.
+
+    `terms` are proposed for an update. They are None if the source has ended, or if the user may
+    not read it.
+    """
 
     state: SourceState
     changes: list[str]
     terms: dict[str, Any] | None
 
 
-def review_of(connection: Connection, request: PageRequest, task: RowMapping) -> Review | None:
-    if not task["source_change"]:
+class _DependentTask(TaskSummary, frozen=True):
+    decides: bool  # the user has the giver's rights to it
+
+
+def review_of(connection: Connection, request: PageRequest, task: Task) -> Review | None:
+    """Return how a task's source has changed, or None if the task is not marked."""
+    if not task.source_change:
         return None
-    state = Sources(connection, request.today).get(task["subject"])
+    state = Sources(connection, request.today).get(task.subject)
     actor = actor_of(request)
-    readable = decides(connection, actor, task, request.today) or passages_of(
-        connection, task["subject"], actor
-    )
-    terms = propose(connection, task, state) if readable and not state.ended else None
-    return Review(state, changes_of(task, state, task["source_seen"]), terms)
+    is_giver = decides(connection, actor, task, request.today)
+    may_read_source = is_giver or passages_of(connection, task.subject, actor)
+    terms = propose(connection, task, state) if may_read_source and not state.ended else None
+    return Review(state, changes_of(task, state, task.source_seen), terms)
 
 
 def open_tasks(request: PageRequest, subjects: Collection[str]) -> Iterator[Dependent]:
@@ -69,14 +78,12 @@ def open_tasks(request: PageRequest, subjects: Collection[str]) -> Iterator[Depe
         .order_by(tasks.c.id)
     )
     with request.site.office.connect() as connection:
-        rows = connection.execute(query).mappings().all()
+        rows = fetch_all(connection, _DependentTask, query)
     for task in rows:
-        is_theirs = bool(task["decides"])
+        is_theirs = bool(task.decides)
         key = "review.task" if is_theirs else "review.task_of_another"
-        detail = text(request.user.language, key, body=task["body"], day=format_value(task["due"]))
-        yield Dependent(
-            f"{task['code']} · {gist(task['title'])}", f"{PATH}/{task['id']}", detail, is_theirs
-        )
+        detail = text(request.user.language, key, body=task.body, day=format_value(task.due))
+        yield Dependent(f"{task.code} · {gist(task.title)}", f"{PATH}/{task.id}", detail, is_theirs)
 
 
 def signing_notes(request: PageRequest, paper: int) -> Iterator[SigningNote]:

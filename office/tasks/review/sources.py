@@ -38,6 +38,7 @@ class SourceState:
 
     @cached_property
     def snapshot(self) -> Snapshot:
+        """The fingerprints of the parts of the source that a task depends on."""
         if (passage := self.passage) is None:
             return snapshot_of(**dict.fromkeys(Snapshot._fields))
         return snapshot_of(
@@ -53,10 +54,12 @@ class SourceState:
 
     @cached_property
     def fingerprint(self) -> str:
+        """One value that changes whenever the source changes or ends."""
         return fingerprint_of((self.ended, self.snapshot))
 
     @cached_property
     def pieces(self) -> list[str]:
+        """The pieces of the source's text that may each become a task."""
         paragraphs = cut(self.passage.text, single=self.passage.single) if self.passage else []
         return [piece for paragraph in paragraphs for piece in paragraph.pieces]
 
@@ -70,6 +73,7 @@ class Sources:
         self._states: dict[str, SourceState] = {}
 
     def get(self, subject: str) -> SourceState:
+        """Return the state of a subject's source today."""
         if subject not in self._states:
             whole = whole_of(subject)
             for passage in passages_of(self._connection, whole, None):
@@ -77,6 +81,10 @@ class Sources:
         return self._states.setdefault(subject, SourceState(None, SourceChange.GONE))
 
     def _state(self, subject: str, passage: Passage) -> SourceState:
+        """Return a passage's state.
+
+        `subject` is its whole source, such as an article's resolution.
+        """
         if passage.paper and passage.paper in self._recalled:
             return SourceState(passage, SourceChange.RECALLED)
         if passage.origin.source != Source.RESOLUTION:
@@ -100,6 +108,7 @@ class Sources:
 
     @cached_property
     def _recalled(self) -> set[int]:
+        """The ids of the papers that their senders have recalled."""
         channel = delivery_channel()
         return set(self._connection.scalars(channel.withdrawn)) if channel else set()
 
@@ -109,6 +118,7 @@ class Sources:
 
     @cached_property
     def _relations(self) -> dict[str, list[Relation]]:
+        """The acts that amend or repeal each issued resolution, by its subject."""
         effects = self._effects
         return {
             f"resolution:{row.key}": effects.upon(effects.issued[row.id].name)

@@ -8,6 +8,7 @@ from sqlalchemy import Select, select
 
 from hub.web.rendering import may_see
 from office.kit.council.cached_sql import cached_sql
+from office.kit.database.records import fetch_all, fetch_first
 from office.kit.formats import format_weekday
 from office.kit.lists.listing import all_of
 from office.kit.rendering import render
@@ -18,24 +19,24 @@ from office.tasks.escalation.tables import explanations
 from office.tasks.permissions import decidable
 from office.tasks.rules import ENDING, OFFICIAL, Status
 from office.tasks.store import PATH, TO_EXTEND, TO_JUDGE
-from office.tasks.tables import tasks
+from office.tasks.tables import Task, tasks
 from office.tasks.views.bodies import count_by_body, count_statuses
 from office.tasks.views.conditions import WAITING
 from office.tasks.views.lists import has_status
 from office.tasks.views.scope import Scope
-from office.tasks.views.unreported import lately_nudged
+from office.tasks.views.unreported import lately_reminded
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
     from datetime import date
 
-    from sqlalchemy import ColumnElement, Connection, RowMapping
+    from sqlalchemy import ColumnElement, Connection
     from starlette.responses import Response
 
     from hub.web.requests import PageRequest
 
 CARDS = 20
-LADDERS = 5  # of the longest overdue, read for the gold key
+ESCALATIONS_READ = 5  # of the longest overdue, read for the gold key
 _OWED = select(explanations.c.id).where(
     explanations.c.task == tasks.c.id,
     explanations.c.body == tasks.c.body,
@@ -43,27 +44,43 @@ _OWED = select(explanations.c.id).where(
 )
 
 
+class Card(Task, frozen=True):
+    """A task on the board, with the marks that its card shows."""
+
+    to_judge: bool
+    to_extend: bool
+    unexplained: bool
+    nudged: bool  # its lead was lately reminded by hand
+
+
+class _WaitingTask(Task, frozen=True):
+    to_judge: bool  # a report waits; otherwise a request for more time does
+
+
 class Column(NamedTuple):
     status: Status
     total: int
-    cards: Sequence[RowMapping]
+    cards: Sequence[Card]
     link: str
 
 
-class Step(NamedTuple):
-    task: RowMapping
+class NextAction(NamedTuple):
+    """What the gold button offers: a task, the key of the label, and the page."""
+
+    task: Task
     label: str
     path: str
 
 
 def board(request: PageRequest) -> Response:
+    """Show the board, and on request the figures of each body."""
     with request.site.office.connect() as connection:
         scope = Scope(connection, request, request.query)
         totals = count_statuses(connection, request.today, scope.where)
         columns = [
             _column(connection, scope, status, totals[status], request.today) for status in OFFICIAL
         ]
-        step = _urging(connection, request, columns[0].cards) or _deciding(
+        step = _next_escalation(connection, request, columns[0].cards) or _next_decision(
             connection, request, scope
         )
     values = {"scope": scope, "columns": columns, "step": step, "today": request.today}
@@ -76,36 +93,45 @@ def board(request: PageRequest) -> Response:
 def _column(
     connection: Connection, scope: Scope, status: Status, total: int, today: date
 ) -> Column:
+    """Return the column of one status. Those of ended tasks only show their count."""
     link = scope.link(status=(status,)) if total else ""
     if status in ENDING or not total:
         return Column(status, total, (), link)
     cards = _cards(scope.where, status, today)
-    return Column(status, total, connection.execute(cards).mappings().all(), link)
+    return Column(status, total, fetch_all(connection, Card, cards), link)
 
 
 @cached_sql
 def _cards(where: ColumnElement[bool], status: Status, today: date) -> Select[Any]:
+    """Select the first tasks of a status by deadline, each with its marks."""
     order = tasks.c.due, tasks.c.id
     first = select(tasks.c.id).where(where, has_status(status, today)).order_by(*order)
     marks: dict[str, ColumnElement[bool]] = {"to_judge": TO_JUDGE, "to_extend": TO_EXTEND}
-    marks |= {"unexplained": _OWED.exists(), "nudged": lately_nudged(today)}
+    marks |= {"unexplained": _OWED.exists(), "nudged": lately_reminded(today)}
     cards = select(tasks, *(condition.label(name) for name, condition in marks.items())).order_by(
         *order
     )
     return cards.where(tasks.c.id.in_(first.limit(CARDS).correlate(None)))
 
 
-def _urging(
-    connection: Connection, request: PageRequest, late: Sequence[RowMapping]
-) -> Step | None:
-    """Nobody is urged while their report or their request waits for us."""
-    query = select(tasks.c.id).where(tasks.c.id.in_([row["id"] for row in late]))
-    own = set(connection.scalars(query.where(decidable(actor_of(request), request.today))))
-    rows = (row for row in late if row["id"] in own)
-    for task in [row for row in rows if not (row["to_judge"] or row["to_extend"])][:LADDERS]:
+def _next_escalation(
+    connection: Connection, request: PageRequest, late: Sequence[Card]
+) -> NextAction | None:
+    """Return the next step for one of the longest overdue tasks that the user decides on.
+
+    A task is passed over while its report or its request for more time awaits a decision.
+    """
+    query = select(tasks.c.id).where(tasks.c.id.in_([card.id for card in late]))
+    decidable_ids = set(
+        connection.scalars(query.where(decidable(actor_of(request), request.today)))
+    )
+    decidable_cards = (card for card in late if card.id in decidable_ids)
+    for task in [card for card in decidable_cards if not (card.to_judge or card.to_extend)][
+        :ESCALATIONS_READ
+    ]:
         result = next_step(connection, task, request.today)
         if result and may_see(request.site, request.user, result[1]):
-            return Step(task, *result)
+            return NextAction(task, *result)
     return None
 
 
@@ -115,10 +141,11 @@ def _first_to_decide(own: ColumnElement[bool]) -> Select[Any]:
     return waiting.order_by(tasks.c.due, tasks.c.id).limit(1)
 
 
-def _deciding(connection: Connection, request: PageRequest, scope: Scope) -> Step | None:
+def _next_decision(connection: Connection, request: PageRequest, scope: Scope) -> NextAction | None:
+    """Return the task due first whose report or request awaits the user's decision."""
     own = all_of(scope.where, decidable(actor_of(request), request.today))
-    task = connection.execute(_first_to_decide(own)).mappings().first()
+    task = fetch_first(connection, _WaitingTask, _first_to_decide(own))
     if task is None:
         return None
-    label = "views.act_report" if task["to_judge"] else "views.act_extension"
-    return Step(task, label, f"{PATH}/{task['id']}")
+    label = "views.act_report" if task.to_judge else "views.act_extension"
+    return NextAction(task, label, f"{PATH}/{task.id}")

@@ -7,13 +7,14 @@ from typing import TYPE_CHECKING, Any
 from sqlalchemy import func, select
 
 from office.kit.council.cached_sql import cached_sql
+from office.kit.database.records import Record, fetch_all
 from office.kit.paging import Paginator
 from office.kit.rendering import render
 from office.kit.tables.cells import tidy
 from office.tasks.links import EXTENDED, body_link, list_link, timeliness
 from office.tasks.rules import OFFICIAL, Status
 from office.tasks.store import COUNTED, IS_OPEN, overdue, status_on
-from office.tasks.tables import helpers, tasks
+from office.tasks.tables import Task, helpers, tasks
 from office.tasks.views.conditions import visible
 
 if TYPE_CHECKING:
@@ -28,7 +29,31 @@ OPEN_ROWS, ENDED_ROWS = 20, 10
 _LINKS = {"list_link": list_link, "body_link": body_link}
 
 
+class TaskCounts(Record, frozen=True):
+    """The figures of a group of tasks."""
+
+    total: int
+    open: int
+    overdue: int
+    extended: int
+    timely: int
+    late: int
+
+
+class BodyCounts(TaskCounts, frozen=True):
+    """The figures of the tasks that one body leads."""
+
+    body: str
+
+
+class SourceCounts(TaskCounts, frozen=True):
+    """The figures of a body's tasks from one kind of source."""
+
+    source: str
+
+
 def _figures(today: date) -> Select[*tuple[Any, ...]]:
+    """Select the fields of `TaskCounts`."""
     timely = timeliness(today)
     parts = {"open": IS_OPEN, "overdue": overdue(today), "extended": EXTENDED}
     parts |= {"timely": timely["yes"], "late": timely["no"]}
@@ -39,6 +64,7 @@ def _figures(today: date) -> Select[*tuple[Any, ...]]:
 def count_statuses(
     connection: Connection, today: date, where: ColumnElement[bool]
 ) -> dict[Status, int]:
+    """Return how many of the tasks that meet `where` have each official status today."""
     rows = connection.execute(_by_status(today, where))
     return dict.fromkeys(OFFICIAL, 0) | {Status(status): total for status, total in rows}
 
@@ -55,12 +81,13 @@ def count_by_body(request: PageRequest) -> dict[str, object]:
     order = query.selected_columns.overdue.desc(), func.min(tasks.c.body_order), tasks.c.body
     query = query.group_by(tasks.c.body).order_by(*order)
     with request.site.office.connect() as connection:
-        rows = connection.execute(query).all()  # counting them would group all tasks again
+        rows = fetch_all(connection, BodyCounts, query)  # counting them would group all tasks again
     paginator = Paginator(request, len(rows))
     return {"bodies": paginator.slice(rows), "paginator": paginator, **_LINKS}
 
 
 def record(request: PageRequest) -> Response:
+    """Show one body's figures, with its next open tasks and its latest ended ones."""
     body, counted = tidy(request.query.get("body", "")), visible(request) & COUNTED
     led = counted & (tasks.c.body == body)
     helped = tasks.c.id.in_(select(helpers.c.task).where(helpers.c.body == body))
@@ -70,14 +97,14 @@ def record(request: PageRequest) -> Response:
         _figures(request.today).add_columns(tasks.c.source).where(led).group_by(tasks.c.source)
     )
     with request.site.office.connect() as connection:
-        sources = connection.execute(by_source.order_by(tasks.c.source)).mappings().all()
+        sources = fetch_all(connection, SourceCounts, by_source.order_by(tasks.c.source))
         values: dict[str, object] = {
             "statuses": count_statuses(connection, request.today, led),
             "helping": connection.scalar(select(func.count(tasks.c.id)).where(counted, helped)),
-            "soonest": connection.execute(soonest.limit(OPEN_ROWS)).mappings().all(),
-            "latest": connection.execute(latest.limit(ENDED_ROWS)).mappings().all(),
+            "soonest": fetch_all(connection, Task, soonest.limit(OPEN_ROWS)),
+            "latest": fetch_all(connection, Task, latest.limit(ENDED_ROWS)),
         }
     names = _figures(request.today).selected_columns.keys()
-    values |= {"sums": {name: sum(source[name] for source in sources) for name in names}}
+    values |= {"sums": {name: sum(getattr(source, name) for source in sources) for name in names}}
     values |= {"body": body, "sources": sources, "today": request.today}
     return render(request, "views/record.html", 200, **values, **_LINKS)

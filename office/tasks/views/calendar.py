@@ -11,18 +11,19 @@ from sqlalchemy import ColumnElement, Select, func, select
 
 from office.deadlines.calculator import Deadlines
 from office.kit.council.cached_sql import cached_sql
+from office.kit.database.records import fetch_all
 from office.kit.formats import format_weekday
 from office.kit.lists.listing import parse_filter_date
 from office.kit.rendering import render
 from office.kit.tables.cells import format_value
 from office.tasks.store import IS_OPEN, overdue
-from office.tasks.tables import tasks
+from office.tasks.tables import Task, tasks
 from office.tasks.views.conditions import calendar_day
 from office.tasks.views.scope import Scope
-from office.tasks.views.unreported import first_silent
+from office.tasks.views.unreported import first_unreported_day
 
 if TYPE_CHECKING:
-    from sqlalchemy import Connection, RowMapping
+    from sqlalchemy import Connection
     from starlette.responses import Response
 
     from hub.web.requests import PageRequest
@@ -32,21 +33,31 @@ DAYS, IN_A_DAY = 35, 3
 YEARS = range(2000, 2100)
 
 
+class CalendarTask(Task, frozen=True):
+    """A task on the `day` on which the calendar shows it. That day has `total` tasks."""
+
+    day: date
+    total: int
+
+
 class Day(NamedTuple):
+    """A day of the calendar. `more` of its tasks do not fit, and `link` lists them all."""
+
     day: date
     works: bool
-    tasks: list[RowMapping]
+    tasks: list[CalendarTask]
     more: int
     link: str
 
 
 def calendar(request: PageRequest) -> Response:
+    """Show five weeks of deadlines, from the week in the query on."""
     first = monday_of(request.query.get("week", ""), request.today)
     dates = [first + timedelta(days=at) for at in range(DAYS)]
     with request.site.office.connect() as connection:
         scope, works = Scope(connection, request, request.query), Deadlines(connection).works
         result = _by_day(connection, scope, first, dates[-1], request.today)
-        silent = first_silent(connection, request, scope, first, dates[-1])
+        silent = first_unreported_day(connection, request, scope, first, dates[-1])
     days = [_day(scope, day, result[day], works=works(day)) for day in dates]
     values = {"scope": scope, "days": days, "silent": silent, "today": request.today, "week": WEEK}
     values["spoken"] = partial(format_weekday, request.user.language, this_year=request.today.year)
@@ -54,22 +65,25 @@ def calendar(request: PageRequest) -> Response:
 
 
 def monday_of(raw_value: str, today: date) -> date:
+    """Return the Monday of the week of a typed day, or of this week if that is not valid."""
     day = parse_filter_date(raw_value)
     day = day if day and day.year in YEARS else today
     return day - timedelta(days=day.weekday())
 
 
-def _day(scope: Scope, day: date, rows: list[RowMapping], *, works: bool) -> Day:
-    more = rows[0]["total"] - len(rows) if rows else 0
+def _day(scope: Scope, day: date, rows: list[CalendarTask], *, works: bool) -> Day:
+    more = rows[0].total - len(rows) if rows else 0
     return Day(day, works, rows, more, scope.link(day=(format_value(day), format_value(day))))
 
 
 def _by_day(
     connection: Connection, scope: Scope, first: date, last: date, today: date
-) -> dict[date, list[RowMapping]]:
+) -> dict[date, list[CalendarTask]]:
     result = defaultdict(list)
-    for row in connection.execute(_first_of_each_day(scope.where, first, last, today)).mappings():
-        result[row["day"]].append(row)
+    for task in fetch_all(
+        connection, CalendarTask, _first_of_each_day(scope.where, first, last, today)
+    ):
+        result[task.day].append(task)
     return result
 
 
@@ -77,7 +91,10 @@ def _by_day(
 def _first_of_each_day(
     where: ColumnElement[bool], first: date, last: date, today: date
 ) -> Select[Any]:
-    """Open tasks come first, and today's own before those that are overdue."""
+    """Select the tasks that fit into each day.
+
+    Open tasks come first, and today's own before those that are overdue.
+    """
     due = tasks.c.due.between(first, last)
     within = due | overdue(today) if first <= today <= last else due & ~overdue(today)
     facts = tasks.c.id, tasks.c.due, IS_OPEN.label("open"), calendar_day(today).label("day")

@@ -25,6 +25,7 @@ _FOLLOW = Policy(mine=READ.all, unit_column="owner_unit")
 
 
 def _extension(state: ExtensionState) -> ColumnElement[bool]:
+    """Return the condition that a task has a request for more time in this state."""
     return tasks.c.id.in_(select(extensions.c.task).where(extensions.c.state == state))
 
 
@@ -37,23 +38,26 @@ WAITING: dict[str, ColumnElement[bool]] = {
 
 
 def visible(request: PageRequest) -> ColumnElement[bool]:
+    """Return the condition that the user may read a task."""
     return readable(actor_of(request))
 
 
 @cached_sql
 def followed_by(actor: Actor, day: date) -> ColumnElement[bool]:
-    """What somebody has assigned, stands in for, or has taken over from a leaver.
+    """Return the condition that somebody follows a task.
 
-    The CASE keeps SQLite from the owner's index: one clerk may have assigned nearly all tasks.
+    They do if they gave it, stand in for its giver, or took it over from a leaver. The CASE keeps
+    SQLite from the owner's index: one clerk may have given nearly all tasks.
     """
     return case((with_inherited(actor, _FOLLOW, day), 1), else_=0) == 1
 
 
 def whose(actor: Actor, day: date) -> dict[str, ColumnElement[bool]]:
+    """Return the condition of each value of the filter "whose"."""
     return {"mine": assigned_to(actor), "followed": followed_by(actor, day)}
 
 
 @cached_sql
 def calendar_day(today: date) -> ColumnElement[date]:
-    """Overdue tasks stand on today."""
+    """Return the day on which the calendar shows a task: its deadline, or today if overdue."""
     return case((overdue(today), today), else_=tasks.c.due)

@@ -89,11 +89,12 @@ class TaskListing(Listing):
             return _subject_begins(values)
         if name == "helping":
             return _helped_by(values)
-        if result := self._made(name):
+        if result := self._conditions_by_value(name):
             return any_of(*(result[value] for value in values if value in result))
         return super().condition(name, tuple("" if value == NONE else value for value in values))
 
-    def _made(self, name: str) -> Mapping[str, ColumnElement[bool]]:
+    def _conditions_by_value(self, name: str) -> Mapping[str, ColumnElement[bool]]:
+        """Return the condition for each value of a filter that is not a plain column."""
         if name == "status":
             return _statuses(self.today)
         if name == "whose":
@@ -108,7 +109,7 @@ class TaskListing(Listing):
         return super().options(connection, name, visible) if name == "body" else []
 
     def rows(self, selection: Selection) -> Select[Any]:
-        """Within a status, what is due first comes first."""
+        """Select the listed tasks. When sorted by status, each status is sorted by deadline."""
         if (selection.sort or self.sort) != "status":
             return super().rows(selection)
         order = self._key("status"), tasks.c.due, tasks.c.id
@@ -138,7 +139,10 @@ def _owners(visible: ColumnElement[bool]) -> Select[str]:
 
 @cached_sql
 def has_status(status: Status, today: date) -> ColumnElement[bool]:
-    """Say what `status_on` says, in a way that the index of status and deadline serves."""
+    """Return the condition that a task shows this status today.
+
+    It agrees with `status_on`, but can use the index of status and deadline.
+    """
     if status is Status.OVERDUE:
         return overdue(today)
     stored = tasks.c.status == status
@@ -156,6 +160,7 @@ def _status_order(today: date) -> ColumnElement[int]:
 
 
 def on_day(row: Mapping[Any, Any], today: date) -> dict[str, Any]:
+    """Return a row of the table or its export with the status that it shows today."""
     return {**row, "status": rules.status_on(row["status"], row["due"], today)}
 
 
@@ -208,7 +213,9 @@ def listing_for(
     listing = replace(LISTING, today=request.today, actor=actor_of(request))
     titles = {"owner": accounts.names(request.site.auth)}
     for name in {"subject", "subject_begins"} & picked.keys():
-        titles[name] = {value: _origin(connection, listing, name, value) for value in picked[name]}
+        titles[name] = {
+            value: _title_of_subject(connection, listing, name, value) for value in picked[name]
+        }
     shown = (
         column for column in LISTING.filters if column.name in picked or column not in _OF_LINKS
     )
@@ -221,8 +228,8 @@ def listing_for(
     return replace(listing, filters=tuple(columns))
 
 
-def _origin(connection: Connection, listing: TaskListing, name: str, value: str) -> str:
-    """Name a subject as its tasks do."""
+def _title_of_subject(connection: Connection, listing: TaskListing, name: str, value: str) -> str:
+    """Return the title under which a subject's tasks cite it."""
     ends = select(func.min(tasks.c.source_title), func.max(tasks.c.source_title))
     ends = ends.where(readable(listing.actor))
     first, last = connection.execute(ends.where(listing.condition(name, (value,)))).one()

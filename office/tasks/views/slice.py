@@ -3,6 +3,7 @@
 from typing import Any
 
 from msgspec.structs import replace
+from sqlalchemy import Row
 
 from office.kit.live.sockets import changes_page
 from office.kit.search.sources import Hit, TableSearch, joined
@@ -11,7 +12,7 @@ from office.kit.slice import Area, Entry, Page, Slice
 from office.tasks.importing.importer import IMPORTER
 from office.tasks.permissions import READ
 from office.tasks.store import PATH
-from office.tasks.tables import tasks
+from office.tasks.tables import Task, tasks
 from office.tasks.views import board, bodies, calendar, table, todos, unreported
 from office.tasks.views.conditions import visible
 from office.tasks.views.lists import EXPORTER
@@ -20,9 +21,10 @@ BOARD = f"{PATH}/board"
 BY_BODY = f"{BOARD}?show=bodies"
 
 
-def _hit(row: Any) -> Hit:
-    text = joined(row.body, row.source_title, row.product, row.quote)
-    return Hit(joined(row.code, row.title), f"{PATH}/{row.id}", text, day=row.given_on)
+def _hit(row: Row[Any]) -> Hit:
+    task = Task.from_row(row)
+    text = joined(task.body, task.source_title, task.product, task.quote)
+    return Hit(joined(task.code, task.title), f"{PATH}/{task.id}", text, day=task.given_on)
 
 
 SLICE = Slice(

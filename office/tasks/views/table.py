@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import replace
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from hub.catalogue import text
 from office.kit.acts import get_action_summary
@@ -16,14 +16,13 @@ from office.tasks.views.conditions import visible
 from office.tasks.views.lists import EXPORTER, LISTING, listing_for, on_day
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping
-
     from starlette.responses import Response
 
     from hub.web.requests import PageRequest
 
 
 def every(request: PageRequest) -> Response:
+    """Show the table of tasks."""
     with request.site.office.connect() as connection:
         jobs = recent_jobs(connection, request, [EXPORTER.job, IMPORTER.job])
         drafts = IMPORTER.waiting(connection, request)
@@ -35,7 +34,9 @@ def every(request: PageRequest) -> Response:
         on_day(row, request.today)
         | {
             "code": f"{row['code']} · {row['title']}",
-            "source_title": _source(row, request.user.language),
+            "source_title": _source(
+                row["source_title"], row["source_change"], request.user.language
+            ),
         }
         for row in page.rows
     ]
@@ -43,9 +44,10 @@ def every(request: PageRequest) -> Response:
     return render(request, "views/table.html", list=page, jobs=jobs, **imports)
 
 
-def _source(row: Mapping[Any, Any], language: str) -> str:
-    mark = row["source_change"] and text(language, f"tasks.change_{row['source_change']}")
-    return " · ".join(filter(None, (mark, row["source_title"])))
+def _source(title: str, change: str, language: str) -> str:
+    """Return a source's title, after a note on how it has changed, if it has."""
+    mark = change and text(language, f"tasks.change_{change}")
+    return " · ".join(filter(None, (mark, title)))
 
 
 def save_view(request: PageRequest) -> Response:
@@ -53,6 +55,7 @@ def save_view(request: PageRequest) -> Response:
 
 
 def export(request: PageRequest) -> Response:
+    """Start the job that exports the listed tasks."""
     with request.site.office.connect() as connection:
         listing = listing_for(connection, request, request.form.get("query", ""))
     return replace(EXPORTER, listing=listing).start(request)

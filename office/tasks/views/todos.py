@@ -38,7 +38,8 @@ _LISTS = {
 }
 
 
-def _piles(actor: Actor, day: date) -> dict[str, ColumnElement[bool]]:
+def _groups(actor: Actor, day: date) -> dict[str, ColumnElement[bool]]:
+    """Return the condition of each group of tasks that waits for somebody."""
     own = followed_by(actor, day) & COUNTED & in_workspace(tasks)
     return {
         "report": own & WAITING["report"],
@@ -52,29 +53,31 @@ def _piles(actor: Actor, day: date) -> dict[str, ColumnElement[bool]]:
 
 @cached_sql
 def _total(actor: Actor, day: date) -> Select[int]:
-    piles = union_all(
-        *(select(tasks.c.id).where(condition) for condition in _piles(actor, day).values())
+    groups = union_all(
+        *(select(tasks.c.id).where(condition) for condition in _groups(actor, day).values())
     ).subquery()
-    return select(func.count(piles.c.id.distinct()))
+    return select(func.count(groups.c.id.distinct()))
 
 
 def count(request: PageRequest) -> int:
+    """Return how many tasks wait for the user, for the menu."""
     with request.site.office.connect() as connection:
         return connection.scalar(_total(actor_of(request), request.today)) or 0
 
 
 @cached_sql
 def _summaries(actor: Actor, day: date) -> CompoundSelect[*tuple[Any, ...]]:
+    """Select each group's name and count, and the columns of its task if it has only one."""
     first = [func.min(column) for column in tasks.c["id", "title", "body", "due"]]
-    piles = (
+    groups = (
         select(literal(at), func.count(), *first).where(condition)
-        for at, condition in _piles(actor, day).items()
+        for at, condition in _groups(actor, day).items()
     )
-    return union_all(*piles)
+    return union_all(*groups)
 
 
 def today(request: PageRequest) -> Iterator[Todo]:
-    """One todo a pile; a pile of one leads to its task."""
+    """Yield one to-do for each group. A group with a single task links to that task."""
     if not request.user.may(READ.allowed):
         return
     yield from IMPORTER.today(request)
@@ -84,14 +87,14 @@ def today(request: PageRequest) -> Iterator[Todo]:
     lists = dict(_LISTS)
     if request.user.may(DECIDE.all):  # they see everybody's, since people leave
         lists["source"] = list_link(waiting="source")
-    for pile, total, task, title, body, due in (row for row in rows if row[1]):
-        many = text(language, f"views.many_{pile}", count=format_number(language, total))
-        is_single = total == 1 and pile != "backlog"
-        one = is_single and text(language, f"views.one_{pile}", body=body, title=gist(title))
+    for group, total, task, title, body, due in (row for row in rows if row[1]):
+        many = text(language, f"views.many_{group}", count=format_number(language, total))
+        is_single = total == 1 and group != "backlog"
+        one = is_single and text(language, f"views.one_{group}", body=body, title=gist(title))
         yield Todo(
             title=one or many,
-            path=f"{PATH}/{task}" if is_single else lists[pile],
-            act=text(language, f"views.act_{pile}"),
-            due=due if pile in ("overdue", "extension", "referred", "backlog") else None,
-            backlog=pile == "backlog",
+            path=f"{PATH}/{task}" if is_single else lists[group],
+            act=text(language, f"views.act_{group}"),
+            due=due if group in ("overdue", "extension", "referred", "backlog") else None,
+            backlog=group == "backlog",
         )

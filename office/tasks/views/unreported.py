@@ -31,8 +31,8 @@ REST = timedelta(days=7)  # before the same task is offered again
 AT_ONCE = 100
 
 
-class Silent(NamedTuple):
-    """The open tasks of a day, those of them that may be reminded of, and their leads."""
+class UnreportedDay(NamedTuple):
+    """A day on which `due` open tasks fall. Of `tasks` of them, `bodies` leads may be reminded."""
 
     day: date
     due: int
@@ -42,14 +42,19 @@ class Silent(NamedTuple):
 
 
 @cached_sql
-def lately_nudged(today: date) -> ColumnElement[bool]:
+def lately_reminded(today: date) -> ColumnElement[bool]:
+    """Return the condition that a task's lead was reminded by hand in the last week."""
     own = reminded.c.task == tasks.c.id, reminded.c.body == tasks.c.body, reminded.c.step.is_(None)
     return select(reminded.c.id).where(*own, reminded.c.day > today - REST).exists()
 
 
 @cached_sql
-def _to_nudge(actor: Actor, today: date) -> ColumnElement[bool]:
-    """Overdue tasks are urged by letter, and not every body has an account or an address."""
+def _may_be_reminded(actor: Actor, today: date) -> ColumnElement[bool]:
+    """Return the condition that the actor may remind a lead that has not yet reported.
+
+    Overdue tasks are left out, because they are urged by letter. So are those of a body that has
+    neither an account nor an address.
+    """
     silent = tasks.c.reported_on.is_(None) & (tasks.c.due >= today)
     staffed = select(post.c.unit).join(unit).where(post_is_staffed(today))
     theirs = links.c.task == tasks.c.id, links.c.body == tasks.c.body
@@ -59,7 +64,7 @@ def _to_nudge(actor: Actor, today: date) -> ColumnElement[bool]:
     )
     has_address = tasks.c.body.in_(select(contacts.c.name).where(contacts.c.address != ""))
     known = named | has_address | tasks.c.unit.in_(staffed) | mailed.exists()
-    return silent & known & decidable(actor, today) & ~lately_nudged(today)
+    return silent & known & decidable(actor, today) & ~lately_reminded(today)
 
 
 @cached_sql
@@ -67,14 +72,15 @@ def _first_day(where: ColumnElement[bool], first: date, last: date) -> Select[da
     return select(func.min(tasks.c.due)).where(where, tasks.c.due.between(first, last))
 
 
-def first_silent(
+def first_unreported_day(
     connection: Connection, request: PageRequest, scope: Scope, first: date, last: date
-) -> Silent | None:
-    fit, shown = _to_nudge(actor_of(request), request.today), (scope.where, IS_OPEN)
-    if (day := connection.scalar(_first_day(all_of(*shown, fit), first, last))) is None:
+) -> UnreportedDay | None:
+    """Return the first day in a range that has tasks whose leads may be reminded."""
+    remindable, shown = _may_be_reminded(actor_of(request), request.today), (scope.where, IS_OPEN)
+    if (day := connection.scalar(_first_day(all_of(*shown, remindable), first, last))) is None:
         return None
-    bodies = func.count(tasks.c.body.distinct()).filter(fit)
-    counts = select(func.count(), func.count().filter(fit), bodies).select_from(tasks)
+    bodies = func.count(tasks.c.body.distinct()).filter(remindable)
+    counts = select(func.count(), func.count().filter(remindable), bodies).select_from(tasks)
     due, silent, leads = connection.execute(counts.where(*shown, tasks.c.due == day)).one()
-    ids = select(tasks.c.id).where(*shown, fit, tasks.c.due == day).order_by(tasks.c.id)
-    return Silent(day, due, silent, leads, list(connection.scalars(ids.limit(AT_ONCE))))
+    ids = select(tasks.c.id).where(*shown, remindable, tasks.c.due == day).order_by(tasks.c.id)
+    return UnreportedDay(day, due, silent, leads, list(connection.scalars(ids.limit(AT_ONCE))))

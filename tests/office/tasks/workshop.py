@@ -17,7 +17,7 @@ from office.kit.rights.tables import post, unit
 from office.tasks import operations, store
 from office.tasks import reports as task_reports
 from office.tasks.operations import NewTask
-from office.tasks.tables import reports
+from office.tasks.tables import Task, reports
 from tests.hub.auth.hall import CLERK, SON
 from tests.office.backoffice import BackOffice
 from tests.office.kit.files.sending import PDF
@@ -73,8 +73,13 @@ class Workshop:
     def read(self, task: int, *columns: str) -> tuple:
         with self.house.office.connect() as connection:
             row = store.read(connection, task)
-        return tuple(row[name] for name in columns)
+        return tuple(getattr(row, name) for name in columns)
 
     def notices(self, person: str) -> list[str]:
         told = self.house.rows(notice, "person", "key")
         return [key.partition(".notice_")[2] for who, key in told if who == person]
+
+
+def task_with(**fields) -> Task:
+    """Return a task that has only these fields set, for rules that read no others."""
+    return Task.from_mapping(dict.fromkeys(Task.__struct_fields__) | fields)

@@ -9,6 +9,8 @@ from office.tasks.detail.rules import (
     may_redate,
     status_after_reopening,
 )
+from office.tasks.tables import TaskReport
+from tests.office.tasks.workshop import task_with
 
 
 def march(day: int) -> date:
@@ -17,7 +19,9 @@ def march(day: int) -> date:
 
 def line(today, asked=None, **more):
     task = {"given_on": march(1), "first_due": march(11), "due": march(11), "done_on": None}
-    made = life_line(task | {"status": "not_done"} | more, asked and march(asked), march(today))
+    made = life_line(
+        task_with(**task | {"status": "not_done"} | more), asked and march(asked), march(today)
+    )
     return [(it.stop, it.share, it.passed, it.late) for it in made]
 
 
@@ -38,14 +42,19 @@ def test_a_deadline_is_corrected_only_early_and_never_once_it_has_run_out():
     def days(due, imported_on=None):
         task = {"given_on": march(2), "first_due": march(due), "status": "not_done"}
         task["imported_on"] = imported_on
-        return [it for it in range(2, 31) if may_redate(task, march(it), asked=False)]
+        return [it for it in range(2, 31) if may_redate(task_with(**task), march(it), asked=False)]
 
     assert (days(1), days(4), days(30)[-1]) == ([2], [2, 3, 4], 9)
     assert (days(4, march(10))[-1], days(12, march(10))[-1]) == (17, 12)
 
 
 def test_a_report_that_ends_the_task_comes_before_more_time():
-    partly, done = {"claim": "partly_done", "body": "A"}, {"claim": "done", "body": "A"}
+    partly, done = (
+        TaskReport.from_mapping(
+            dict.fromkeys(TaskReport.__struct_fields__) | {"claim": claim, "body": "A"}
+        )
+        for claim in ("partly_done", "done")
+    )
     assert comes_first([partly, done], "A", extension=True) is done
     assert comes_first([partly, done], "B", extension=True) is None
     assert comes_first([partly], "A", extension=False) is partly

@@ -299,7 +299,7 @@ def test_a_body_explains_on_its_link_and_a_request_can_be_withdrawn(shop):
         escalation_explanations.ask(
             tx, escalation_operations.ladder_in(tx, task), "Vì sao?", "task_explanation", shop.today
         )
-        link = LINKS.grant(tx, task, store.read(tx.connection, task)["body"], "")
+        link = LINKS.grant(tx, task, store.read(tx.connection, task).body, "")
         home = f"/task/{LINKS.keys.new(tx.connection, link, tx.now)}"
     clerk.open(front := path_of(task))
     clerk.follow(clerk.send(f"{front}?withdraw1"))

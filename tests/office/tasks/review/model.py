@@ -10,7 +10,7 @@ from hub.meeting.questioning.promises import RewordPromise, WithdrawPromise
 from hub.meeting.sitting.notes import RemoveNote, WriteNote
 from hub.meeting.state.host_state import NoteKind
 from office.incoming import book
-from office.incoming.tables import incoming
+from office.kit.database.records import get_or_404
 from office.kit.tables.cells import format_value
 from office.outgoing.recall import recall
 from office.outgoing.tables import outgoing
@@ -18,7 +18,6 @@ from office.petitions import store as petitions
 from office.petitions.likeness import lineage
 from office.record.life.tables import links
 from office.record.resolutions.tables import resolutions
-from office.tasks import store
 from office.tasks.giving.tables import instructions
 from tests.hub.auth.hall import CLERK
 from tests.office.supervision.test_pages import CONCLUSION, NOTICE, numbering, send
@@ -105,7 +104,8 @@ class IncomingPaper(Source):
 
     def _amend(self, **values):
         self.change(
-            lambda tx: book.amend(tx, store.read(tx.connection, 1, incoming), **values), **values
+            lambda tx: book.amend(tx, get_or_404(tx.connection, IncomingPaper, 1), **values),
+            **values,
         )
 
 
