@@ -12,7 +12,7 @@ from office.kit.rights import actor_of
 from office.kit.rights.departures import owner_or_clerks
 from office.kit.tables.cells import format_value
 from office.supervision import hooks, store
-from office.supervision.permissions import PATH, delegation_of, get_supervision, holds, managed_by
+from office.supervision.permissions import PATH, delegation_of, get_supervision, managed_by, matches
 from office.supervision.rules import Kind
 from office.supervision.tables import bodies, members, supervisions
 
@@ -27,6 +27,7 @@ OWN_TABLES = {table.name for table in (supervisions, members, bodies)}
 
 
 def action_summary(connection: Connection, request: PageRequest) -> ActionSummary | None:
+    """Return the user's last action for the undo strip, if it can still be undone."""
     action = request.query.get("done", "")
     return (
         ActionSummary(action, "changed", 1)
@@ -36,82 +37,102 @@ def action_summary(connection: Connection, request: PageRequest) -> ActionSummar
 
 
 def close(request: PageRequest) -> Response:
-    """Closing with anything undone takes a reason. The conclusion's tasks go on."""
+    """Close a supervision, with a reason if anything is undone. Its conclusion's tasks go on."""
     with request.site.office.connect() as connection:
-        row = get_supervision(connection, request, managed_by(actor_of(request)))
-        ended = store.load_status(connection, request.today, row["id"]).all_ended
+        supervision = get_supervision(connection, request, managed_by(actor_of(request)))
+        ended = store.load_status(connection, request.today, supervision.id).all_ended
 
     def do(tx: Change, why: str) -> None:
-        if not store.read(tx.connection, row["id"])["closed_on"]:
-            tx.update(supervisions, row["id"], closed_on=request.today, remark=why)
-            hooks.release(tx, row["id"], why)
+        if not store.read(tx.connection, supervision.id).closed_on:
+            tx.update(supervisions, supervision.id, closed_on=request.today, remark=why)
+            hooks.release(tx, supervision.id, why)
 
-    subjects = [f"supervision:{row['id']}:closing"]
+    subjects = [f"supervision:{supervision.id}:closing"]
     return confirm_action(
-        request, "supervision.close", row["title"], do, needs_reason=not ended, subjects=subjects
+        request,
+        "supervision.close",
+        supervision.title,
+        do,
+        needs_reason=not ended,
+        subjects=subjects,
     )
 
 
 def reopen(request: PageRequest) -> Response:
-    """No undo takes back that bodies were told."""
+    """Open a closed supervision again, and restore the reports that its closing ended.
+
+    If that notifies any body, no undo is offered, because a notice cannot be taken back.
+    """
 
     def do(tx: Change) -> str:
-        row = get_supervision(tx.connection, request, managed_by(actor_of(request)))
-        tx.update(supervisions, row["id"], closed_on=None, remark="")
-        told = row["closed_on"] and hooks.ask_again(tx, row["id"], row["remark"])
-        return f"{PATH}/{row['id']}" + ("" if told else f"?done={submission_key(request)}")
+        supervision = get_supervision(tx.connection, request, managed_by(actor_of(request)))
+        tx.update(supervisions, supervision.id, closed_on=None, remark="")
+        bodies_notified = supervision.closed_on and hooks.ask_again(
+            tx, supervision.id, supervision.remark
+        )
+        return f"{PATH}/{supervision.id}" + (
+            "" if bodies_notified else f"?done={submission_key(request)}"
+        )
 
     return request.redirect(str(run_idempotent(request, do)))
 
 
 def remind(request: PageRequest) -> Response:
+    """Remind the delegation's head and deputies of the paper that is owed next."""
+
     def do(tx: Change) -> int:
-        row = get_supervision(tx.connection, request, managed_by(actor_of(request)))
-        owed = store.load_status(tx.connection, request.today, row["id"]).owed
+        supervision = get_supervision(tx.connection, request, managed_by(actor_of(request)))
+        owed = store.load_status(tx.connection, request.today, supervision.id).owed
         if owed is None:
             raise UserError("supervision.nothing_owed")
+        kind, due = owed
         leading = {
-            entry["person"]
-            for entry in delegation_of(tx.connection, row["id"])
-            if entry["rank"] != "member"
+            member.person
+            for member in delegation_of(tx.connection, supervision.id)
+            if member.rank != "member"
         }
         payload = {
-            "link": f"{PATH}/{row['id']}",
-            "title": row["title"],
-            "day": format_value(owed[1]),
+            "link": f"{PATH}/{supervision.id}",
+            "title": supervision.title,
+            "day": format_value(due),
         }
-        for person in sorted(leading or owner_or_clerks(tx, row["owner"])):
+        for person in sorted(leading or owner_or_clerks(tx, supervision.owner)):
             notify(
                 tx.connection,
                 person,
-                f"supervision.notice_late_{owed[0]}",
+                f"supervision.notice_late_{kind}",
                 tx.now,
-                due=owed[1],
+                due=due,
                 **payload,
             )
-        return int(row["id"])
+        return supervision.id
 
     return request.redirect(f"{PATH}/{run_idempotent(request, do)}?reminded")
 
 
 def undo(request: PageRequest) -> Response:
+    """Take back the user's last change to a supervision."""
+
     def take_back(tx: Change) -> str:
-        id = get_supervision(tx.connection, request, managed_by(actor_of(request)))["id"]
-        noticed = store.is_locked(store.papers_of(tx.connection, id).get(Kind.NOTICE))
+        id = get_supervision(tx.connection, request, managed_by(actor_of(request))).id
+        notice_is_locked = store.is_locked(store.papers_of(tx.connection, id).get(Kind.NOTICE))
         for result in undoable_changes(
             tx.connection, request.form.get("undo", ""), request.session.person
         ):
             for revision in tx.undo(result):
-                _check_undone(revision, id, noticed=noticed)
-        return f"{PATH}/{id}" if holds(tx.connection, id, supervisions.c.id == id) else PATH
+                _check_undone(revision, id, notice_is_locked=notice_is_locked)
+        return f"{PATH}/{id}" if matches(tx.connection, id, supervisions.c.id == id) else PATH
 
     return request.redirect(str(run_idempotent(request, take_back)))
 
 
-def _check_undone(revision: Revision, id: int, *, noticed: bool) -> None:
+def _check_undone(revision: Revision, id: int, *, notice_is_locked: bool) -> None:
+    """Refuse to undo a change to something else, or to what a locked notice names."""
     before, after = revision.before or {}, revision.after or {}
     if revision.table not in OWN_TABLES or (after or before).get("supervision", revision.id) != id:
         raise UserError("data.not_yours")
-    named = revision.table == bodies.name or before.get("answers_due") != after.get("answers_due")
-    if noticed and named:
+    is_in_notice = revision.table == bodies.name or before.get("answers_due") != after.get(
+        "answers_due"
+    )
+    if notice_is_locked and is_in_notice:
         raise UserError("paperwork.locked")

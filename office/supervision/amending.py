@@ -8,8 +8,9 @@ from typing import TYPE_CHECKING, Any
 from msgspec.structs import replace
 
 from hub.errors import UserError
-from office.kit.formats import parse_id
+from office.kit.subjects import Subject
 from office.kit.tables.cells import format_value
+from office.outgoing.tables import OutgoingPaper
 from office.paperwork.answers import take_requests
 from office.paperwork.corrections import first_subject
 from office.paperwork.drafts import RecordField, say
@@ -33,7 +34,10 @@ PRINTED_DAYS = ("first_day", "last_day", "answers_due")
 
 
 def fields_of(dossier: Dossier, kind: Kind) -> tuple[RecordField, ...]:
-    """Return what may change with a plan or notice. A notice on its way holds what it names."""
+    """Return the supervision's fields that a correction of its plan or notice may change.
+
+    While a notice is locked, they can be changed only through that notice.
+    """
     if kind not in WITH_FACTS:
         return ()
     is_free = kind is Kind.NOTICE or not dossier.is_locked(Kind.NOTICE)
@@ -49,7 +53,7 @@ def fields_of(dossier: Dossier, kind: Kind) -> tuple[RecordField, ...]:
         )
     ]
     for name in PRINTED_DAYS:
-        if day := dossier.row[name]:
+        if day := getattr(dossier.supervision, name):
             label, words = f"supervision.{name}", format_value(day)
             fields.append(RecordField(name, label, "date", day.isoformat(), words, allowed=is_free))
     return tuple(fields)
@@ -57,10 +61,13 @@ def fields_of(dossier: Dossier, kind: Kind) -> tuple[RecordField, ...]:
 
 def amended(connection: Connection, dossier: Dossier, values: Mapping[str, str]) -> Dossier:
     """Return a dossier with other values of its fields, or refuse them as its form would."""
-    row = {**dossier.row, **_days_in(values)}
-    if row["last_day"] < row["first_day"]:
+    supervision = replace(dossier.supervision, **_days_in(values))
+    if supervision.last_day < supervision.first_day:
         raise UserError("supervision.before_first")
-    if any(row[name] and row[name] > row["last_day"] for name in ("answers_due", "report_due")):
+    if any(
+        due and due > supervision.last_day
+        for due in (supervision.answers_due, supervision.report_due)
+    ):
         raise UserError("supervision.after_last")
     names = names_in(values["bodies"]) if "bodies" in values else dossier.bodies
     if len(names) > MOST_BODIES or any(len(name) > LONGEST_NAME for name in names):
@@ -69,23 +76,28 @@ def amended(connection: Connection, dossier: Dossier, values: Mapping[str, str])
     wanted = dict.fromkeys(str(directory.body(name)["body"]) for name in names)
     # As the record will list them: those that stay come first.
     staying = [name for name in dossier.bodies if name in wanted]
-    return replace(dossier, row=row, bodies=list(dict.fromkeys((*staying, *wanted))))
+    return replace(
+        dossier, supervision=supervision, bodies=list(dict.fromkeys((*staying, *wanted)))
+    )
 
 
 def _days_in(values: Mapping[str, str]) -> dict[str, date]:
     return {name: date.fromisoformat(values[name]) for name in PRINTED_DAYS if name in values}
 
 
-def issued(tx: Change, paper: Row[Any]) -> None:
+def issued(tx: Change, paper_row: Row[Any]) -> None:
     """Make the changes that an issued paper asks for, and then what follows from the paper."""
-    kind, _, key = first_subject(tx.connection, paper.subject).partition(":")
-    if kind == "supervision" and (requests := take_requests(tx.connection, paper.subject)):
-        id = parse_id(key.partition(":")[0])
-        row = store.read(tx.connection, id)
-        store.check_open(row)
-        names = "\n".join(body["body"] for body in store.bodies_of(tx.connection, id))
+    paper = OutgoingPaper.from_row(paper_row)
+    subject = Subject.parse(first_subject(tx.connection, paper.subject))
+    if subject.kind == "supervision" and (requests := take_requests(tx.connection, paper.subject)):
+        id = subject.part_key.id
+        supervision = store.read(tx.connection, id)
+        store.check_open(supervision)
+        names = "\n".join(body.body for body in store.bodies_of(tx.connection, id))
         for name, request in requests.items():
-            request.require_unchanged(names if name == "bodies" else str(row[name] or ""))
+            request.require_unchanged(
+                names if name == "bodies" else str(getattr(supervision, name) or "")
+            )
         days = _days_in({name: request.value for name, request in requests.items()})
         if days:
             tx.update(supervisions, id, **days)
@@ -98,14 +110,18 @@ def issued(tx: Change, paper: Row[Any]) -> None:
 
 
 def set_bodies(tx: Change, id: int, names: list[str]) -> bool:
-    """Say whether bodies were told of it, which no undo takes back."""
-    before = {body["body"]: body["id"] for body in store.bodies_of(tx.connection, id)}
+    """Set the supervised bodies, and return whether any was notified of it.
+
+    That happens once the notice is issued: new bodies are asked for their report, and the reports
+    of removed ones are cancelled.
+    """
+    before = {body.body: body.id for body in store.bodies_of(tx.connection, id)}
     directory = Directory(tx.connection)
-    wanted = {element["body"]: element for element in map(directory.body, names)}
+    wanted = {body["body"]: body for body in map(directory.body, names)}
     for name in before.keys() - wanted.keys():
         tx.delete(bodies, before[name])
-    for entry in (element for name, element in wanted.items() if name not in before):
-        tx.insert(bodies, supervision=id, **entry)
+    for added in (body for name, body in wanted.items() if name not in before):
+        tx.insert(bodies, supervision=id, **added)
     notice = store.papers_of(tx.connection, id).get(Kind.NOTICE)
     if not (notice and notice.day) or before.keys() == wanted.keys():
         return False

@@ -7,16 +7,18 @@ from typing import TYPE_CHECKING
 from sqlalchemy import select
 
 from hub.catalogue import text
+from office.kit.database.records import fetch_all
 from office.kit.formats import parse_id
 from office.kit.hooks import Dependent, Origin, Passage
+from office.kit.subjects import Subject
 from office.kit.tables.cells import format_value
 from office.official.prose import demands_in
 from office.paperwork.drafts import say
 from office.supervision import store
-from office.supervision.permissions import PATH, holds, managed_by
+from office.supervision.permissions import PATH, managed_by, matches
 from office.supervision.rules import Kind, conclusion_subject, outline_subject
 from office.supervision.visits.rules import State
-from office.supervision.visits.tables import visits
+from office.supervision.visits.tables import FieldVisit, visits
 from office.tasks import store as task_store
 from office.tasks.review.queries import open_tasks
 from office.tasks.rules import Source
@@ -32,9 +34,10 @@ if TYPE_CHECKING:
 
 
 def passages(connection: Connection, key: str, actor: Actor | None) -> list[Passage]:
+    """Return the demands of a supervision's issued conclusion, from which tasks are given."""
     id = parse_id(key)
     paper = store.papers_of(connection, id).get(Kind.CONCLUSION)
-    if not (paper and paper.day) or (actor and not holds(connection, id, managed_by(actor))):
+    if not (paper and paper.day) or (actor and not matches(connection, id, managed_by(actor))):
         return []
     origin = Origin(
         source=Source.CONCLUSION,
@@ -48,7 +51,10 @@ def passages(connection: Connection, key: str, actor: Actor | None) -> list[Pass
 
 
 def outline_passages(connection: Connection, key: str, actor: Actor | None) -> list[Passage]:
-    """No user gives tasks from an outline: the notice does."""
+    """Return the outline of an issued notice, so that its tasks can follow changes to it.
+
+    A user gets nothing, because only issuing the notice gives these tasks.
+    """
     id = parse_id(key)
     written = store.papers_of(connection, id)
     notice = written.get(Kind.NOTICE)
@@ -65,33 +71,39 @@ def outline_passages(connection: Connection, key: str, actor: Actor | None) -> l
 
 
 def dependents(request: PageRequest, subjects: Collection[str]) -> Iterator[Dependent]:
-    """Yield the open tasks of papers, which are named as `supervision:3:notice`.
+    """Yield the open tasks that depend on papers, which are named as `supervision:3:notice`.
 
     `supervision:3:closing` names what closing that supervision ends or leaves planned.
     """
-    for subject in subjects:
-        match subject.split(":"):
-            case "supervision", id, Kind.CONCLUSION:
-                yield from open_tasks(request, [conclusion_subject(int(id))])
-            case "supervision", id, Kind.NOTICE:
-                yield from _reports(request, outline_subject(int(id)), "review.ends_with_notice")
-            case "supervision", id, "closing":
-                reports = _reports(request, outline_subject(int(id)), "supervision.close_ends")
-                yield from (report._replace(decidable=False) for report in reports)
-                yield from _planned_visits(request, int(id))
+    for subject in map(Subject.parse, subjects):
+        if subject.kind != "supervision":
+            continue
+        id, part = subject.part_key
+        if part == Kind.CONCLUSION:
+            yield from open_tasks(request, [conclusion_subject(id)])
+        elif part == Kind.NOTICE:
+            yield from _reports(request, outline_subject(id), "review.ends_with_notice")
+        elif part == "closing":
+            reports = _reports(request, outline_subject(id), "supervision.close_ends")
+            yield from (report._replace(decidable=False) for report in reports)
+            yield from _planned_visits(request, id)
 
 
 def _planned_visits(request: PageRequest, id: int) -> Iterator[Dependent]:
+    """Yield the supervision's visits that are still to come."""
     query = select(visits).filter_by(supervision=id, state=State.OPEN).order_by(visits.c.day)
     with request.site.office.connect() as connection:
-        rows = connection.execute(query.where(visits.c.day >= request.today)).all()
-    for row in rows:
-        detail = text(request.user.language, "supervision.close_visit", day=format_value(row.day))
-        yield Dependent(row.place, f"{PATH}/visits/{row.id}", detail)
+        planned = fetch_all(connection, FieldVisit, query.where(visits.c.day >= request.today))
+    for visit in planned:
+        detail = text(request.user.language, "supervision.close_visit", day=format_value(visit.day))
+        yield Dependent(visit.place, f"{PATH}/visits/{visit.id}", detail)
 
 
 def _reports(request: PageRequest, subject: str, warning_key: str) -> Iterator[Dependent]:
-    """A report that is still owed ends in any case, so there is nothing to choose."""
+    """Yield the open tasks of reporting.
+
+    One that is not handed in ends in any case, so it gets a warning in place of a choice.
+    """
     query = select(tasks.c.id).filter_by(subject=subject).where(~store.HANDED_IN)
     with request.site.office.connect() as connection:
         owed = {f"{task_store.PATH}/{id}" for id in connection.scalars(query)}

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from typing import TYPE_CHECKING, NamedTuple
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 from sqlalchemy import select
 
@@ -30,13 +30,13 @@ from office.supervision import store
 from office.supervision.forms import LONGEST_NAME
 from office.supervision.permissions import PATH, delegation_of, get_supervision, managed_by
 from office.supervision.rules import DELEGATE
-from office.supervision.tables import members, supervisions
+from office.supervision.tables import DelegationMember, Supervision, members, supervisions
 from office.units.queries import accounts_by_name
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
 
-    from sqlalchemy import Connection, RowMapping
+    from sqlalchemy import Connection
     from starlette.responses import Response
 
     from hub.web.requests import PageRequest
@@ -48,6 +48,8 @@ _SESSION_ROLE = re.compile(r"(doan )?(chu toa|thu ky)( (ky|phien) hop)?")
 
 
 class Member(NamedTuple):
+    """A person as the form offers or chooses them. A guest has no `person`."""
+
     person: str
     name: str
     title: str
@@ -55,38 +57,42 @@ class Member(NamedTuple):
 
 
 def edit(request: PageRequest) -> Response:
+    """Show or save the members of a supervision's delegation."""
     with request.site.office.connect() as connection:
-        row = get_supervision(connection, request, managed_by(actor_of(request)))
-        present = _members(delegation_of(connection, row["id"]))
+        supervision = get_supervision(connection, request, managed_by(actor_of(request)))
+        present = _members(delegation_of(connection, supervision.id))
         offered = _candidates(connection, request) | {
             member.person: member for member in present if member.person
         }
-    store.check_open(row)
+    store.check_open(supervision)
     error = None
     try:
         if request.form:
-            run_idempotent(request, lambda tx: _save(tx, request, row, _chosen(request, offered)))
-            return request.redirect(f"{PATH}/{row['id']}?done={submission_key(request)}")
+            run_idempotent(
+                request, lambda tx: _save(tx, request, supervision, _chosen(request, offered))
+            )
+            return request.redirect(f"{PATH}/{supervision.id}?done={submission_key(request)}")
     except UserError as refused:
         error = refused
     ticked = {rank: [member.person for member in present if member.rank == rank] for rank in RANKS}
     guests = "\n".join(_line(member) for member in present if not member.person)
     values: dict[str, object]
     values = {"ticked": request.form_lists or ticked, "guests": request.form.get("guests", guests)}
-    values |= {"row": row, "offered": offered.values(), "seen": fingerprint_of(present)}
+    values |= {"row": supervision, "offered": offered.values(), "seen": fingerprint_of(present)}
     return render(request, "supervision/delegation.html", refusal=error, **values)
 
 
-def _members(rows: Sequence[RowMapping]) -> list[Member]:
-    return [Member(*(row[name] for name in Member._fields)) for row in rows]
+def _members(rows: Sequence[DelegationMember]) -> list[Member]:
+    return [Member(row.person, row.name, row.title, row.rank) for row in rows]
 
 
 def _line(guest: Member) -> str:
+    """Return a person's name and title as one line."""
     return ", ".join(filter(None, (guest.name, guest.title)))
 
 
 def _candidates(connection: Connection, request: PageRequest) -> dict[str, Member]:
-    """Return the delegates and the staff; nobody of a body that may be supervised."""
+    """Return the delegates and staff who may join. People of supervised bodies may not."""
     kinds = {"office", "delegation"} if for_delegation() else set(INSIDE_KINDS) - {"delegation"}
     inside = unit.c.kind.in_(kinds), post_in_force(request.today)
     query = select(post.c.person, post.c.title, unit.c.name).join_from(post, unit).where(*inside)
@@ -109,6 +115,7 @@ def post_in(title: str) -> str:
 
 
 def _chosen(request: PageRequest, offered: dict[str, Member]) -> list[Member]:
+    """Return the members and guests in the form, or refuse them unless there is one head."""
     ranks = {
         value: rank
         for rank in RANKS
@@ -131,27 +138,25 @@ def _is_same(first: Member, second: Member) -> bool:
     return same_name(first.name, second.name) and wording(first.title) == wording(second.title)
 
 
-def _save(tx: Change, request: PageRequest, row: RowMapping, wanted: list[Member]) -> bool:
-    rows = delegation_of(tx.connection, row["id"])
+def _save(tx: Change, request: PageRequest, supervision: Supervision, wanted: list[Member]) -> bool:
+    """Store the wanted members, unless somebody has changed them since, and notify new ones."""
+    rows = delegation_of(tx.connection, supervision.id)
     before = dict(zip(_members(rows), rows, strict=True))
     if request.form.get("seen") != fingerprint_of(list(before)):
         raise UserError("supervision.delegation_changed")
     heads = {member.person for member in (*before, *wanted) if member.rank == "head"}
-    if row["kind"] == DELEGATE and len(heads) > 1:
+    if supervision.kind == DELEGATE and len(heads) > 1:
         raise UserError("supervision.delegate_stays")
     for guest in (entry for entry in wanted if not entry.person and entry not in before):
         check_new_name(guest.name, (entry.name for entry in wanted if entry.person))
     for member in before.keys() - set(wanted):
-        tx.delete(members, before[member]["id"])
+        tx.delete(members, before[member].id)
     for member in (entry for entry in wanted if entry not in before):
-        tx.insert(members, supervision=row["id"], **member._asdict())
-    payload = {"link": f"{PATH}/{row['id']}", "title": row["title"]}
-    for person in {entry.person for entry in wanted} - {
-        "",
-        tx.by.actor,
-        *(entry.person for entry in before),
-    }:
+        tx.insert(members, supervision=supervision.id, **member._asdict())
+    payload: dict[str, Any] = {"link": f"{PATH}/{supervision.id}", "title": supervision.title}
+    joined = {entry.person for entry in wanted} - {entry.person for entry in before}
+    for person in joined - {"", tx.by.actor}:
         notify(tx.connection, person, "supervision.notice_joined", tx.now, **payload)
-    if row["formed_on"] is None:
-        tx.update(supervisions, row["id"], formed_on=request.today)
+    if supervision.formed_on is None:
+        tx.update(supervisions, supervision.id, formed_on=request.today)
     return True

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from datetime import date
 from functools import partial
 from typing import TYPE_CHECKING
 
@@ -9,6 +10,7 @@ from sqlalchemy import func, select
 
 from office.deadlines.calculator import Deadlines
 from office.kit.council.workspace import for_delegation
+from office.kit.database.records import Record, fetch_all
 from office.kit.files.attachments import Attachments
 from office.kit.rendering import render
 from office.kit.rights import actor_of
@@ -21,8 +23,8 @@ from office.supervision.permissions import (
     PATH,
     READ,
     get_supervision,
-    holds,
     managed_by,
+    matches,
     worked_on_by,
 )
 from office.supervision.progress import StatusText
@@ -36,12 +38,12 @@ from office.tasks.escalation.tables import steps
 from office.tasks.links import list_link
 from office.tasks.rules import UNDECIDED
 from office.tasks.store import COUNTED, IS_OPEN
-from office.tasks.tables import extensions, tasks
+from office.tasks.tables import Task, extensions, tasks
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
 
-    from sqlalchemy import Connection, RowMapping
+    from sqlalchemy import Connection
     from starlette.responses import Response
 
     from hub.web.requests import PageRequest
@@ -50,27 +52,47 @@ FILES = Attachments(supervisions, PATH, READ, KEEP)
 SHOWN = 30  # tasks of the conclusion; their list has all
 
 
+class OwedReport(Record, frozen=True):
+    """A supervised body's task of reporting."""
+
+    id: int
+    body: str
+    unit: int | None
+    status: str
+    due: date
+    reported_on: date | None
+    source_change: str
+    handed_in: bool
+    wanted: date | None  # the deadline of an undecided request for more time
+    urged: int  # how many escalation steps were taken
+
+
 def page(request: PageRequest) -> Response:
     with request.site.office.connect() as connection:
-        row, actor = get_supervision(connection, request), actor_of(request)
-        id = row["id"]
+        supervision, actor = get_supervision(connection, request), actor_of(request)
+        id = supervision.id
         status = store.load_status(connection, request.today, id)
-        resolution = row["resolution"] and store.resolutions_by_key(connection).get(
-            row["resolution"]
+        resolution = (
+            store.resolutions_by_key(connection).get(supervision.resolution)
+            if supervision.resolution
+            else None
         )
         is_planned = status.step in (Step.DELEGATION, Step.NOTICE) and not for_delegation()
         values = {
-            "overlaps": is_planned and Plans(connection, request).for_supervision(row, resolution),
-            "told": StatusText(request.user.language, status),
+            "overlaps": is_planned
+            and Plans(connection, request).for_supervision(supervision, resolution),
+            "progress": StatusText(request.user.language, status),
             "short_notice": store.short_notice(connection, status, request.user.language),
-            "dues": [] if row["closed_on"] else replies_due(Deadlines(connection), status.issued),
+            "dues": []
+            if supervision.closed_on
+            else replies_due(Deadlines(connection), status.issued),
             "addressees": replies.addressees(connection, id),
-            "dossier": dossier_of(connection, row, request.today),
+            "dossier": dossier_of(connection, supervision, request.today),
             "editions": last_editions(connection, [paper_subject(id, kind) for kind in Kind]),
-            "leavers": [] if row["closed_on"] else leavers_in(connection, id, request.today),
+            "leavers": [] if supervision.closed_on else leavers_in(connection, id, request.today),
             "resolution": resolution,
-            "keeps": holds(connection, id, managed_by(actor)),
-            "works": holds(connection, id, worked_on_by(actor)),
+            "keeps": matches(connection, id, managed_by(actor)),
+            "works": matches(connection, id, worked_on_by(actor)),
             "answers": _answers(connection, id),
             "visits": overview(connection, request, id),
             "given": _given(connection, id),
@@ -79,13 +101,19 @@ def page(request: PageRequest) -> Response:
             "answers_link": list_link(subject=outline_subject(id)),
             "tasks_link": partial(list_link, subject=conclusion_subject(id)),
         }
-    files = FILES.panel(request, row)
+    files = FILES.panel(request, supervision)
     return render(
-        request, "supervision/one.html", 200, row=row, today=request.today, files=files, **values
+        request,
+        "supervision/one.html",
+        200,
+        row=supervision,
+        today=request.today,
+        files=files,
+        **values,
     )
 
 
-def _answers(connection: Connection, id: int) -> Sequence[RowMapping]:
+def _answers(connection: Connection, id: int) -> Sequence[OwedReport]:
     """Return the bodies' reports, with a request for more time and the number of urgings."""
     asking = extensions.c.task == tasks.c.id, extensions.c.state.in_(UNDECIDED)
     urged = steps.c.task == tasks.c.id, steps.c.day.is_not(None)
@@ -96,10 +124,11 @@ def _answers(connection: Connection, id: int) -> Sequence[RowMapping]:
         select(func.count(steps.c.id)).where(*urged).scalar_subquery().label("urged"),
     )
     own = query.where(tasks.c.subject == outline_subject(id), store.ASKED)
-    return connection.execute(own.order_by(tasks.c.body_order)).mappings().all()
+    return fetch_all(connection, OwedReport, own.order_by(tasks.c.body_order))
 
 
-def _given(connection: Connection, id: int) -> Sequence[RowMapping]:
+def _given(connection: Connection, id: int) -> Sequence[Task]:
+    """Return the first tasks that were given from the conclusion, the open ones first."""
     query = select(tasks).filter_by(subject=conclusion_subject(id)).where(COUNTED)
     first = query.order_by(~IS_OPEN, tasks.c.due, tasks.c.id).limit(SHOWN)
-    return connection.execute(first).mappings().all()
+    return fetch_all(connection, Task, first)

@@ -5,10 +5,9 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import date
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from msgspec import Struct
-from sqlalchemy import Connection, RowMapping
 
 from hub.catalogue import text
 from office.deadlines.calculator import Deadlines
@@ -21,10 +20,14 @@ from office.supervision import store
 from office.supervision.issuers import OWN_SERIES, paper_issuer
 from office.supervision.permissions import PATH, delegation_of
 from office.supervision.rules import DELEGATE, Kind, paper_subject
+from office.supervision.tables import DelegationMember, Supervision
 from office.supervision.year.store import programme_citation
 
 if TYPE_CHECKING:
+    from sqlalchemy import Connection
+
     from office.paperwork.paper import Paper
+    from office.supervision.year.tables import ProgrammeProposal
 
 WITH_FACTS = (Kind.PLAN, Kind.NOTICE)
 # These words speak of a team, and have another form for a delegate who supervises alone.
@@ -49,18 +52,22 @@ def topic_of(title: str) -> str:
 
 
 def _scope_line(scope: str) -> str:
+    """Return a supervision's scope as a sentence of its paper."""
     if scope and not scope.lower().startswith("phạm vi"):
         scope = ("\n" if "\n" in scope else " ").join((say("supervision.paper_scope"), scope))
     return f"{scope}." if scope[-1:].isalnum() else scope
 
 
-def overseer_of(language: str, row: Mapping[Any, Any]) -> str:
-    return str(row["overseer"] or text(language, f"supervision.by_{row['kind']}"))
+def overseer_of(language: str, work: Supervision | ProgrammeProposal) -> str:
+    """Return the name of whoever carries out a supervision, or would carry out a proposal."""
+    return work.overseer or text(language, f"supervision.by_{work.kind}")
 
 
 class Dossier(Struct, frozen=True):
-    row: Mapping[Any, Any]
-    people: Sequence[RowMapping]
+    """A supervision with all that its papers are worded from."""
+
+    supervision: Supervision
+    people: Sequence[DelegationMember]
     bodies: list[str]
     papers: Mapping[str, store.PaperRecord]
     written: frozenset[Kind]  # those whose usual text somebody has replaced
@@ -68,16 +75,18 @@ class Dossier(Struct, frozen=True):
 
     @property
     def path(self) -> str:
-        return f"{PATH}/{self.row['id']}"
+        return f"{PATH}/{self.supervision.id}"
 
     def subject(self, kind: Kind) -> str:
-        return paper_subject(self.row["id"], kind)
+        return paper_subject(self.supervision.id, kind)
 
     def say(self, key: str, **values: object) -> str:
-        alone = self.row["kind"] == DELEGATE and key in OF_A_TEAM
+        """Return a paper's words, in their form for a delegate who supervises alone if need be."""
+        alone = self.supervision.kind == DELEGATE and key in OF_A_TEAM
         return say(f"supervision.alone_{key}" if alone else f"supervision.{key}", **values)
 
     def is_locked(self, kind: Kind) -> bool:
+        """Return whether a paper is being signed or is issued, and so can no longer change."""
         return store.is_locked(self.papers.get(issued_as(kind)))
 
     def is_issued(self, kind: Kind) -> bool:
@@ -85,7 +94,7 @@ class Dossier(Struct, frozen=True):
         return bool(paper and paper.day)
 
     def lacks(self, kind: Kind) -> str:
-        """Return the key of what keeps a paper from being issued."""
+        """Return the key of what keeps a paper from being issued, or "" if nothing does."""
         if kind is Kind.OUTLINE:
             return "supervision.then_outline"
         if not self.people:
@@ -95,7 +104,7 @@ class Dossier(Struct, frozen=True):
         return "" if kind in self.written else "supervision.lacks_text"
 
     def draft(self, connection: Connection, kind: Kind) -> Draft:
-        """Return a paper's draft as a reader gets it."""
+        """Return a paper's draft as somebody gets it who may only read it."""
         facts, same_facts = self._wordings(connection, kind) if kind in WITH_FACTS else ("", "")
         annexes = []
         if kind is Kind.NOTICE:
@@ -103,14 +112,14 @@ class Dossier(Struct, frozen=True):
             annexes = [Annex(say("outgoing.type_outline"), outline.body)]
         return Draft(
             type=kind.value,
-            title=say(f"supervision.heading_{kind}", title=topic_of(self.row["title"])),
-            issuer=paper_issuer(connection, self.row, self.papers.get(issued_as(kind))),
+            title=say(f"supervision.heading_{kind}", title=topic_of(self.supervision.title)),
+            issuer=paper_issuer(connection, self.supervision, self.papers.get(issued_as(kind))),
             facts=facts,
             same_facts=same_facts,
             text=self.say(f"usual_{kind}"),
             annexes=tuple(annexes),
             recipients=(*self.bodies, *self.say("recipients").splitlines()),
-            parent=(self.row["title"], self.path),
+            parent=(self.supervision.title, self.path),
             may_edit=False,
             lacks=self.lacks(kind),
             settled=self._settled(kind),
@@ -118,6 +127,7 @@ class Dossier(Struct, frozen=True):
         )
 
     def paper(self, connection: Connection, kind: Kind, council: str = "") -> Paper:
+        """Return a paper with its stored text."""
         return build_paper(connection, self.subject(kind), self.draft(connection, kind), council)
 
     def _settled(self, kind: Kind) -> Settled | None:
@@ -141,8 +151,11 @@ class Dossier(Struct, frozen=True):
         return wordings[0], next((facts for facts in submitted if facts in wordings), former)
 
     def _deadlines(self, connection: Connection) -> list[str]:
-        """Return when bodies report, and how that read before the notice's issue made it a date."""
-        notice, due = self.papers.get(Kind.NOTICE), self.row["answers_due"]
+        """Return the wordings of the bodies' time to report, the present one first.
+
+        Until the notice is issued it is a number of days, which then becomes a date.
+        """
+        notice, due = self.papers.get(Kind.NOTICE), self.supervision.answers_due
         issued = notice.day if notice else None
         usual = Deadlines(connection).due("supervision_answer", issued or self.today)
         key = "paper_by_working_days" if usual.rule.working else "paper_by_days"
@@ -153,46 +166,53 @@ class Dossier(Struct, frozen=True):
         return [by_day, in_days] if due == usual.day else [by_day]
 
     def _basis(self) -> str:
-        basis = self.row["basis"]
+        basis = self.supervision.basis
         return say("supervision.paper_basis", basis=basis.rstrip(".;,")) if basis else ""
 
     def _notice_opening(self) -> Iterator[str]:
-        row, topic = self.row, topic_of(self.row["title"])
+        supervision, topic = self.supervision, topic_of(self.supervision.title)
         yield self._basis()
-        yield say("supervision.paper_subject", by=overseer_of("vi", row), title=topic)
-        yield _scope_line(row["scope"])
+        yield say("supervision.paper_subject", by=overseer_of("vi", supervision), title=topic)
+        yield _scope_line(supervision.scope)
         yield self.say("paper_bodies", bodies="; ".join(self.bodies))
 
     def _plan_opening(self, connection: Connection) -> Iterator[str]:
-        row, topic = self.row, topic_of(self.row["title"])
+        supervision, topic = self.supervision, topic_of(self.supervision.title)
         yield say("year.paper_basis")
-        if programme := programme_citation(connection, row["id"]):
+        if programme := programme_citation(connection, supervision.id):
             yield say("year.paper_cited", paper=programme)
         yield self._basis()
-        opening = "plan_opening" if row["kind"] in (*OWN_SERIES, DELEGATE) else "plan_opening_team"
-        yield self.say(opening, by=overseer_of("vi", row), title=topic)
+        opening = (
+            "plan_opening" if supervision.kind in (*OWN_SERIES, DELEGATE) else "plan_opening_team"
+        )
+        yield self.say(opening, by=overseer_of("vi", supervision), title=topic)
         yield say("supervision.plan_purpose")
         yield say("supervision.plan_subject", title=topic)
-        yield _scope_line(row["scope"])
+        yield _scope_line(supervision.scope)
         yield self.say("plan_bodies", bodies="; ".join(self.bodies))
 
     def _facts(self, opening: Iterable[str], answer_by: str) -> str:
+        """Return a paper's opening, followed by its delegation and its days."""
         lines = list(opening)
         for at, person in enumerate(self.people, 1):
-            who = ", ".join(filter(None, (person["name"], person["title"])))
-            rank = self.say(f"rank_{person['rank']}")
+            who = ", ".join(filter(None, (person.name, person.title)))
+            rank = self.say(f"rank_{person.rank}")
             lines.append(f"{at}. {who}: {rank}.")
-        first, last = format_value(self.row["first_day"]), format_value(self.row["last_day"])
+        first, last = (
+            format_value(self.supervision.first_day),
+            format_value(self.supervision.last_day),
+        )
         lines.append(self.say("paper_time", first=first, last=last, by=answer_by))
         return "\n".join(filter(None, lines))
 
 
 def issued_as(kind: Kind) -> Kind:
+    """Return the paper with which this one is issued: itself, or for the outline the notice."""
     return Kind.NOTICE if kind == Kind.OUTLINE else kind
 
 
-def dossier_of(connection: Connection, row: RowMapping, today: date) -> Dossier:
-    id = row["id"]
-    names = [body["body"] for body in store.bodies_of(connection, id)]
+def dossier_of(connection: Connection, supervision: Supervision, today: date) -> Dossier:
+    id = supervision.id
+    names = [body.body for body in store.bodies_of(connection, id)]
     papers, written = store.papers_of(connection, id), store.written_kinds(connection, id)
-    return Dossier(row, delegation_of(connection, id), names, papers, written, today)
+    return Dossier(supervision, delegation_of(connection, id), names, papers, written, today)

@@ -9,8 +9,8 @@ from msgspec.structs import replace
 
 from hub.catalogue import text
 from office.deadlines.calculator import Deadlines
-from office.kit.formats import parse_id
 from office.kit.rights import actor_of, permitted
+from office.kit.subjects import PartKey
 from office.official.document import Signer
 from office.paperwork.answers import decode_answers
 from office.paperwork.drafts import own_issuer, own_leaders, paper_path
@@ -19,7 +19,7 @@ from office.paperwork.store import stored_text
 from office.supervision import hooks, store
 from office.supervision.amending import amended, fields_of
 from office.supervision.dossier import dossier_of
-from office.supervision.permissions import READ, holds, managed_by, worked_on_by
+from office.supervision.permissions import READ, managed_by, matches, worked_on_by
 from office.supervision.rules import Kind, conclusion_subject
 from office.supervision.tables import supervisions
 from office.supervision.time_limits import too_little_time
@@ -39,16 +39,19 @@ HINTS = {Kind.NOTICE: "supervision.then_notice", Kind.CONCLUSION: "supervision.h
 
 
 def load_draft(request: PageRequest, key: str) -> Draft | None:
-    """Return the paper `12:plan`. Its delegation reads a draft, and everybody inside the issued."""
-    number, _, name = key.partition(":")
-    id, actor = parse_id(number), actor_of(request)
+    """Return the paper with a key such as `12:plan`, if the user may read it.
+
+    Its delegation reads a draft, and everybody inside the council reads an issued paper.
+    """
+    part_key, actor = PartKey.parse(key), actor_of(request)
+    id, name = part_key
     with request.site.office.connect() as connection:
-        is_readable = holds(connection, id, permitted(actor, READ, supervisions))
-        if not is_readable or number != str(id) or name not in tuple(Kind):
+        is_readable = matches(connection, id, permitted(actor, READ, supervisions))
+        if not is_readable or key != str(part_key) or name not in tuple(Kind):
             return None
-        row, kind = store.read(connection, id), Kind(name)
-        dossier = dossier_of(connection, row, request.today)
-        if not (dossier.is_issued(kind) or holds(connection, id, worked_on_by(actor))):
+        supervision, kind = store.read(connection, id), Kind(name)
+        dossier = dossier_of(connection, supervision, request.today)
+        if not (dossier.is_issued(kind) or matches(connection, id, worked_on_by(actor))):
             return None
         draft = dossier.draft(connection, kind)
         if draft.issuer == own_issuer():  # else the heads of the committee or group sign for it
@@ -56,7 +59,7 @@ def load_draft(request: PageRequest, key: str) -> Draft | None:
             draft = replace(draft, signers=signers, signed_for=(own_leaders(),))
         reword = partial(_reworded, request, dossier, kind)
         draft = replace(draft, fields=fields_of(dossier, kind), reword=reword)
-        if row["closed_on"] or not holds(connection, id, managed_by(actor)):
+        if supervision.closed_on or not matches(connection, id, managed_by(actor)):
             return draft
         notes = tuple(_notes(connection, request, dossier, kind))
     return replace(
@@ -71,11 +74,18 @@ def load_draft(request: PageRequest, key: str) -> Draft | None:
 def _reworded(
     request: PageRequest, dossier: Dossier, kind: Kind, values: Mapping[str, str]
 ) -> Draft:
+    """Return the draft as it would read with other values of the supervision's fields."""
     with request.site.office.connect() as connection:
         other = amended(connection, dossier, values)
         if "answers_due" in values:
             deadlines, language = Deadlines(connection), request.user.language
-            if error := too_little_time(deadlines, other.row, request.today, language):
+            if error := too_little_time(
+                deadlines,
+                other.supervision.kind,
+                other.supervision.answers_due,
+                request.today,
+                language,
+            ):
                 raise error
         return replace(other.draft(connection, kind), fields=fields_of(other, kind))
 
@@ -84,12 +94,13 @@ def _heads(request: PageRequest, dossier: Dossier) -> Iterator[Signer]:
     """Yield the delegation's head and deputies. Those who cannot open signing sign in ink."""
     leaders = leader_names(request)
     for member in dossier.people:
-        if member["rank"] != "member":
-            person = member["person"] if member["person"] in leaders else ""
-            yield Signer("chair", dossier.say(f"as_{member['rank']}"), member["name"], person)
+        if member.rank != "member":
+            person = member.person if member.person in leaders else ""
+            yield Signer("chair", dossier.say(f"as_{member.rank}"), member.name, person)
 
 
 def _short_notice(connection: Connection, request: PageRequest, id: int) -> UserError | None:
+    """Return the error if a notice issued today would leave the bodies too little time."""
     status = store.load_status(connection, request.today, id)
     return store.short_notice(connection, status, request.user.language)
 
@@ -97,6 +108,7 @@ def _short_notice(connection: Connection, request: PageRequest, id: int) -> User
 def _notes(
     connection: Connection, request: PageRequest, dossier: Dossier, kind: Kind
 ) -> Iterator[str]:
+    """Yield the hints and warnings that are shown beside a paper."""
     t, paper = partial(text, request.user.language), dossier.papers.get(kind)
     if kind is Kind.CONCLUSION and paper and paper.day and paper.outgoing:
         yield t("supervision.correction_keeps_tasks")
@@ -104,14 +116,17 @@ def _notes(
         return
     if kind in HINTS:
         yield t(HINTS[kind])
-    if kind is Kind.NOTICE and (error := _short_notice(connection, request, dossier.row["id"])):
+    if kind is Kind.NOTICE and (
+        error := _short_notice(connection, request, dossier.supervision.id)
+    ):
         yield t(error.reason, **error.values)
 
 
 def _links(dossier: Dossier, kind: Kind) -> Iterator[tuple[str, str]]:
+    """Yield the label's key and the address of each link beside a paper."""
     if dossier.is_issued(kind):
         if kind is Kind.CONCLUSION:
-            subject = conclusion_subject(dossier.row["id"])
+            subject = conclusion_subject(dossier.supervision.id)
             yield "supervision.do_split", f"/office/tasks/new?subject={subject}"
         if kind in dossier.papers and dossier.papers[kind].is_typed:
             yield "supervision.unrecord", f"{dossier.path}/papers/{kind}/unrecord"
@@ -132,7 +147,10 @@ def _links(dossier: Dossier, kind: Kind) -> Iterator[tuple[str, str]]:
 def _submitted(
     request: PageRequest, dossier: Dossier, kind: Kind, tx: Change, edition: int
 ) -> None:
-    if kind is Kind.NOTICE and (error := _short_notice(tx.connection, request, dossier.row["id"])):
+    """Check a paper that is being submitted, and store its words."""
+    if kind is Kind.NOTICE and (
+        error := _short_notice(tx.connection, request, dossier.supervision.id)
+    ):
         raise error
     requests = decode_answers(stored_text(tx.connection, dossier.subject(kind)).answers).requests
     values = {name: asked.value for name, asked in requests.items()}

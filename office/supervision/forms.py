@@ -39,7 +39,7 @@ class SupervisionForm(Form):
         self,
         language: str,
         sent: Mapping[str, str] | None,
-        stored: Mapping[Any, Any] | None,
+        stored: Mapping[str, Any] | None,
         overseers: Mapping[str, str],
         resolutions: Mapping[str, str],
     ) -> None:
@@ -75,6 +75,8 @@ class ProgrammeForm(Form):
 
 
 class IssuedForm(Form):
+    """The number and day of a paper that was issued elsewhere."""
+
     notation = TextField("supervision.notation", required=True, longest=60)
     day = DateField("supervision.issued_on", required=True)
 

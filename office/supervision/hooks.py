@@ -9,22 +9,24 @@ from sqlalchemy import select
 
 from hub.clock import localtime
 from office.deadlines.calculator import Deadlines
+from office.kit.database.records import fetch_all
 from office.kit.hooks import Origin
 from office.kit.notices import notify
 from office.kit.rights.bodies import Body
 from office.kit.rights.departures import owner_or_clerks
 from office.official.prose import words_of
+from office.outgoing.tables import OutgoingPaper
 from office.paperwork.drafts import say
 from office.supervision import replies, store
 from office.supervision.dossier import issued_as, topic_of
 from office.supervision.permissions import PATH, delegation_of
 from office.supervision.rules import Kind, outline_subject
-from office.supervision.tables import papers, supervisions
+from office.supervision.tables import supervisions
 from office.tasks import operations
 from office.tasks.operations import NewTask
 from office.tasks.rules import Source, Status
 from office.tasks.store import COUNTED, IS_OPEN, amend
-from office.tasks.tables import tasks
+from office.tasks.tables import Task, tasks
 
 if TYPE_CHECKING:
     from collections.abc import Collection
@@ -39,31 +41,43 @@ if TYPE_CHECKING:
 
 
 def fix(tx: Change, dossier: Dossier, kind: Kind, outgoing: int | None) -> None:
-    """Keep a paper's words as they go out, for the search, the tasks and the portal."""
-    for entry in (element for element in Kind if issued_as(element) is kind):
-        words = words_of(dossier.paper(tx.connection, entry).body)
-        edition = outgoing if entry is kind else None
-        store.set_paper(tx, dossier.row["id"], entry, fixed=words, outgoing=edition)
+    """Store a paper's words as they go out, for the search, the tasks and the portal."""
+    for part in (other for other in Kind if issued_as(other) is kind):
+        words = words_of(dossier.paper(tx.connection, part).body)
+        edition = outgoing if part is kind else None
+        store.set_paper(tx, dossier.supervision.id, part, fixed=words, outgoing=edition)
 
 
-def issued(tx: Change, paper: Row[Any]) -> None:
-    if row := tx.connection.execute(select(papers).filter_by(outgoing=paper.id)).first():
-        note_issue(tx, row.supervision, Kind(row.kind), paper.notation, paper.day, paper.owner)
+def issued(tx: Change, paper: OutgoingPaper) -> None:
+    """Record the issue of an outgoing paper, if it is one of a supervision's."""
+    if stored := store.find_paper(tx.connection, paper.id):
+        assert paper.day is not None  # an issued paper is dated
+        note_issue(
+            tx, stored.supervision, Kind(stored.kind), paper.notation, paper.day, paper.owner
+        )
 
 
 def note_issue(tx: Change, id: int, kind: Kind, notation: str, day: date, owner: str) -> None:
-    """`owner` submitted the paper, and reads the reports; the registry only numbers it."""
+    """Store a paper's number and day, and notify the delegation.
+
+    A notice also asks each body for its report. `owner` submitted the paper, and judges those
+    reports; the registry only numbers it.
+    """
     store.set_paper(tx, id, kind, notation=notation, day=day)
-    row = store.read(tx.connection, id)
-    if kind is Kind.NOTICE and not row["closed_on"]:
-        due = row["answers_due"] or Deadlines(tx.connection).due("supervision_answer", day).day
+    supervision = store.read(tx.connection, id)
+    if kind is Kind.NOTICE and not supervision.closed_on:
+        due = supervision.answers_due or Deadlines(tx.connection).due("supervision_answer", day).day
         tx.update(supervisions, id, answers_due=due)
         ask_bodies(tx, id, (day, due), owner)
     people = {
         *owner_or_clerks(tx, owner),
-        *(entry["person"] for entry in delegation_of(tx.connection, id)),
+        *(member.person for member in delegation_of(tx.connection, id)),
     }
-    payload = {"link": f"{PATH}/{id}", "number": notation, "title": row["title"]}
+    payload: dict[str, Any] = {
+        "link": f"{PATH}/{id}",
+        "number": notation,
+        "title": supervision.title,
+    }
     for person in sorted(people - {"", tx.by.actor}):
         notify(tx.connection, person, "supervision.notice_issued", tx.now, **payload)
 
@@ -71,8 +85,11 @@ def note_issue(tx: Change, id: int, kind: Kind, notation: str, day: date, owner:
 def ask_bodies(
     tx: Change, id: int, days: tuple[date, date], owner: str, only: Names = None
 ) -> None:
-    """Give each body that has none yet the task of reporting by the outline."""
-    row, written = store.read(tx.connection, id), store.papers_of(tx.connection, id)
+    """Give each body that has none yet the task of reporting by the outline.
+
+    `days` are the day on which it is given and its deadline.
+    """
+    supervision, written = store.read(tx.connection, id), store.papers_of(tx.connection, id)
     origin = Origin(
         source=Source.OUTLINE,
         subject=outline_subject(id),
@@ -82,15 +99,15 @@ def ask_bodies(
     )
     latest = _latest_tasks(tx, id)
     title, product = (
-        say("supervision.task", title=topic_of(row["title"])),
+        say("supervision.task", title=topic_of(supervision.title)),
         say("supervision.product"),
     )
     for body in store.bodies_of(tx.connection, id):
-        if only is not None and body["body"] not in only:
+        if only is not None and body.body not in only:
             continue
-        earlier = latest.get(body["body"])
+        earlier = latest.get(body.body)
         if earlier is None or earlier.status == Status.WITHDRAWN:
-            lead = Body(body["body"], body["unit"])
+            lead = Body(body.body, body.unit)
             new = NewTask(title=title, lead=lead, product=product, given_on=days[0], due=days[1])
             task = operations.give(tx, origin, new)
         elif earlier.status == Status.NOT_IMPLEMENTED:  # so that the missed deadline counts once
@@ -102,18 +119,21 @@ def ask_bodies(
             continue
         amend(tx, task, paper=written[Kind.NOTICE].outgoing)
         if owner != tx.by.actor:
-            amend(tx, task, owner=owner, owner_unit=row["unit"])
+            amend(tx, task, owner=owner, owner_unit=supervision.unit)
 
 
-def _latest_tasks(tx: Change, id: int) -> dict[str, Row[Any]]:
+def _latest_tasks(tx: Change, id: int) -> dict[str, Task]:
     """Return each body's task of reporting, preferring one that still counts."""
     query = select(tasks).filter_by(subject=outline_subject(id)).order_by(COUNTED, tasks.c.id)
-    return {task.body: task for task in tx.connection.execute(query)}
+    return {task.body: task for task in fetch_all(tx.connection, Task, query)}
 
 
 def ask_latecomers(tx: Change, id: int, names: Names) -> None:
-    """A body that is added after the notice's deadline gets the usual time."""
-    today, due = localtime(tx.now).date(), store.read(tx.connection, id)["answers_due"]
+    """Ask bodies that were added after the notice was issued for their reports.
+
+    If the notice's deadline has come, they get the usual time from today.
+    """
+    today, due = localtime(tx.now).date(), store.read(tx.connection, id).answers_due
     if due is None or due <= today:
         due = Deadlines(tx.connection).due("supervision_answer", today).day
     ask_bodies(tx, id, (today, due), tx.by.actor, names)
@@ -128,11 +148,11 @@ def release(tx: Change, id: int, reason: str, only: Names = None) -> None:
 
 
 def ask_again(tx: Change, id: int, reason: str) -> bool:
-    """Restore the reports that the closing ended for this reason. Say whether there were any."""
+    """Restore the reports that were cancelled for this reason. Return whether there were any."""
     notice = store.papers_of(tx.connection, id).get(Kind.NOTICE)
     if not (notice and notice.day):
         return False
-    names = {body["body"] for body in store.bodies_of(tx.connection, id)}
+    names = {body.body for body in store.bodies_of(tx.connection, id)}
     cancelled = [
         task.id
         for task in _latest_tasks(tx, id).values()
@@ -145,12 +165,15 @@ def ask_again(tx: Change, id: int, reason: str) -> bool:
     return bool(cancelled)
 
 
-def annulled(tx: Change, paper: Row[Any]) -> None:
-    if row := tx.connection.execute(select(papers).filter_by(outgoing=paper.id)).first():
-        note_annulment(tx, row.supervision, Kind(row.kind), paper.notation)
+def annulled(tx: Change, row: Row[Any]) -> None:
+    """Record the annulment of an outgoing paper, if it is one of a supervision's."""
+    paper = OutgoingPaper.from_row(row)
+    if stored := store.find_paper(tx.connection, paper.id):
+        note_annulment(tx, stored.supervision, Kind(stored.kind), paper.notation)
 
 
 def note_annulment(tx: Change, id: int, kind: Kind, notation: str) -> None:
+    """Clear a paper's number, and cancel the reports or replies that it asked for."""
     store.set_paper(tx, id, kind, notation="", day=None)
     if kind is Kind.NOTICE:
         release(tx, id, say("supervision.why_annulled", number=notation))

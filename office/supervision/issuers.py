@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from office.kit.tables.words import normalize_text
 from office.outgoing.series import body_of, codes_of
@@ -11,24 +11,25 @@ from office.paperwork.store import get_edition
 from office.supervision.store import is_locked
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping
-
     from sqlalchemy import Connection
 
     from office.supervision.store import PaperRecord
+    from office.supervision.tables import Supervision
 
 OWN_SERIES = ("committee", "group")
 
 
-def usual_issuer(row: Mapping[Any, Any]) -> str:
+def usual_issuer(supervision: Supervision) -> str:
     """Return the issuer of a new paper. A committee or a delegate group issues its own."""
-    is_own = row["kind"] in OWN_SERIES and row["unit"]
-    return f"{row['kind']}:{row['unit']}" if is_own else own_issuer()
+    is_own = supervision.kind in OWN_SERIES and supervision.unit
+    return f"{supervision.kind}:{supervision.unit}" if is_own else own_issuer()
 
 
-def paper_issuer(connection: Connection, row: Mapping[Any, Any], paper: PaperRecord | None) -> str:
+def paper_issuer(
+    connection: Connection, supervision: Supervision, paper: PaperRecord | None
+) -> str:
     """Return the issuer of a paper. One that is submitted or numbered stays in its series."""
-    usual = usual_issuer(row)
+    usual = usual_issuer(supervision)
     if paper is None or not is_locked(paper):
         return usual
     if paper.outgoing and (edition := get_edition(connection, paper.outgoing)):

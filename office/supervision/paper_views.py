@@ -15,6 +15,7 @@ from office.kit.files.content import send_file
 from office.kit.formats import parse_id
 from office.kit.rendering import render
 from office.kit.rights import actor_of
+from office.kit.subjects import Subject
 from office.official.files import official_pdf
 from office.outgoing.series import check_typed_number, series_of
 from office.paperwork.answers import decode_answers
@@ -38,6 +39,7 @@ if TYPE_CHECKING:
 
 
 def subject_of(request: PageRequest) -> str:
+    """Return the subject of the paper in the address."""
     return paper_subject(parse_id(request.path["id"]), _get_kind(request))
 
 
@@ -48,13 +50,14 @@ def _get_kind(request: PageRequest) -> Kind:
 
 
 def _get_dossier(connection: Connection, request: PageRequest) -> Dossier:
-    """Return the open supervision of the address, if the user keeps it."""
-    row = get_supervision(connection, request, managed_by(actor_of(request)))
-    store.check_open(row)
-    return dossier_of(connection, row, request.today)
+    """Return the dossier of the open supervision in the address, if the user manages it."""
+    supervision = get_supervision(connection, request, managed_by(actor_of(request)))
+    store.check_open(supervision)
+    return dossier_of(connection, supervision, request.today)
 
 
 def _get_ready_dossier(connection: Connection, request: PageRequest, kind: Kind) -> Dossier:
+    """Return that dossier, or refuse if its paper is not ready to be given a typed number."""
     dossier = _get_dossier(connection, request)
     if dossier.is_locked(kind):
         raise UserError("paperwork.locked")
@@ -74,14 +77,14 @@ def record(request: PageRequest) -> Response:
 
     def save(tx: Change) -> bool | None:
         dossier = _get_ready_dossier(tx.connection, request, kind)
-        series = series_of(usual_issuer(dossier.row), kind)
+        series = series_of(usual_issuer(dossier.supervision), kind)
         try:
             check_typed_number(tx.connection, series, form.notation.data, form.day.data)
         except UserError as error:
             form.notation.errors = [text(form.language, error.reason, **error.values)]
             return None
         hooks.fix(tx, dossier, kind, None)
-        hooks.note_issue(tx, dossier.row["id"], kind, **form.data, owner=tx.by.actor)
+        hooks.note_issue(tx, dossier.supervision.id, kind, **form.data, owner=tx.by.actor)
         return True
 
     if request.form and form.accepted():
@@ -90,12 +93,12 @@ def record(request: PageRequest) -> Response:
         elif run_idempotent(request, save):
             return request.redirect(paper_path(subject_of(request)))
     with request.site.office.connect() as connection:
-        row = _get_ready_dossier(connection, request, kind).row
-    return render(request, "supervision/issued.html", row=row, kind=kind, form=form)
+        supervision = _get_ready_dossier(connection, request, kind).supervision
+    return render(request, "supervision/issued.html", row=supervision, kind=kind, form=form)
 
 
 def unrecord(request: PageRequest) -> Response:
-    """Take back a number that was typed. One of the register is annulled there."""
+    """Take back a typed number. A number from the register is annulled there instead."""
     kind = _get_kind(request)
 
     def take_back(tx: Change, _: str) -> None:
@@ -103,10 +106,10 @@ def unrecord(request: PageRequest) -> Response:
         paper = dossier.papers.get(kind)
         if not (paper and paper.is_typed):
             raise NotFound
-        hooks.note_annulment(tx, dossier.row["id"], kind, paper.notation)
+        hooks.note_annulment(tx, dossier.supervision.id, kind, paper.notation)
 
     with request.site.office.connect() as connection:
-        about = _get_dossier(connection, request).row["title"]
+        about = _get_dossier(connection, request).supervision.title
     subjects = [subject_of(request)]
     return confirm_action(
         request, "supervision.unrecord", about, take_back, needs_reason=False, subjects=subjects
@@ -116,11 +119,11 @@ def unrecord(request: PageRequest) -> Response:
 def notice_of_task(request: PageRequest) -> Response:
     """Send the issued notice, or its correction, to a body that it asks for a report."""
     with request.site.office.connect() as connection:
-        hold = get_reports(request, connection).who.hold
-        source, _, id = hold.task["subject"].partition(":")
-        if source != Source.OUTLINE or hold.lost or hold.task["status"] == Status.WITHDRAWN:
+        role = get_reports(request, connection).who.role
+        subject = Subject.parse(role.task.subject)
+        if subject.kind != Source.OUTLINE or role.lost or role.task.status == Status.WITHDRAWN:
             raise NotFound
-        dossier = dossier_of(connection, store.read(connection, int(id)), request.today)
+        dossier = dossier_of(connection, store.read(connection, subject.id), request.today)
         if not dossier.is_issued(Kind.NOTICE):
             raise UserError("supervision.no_valid_notice")
         paper = dossier.paper(connection, Kind.NOTICE, request.site.council())

@@ -7,16 +7,17 @@ from typing import TYPE_CHECKING, Any
 from sqlalchemy import Select, select
 
 from office.kit.council.cached_sql import cached_sql
+from office.kit.database.records import fetch_all, fetch_first
 from office.kit.formats import parse_id
 from office.kit.rights import INSIDE, Policy, actor_of, permitted
 from office.kit.rights.groups import COMMITTEES, DELEGATION_STAFF, GROUPS, LEADERS, OFFICE
 from office.kit.shortcuts import or_404
-from office.supervision.tables import members, supervisions
+from office.supervision.tables import DelegationMember, Supervision, members, supervisions
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
 
-    from sqlalchemy import ColumnElement, Connection, RowMapping
+    from sqlalchemy import ColumnElement, Connection
 
     from hub.web.requests import PageRequest
     from office.kit.rights import Actor
@@ -28,38 +29,43 @@ KEEP = Policy(all=OFFICE | LEADERS, unit=COMMITTEES | GROUPS, delegation=DELEGAT
 
 @cached_sql
 def in_delegation(actor: Actor, *ranks: str) -> ColumnElement[bool]:
+    """Return the condition that somebody is in a supervision's delegation, in any of `ranks`."""
     query = select(members.c.supervision).filter_by(person=actor.person)
     return supervisions.c.id.in_(query.where(members.c.rank.in_(ranks)) if ranks else query)
 
 
 @cached_sql
 def managed_by(actor: Actor) -> ColumnElement[bool]:
-    """What somebody plans and writes papers for. The guard lets `READ.allowed` through."""
+    """Return the condition that somebody plans a supervision and writes its papers.
+
+    Handlers must check it, because their guard lets all of `READ.allowed` through.
+    """
     return permitted(actor, KEEP, supervisions) | in_delegation(actor, "head", "deputy")
 
 
 def worked_on_by(actor: Actor) -> ColumnElement[bool]:
-    """What somebody keeps, or takes part in as any member of its delegation."""
+    """Return the condition that somebody keeps a supervision, or is in its delegation."""
     return permitted(actor, KEEP, supervisions) | in_delegation(actor)
 
 
-def holds(connection: Connection, id: int, condition: ColumnElement[bool]) -> bool:
+def matches(connection: Connection, id: int, condition: ColumnElement[bool]) -> bool:
+    """Return whether the supervision with this id meets a condition."""
     return bool(connection.scalar(select(supervisions.c.id).filter_by(id=id).where(condition)))
 
 
 def get_supervision(
     connection: Connection, request: PageRequest, *conditions: ColumnElement[bool]
-) -> RowMapping:
-    """Return the supervision `{id}` of the address; somebody else's does not exist."""
+) -> Supervision:
+    """Return the supervision in the address, or raise NotFound unless it meets the conditions."""
     query = select(supervisions).filter_by(id=parse_id(request.path["id"])).where(*conditions)
-    return or_404(connection.execute(query).mappings().first())
+    return or_404(fetch_first(connection, Supervision, query))
 
 
-def delegation_of(connection: Connection, id: int) -> Sequence[RowMapping]:
+def delegation_of(connection: Connection, id: int) -> Sequence[DelegationMember]:
     """Return the head, the deputies, then the members."""
     order = members.c.rank != "head", members.c.rank != "deputy", members.c.id
     query = select(members).filter_by(supervision=id).order_by(*order)
-    return connection.execute(query).mappings().all()
+    return fetch_all(connection, DelegationMember, query)
 
 
 def readable(request: PageRequest) -> Select[Any]:

@@ -17,6 +17,7 @@ from office.supervision import store
 from office.supervision.amending import set_bodies
 from office.supervision.forms import DAYS, SupervisionForm, names_in
 from office.supervision.overseers import (
+    delegate_in,
     head_of,
     overseer_choices,
     overseer_columns,
@@ -25,13 +26,13 @@ from office.supervision.overseers import (
 )
 from office.supervision.permissions import PATH, get_supervision, managed_by
 from office.supervision.rules import DELEGATE, Kind
-from office.supervision.tables import supervisions
+from office.supervision.tables import Supervision, supervisions
 from office.supervision.time_limits import too_little_time
 
 if TYPE_CHECKING:
     from datetime import date
 
-    from sqlalchemy import Connection, RowMapping
+    from sqlalchemy import Connection
     from starlette.responses import Response
 
     from hub.web.requests import PageRequest
@@ -39,38 +40,42 @@ if TYPE_CHECKING:
 
 
 def edit(request: PageRequest) -> Response:
+    """Show or save the form of a new supervision, or of the one in the address."""
     with request.site.office.connect() as connection:
-        row, form = _form(connection, request)
+        supervision, form = _form(connection, request)
 
     def save(tx: Change) -> str | None:
         nonlocal form
-        row, form = _form(tx.connection, request)
-        if not form.accepted() or (row and _contradicts_notice(tx.connection, row["id"], form)):
+        supervision, form = _form(tx.connection, request)
+        if not form.accepted() or (
+            supervision and _contradicts_notice(tx.connection, supervision.id, form)
+        ):
             return None
         if _leaves_too_little_time(tx.connection, form, request.today):
             return None
-        return _save(tx, request, row, form)
+        return _save(tx, request, supervision, form)
 
     if request.form and (path := run_idempotent(request, save)):
         return request.redirect(path)
-    return render(request, "supervision/form.html", form=form, row=row)
+    return render(request, "supervision/form.html", form=form, row=supervision)
 
 
 def _form(
     connection: Connection, request: PageRequest
-) -> tuple[RowMapping | None, SupervisionForm]:
-    row = (
+) -> tuple[Supervision | None, SupervisionForm]:
+    """Return the supervision in the address, if there is one, and its form."""
+    supervision = (
         get_supervision(connection, request, managed_by(actor_of(request)))
         if "id" in request.path
         else None
     )
     choices, stored = overseer_choices(connection, request), None
-    if row:
-        store.check_open(row)
-        by = overseer_key(row, head_of(connection, row["id"]))
-        choices[by] = row["overseer"] or text(request.user.language, f"supervision.by_{by}")
-        names = "\n".join(body["body"] for body in store.bodies_of(connection, row["id"]))
-        stored = {**row, "by": by, "bodies": names}
+    if supervision:
+        store.check_open(supervision)
+        by = overseer_key(supervision, head_of(connection, supervision.id))
+        choices[by] = supervision.overseer or text(request.user.language, f"supervision.by_{by}")
+        names = "\n".join(body.body for body in store.bodies_of(connection, supervision.id))
+        stored = {**supervision.as_dict(), "by": by, "bodies": names}
     elif not request.form:  # a late task leads here with its subject and body
         stored = {name: request.query.get(name, "") for name in ("title", "bodies", "resolution")}
     chosen = (request.form or request.query).get("resolution", "")
@@ -83,49 +88,61 @@ def _form(
     )
     if for_delegation() or (request.form and "resolution" not in request.form):
         del form["resolution"]
-    return row, form
+    return supervision, form
 
 
 def _contradicts_notice(connection: Connection, id: int, form: SupervisionForm) -> bool:
-    """The signed notice names the deadline; while it is being signed, the bodies stay too."""
+    """Return whether the form changes what a locked notice names, and mark those fields.
+
+    That is the deadline, and while the notice is being signed also the bodies.
+    """
     notice = store.papers_of(connection, id).get(Kind.NOTICE)
     if notice is None or not store.is_locked(notice):
         return False
-    held = {"answers_due": "supervision.due_in_notice"}
-    held |= {} if notice.day else {"bodies": "supervision.bodies_in_notice"}
-    for name, reason in held.items():
+    locked = {"answers_due": "supervision.due_in_notice"}
+    locked |= {} if notice.day else {"bodies": "supervision.bodies_in_notice"}
+    for name, reason in locked.items():
         if (field := form.fields[name]).data != field.object_data:
             field.errors = [text(form.language, reason)]
     return bool(form.errors)
 
 
 def _leaves_too_little_time(connection: Connection, form: SupervisionForm, today: date) -> bool:
-    """Count from the earliest possible notice. Submitting the real one checks again."""
+    """Return whether a changed deadline gives the bodies too little time, and mark it.
+
+    This counts from the earliest possible notice. Submitting the real one checks again.
+    """
     typed, field = form.data, form.fields["answers_due"]
     if field.data == field.object_data:
         return False
-    row = typed | _overseer(connection, form)
+    kind = _overseer(connection, form)["kind"]
     earliest = typed["formed_on"] or min(today, typed["first_day"])
-    if error := too_little_time(Deadlines(connection), row, earliest, form.language):
+    if error := too_little_time(
+        Deadlines(connection), kind, typed["answers_due"], earliest, form.language
+    ):
         field.errors = [text(form.language, error.reason, **error.values)]
     return error is not None
 
 
-def _save(tx: Change, request: PageRequest, row: RowMapping | None, form: SupervisionForm) -> str:
+def _save(
+    tx: Change, request: PageRequest, supervision: Supervision | None, form: SupervisionForm
+) -> str:
+    """Store a valid form, and return the address to go on to."""
     typed = form.data
     values = {name: typed[name] for name in ("title", "basis", "scope", *DAYS)}
     values |= _overseer(tx.connection, form)
     if "resolution" in typed:
         values["resolution"] = typed["resolution"] or None
-    if row:
-        tx.update(supervisions, id := row["id"], **values)
+    if supervision:
+        tx.update(supervisions, id := supervision.id, **values)
     else:
         id = tx.insert(supervisions, **values, owner=tx.by.actor, remark="")
     if values["kind"] == DELEGATE:
-        put_in_charge(tx, id, typed["by"].partition(":")[2], values["overseer"])
-    told = set_bodies(tx, id, names_in(typed["bodies"]))
-    return f"{PATH}/{id}" + ("" if told else f"?done={submission_key(request)}")
+        put_in_charge(tx, id, delegate_in(typed["by"]), values["overseer"])
+    bodies_notified = set_bodies(tx, id, names_in(typed["bodies"]))
+    return f"{PATH}/{id}" + ("" if bodies_notified else f"?done={submission_key(request)}")
 
 
 def _overseer(connection: Connection, form: SupervisionForm) -> dict[str, Any]:
+    """Return the columns that name the chosen overseer."""
     return overseer_columns(connection, form.by.data, form.by.format(form.by.data))

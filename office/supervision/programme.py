@@ -35,6 +35,7 @@ PARTS = (COUNCIL, "committee", "group", DELEGATE)
 
 
 def page(request: PageRequest) -> Response:
+    """Show the supervisions of the year in the query."""
     year = _year(request)
     with request.site.office.connect() as connection:
         results = store.load_statuses(
@@ -46,7 +47,7 @@ def page(request: PageRequest) -> Response:
         basis = _basis(connection, year)
         bodies = None if for_delegation() else overview(connection, request, year)
     every = [StatusText(request.user.language, status) for status in results]
-    status_texts = [status_text for status_text in every if status_text.row["id"] in kept]
+    status_texts = [status_text for status_text in every if status_text.supervision.id in kept]
     values = {
         "parts": {
             part: [status_text for status_text in every if _part(status_text) == part]
@@ -54,9 +55,9 @@ def page(request: PageRequest) -> Response:
         },
         "running": sum(status.running for status in results),
         "late": sum(bool(status.days_late) for status in results),
-        "first": min(filter(_is_to_do, status_texts), key=_urgency, default=None),
+        "first": min(filter(_needs_action, status_texts), key=_urgency, default=None),
         "slowest": max(
-            status_texts, key=lambda status_text: status_text.it.days_late, default=None
+            status_texts, key=lambda status_text: status_text.status.days_late, default=None
         ),
         "share": lambda day: share_of_year(day, year),
         "bodies": bodies,
@@ -72,34 +73,37 @@ def _year(request: PageRequest) -> int:
 
 
 def _of_year(year: int, today: date) -> ColumnElement[bool]:
-    """This year also carries what earlier years have left open."""
-    it, first = supervisions.c, date(year, 1, 1)
-    lasting = (it.last_day >= first) | (it.closed_on >= first)
-    lasting = lasting | it.closed_on.is_(None) if year <= today.year else lasting
+    """Return the condition that a supervision belongs to a year.
+
+    Up to the present year, that includes all that earlier years have left open.
+    """
+    columns, first = supervisions.c, date(year, 1, 1)
+    lasting = (columns.last_day >= first) | (columns.closed_on >= first)
+    lasting = lasting | columns.closed_on.is_(None) if year <= today.year else lasting
     last = date(year, 12, 31)
-    return ((it.first_day <= last) | (it.formed_on <= last)) & lasting
+    return ((columns.first_day <= last) | (columns.formed_on <= last)) & lasting
 
 
 def _part(status_text: StatusText) -> str:
-    return str(status_text.row["kind"]) if status_text.row["kind"] in PARTS else "committee"
+    """Return the heading under which a supervision is listed."""
+    kind = status_text.supervision.kind
+    return kind if kind in PARTS else "committee"
 
 
-def _is_to_do(status_text: StatusText) -> bool:
+def _needs_action(status_text: StatusText) -> bool:
     return status_text.next is not None and not status_text.next.waiting
 
 
 def _urgency(status_text: StatusText) -> date:
-    """A conclusion that nobody works on yet comes before any paper."""
-    return (
-        status_text.it.owed[1]
-        if status_text.it.owed
-        else date.max
-        if status_text.it.tasks.total
-        else date.min
-    )
+    """Return the day by which supervisions are sorted. A conclusion without tasks comes first."""
+    status = status_text.status
+    if status.owed:
+        return status.owed[1]
+    return date.max if status.tasks.total else date.min
 
 
 def _basis(connection: Connection, year: int) -> str | None:
+    """Return the typed citation of a year's programme."""
     return connection.scalar(select(programmes.c[_basis_column()]).filter_by(id=year))
 
 
@@ -108,6 +112,7 @@ def _basis_column() -> str:
 
 
 def edit(request: PageRequest) -> Response:
+    """Show or save that citation."""
     year = _year(request)
     with request.site.office.connect() as connection:
         stored = {"basis": _basis(connection, year)}

@@ -19,7 +19,7 @@ if TYPE_CHECKING:
 
 
 class Next(NamedTuple):
-    """`waiting`: it is the turn of signers or bodies."""
+    """The next action on a supervision. It is `waiting` if signers or bodies must act."""
 
     label: str
     path: str
@@ -27,30 +27,38 @@ class Next(NamedTuple):
 
 
 class StatusText:
+    """The words and links that describe a supervision's status, in one language."""
+
     def __init__(self, language: str, status: SupervisionStatus) -> None:
-        self.language, self.it, self.row = language, status, status.row
-        self.path = f"{PATH}/{self.row['id']}"
+        self.language = language
+        self.status = status
+        self.supervision = status.supervision
+        self.path = f"{PATH}/{self.supervision.id}"
 
     def say(self, key: str, **values: object) -> str:
         return text(self.language, f"supervision.{key}", **values)
 
     def day(self, day: date) -> str:
-        return f"{day.day}/{day.month}" + ("" if day.year == self.it.today.year else f"/{day.year}")
+        """Format a day shortly, with its year only if that is not this one."""
+        year = "" if day.year == self.status.today.year else f"/{day.year}"
+        return f"{day.day}/{day.month}{year}"
 
     @property
     def overseer(self) -> str:
-        return overseer_of(self.language, self.row)
+        return overseer_of(self.language, self.supervision)
 
     @property
     def who(self) -> str:
-        whole = self.row["kind"] == COUNCIL and self.it.people
-        return self.say("delegation_of", count=self.it.people) if whole else self.overseer
+        """Who supervises: the size of the council's delegation, or else the overseer's name."""
+        whole = self.supervision.kind == COUNCIL and self.status.people
+        return self.say("delegation_of", count=self.status.people) if whole else self.overseer
 
     @property
     def phrase(self) -> str:
-        status = self.it
+        """A few words that say how far the supervision is."""
+        status = self.status
         if status.owed is None:
-            return self._following
+            return self._phrase_after_conclusion
         kind, due = status.owed
         if status.days_late:
             return self.say(f"late_{kind}", count=status.days_late)
@@ -65,17 +73,18 @@ class StatusText:
         return self.say(f"by_day_{kind}", day=self.day(due))
 
     @property
-    def _following(self) -> str:
-        tasks, closed = self.it.tasks, self.it.step is Step.CLOSED
+    def _phrase_after_conclusion(self) -> str:
+        tasks, closed = self.status.tasks, self.status.step is Step.CLOSED
         if not tasks.total:
             return self.say("at_closed_bare" if closed else "at_splitting")
         key = "at_closed" if closed else "at_tasks_late" if tasks.overdue else "at_tasks"
-        held = self.say("held", count=self.it.held) if self.it.held and not closed else ""
+        held = self.say("held", count=self.status.held) if self.status.held and not closed else ""
         return self.say(key, **tasks._asdict()) + held
 
     @property
     def next(self) -> Next | None:
-        status = self.it
+        """What is to be done next, or None once the supervision is closed."""
+        status = self.status
         if status.owed is None:
             return None if status.step is Step.CLOSED else self._after_conclusion
         kind = status.owed[0]
@@ -89,21 +98,21 @@ class StatusText:
         return Next(self.say(f"do_{kind}"), self._paper_path(kind), waiting=early)
 
     def _paper_path(self, kind: Kind) -> str:
-        return paper_path(paper_subject(self.row["id"], kind))
+        return paper_path(paper_subject(self.supervision.id, kind))
 
     @property
     def _after_conclusion(self) -> Next:
-        subject = conclusion_subject(self.row["id"])
-        if not self.it.tasks.total or self.it.held:
+        subject = conclusion_subject(self.supervision.id)
+        if not self.status.tasks.total or self.status.held:
             return Next(self.say("do_split"), f"{TASKS}/new?subject={subject}")
-        if self.it.all_ended:
+        if self.status.all_ended:
             return Next(self.say("close"), f"{self.path}/close")
         return Next(self.say("do_follow"), list_link(subject=subject), waiting=True)
 
     @property
     def life(self) -> list[tuple[str, str, str]]:
-        """Return each step's class, name and facts. One that was left out is not drawn as done."""
-        status, steps = self.it, list(Step)
+        """Each step's CSS class, name and facts. A step that was left out is not shown as done."""
+        status, steps = self.status, list(Step)
         had = {
             Step.DELEGATION: status.people,
             Step.OUTLINE: status.answers.total,
@@ -114,16 +123,16 @@ class StatusText:
         }
         results = []
         for step, facts in self._facts.items():
-            done = steps.index(step) < steps.index(status.step) and had.get(
-                step, step in status.issued
-            )
+            is_past = steps.index(step) < steps.index(status.step)
+            done = is_past and had.get(step, step in status.issued)
             mark = "now" if step is status.step else "done" if done else ""
             results.append((mark, self.say(f"step_{step}"), facts))
         return results
 
     @property
     def _facts(self) -> dict[Step, str]:
-        status, row = self.it, self.row
+        """The day or the count that is shown under each step."""
+        status, supervision = self.status, self.supervision
         tallies = {
             Step.OUTLINE: status.answers,
             Step.VISITS: status.visits,
@@ -134,16 +143,17 @@ class StatusText:
             for step, tally in tallies.items()
         }
         facts = counted | {
-            Step.DELEGATION: self.day(row["formed_on"]) if row["formed_on"] else "",
+            Step.DELEGATION: self.day(supervision.formed_on) if supervision.formed_on else "",
             Step.NOTICE: self._paper(Kind.NOTICE, status.notice_by),
-            Step.REPORT: self._paper(Kind.REPORT, row["report_due"] or row["last_day"]),
-            Step.CONCLUSION: self._paper(Kind.CONCLUSION, row["last_day"]),
+            Step.REPORT: self._paper(Kind.REPORT, supervision.report_due or supervision.last_day),
+            Step.CONCLUSION: self._paper(Kind.CONCLUSION, supervision.last_day),
         }
         return {step: facts[step] for step in Step if step in facts}
 
     def _paper(self, kind: Kind, due: date) -> str:
-        if kind in self.it.issued:
-            return self.say("on_day", day=self.day(self.it.issued[kind]))
-        if self.it.step is Step.CLOSED:
+        """Return when a paper was issued, or else by when it must be."""
+        if kind in self.status.issued:
+            return self.say("on_day", day=self.day(self.status.issued[kind]))
+        if self.status.step is Step.CLOSED:
             return self.say("not_issued").lower()
         return self.say("until_day", day=self.day(due))

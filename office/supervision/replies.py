@@ -9,6 +9,7 @@ from sqlalchemy import select
 from hub.errors import UserError
 from office.deadlines.calculator import Deadlines
 from office.kit.acts import run_idempotent
+from office.kit.database.records import fetch_all
 from office.kit.forms import DateField, Form
 from office.kit.rights import actor_of
 from office.kit.rights.bodies import Body
@@ -27,7 +28,7 @@ from office.tasks.requests import (
     withdraw_requests,
 )
 from office.tasks.store import COUNTED
-from office.tasks.tables import tasks
+from office.tasks.tables import Task, tasks
 
 if TYPE_CHECKING:
     from datetime import date
@@ -55,18 +56,20 @@ class ReceiptForm(Form):
 
 
 def _requests(connection: Connection, id: int) -> dict[str, Request]:
+    """Return the requests for a reply to a supervision's conclusion, by their key."""
     own = select(tasks.c.subject).where(tasks.c.subject.startswith(f"{PREFIX}reply:{id}:"))
     keys = {subject.removeprefix(PREFIX) for subject in connection.scalars(own)}
     return load_requests(connection, keys)
 
 
 def addressees(connection: Connection, id: int) -> list[Addressee]:
+    """Return each body that leads tasks of a supervision's conclusion."""
     asked = {
         request.task.body: (key, request) for key, request in _requests(connection, id).items()
     }
     given = select(tasks).filter_by(subject=conclusion_subject(id)).where(COUNTED)
     found: dict[str, Addressee] = {}
-    for task in connection.execute(given.order_by(tasks.c.id)):
+    for task in fetch_all(connection, Task, given.order_by(tasks.c.id)):
         # A task can get another lead, so the key names the unit too.
         key, request = asked.get(task.body, (f"reply:{id}:{task.id}:{task.unit or ''}", None))
         found.setdefault(task.body, Addressee(key, Body(task.body, task.unit), [], request))
@@ -75,24 +78,25 @@ def addressees(connection: Connection, id: int) -> list[Addressee]:
 
 
 def ask(request: PageRequest) -> Response:
-    """Each chosen body gets a task, whose days count from when it received the conclusion."""
+    """Give each chosen body the task of replying, counted from its receipt of the conclusion."""
 
     def work(tx: Change) -> int:
-        row = get_supervision(tx.connection, request, managed_by(actor_of(request)))
-        store.check_open(row)
-        paper = store.papers_of(tx.connection, row["id"]).get(Kind.CONCLUSION)
+        supervision = get_supervision(tx.connection, request, managed_by(actor_of(request)))
+        store.check_open(supervision)
+        paper = store.papers_of(tx.connection, supervision.id).get(Kind.CONCLUSION)
         if not (paper and paper.day):
             raise UserError("supervision.conclusion_needed")
         received = _received_on(request, paper.day)
-        for addressee in addressees(tx.connection, row["id"]):
+        for addressee in addressees(tx.connection, supervision.id):
             if (limit := request.form.get(addressee.key)) in LIMITS:
                 _ask_body(tx, paper, addressee, str(limit), received)
-        return int(row["id"])
+        return supervision.id
 
     return request.redirect(f"{PATH}/{run_idempotent(request, work)}#replies")
 
 
 def _received_on(request: PageRequest, issued: date) -> date:
+    """Return the typed day of receipt, or refuse one before the issue or after today."""
     form = ReceiptForm(request.user.language, request.form)
     if not form.accepted() or not issued <= form.received_on.data <= request.today:
         raise UserError("supervision.received_between", day=format_value(issued))
@@ -120,4 +124,5 @@ def _ask_body(
 
 
 def withdraw(tx: Change, id: int, reason: str) -> None:
+    """Cancel the replies that are still owed."""
     withdraw_requests(tx, _requests(tx.connection, id), reason)

@@ -4,9 +4,11 @@ from calendar import monthrange
 from collections.abc import Mapping
 from datetime import date
 from enum import StrEnum, auto
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 from msgspec import Struct
+
+from office.supervision.tables import Supervision
 
 COUNCIL, STANDING_COMMITTEE, DELEGATE = "council", "standing", "delegate"
 
@@ -33,6 +35,8 @@ class Kind(StrEnum):
 
 
 class Tally(NamedTuple):
+    """How many of some reports, visits or tasks are done, open and overdue."""
+
     done: int = 0
     total: int = 0
     open: int = 0
@@ -42,7 +46,7 @@ class Tally(NamedTuple):
 class SupervisionStatus(Struct, frozen=True, kw_only=True):
     """A supervision on one day. `issued` gives the day of each issued paper."""
 
-    row: Mapping[Any, Any]
+    supervision: Supervision
     today: date
     notice_by: date
     people: int = 0
@@ -55,9 +59,9 @@ class SupervisionStatus(Struct, frozen=True, kw_only=True):
 
     @property
     def step(self) -> Step:
-        """A later paper passes over what was left out before it."""
+        """The step that the supervision is at. A later paper skips what was left out before it."""
         reached = (
-            (Step.CLOSED, self.row["closed_on"]),
+            (Step.CLOSED, self.supervision.closed_on),
             (Step.TASKS, Kind.CONCLUSION in self.issued),
             (Step.CONCLUSION, Kind.REPORT in self.issued),
             (Step.DELEGATION, not self.people),
@@ -69,6 +73,7 @@ class SupervisionStatus(Struct, frozen=True, kw_only=True):
 
     @property
     def _awaits_answers(self) -> bool:
+        """Whether any body that has not reported still has time to."""
         return self.answers.open > self.answers.overdue
 
     @property
@@ -79,8 +84,8 @@ class SupervisionStatus(Struct, frozen=True, kw_only=True):
         if self.step in (Step.TASKS, Step.CLOSED):
             return None
         if self.step is Step.CONCLUSION:
-            return Kind.CONCLUSION, self.row["last_day"]
-        return Kind.REPORT, self.row["report_due"] or self.row["last_day"]
+            return Kind.CONCLUSION, self.supervision.last_day
+        return Kind.REPORT, self.supervision.report_due or self.supervision.last_day
 
     @property
     def at_signer(self) -> Kind | None:
@@ -99,21 +104,22 @@ class SupervisionStatus(Struct, frozen=True, kw_only=True):
 
     @property
     def running(self) -> bool:
-        """It has begun, or should have, and has no conclusion yet."""
+        """Whether it has begun, or should have, and has no conclusion yet."""
         return bool(self.owed and (self.issued or self.today > self.notice_by))
 
     @property
     def all_ended(self) -> bool:
+        """Whether the conclusion has tasks, and none is open or held back."""
         return bool(self.tasks.total) and not (self.tasks.open or self.held)
 
     @property
     def bar(self) -> tuple[date, date, date]:
         """First day, the day up to which it has run, and last day."""
-        first, ended = self.row["first_day"], self.issued.get(Kind.CONCLUSION)
-        if ended := ended or self.row["closed_on"]:
+        first, ended = self.supervision.first_day, self.issued.get(Kind.CONCLUSION)
+        if ended := ended or self.supervision.closed_on:
             return min(first, ended), ended, ended
         reached = max(first, self.today) if self.issued else first
-        return first, reached, max(reached, self.row["last_day"])
+        return first, reached, max(reached, self.supervision.last_day)
 
 
 def share_of_year(day: date, year: int) -> float:

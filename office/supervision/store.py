@@ -12,6 +12,7 @@ from sqlalchemy import Select, Text, bindparam, cast, exists, func, select
 from hub.errors import UserError
 from office.deadlines.calculator import Deadlines, entered_before_upgrade
 from office.kit.council.cached_sql import cached_sql
+from office.kit.database.records import fetch_all, fetch_first, fetch_one
 from office.kit.derived_columns import empty_text_values
 from office.outgoing.operations import UNISSUED
 from office.outgoing.tables import outgoing
@@ -26,7 +27,15 @@ from office.supervision.rules import (
     outline_subject,
     paper_subject,
 )
-from office.supervision.tables import bodies, members, papers, supervisions
+from office.supervision.tables import (
+    SupervisedBody,
+    Supervision,
+    SupervisionPaper,
+    bodies,
+    members,
+    papers,
+    supervisions,
+)
 from office.supervision.time_limits import announced_on, notice_due, too_little_time
 from office.supervision.visits.tally import visits_made
 from office.tasks.giving.sheet import State
@@ -38,7 +47,7 @@ from office.tasks.tables import reports, tasks
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
 
-    from sqlalchemy import ColumnElement, Connection, RowMapping
+    from sqlalchemy import ColumnElement, Connection
 
     from office.kit.changes import Change
 
@@ -95,18 +104,23 @@ class PaperRecord(Struct, frozen=True):
 def load_statuses(
     connection: Connection, today: date, *which: ColumnElement[bool]
 ) -> list[SupervisionStatus]:
+    """Return the status of each supervision that meets the conditions, by its first day."""
     query = select(supervisions).where(*which).order_by(*supervisions.c["first_day", "id"])
-    rows = {row["id"]: row for row in connection.execute(query.limit(MOST)).mappings()}
-    if not rows:
+    loaded = {
+        supervision.id: supervision
+        for supervision in fetch_all(connection, Supervision, query.limit(MOST))
+    }
+    if not loaded:
         return []
     known: dict[int, dict[str, Any]] = defaultdict(dict)
-    for name, by_id in _figures(connection, list(rows), today).items():
+    for name, by_id in _figures(connection, list(loaded), today).items():
         for id, value in by_id.items():
             known[id][name] = value
     deadlines, older = Deadlines(connection), entered_before_upgrade(connection, supervisions)
-    by = {id: notice_due(deadlines, rows[id], predates_upgrade=id in older).day for id in rows}
+    by = {id: notice_due(deadlines, loaded[id], predates_upgrade=id in older).day for id in loaded}
     return [
-        SupervisionStatus(row=rows[id], today=today, notice_by=by[id], **known[id]) for id in rows
+        SupervisionStatus(supervision=loaded[id], today=today, notice_by=by[id], **known[id])
+        for id in loaded
     ]
 
 
@@ -117,12 +131,19 @@ def load_status(connection: Connection, today: date, id: int) -> SupervisionStat
 def short_notice(
     connection: Connection, status: SupervisionStatus, language: str
 ) -> UserError | None:
-    """Say if the notice, as issued or if issued today, leaves the bodies too little time."""
-    announced = announced_on(status.row, status.issued, status.today)
-    return too_little_time(Deadlines(connection), status.row, announced, language)
+    """Return an error if the notice, as issued or issued today, gives too little time."""
+    announced = announced_on(status.supervision, status.issued, status.today)
+    return too_little_time(
+        Deadlines(connection),
+        status.supervision.kind,
+        status.supervision.answers_due,
+        announced,
+        language,
+    )
 
 
 def _figures(connection: Connection, ids: list[int], today: date) -> dict[str, Mapping[int, Any]]:
+    """Return each counted field of `SupervisionStatus`, with its value by supervision."""
     issued: dict[int, dict[str, date]] = defaultdict(dict)
     signing: dict[int, frozenset[str]] = defaultdict(frozenset)
     for row in connection.execute(_STATES, {"ids": ids}):
@@ -144,6 +165,7 @@ def _figures(connection: Connection, ids: list[int], today: date) -> dict[str, M
 
 
 def _count_held_drafts(connection: Connection, subjects: dict[str, int]) -> dict[int, int]:
+    """Return by supervision how many recommendations are held back from becoming tasks."""
     own = drafts.c.subject.in_(subjects), drafts.c.state == State.OPEN
     counted = select(drafts.c.subject, func.count()).where(*own).group_by(drafts.c.subject)
     return {subjects[subject]: count for subject, count in connection.execute(counted)}
@@ -153,6 +175,7 @@ def _count_held_drafts(connection: Connection, subjects: dict[str, int]) -> dict
 def _by_subject(
     subjects: tuple[str, ...], done: ColumnElement[bool], today: date
 ) -> Select[*tuple[Any, ...]]:
+    """Select each subject with the fields of its `Tally`."""
     count, owed = func.count(), IS_OPEN & ~done
     late = count.filter(owed & (tasks.c.due < today))
     counted = select(tasks.c.subject, count.filter(done), count, count.filter(owed), late)
@@ -162,12 +185,14 @@ def _by_subject(
 def _tallies(
     connection: Connection, subjects: dict[str, int], done: ColumnElement[bool], today: date
 ) -> dict[int, Tally]:
+    """Count the tasks of some subjects. `subjects` gives the supervision of each."""
     rows = connection.execute(_by_subject(tuple(subjects), done, today))
     return {subjects[subject]: Tally(*figures) for subject, *figures in rows}
 
 
-def read(connection: Connection, id: int) -> RowMapping:
-    return connection.execute(select(supervisions).filter_by(id=id)).mappings().one()
+def read(connection: Connection, id: int) -> Supervision:
+    """Return a supervision that is known to exist."""
+    return fetch_one(connection, Supervision, select(supervisions).filter_by(id=id))
 
 
 def resolutions_by_key(connection: Connection, chosen: str = "") -> dict[str, Life]:
@@ -183,14 +208,20 @@ def resolutions_by_key(connection: Connection, chosen: str = "") -> dict[str, Li
     return {life.key: life for life in lives}
 
 
-def bodies_of(connection: Connection, id: int) -> Sequence[RowMapping]:
+def bodies_of(connection: Connection, id: int) -> Sequence[SupervisedBody]:
     query = select(bodies).filter_by(supervision=id).order_by(bodies.c.id)
-    return connection.execute(query).mappings().all()
+    return fetch_all(connection, SupervisedBody, query)
 
 
 def papers_of(connection: Connection, id: int) -> dict[str, PaperRecord]:
+    """Return a supervision's submitted or numbered papers, by their kind."""
     rows = connection.execute(_PAPERS.where(papers.c.supervision == id))
     return {row.kind: convert(row._mapping, PaperRecord) for row in rows}
+
+
+def find_paper(connection: Connection, edition: int) -> SupervisionPaper | None:
+    """Return the supervision's paper that went out as this outgoing paper, if there is one."""
+    return fetch_first(connection, SupervisionPaper, select(papers).filter_by(outgoing=edition))
 
 
 def written_kinds(connection: Connection, id: int) -> frozenset[Kind]:
@@ -202,16 +233,19 @@ def written_kinds(connection: Connection, id: int) -> frozenset[Kind]:
 
 
 def is_locked(paper: PaperRecord | None) -> bool:
+    """Return whether a paper is being signed or is issued."""
     return paper is not None and bool(paper.day or paper.state in UNISSUED)
 
 
 def set_paper(tx: Change, id: int, kind: Kind, **values: Any) -> None:
+    """Update a supervision's paper of one kind, or insert it."""
     if result := tx.connection.scalar(select(papers.c.id).filter_by(supervision=id, kind=kind)):
         tx.update(papers, result, **values)
     else:
         tx.insert(papers, **empty_text_values(papers) | {"kind": kind} | values, supervision=id)
 
 
-def check_open(row: Mapping[Any, Any]) -> None:
-    if row["closed_on"]:
+def check_open(supervision: Supervision) -> None:
+    """Refuse if the supervision is closed."""
+    if supervision.closed_on:
         raise UserError("supervision.is_closed")

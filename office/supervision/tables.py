@@ -80,6 +80,20 @@ members = Table(
     sqlite_autoincrement=True,
 )
 
+
+class DelegationMember(Record, frozen=True):
+    """A member or guest of a supervision's delegation."""
+
+    stored_in = members
+
+    id: int
+    supervision: int
+    person: str
+    name: str
+    title: str
+    rank: str
+
+
 bodies = Table(
     "supervision_body",
     office,
@@ -89,6 +103,18 @@ bodies = Table(
     Column("unit", ForeignKey(unit.c.id)),
     sqlite_autoincrement=True,
 )
+
+
+class SupervisedBody(Record, frozen=True):
+    """A body that a supervision examines."""
+
+    stored_in = bodies
+
+    id: int
+    supervision: int
+    body: str
+    unit: int | None
+
 
 papers = Table(
     "supervision_paper",
@@ -103,3 +129,17 @@ papers = Table(
     UniqueConstraint("supervision", "kind"),
     sqlite_autoincrement=True,
 )
+
+
+class SupervisionPaper(Record, frozen=True):
+    """One of a supervision's papers, once it is submitted or has a typed number."""
+
+    stored_in = papers
+
+    id: int
+    supervision: int
+    kind: str
+    fixed: str
+    outgoing: int | None
+    notation: str
+    day: date | None

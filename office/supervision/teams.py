@@ -25,6 +25,7 @@ def is_assembly_team(connection: Connection, body: Body) -> bool:
 
 @cached_sql
 def _members_on(day: date) -> Select[int, str, str, str]:
+    """Select the members of the teams that exist on a day, each team's head first."""
     return (
         select(supervisions.c.id, supervisions.c.title, members.c.person, members.c.rank)
         .join_from(supervisions, members)
@@ -55,14 +56,14 @@ def leavers_in(connection: Connection, supervision: int, day: date) -> list[str]
     return list(connection.scalars(query.where(has_left_council(members.c.person, day))))
 
 
-class ThinnedTeam(NamedTuple):
+class TeamWithLeavers(NamedTuple):
     id: int
     title: str
     leavers: list[str]
     loses_head: bool
 
 
-def teams_with_leavers(request: PageRequest, day: str) -> list[ThinnedTeam] | None:
+def teams_with_leavers(request: PageRequest, day: str) -> list[TeamWithLeavers] | None:
     """Return the open supervisions whose team names somebody who has left by an ISO day."""
     query = (
         select(supervisions.c.id, supervisions.c.title, members.c.name, members.c.rank)
@@ -77,5 +78,5 @@ def teams_with_leavers(request: PageRequest, day: str) -> list[ThinnedTeam] | No
     for (id, title), group in groupby(rows, lambda row: row[:2]):
         gone = list(group)
         loses_head = any(row.rank == "head" for row in gone)
-        teams.append(ThinnedTeam(id, title, [row.name for row in gone], loses_head))
+        teams.append(TeamWithLeavers(id, title, [row.name for row in gone], loses_head))
     return teams or None

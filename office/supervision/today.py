@@ -16,10 +16,12 @@ from office.supervision.dossier import overseer_of
 from office.supervision.permissions import PATH, in_delegation, managed_by, readable
 from office.supervision.progress import StatusText
 from office.supervision.rules import paper_subject
-from office.supervision.tables import papers, supervisions
+from office.supervision.tables import Supervision, SupervisionPaper, papers, supervisions
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
+
+    from sqlalchemy import Row
 
     from hub.web.requests import PageRequest
 
@@ -27,39 +29,45 @@ AHEAD = timedelta(days=14)
 
 
 def today(request: PageRequest) -> Iterator[Todo]:
-    """For whoever entered or leads one. Late and held tasks have todos of their own."""
+    """Yield the next action on each open supervision that the user entered or leads.
+
+    Tasks that are late or held back have to-dos of their own.
+    """
     actor = actor_of(request)
     own = (supervisions.c.owner == actor.person) | in_delegation(actor, "head", "deputy")
     which = own, in_workspace(supervisions), managed_by(actor), supervisions.c.closed_on.is_(None)
     with request.site.office.connect() as connection:
-        results = store.load_statuses(connection, request.today, *which)
-    for status_text in (StatusText(request.user.language, status) for status in results):
-        step, due = status_text.next, status_text.it.owed[1] if status_text.it.owed else None
-        if (
-            step
-            and not status_text.it.held
-            and (due <= request.today + AHEAD if due else not step.waiting)
-        ):
+        statuses = store.load_statuses(connection, request.today, *which)
+    for status in statuses:
+        status_text = StatusText(request.user.language, status)
+        step = status_text.next
+        if step is None or status.held:
+            continue
+        due = status.owed[1] if status.owed else None
+        is_pressing = due <= request.today + AHEAD if due else not step.waiting
+        if is_pressing:
+            may_open = may_see(request.site, request.user, step.path)
             yield Todo(
-                title=status_text.say("todo", title=status_text.row["title"]),
+                title=status_text.say("todo", title=status.supervision.title),
                 detail=status_text.phrase,
-                path=step.path
-                if may_see(request.site, request.user, step.path)
-                else status_text.path,
+                path=step.path if may_open else status_text.path,
                 act=step.label,
                 due=due,
                 waiting=step.waiting,
             )
 
 
-def _hit(row: Any) -> Hit:
-    about = joined(overseer_of("vi", row._mapping), row.basis, row.scope)
-    return Hit(row.title, f"{PATH}/{row.id}", about, day=row.first_day)
+def _hit(row: Row[Any]) -> Hit:
+    supervision = Supervision.from_row(row)
+    about = joined(overseer_of("vi", supervision), supervision.basis, supervision.scope)
+    return Hit(supervision.title, f"{PATH}/{supervision.id}", about, day=supervision.first_day)
 
 
-def _paper_hit(row: Any) -> Hit:
-    title = joined(say(f"outgoing.type_{row.kind}"), row.notation)
-    return Hit(title, paper_path(paper_subject(row.supervision, row.kind)), row.fixed, day=row.day)
+def _paper_hit(row: Row[Any]) -> Hit:
+    paper = SupervisionPaper.from_row(row)
+    title = joined(say(f"outgoing.type_{paper.kind}"), paper.notation)
+    path = paper_path(paper_subject(paper.supervision, paper.kind))
+    return Hit(title, path, paper.fixed, day=paper.day)
 
 
 SEARCH = (

@@ -10,6 +10,7 @@ from hub.errors import NotFound, UserError
 from office.documents.access import reader_of
 from office.documents.pipeline.erasure import discard
 from office.kit.acts import run_idempotent, submission_key, undo_action
+from office.kit.database.records import fetch_all, fetch_first
 from office.kit.formats import parse_id
 from office.kit.forms.views import render_form
 from office.kit.jobs import Retry
@@ -26,7 +27,7 @@ from office.record.resolutions.effect import Effects, Relation
 from office.supervision.life.forms import EnteredForm, LinkForm, StageForm
 from office.supervision.life.stages import course_of
 from office.supervision.life.views import TABLES, file_of, load_life, open_stages
-from office.supervision.tables import supervisions
+from office.supervision.tables import Supervision, supervisions
 
 if TYPE_CHECKING:
     from collections.abc import Callable
@@ -45,7 +46,7 @@ def resolution(request: PageRequest) -> Response:
     def read(connection: Connection, life: Life | None) -> Form:
         if life and life.subject:
             raise NotFound
-        stored = _stored(connection, entered, id=life.id) if life else None
+        stored = _stored_values(connection, entered, id=life.id) if life else None
         form = EnteredForm(request.user.language, request.form or None, stored)
         form.has_text = bool(stored and stored["file_name"])
         for name in ("kind", "issuer", "period_end"):
@@ -66,16 +67,18 @@ def resolution(request: PageRequest) -> Response:
         key = operations.keep(tx, effects, life, typed)
         if life and life.key != key:  # it has joined a recorded resolution
             examining = supervisions.select().filter_by(resolution=life.key)
-            for supervision in tx.connection.execute(examining).all():
+            for supervision in fetch_all(tx.connection, Supervision, examining):
                 tx.update(supervisions, supervision.id, resolution=key)
         return key
 
-    return _fill(
+    return _handle_form(
         request, read, save, "life.change" if "id" in request.path else "life.add", "resolution"
     )
 
 
 def stage(request: PageRequest) -> Response:
+    """Enter or correct the day and paper of one of an act's stages."""
+
     def read(connection: Connection, life: Life) -> Form:
         marks, name = course_of(connection, life, reader_of(request)), request.path["stage"]
         if name not in open_stages(life, marks):
@@ -91,7 +94,7 @@ def stage(request: PageRequest) -> Response:
         operations.mark(tx, life.key, form.stage, form.day.data, form.paper.data)
         return life.key
 
-    return _fill(request, read, save, f"life.stage_{request.path['stage']}", "stage")
+    return _handle_form(request, read, save, f"life.stage_{request.path['stage']}", "stage")
 
 
 def relation(request: PageRequest) -> Response:
@@ -101,7 +104,7 @@ def relation(request: PageRequest) -> Response:
     def read(connection: Connection, life: Life) -> Form:
         stored = None
         if "link" in request.path:
-            stored = _stored(connection, links, id=link, resolution=life.key)
+            stored = _stored_values(connection, links, id=link, resolution=life.key)
             stored["year"] = str(stored["year"] or "")
         form = LinkForm(request.user.language, request.form or None, stored)
         if life.issued:
@@ -122,23 +125,29 @@ def relation(request: PageRequest) -> Response:
         operations.relate(tx, effects, life, typed, link)
         return life.key
 
-    return _fill(
+    return _handle_form(
         request, read, save, "life.correct_relation" if link else "life.relate", "relation"
     )
 
 
-def _stored(connection: Connection, table: Table, **which: object) -> dict[str, Any]:
+def _stored_values(connection: Connection, table: Table, **which: object) -> dict[str, Any]:
+    """Return a row's values for filling its form, or raise NotFound."""
     return or_404(connection.execute(table.select().filter_by(**which)).first())._asdict()
 
 
-def _fill(
+def _handle_form(
     request: PageRequest,
     read: Callable[..., Form],
     save: Callable[..., str],
     title: str,
     about: str,
 ) -> Response:
-    def found(connection: Connection) -> tuple[Effects, Life | None]:
+    """Save a valid form about the act in the address, or else show it.
+
+    `read` builds the form, and `save` stores it and returns the act's key.
+    """
+
+    def load(connection: Connection) -> tuple[Effects, Life | None]:
         return (
             load_life(connection, request.path["id"])
             if "id" in request.path
@@ -146,7 +155,7 @@ def _fill(
         )
 
     def work(tx: Change) -> str | None:
-        effects, life = found(tx.connection)
+        effects, life = load(tx.connection)
         form = read(tx.connection, life)
         return save(tx, effects, life, form) if form.accepted() else None
 
@@ -157,7 +166,7 @@ def _fill(
     except UserError as error:
         values["refusal"] = error
     with request.site.office.connect() as connection:
-        form = read(connection, life := found(connection)[1])
+        form = read(connection, life := load(connection)[1])
     values |= {"life": life, "name": text(request.user.language, title)}
     return render_form(request, form, "life/form.html", **values)
 
@@ -182,11 +191,12 @@ def act(request: PageRequest) -> Response:
 
 
 def _apply(tx: Change, request: PageRequest, key: str) -> bool:
+    """Do what the pressed button asks: remove or check the act, or change a stage or relation."""
     effects, life = load_life(tx.connection, key)
     what, id = request.form.get("act", ""), parse_id(request.form.get("seen", ""))
     if what == "resolution" and not life.subject:
         examining = supervisions.select().filter_by(resolution=key)
-        if supervision := tx.connection.execute(examining).first():
+        if supervision := fetch_first(tx.connection, Supervision, examining):
             raise UserError("life.examined", title=supervision.title)
         review.refuse_if_text_waits(tx.connection, key)
         operations.remove(tx, life)
@@ -208,6 +218,7 @@ def _apply(tx: Change, request: PageRequest, key: str) -> bool:
 
 
 def _decide(tx: Change, relation: Relation, what: str, target: str) -> None:
+    """Confirm, unconfirm or remove a relation, or choose the act that it means."""
     if what == "choose":  # the session's record stays as it is; a link names the act it means
         chosen = or_404(next((act for act in relation.candidates if act.key == target), None))
         values = {"resolution": relation.source, "kind": relation.kind, "target": chosen.key}

@@ -40,6 +40,7 @@ REDATES = {name: f"life.redates_{name}" for name in (KEEPS_DATES, *OWN_DATES)}
 
 
 def _name(field: Field, year: str) -> Name:
+    """Parse a field as the number of one of the council's resolutions."""
     try:
         return name_in(field.data, year)
     except UserError as error:
@@ -59,6 +60,7 @@ class DatedForm(Form):
     days: Mapping[Stage, date]
 
     def require_order(self, field: Field, stage: Stage) -> None:
+        """Raise Invalid if a stage's day is out of order with that of another stage."""
         if other := clash(stage, field.data, self.days):
             name, day = text(self.language, f"life.stage_{other}"), self.days[other]
             side = "before" if field.data < day else "after"
@@ -66,6 +68,8 @@ class DatedForm(Form):
 
 
 class EnteredForm(DatedForm):
+    """An act or a proposal that does not come from a recorded session."""
+
     title = LongTextField("life.field_title", required=True, longest=2000)
     notation = TextField("life.field_notation", longest=60)
     day = DateField("life.field_issued")
@@ -105,6 +109,8 @@ class StageForm(DatedForm):
 
 
 class LinkForm(Form):
+    """A relation to another act, or the own date of a part of this one."""
+
     kind = ChoiceField("life.field_kind", RELATIONS, required=True)
     notation = TextField("life.field_other", longest=60)
     year = TextField("life.field_year", longest=4)

@@ -44,13 +44,13 @@ _DRAFT_KEYS = (
 
 
 def issuer_choices(connection: Connection) -> list[str]:
-    """Return this council's name first."""
+    """Return the names of all issuers, this council's first."""
     others = map(_issuer_name, connection.scalars(select(entered.c.issuer).distinct()))
     return list(dict.fromkeys([_issuer_name(""), *sorted(others, key=normalize_text)]))
 
 
 def matching_keys(connection: Connection, query: Mapping[str, str], day: date) -> list[str]:
-    """Return drafts and proposals, and then acts from the latest."""
+    """Return the keys that the filters match: drafts and proposals, then the newest acts."""
     state, issuer, kind = (query.get(name, "") for name in ("state", "issuer", "kind"))
     words, numbers = _read_filter(query.get("q", ""))
 
@@ -78,6 +78,7 @@ def matching_keys(connection: Connection, query: Mapping[str, str], day: date) -
 
 
 def _read_filter(raw_query: str) -> tuple[set[str], list[ActNumber]]:
+    """Split a typed query into its words and the act numbers in it."""
     rest = spell_numbers(clean_query(raw_query))
     found = list(find_numbers(rest))
     for span, _ in reversed(found):
@@ -100,6 +101,7 @@ def _numbers_in(notation: str, year: str, title: str) -> list[ActNumber]:
 
 @lru_cache(maxsize=16384)
 def _searchable(kind: str, number: str, title: str) -> str:
+    """Return an act's kind, number and title as search terms, each between spaces."""
     name = text(LANGUAGES[0], f"life.kind_{kind}")
     return f" {_terms(f'{name} số {number} {title}' if number else title)} "
 

@@ -22,6 +22,8 @@ if TYPE_CHECKING:
 
 
 class MarkedPiece(Struct, frozen=True):
+    """A paragraph or table, whether it has ended, and the changes that are noted at it."""
+
     piece: Piece
     ended: bool
     changes: list[Relation]
@@ -42,7 +44,10 @@ def mark_text(act: Act, sections: Sequence[Section]) -> dict[str, list[MarkedPie
 
 
 def section_statuses(act: Act, sections: Sequence[Section]) -> dict[str, SectionStatus]:
-    """A link opens the page at a section, where the act's own status is out of sight."""
+    """Return by anchor the status of each section that shows one of its own.
+
+    A link opens the page at a section, where the act's own status is out of sight.
+    """
     return {
         section_anchor(position): SectionStatus(
             section.article, act.force(place, section.annex), grounds_key(place, section.annex)
@@ -54,6 +59,7 @@ def section_statuses(act: Act, sections: Sequence[Section]) -> dict[str, Section
 
 
 def _mark_section(act: Act, section: Section, position: int) -> Iterator[MarkedPiece]:
+    """Yield a section's pieces, each with the changes that begin at it."""
     blocks = parse_blocks("\n".join(section.paragraphs))
     pieces = [Piece(f"{position + 1}.{at + 1}", block) for at, block in enumerate(blocks)]
     changes = [

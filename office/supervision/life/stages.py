@@ -1,9 +1,9 @@
-"""The day and paper of each stage: from the record where it knows them, else as entered."""
+"""Finds the day and paper of each stage of an act: in the record, or else as entered."""
 
 from __future__ import annotations
 
 from datetime import date, timedelta
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from msgspec import Struct
 from sqlalchemy import func, select
@@ -13,13 +13,14 @@ from office.documents.access import in_the_open, select_versions
 from office.documents.dossiers.paths import READ
 from office.documents.rules import Kind, State
 from office.documents.tables import documents, versions
+from office.kit.database.records import Record, fetch_all
 from office.outgoing.tables import deliveries, signers
 from office.record.life.draft_items import DRAFT_ITEM, DRAFTS_WITH_ITEMS
 from office.record.life.publication import adopted_on
 from office.record.life.rules import DRAFTS, DraftState, Stage
 from office.record.life.tables import drafts, stages
 from office.record.resolutions.register import UNDATED
-from office.record.resolutions.store import rows_where
+from office.record.resolutions.store import ResolutionWithText, rows_where
 from office.record.resolutions.tables import resolutions
 from office.tasks.store import COUNTED
 from office.tasks.tables import tasks
@@ -27,7 +28,7 @@ from office.tasks.tables import tasks
 if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping
 
-    from sqlalchemy import ColumnElement, Connection, Row
+    from sqlalchemy import ColumnElement, Connection
 
     from office.documents.access import Reader
     from office.library.acts import Act
@@ -45,13 +46,25 @@ OF_KIND = {
 
 
 class Mark(Struct, frozen=True):
-    """`id` is the row of one that was entered; the record's own has none."""
+    """The day and paper of a stage. `id` is its row if it was entered, and 0 otherwise."""
 
     day: date
     paper: str = ""
     path: str = ""
     id: int = 0
     is_amended: bool = False  # a later act has put this day in place of the act's own
+
+
+class _BoardDraft(Record, frozen=True):
+    """What the board of drafts records about a resolution before it is adopted."""
+
+    id: int
+    state: str
+    registered_on: date | None
+    registered_by: str
+    postponed_on: date | None
+    decided_on: date | None
+    decided_by: str
 
 
 def as_amended(marks: Mapping[Stage, Mark], life: Life, act: Act | None) -> dict[Stage, Mark]:
@@ -67,6 +80,7 @@ def as_amended(marks: Mapping[Stage, Mark], life: Life, act: Act | None) -> dict
 
 
 def course_of(connection: Connection, life: Life, reader: Reader) -> dict[Stage, Mark]:
+    """Return the stages that an act has reached. The record takes precedence over entries."""
     rows = connection.execute(select(stages).filter_by(resolution=life.key))
     marks = {Stage(row.stage): Mark(row.day, row.paper, id=row.id) for row in rows}
     if life.subject:
@@ -75,38 +89,43 @@ def course_of(connection: Connection, life: Life, reader: Reader) -> dict[Stage,
             drafted_in = select(documents.c.item).join_from(versions, documents)
             items = {row.item, *connection.scalars(drafted_in.where(versions.c.id == row.version))}
             own = (drafts.c.session == row.session) & DRAFT_ITEM.in_(items)
-            for draft in connection.execute(select(drafts).where(own)).all():
-                marks |= dict(_on_the_board(draft))
-            marks |= dict(_dossier(connection, row.session, items, reader))
-        marks |= dict(_enacted(row, issued=life.issued is not None))
-        marks |= dict(_afterwards(connection, life, row))
+            for draft in fetch_all(connection, _BoardDraft, select(drafts).where(own)):
+                marks |= dict(_board_stages(draft))
+            marks |= dict(_dossier_stages(connection, row.session, items, reader))
+        marks |= dict(_enactment_stages(row, issued=life.issued is not None))
+        marks |= dict(_later_stages(connection, life, row))
     else:
-        for draft in connection.execute(
-            DRAFTS_WITH_ITEMS.where(drafts.c.proposal == life.id)
-        ).all():
-            marks |= dict(_on_the_board(draft))
-            marks |= dict(_dossier(connection, draft.session, {draft.item}, reader))
+        proposed = DRAFTS_WITH_ITEMS.where(drafts.c.proposal == life.id)
+        for placed in connection.execute(proposed).all():
+            marks |= dict(_board_stages(_BoardDraft.from_row(placed)))
+            marks |= dict(_dossier_stages(connection, placed.session, {placed.item}, reader))
     if life.issued and life.issued.day != UNDATED:
         marks[Stage.ISSUED] = Mark(life.issued.day, life.notation)
     return marks
 
 
 def of_articles(life: Life) -> ColumnElement[bool]:
+    """Return the condition that a task was given from one of an act's articles, and counts."""
     return COUNTED & tasks.c.subject.startswith(f"{life.subject}:", autoescape=True)
 
 
-def _on_the_board(draft: Row[Any]) -> Marks:
+def _board_stages(draft: _BoardDraft) -> Marks:
+    """Yield the stages that the board of drafts records: proposed, postponed and rejected."""
     path = f"{DRAFTS}/{draft.id}"
     if draft.registered_on:
         yield Stage.PROPOSED, Mark(draft.registered_on, draft.registered_by, path)
     if draft.postponed_on:
         yield Stage.POSTPONED, Mark(draft.postponed_on, path=path)
     if draft.state == DraftState.REFUSED:
+        assert draft.decided_on is not None  # a refusal is dated
         yield Stage.REJECTED, Mark(draft.decided_on, draft.decided_by, path)
 
 
-def _dossier(connection: Connection, session: int, items: set[str], reader: Reader) -> Marks:
-    """Only what all delegates got counts. The first paper of a kind is yielded last."""
+def _dossier_stages(connection: Connection, session: int, items: set[str], reader: Reader) -> Marks:
+    """Yield the stages of the papers that were issued to all delegates for some items.
+
+    The earliest paper of a kind is yielded last, so that it wins.
+    """
     own = (documents.c.session == session) & documents.c.item.in_(items - {""})
     public = (versions.c.state == State.ISSUED) & documents.c.to_all & in_the_open(reader)
     query = select_versions(own & public & documents.c.kind.in_(OF_KIND))
@@ -116,22 +135,24 @@ def _dossier(connection: Connection, session: int, items: set[str], reader: Read
         yield Stage.CIRCULATED, Mark(localtime(entry.issued_at).date())
 
 
-def _enacted(row: Row[Any], *, issued: bool) -> Marks:
-    if adopted := adopted_on(row.locked):
+def _enactment_stages(resolution: ResolutionWithText, *, issued: bool) -> Marks:
+    """Yield the days on which a resolution was passed, came into force and expired."""
+    if adopted := adopted_on(resolution.locked):
         yield Stage.PASSED, Mark(adopted)
-    if row.effective and issued:  # nothing is in force before its issue
-        yield Stage.IN_FORCE, Mark(row.effective)
-    if row.expires and issued:
-        yield Stage.EXPIRED, Mark(row.expires + timedelta(days=1))
+    if resolution.effective and issued:  # nothing is in force before its issue
+        yield Stage.IN_FORCE, Mark(resolution.effective)
+    if resolution.expires and issued:
+        yield Stage.EXPIRED, Mark(resolution.expires + timedelta(days=1))
 
 
-def _afterwards(connection: Connection, life: Life, row: Row[Any]) -> Marks:
+def _later_stages(connection: Connection, life: Life, resolution: ResolutionWithText) -> Marks:
+    """Yield the days on which a resolution was signed, sent out and first given tasks."""
     if signed := connection.scalar(
-        select(func.max(signers.c.signed_at)).filter_by(outgoing=row.paper)
+        select(func.max(signers.c.signed_at)).filter_by(outgoing=resolution.paper)
     ):
         yield Stage.CERTIFIED, Mark(localtime(signed).date())
     if sent := connection.scalar(
-        select(func.min(deliveries.c.sent_on)).filter_by(outgoing=row.paper)
+        select(func.min(deliveries.c.sent_on)).filter_by(outgoing=resolution.paper)
     ):
         yield Stage.SENT, Mark(sent)
     if given := connection.scalar(select(func.min(tasks.c.given_on)).where(of_articles(life))):

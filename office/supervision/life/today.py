@@ -20,7 +20,7 @@ if TYPE_CHECKING:
 
 
 def today(request: PageRequest) -> Iterator[Todo]:
-    """One stays until the relation is removed, or entered for the new number."""
+    """Yield a to-do for each such relation, until it is removed or entered for the new number."""
     if not request.user.may(OFFICE):
         return
     with request.site.office.connect() as connection:

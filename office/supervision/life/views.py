@@ -15,6 +15,7 @@ from office.deadlines.calculator import Deadlines
 from office.documents.access import reader_of
 from office.kit.acts import get_action_summary
 from office.kit.council.profile import module_on
+from office.kit.database.records import Record, fetch_all, fetch_first
 from office.kit.files.content import send_file
 from office.kit.formats import parse_id, to_iso_date
 from office.kit.hooks import Slot
@@ -61,12 +62,12 @@ from office.supervision.tables import supervisions
 from office.tasks.links import list_link
 from office.tasks.rules import Source, Status
 from office.tasks.store import COUNTED, overdue
-from office.tasks.tables import tasks
+from office.tasks.tables import Task, tasks
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
 
-    from sqlalchemy import ColumnElement, Connection, Row
+    from sqlalchemy import ColumnElement, Connection
     from starlette.responses import Response
 
     from hub.web.requests import PageRequest
@@ -76,7 +77,27 @@ TABLES = {entered: "resolution", stages: "stage", links: "relation"}
 SHOWN = 30  # tasks of one article; its figure opens all
 
 
-def _tallies(connection: Connection, which: ColumnElement[bool], today: date) -> list[Row[Any]]:
+class TaskTally(Record, frozen=True):
+    """How many tasks a subject has, and how many of them are done and overdue."""
+
+    subject: str
+    total: int
+    done: int
+    overdue: int
+
+    @property
+    def counts(self) -> list[int]:
+        return [self.total, self.done, self.overdue]
+
+
+class OriginalFile(Record, frozen=True):
+    """The digest and name of the file from which an act was imported."""
+
+    file: str
+    file_name: str
+
+
+def _tallies(connection: Connection, which: ColumnElement[bool], today: date) -> list[TaskTally]:
     """Return by subject how many tasks there are, how many are done and how many overdue."""
     if not module_on("tasks"):
         return []
@@ -84,20 +105,23 @@ def _tallies(connection: Connection, which: ColumnElement[bool], today: date) ->
         func.count().filter(tasks.c.status == Status.DONE),
         func.count().filter(overdue(today)),
     )
-    counted = select(tasks.c.subject, func.count(), done, late).where(which)
-    return list(connection.execute(counted.group_by(tasks.c.subject)))
+    counted = select(
+        tasks.c.subject, func.count().label("total"), done.label("done"), late.label("overdue")
+    ).where(which)
+    return fetch_all(connection, TaskTally, counted.group_by(tasks.c.subject))
 
 
-def _summed(rows: list[Row[Any]]) -> dict[str, list[int]]:
-    """Add them up by resolution."""
+def _summed(tallies: list[TaskTally]) -> dict[str, list[int]]:
+    """Add up the counts of each resolution's articles, by the resolution's subject."""
     sums: dict[str, list[int]] = defaultdict(lambda: [0, 0, 0])
-    for row in rows:
-        key = without_article(row.subject)
-        sums[key] = [so_far + row[at] for at, so_far in enumerate(sums[key], 1)]
+    for tally in tallies:
+        key = without_article(tally.subject)
+        sums[key] = [so_far + count for so_far, count in zip(sums[key], tally.counts, strict=True)]
     return sums
 
 
-def _done(connection: Connection, request: PageRequest) -> tuple[ActionSummary, str] | None:
+def _last_action(connection: Connection, request: PageRequest) -> tuple[ActionSummary, str] | None:
+    """Return the user's last action for the undo strip, and the noun of what it changed."""
     result = (
         (get_action_summary(connection, request, table), noun) for table, noun in TABLES.items()
     )
@@ -105,6 +129,7 @@ def _done(connection: Connection, request: PageRequest) -> tuple[ActionSummary, 
 
 
 def _requested_day(request: PageRequest) -> tuple[date, UserError | None]:
+    """Return the day in the query, or today together with the error if it cannot be read."""
     try:
         typed = to_iso_date(request.query.get("day", ""))
     except UserError as error:
@@ -113,6 +138,7 @@ def _requested_day(request: PageRequest) -> tuple[date, UserError | None]:
 
 
 def every(request: PageRequest) -> Response:
+    """Show the library's list, as on the requested day."""
     day, refusal = _requested_day(request)
     with request.site.office.connect() as connection:
         keys = matching_keys(connection, request.query, day)
@@ -126,7 +152,7 @@ def every(request: PageRequest) -> Response:
             "listed": lives_of(connection, effects, shown),
             "acts": {key: describe_act(effects, act, day) for key, act in effects.known.items()},
             "issuers": issuer_choices(connection),
-            "done": _done(connection, request),
+            "done": _last_action(connection, request),
         }
     values |= {"paginator": paginator, "sums": _summed(tallies), "refusal": refusal}
     values |= {"statuses": STATUSES, "kinds": ACT_KINDS, "on": day, "today": request.today}
@@ -137,7 +163,7 @@ def every(request: PageRequest) -> Response:
 
 
 def moved_list(request: PageRequest) -> Response:
-    """The released lists counted rows, or pages from 0."""
+    """Redirect an earlier release's list to the library. It counted rows, or pages from 0."""
     query = dict(request.query)
     if "from" in query:
         query["page"] = str(parse_id(query.pop("from")) // PAGE_SIZE + 1)
@@ -147,6 +173,7 @@ def moved_list(request: PageRequest) -> Response:
 
 
 def load_life(connection: Connection, key: str) -> tuple[Effects, Life]:
+    """Return the act with this key, and the relations that concern it."""
     effects = Effects(connection, [key])
     return effects, life_of(connection, effects, key)
 
@@ -158,10 +185,11 @@ def open_stages(life: Life, marks: Mapping[Stage, Mark]) -> list[Stage]:
 
 
 def index(request: PageRequest) -> Response:
+    """Show an act with its status, text, relations and stages."""
     today = request.today
     with request.site.office.connect() as connection:
         effects, life = load_life(connection, request.path["id"])
-        done = _done(connection, request)
+        done = _last_action(connection, request)
         values = _relations(connection, effects, life) | _text(connection, request, effects, life)
         marks = course_of(connection, life, reader_of(request))
         tallies = _tallies(connection, of_articles(life), today) if life.subject else []
@@ -192,6 +220,7 @@ def index(request: PageRequest) -> Response:
 
 
 def _relations(connection: Connection, effects: Effects, life: Life) -> dict[str, Any]:
+    """Return the page's values for the relations that an act makes, and those made upon it."""
     made = effects.made_by(life.key, proposed=True)
     # A session's relation cannot name an issuer. A link that does takes its place.
     chosen = {(relation.kind, relation.name) for relation in made if relation.target}
@@ -209,7 +238,7 @@ def _relations(connection: Connection, effects: Effects, life: Life) -> dict[str
 def _text(
     connection: Connection, request: PageRequest, effects: Effects, life: Life
 ) -> dict[str, Any]:
-    """A draft or proposal shows no text."""
+    """Return the page's values for an act's text and status. A draft or proposal has neither."""
     if not life.issued:
         return {
             "act": None,
@@ -238,28 +267,32 @@ def _text(
 
 
 def _grounds(connection: Connection, request: PageRequest, act: Act) -> Grounds | None:
+    """Return the grounds of a status, if the query asks for them."""
     if "grounds" not in request.query:
         return None
     day = "" if act.on == request.today else f"?day={act.on}"
     audience = Audience(
-        request.user.language, lambda key, it: f"{LIBRARY}/{key}{day}#{section_anchor(it.section)}"
+        request.user.language,
+        lambda key, ground: f"{LIBRARY}/{key}{day}#{section_anchor(ground.section)}",
     )
     return load_grounds(connection, act, request.query["grounds"], audience)
 
 
-def file_of(connection: Connection, key: str) -> Row[Any] | None:
-    """Return the digest and name of the file from which an act was imported."""
+def file_of(connection: Connection, key: str) -> OriginalFile | None:
+    """Return the file from which an act was imported, if it was."""
     query = select(*entered.c["file", "file_name"]).where(entered.c.file.is_not(None))
-    return connection.execute(query.where(key_conditions([key])[0])).first()
+    return fetch_first(connection, OriginalFile, query.where(key_conditions([key])[0]))
 
 
 def original(request: PageRequest) -> Response:
+    """Send the file from which an act was imported."""
     with request.site.office.connect() as connection:
-        row = or_404(file_of(connection, request.path["id"]))
-    return send_file(request, row.file, row.file_name.rpartition("/")[2])
+        file = or_404(file_of(connection, request.path["id"]))
+    return send_file(request, file.file, file.file_name.rpartition("/")[2])
 
 
 def articles(request: PageRequest) -> Response:
+    """Show a resolution's articles, each with its tasks."""
     today = request.today
     with request.site.office.connect() as connection:
         _, life = load_life(connection, request.path["id"])
@@ -267,17 +300,18 @@ def articles(request: PageRequest) -> Response:
             return request.redirect(life.path)
         words = articles_of(connection, life.id)
         tallies = _tallies(connection, of_articles(life), today)
-        rows = {tally[0]: _first_tasks(connection, tally[0], today) for tally in tallies}
+        rows = {tally.subject: _first_tasks(connection, tally.subject, today) for tally in tallies}
     own = {f"{life.subject}:{number}": (number, lines) for number, lines in words.items()}
     # An article may have lost its number since, when the text was returned and changed.
     own |= {entry: (entry[len(life.subject) + 1 :], []) for entry in rows if entry not in own}
-    sums = _summed(tallies) | {tally[0]: list(tally[1:]) for tally in tallies}
+    sums = _summed(tallies) | {tally.subject: tally.counts for tally in tallies}
     values = {"life": life, "articles": own, "rows": rows, "sums": sums, "today": today}
     values["standing"] = not life.issued or life.issued.state == State.ISSUED
     return render(request, "life/articles.html", 200, list_link=list_link, **values)
 
 
-def _first_tasks(connection: Connection, subject: str, today: date) -> list[Any]:
+def _first_tasks(connection: Connection, subject: str, today: date) -> list[Task]:
+    """Return the first tasks of an article, the overdue ones first."""
     query = select(tasks).filter_by(subject=subject).where(COUNTED)
     first = query.order_by(overdue(today).desc(), tasks.c.due, tasks.c.id).limit(SHOWN)
-    return list(connection.execute(first).mappings())
+    return fetch_all(connection, Task, first)

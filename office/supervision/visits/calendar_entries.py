@@ -15,16 +15,26 @@ from office.kit.council.workspace import (
     call_in_workspace,
 )
 from office.kit.council.workspace_sql import in_workspace
+from office.kit.database.records import fetch_all
 from office.kit.rights import Actor, permitted
 from office.kit.search.sources import joined
 from office.supervision.permissions import READ, managed_by
 from office.supervision.tables import supervisions
 from office.supervision.visits import store
 from office.supervision.visits.rules import State
+from office.supervision.visits.store import Visit
 from office.supervision.visits.tables import visits
 
 
+class _CalendarVisit(Visit, frozen=True):
+    overseer: str
+    readable: bool
+    managed: bool
+    version: int
+
+
 def calendar_entries(connection: Connection, query: CalendarQuery) -> Iterator[CalendarEntry]:
+    """Yield the visits in the asked days, of both the council and the Assembly delegation."""
     for workspace in (COUNCIL_WORK, DELEGATION_WORK):
         yield from call_in_workspace(workspace, lambda: list(_entries(connection, query)))
 
@@ -41,22 +51,24 @@ def _visits(actor: Actor, first: date, last: date) -> Select[*tuple[Any, ...]]:
 
 
 def _entries(connection: Connection, query: CalendarQuery) -> Iterator[CalendarEntry]:
-    for row in connection.execute(_visits(query.actor, query.first, query.last)).all():
-        names = [person["name"] for person in row.going]
-        mine = query.actor.person in store.people_on(row)
+    for visit in fetch_all(
+        connection, _CalendarVisit, _visits(query.actor, query.first, query.last)
+    ):
+        names = [person["name"] for person in visit.going]
+        mine = query.actor.person in store.people_on(visit)
         yield CalendarEntry(
-            key=f"visit-{row.id}",
-            title=joined(store.title_of(query.language, row), row.title),
-            starts=f"{row.day}T{row.departure}" if row.departure else str(row.day),
-            place=row.place,
+            key=f"visit-{visit.id}",
+            title=joined(store.title_of(query.language, visit), visit.title),
+            starts=f"{visit.day}T{visit.departure}" if visit.departure else str(visit.day),
+            place=visit.place,
             chair=names[0] if names else "",
             attendees=", ".join(names[1:]),
-            bodies=(row.overseer,) if row.overseer else (),
-            cancelled=row.state == State.CANCELLED,
-            sequence=row.version if mine else 0,
-            path=f"{store.PATH}/{row.id}",
-            own_path=f"{store.OWN}/{row.id}",
+            bodies=(visit.overseer,) if visit.overseer else (),
+            cancelled=visit.state == State.CANCELLED,
+            sequence=visit.version if mine else 0,
+            path=f"{store.PATH}/{visit.id}",
+            own_path=f"{store.OWN}/{visit.id}",
             mine=mine,
-            readable=bool(row.readable),
-            shareable=bool(row.managed),
+            readable=bool(visit.readable),
+            shareable=bool(visit.managed),
         )

@@ -24,17 +24,19 @@ from office.supervision.visits.tables import visits
 if TYPE_CHECKING:
     from collections.abc import Mapping
 
-    from sqlalchemy import Connection, Row
+    from sqlalchemy import Connection
 
     from hub.web.requests import PageRequest
+    from office.supervision.visits.store import Visit
 
 
-def _key(member: Mapping[Any, Any]) -> str:
-    return str(member["person"] or member["name"])
+def _key(member: Mapping[str, str]) -> str:
+    """Return the value of a person's checkbox: their account, or a guest's name."""
+    return member["person"] or member["name"]
 
 
 class PlanForm(PlaceForm):
-    """Who goes is ticked among the delegation, beside the fields."""
+    """The plan of a visit. Those who go are ticked among the members of the delegation."""
 
     place = TextField("visits.place", required=True, width=2)
     day = DayField("visits.day", required=True, width=2)
@@ -45,25 +47,26 @@ class PlanForm(PlaceForm):
     going = CheckboxesField("visits.going")
 
     def __init__(
-        self, connection: Connection, request: PageRequest, supervision: int, row: Row[Any] | None
+        self, connection: Connection, request: PageRequest, supervision: int, visit: Visit | None
     ) -> None:
-        stored = {**row._mapping, "going": sorted(map(_key, row.going))} if row else None
+        stored = {**visit.as_dict(), "going": sorted(map(_key, visit.going))} if visit else None
         super().__init__(
             connection, replace(request, form=with_ticks(request, "going") or {}), stored
         )
         others = select(visits.c.day, visits.c.departure, visits.c.place).where(
             visits.c.supervision == supervision,
-            visits.c.id != (row.id if row else 0),
+            visits.c.id != (visit.id if visit else 0),
             visits.c.state != State.CANCELLED,
         )
         self._taken = set(map(tuple, connection.execute(others)))
-        listed = [*delegation_of(connection, supervision), *(row.going if row else ())]
+        team = [member.as_dict() for member in delegation_of(connection, supervision)]
+        listed = [*team, *(visit.going if visit else ())]
         self.people = {
             _key(entry): {value: entry[value] for value in ("person", "name", "title")}
             for entry in listed
         }
         self.going.choices = {key: person["name"] for key, person in self.people.items()}
-        ticked = self.going.data if row or request.form else self.people
+        ticked = self.going.data if visit or request.form else self.people
         self.going.data = tuple(key for key in ticked if key in self.people)
 
     def validate_departure(self, field: Field) -> None:
@@ -71,6 +74,7 @@ class PlanForm(PlaceForm):
             raise Invalid(field, "visits.planned_twice")
 
     def columns(self) -> dict[str, Any]:
+        """Return the values to store."""
         going = [person for key, person in self.people.items() if key in self.going.data]
         return {**self.data, "place": self.place_columns()["place"], "going": going}
 

@@ -3,25 +3,26 @@
 from __future__ import annotations
 
 import io
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from msgspec import Struct
 from sqlalchemy import func, select
 
 from hub.clock import localtime
 from hub.errors import UserError
+from office.kit.database.records import fetch_all, fetch_first
 from office.kit.files.content import save_file
 from office.kit.files.quota import require_quota
 from office.kit.files.store import require_disk_space
 from office.kit.jobs import Retry
 from office.kit.processes import apart
 from office.supervision.visits.rules import is_credible
-from office.supervision.visits.tables import entries
+from office.supervision.visits.tables import FieldVisit, VisitEntry, entries
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
 
-    from sqlalchemy import Connection, Row
+    from sqlalchemy import Connection
 
     from hub.web.users import Site
     from office.kit.changes import Change
@@ -46,26 +47,30 @@ class Sending(Struct, frozen=True, kw_only=True):
     removed: bool = False
 
 
-def of_visit(connection: Connection, visit: int, **having: object) -> Sequence[Row[Any]]:
+def of_visit(connection: Connection, visit: int, **having: object) -> Sequence[VisitEntry]:
+    """Return a visit's entries that are not removed and have these values, oldest first."""
     query = select(entries).filter_by(visit=visit, removed=False, **having)
-    return connection.execute(query.order_by(entries.c.at, entries.c.id)).all()
+    return fetch_all(connection, VisitEntry, query.order_by(entries.c.at, entries.c.id))
 
 
-def stored(connection: Connection, visit: int, sent: Sending) -> Row[Any] | None:
+def stored(connection: Connection, visit: int, sent: Sending) -> VisitEntry | None:
+    """Return the stored entry of which this is a sending, if there is one."""
     query = select(entries).filter_by(visit=visit, person=sent.person, key=sent.key)
-    return connection.execute(query).first()
+    return fetch_first(connection, VisitEntry, query)
 
 
-def is_late(visit: Row[Any], entry: Row[Any]) -> bool:
-    """What comes after the record is closed is kept beside it."""
+def is_late(visit: FieldVisit, entry: VisitEntry) -> bool:
+    """Return whether an entry came after the record was closed, and so stands beside it."""
     return visit.closed_at is not None and entry.id > visit.closed_at
 
 
-def is_locked(visit: Row[Any], entry: Row[Any]) -> bool:
+def is_locked(visit: FieldVisit, entry: VisitEntry) -> bool:
+    """Return whether an entry is part of a closed record, and so can no longer change."""
     return visit.closed_at is not None and not is_late(visit, entry)
 
 
-def save(tx: Change, visit: Row[Any], sent: Sending, files: dict[str, str]) -> None:
+def save(tx: Change, visit: FieldVisit, sent: Sending, files: dict[str, str]) -> None:
+    """Store a sending, unless the same or a later revision is stored. `files` are its photo's."""
     old = stored(tx.connection, visit.id, sent)
     if old and old.revision >= sent.revision:
         return
@@ -73,16 +78,18 @@ def save(tx: Change, visit: Row[Any], sent: Sending, files: dict[str, str]) -> N
         raise UserError("visits.entry_locked")
     _require_content(sent, has_photo=bool(files or (old and old.photo)))
     if not sent.removed and (old is None or old.removed):
-        _require_place(tx.connection, visit.id, sent.kind)
-    said = {name: getattr(sent, name) for name in ("revision", "site", "text", "removed")} | files
+        _require_room(tx.connection, visit.id, sent.kind)
+    content = {
+        name: getattr(sent, name) for name in ("revision", "site", "text", "removed")
+    } | files
     if old:
-        tx.update(entries, old.id, **said)
+        tx.update(entries, old.id, **content)
         return
-    whose = {name: getattr(sent, name) for name in ("person", "name", "key", "kind", "at")}
+    identity = {name: getattr(sent, name) for name in ("person", "name", "key", "kind", "at")}
     if sent.kind == NOTE and not is_credible(localtime(sent.at).date(), visit.day):
-        whose["at"] = tx.now
-    said |= {"text": ""} if sent.removed else {}  # taken back before it was ever sent
-    tx.insert(entries, visit=visit.id, omitted=False, **whose, **said)
+        identity["at"] = tx.now
+    content |= {"text": ""} if sent.removed else {}  # taken back before it was ever sent
+    tx.insert(entries, visit=visit.id, omitted=False, **identity, **content)
 
 
 def _require_content(sent: Sending, *, has_photo: bool) -> None:
@@ -92,15 +99,16 @@ def _require_content(sent: Sending, *, has_photo: bool) -> None:
         raise UserError("visits.nothing_sent")
 
 
-def _require_place(connection: Connection, visit: int, kind: str) -> None:
-    there = select(func.count()).select_from(entries)
-    count = connection.scalar(there.filter_by(visit=visit, kind=kind, removed=False)) or 0
+def _require_room(connection: Connection, visit: int, kind: str) -> None:
+    """Refuse if the visit already has the most entries of this kind."""
+    counted = select(func.count()).select_from(entries)
+    count = connection.scalar(counted.filter_by(visit=visit, kind=kind, removed=False)) or 0
     if count >= MOST[kind]:
         raise UserError(f"visits.too_many_{kind}", limit=MOST[kind])
 
 
 def keep_photo(site: Site, content: bytes) -> dict[str, str]:
-    """Store a photo in both sizes, drawn anew: a browser without scripts sends it as it is."""
+    """Redraw a photo in both sizes and store them. A browser without scripts sends it raw."""
     settings = site.auth.settings
     require_quota(settings, len(content))
     require_disk_space(settings, settings.files_dir, len(content))
@@ -114,6 +122,7 @@ def keep_photo(site: Site, content: bytes) -> dict[str, str]:
 
 
 def keep_sizes(site: Site, photo: bytes, small: bytes) -> dict[str, str]:
+    """Store both sizes of a photo, and return their digests by column."""
     return {
         name: save_file(site.office, site.auth.settings, io.BytesIO(content), site.now())
         for name, content in (("photo", photo), ("small", small))

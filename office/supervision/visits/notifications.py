@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from hub.clock import localtime
 from hub.errors import UserError
@@ -13,44 +13,51 @@ from office.kit.rights.tables import unit
 from office.kit.tables.cells import format_value
 from office.petitions.directory import Directory
 from office.supervision.visits.rules import State, sites_in
-from office.supervision.visits.store import OWN, people_on
+from office.supervision.visits.store import OWN, Visit, people_on
 from office.supervision.visits.tables import visits
 
 if TYPE_CHECKING:
-    from sqlalchemy import Connection, Row
+    from sqlalchemy import Connection
 
     from office.kit.changes import Change
 
 GOING, HOST = "going", "host"
 
 
-def is_owed(row: Row[Any], audience: str) -> bool:
-    """Nobody needs to hear that a visit is off of which they never knew."""
-    if audience not in row.told:
-        return bool(row.state == State.OPEN)
-    return bool(row.told[audience]["facts"] != _facts(row, audience))
+def is_owed(visit: Visit, audience: str) -> bool:
+    """Return whether an audience must be notified, because the visit is new to it or changed.
+
+    Nobody needs to hear that a visit is off of which they never knew.
+    """
+    if audience not in visit.told:
+        return bool(visit.state == State.OPEN)
+    return bool(visit.told[audience]["facts"] != _facts(visit, audience))
 
 
-def officials_of(connection: Connection, row: Row[Any], now: int) -> list[str]:
+def officials_of(connection: Connection, visit: Visit, now: int) -> list[str]:
     """Return who holds a post in the commune or the body that is visited."""
     directory = Directory(connection)
-    host = directory.body(f"UBND {row.place}")["unit"] or directory.body(row.place)["unit"]
+    host = directory.body(f"UBND {visit.place}")["unit"] or directory.body(visit.place)["unit"]
     return people_in_units(connection, unit.c.id == host, now) if host else []
 
 
-def notify_audience(tx: Change, row: Row[Any], audience: str) -> None:
+def notify_audience(tx: Change, visit: Visit, audience: str) -> None:
+    """Notify those who go, or the host, and record what they were told.
+
+    Those who were notified before and are no longer concerned hear that it is off.
+    """
     today = localtime(tx.now).date()
-    if row.day < today or row.closed_at is not None:
+    if visit.day < today or visit.closed_at is not None:
         raise UserError("visits.moved_on")
-    if not is_owed(row, audience):
+    if not is_owed(visit, audience):
         return
-    people = people_on(row) if audience == GOING else officials_of(tx.connection, row, tx.now)
-    people = people if row.state == State.OPEN else []
-    before = row.told.get(audience, {})
-    facts = {"place": row.place, "day": format_value(row.day), "hour": row.departure}
-    facts |= {"subject": row.title, "sites": ", ".join(sites_in(row.sites))}
-    link = f"{OWN}/{row.id}" if audience == GOING else "/office/notices"
-    due = today if (row.day - today).days < 2 else None  # the morning's mail would come too late
+    people = people_on(visit) if audience == GOING else officials_of(tx.connection, visit, tx.now)
+    people = people if visit.state == State.OPEN else []
+    before = visit.told.get(audience, {})
+    facts = {"place": visit.place, "day": format_value(visit.day), "hour": visit.departure}
+    facts |= {"subject": visit.title, "sites": ", ".join(sites_in(visit.sites))}
+    link = f"{OWN}/{visit.id}" if audience == GOING else "/office/notices"
+    due = today if (visit.day - today).days < 2 else None  # the morning's mail would come too late
     for person in people:
         notify(
             tx.connection, person, f"visits.notice_{audience}", tx.now, link=link, due=due, **facts
@@ -58,12 +65,13 @@ def notify_audience(tx: Change, row: Row[Any], audience: str) -> None:
     for person in sorted({*before.get("people", ())} - {*people}):
         was = {"place": before["place"], "day": before["day"]}
         notify(tx.connection, person, "visits.notice_off", tx.now, link="/", due=due, **was)
-    payload = {"on": today.isoformat(), "people": people, "facts": _facts(row, audience)}
+    payload = {"on": today.isoformat(), "people": people, "facts": _facts(visit, audience)}
     payload |= {"place": facts["place"], "day": facts["day"]}
-    tx.update(visits, row.id, told=row.told | {audience: payload})
+    tx.update(visits, visit.id, told=visit.told | {audience: payload})
 
 
-def _facts(row: Row[Any], audience: str) -> str:
-    more = (row.departure, row.gathering, row.programme, people_on(row))
-    shared = (str(row.day), row.place, row.sites, row.state == State.CANCELLED)
+def _facts(visit: Visit, audience: str) -> str:
+    """Return a fingerprint of what an audience needs to know about a visit."""
+    more = (visit.departure, visit.gathering, visit.programme, people_on(visit))
+    shared = (str(visit.day), visit.place, visit.sites, visit.state == State.CANCELLED)
     return fingerprint_of((*shared, *more) if audience == GOING else shared)

@@ -3,17 +3,19 @@
 from __future__ import annotations
 
 from datetime import date, timedelta
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from msgspec import Struct
-from sqlalchemy import Row, func, select
+from sqlalchemy import func, select
 
 from office.deadlines.calculator import Deadlines, entered_before_upgrade
+from office.kit.database.records import fetch_all
 from office.kit.formats import format_weekday
 from office.supervision.visits import notifications, store
 from office.supervision.visits.devices import Holder, holders
 from office.supervision.visits.notes import NOTE, PHOTO
-from office.supervision.visits.rules import Hold, look_of, sites_in
+from office.supervision.visits.rules import DeviceState, sites_in, status_of
+from office.supervision.visits.store import Visit
 from office.supervision.visits.tables import entries, visits
 
 if TYPE_CHECKING:
@@ -27,7 +29,7 @@ if TYPE_CHECKING:
 class VisitView(Struct, frozen=True, kw_only=True):
     """One visit, for the macros of `visits/parts.html`."""
 
-    row: Row[Any]
+    stored: Visit
     today: date
     when: str
     host_due: date
@@ -37,26 +39,29 @@ class VisitView(Struct, frozen=True, kw_only=True):
 
     @property
     def path(self) -> str:
-        return f"{store.PATH}/{self.row.id}"
+        return f"{store.PATH}/{self.stored.id}"
 
     @property
     def sites(self) -> list[str]:
-        return sites_in(self.row.sites)
+        return sites_in(self.stored.sites)
 
     @property
-    def look(self) -> str:
-        awaited = bool(self.names(Hold.HOLDS) or self.names(Hold.UNHEARD))
-        return look_of(self.row.state, self.row.day, self.today, awaited=awaited)
+    def status(self) -> str:
+        awaited = bool(self.names(DeviceState.HOLDS) or self.names(DeviceState.UNHEARD))
+        return status_of(self.stored.state, self.stored.day, self.today, awaited=awaited)
 
     @property
     def ahead(self) -> bool:
-        return bool(self.row.day >= self.today and self.row.closed_at is None)
+        """Whether the visit's day has not passed and its record is not closed."""
+        return bool(self.stored.day >= self.today and self.stored.closed_at is None)
 
-    def names(self, hold: str) -> list[str]:
-        return [holder.name for holder in self.holders.values() if holder.hold == hold]
+    def names(self, state: str) -> list[str]:
+        """Return the names of those whose devices are in this `DeviceState`."""
+        return [holder.name for holder in self.holders.values() if holder.state == state]
 
     def owes(self, audience: str) -> bool:
-        return self.ahead and notifications.is_owed(self.row, audience)
+        """Return whether an audience must still be notified of the coming visit."""
+        return self.ahead and notifications.is_owed(self.stored, audience)
 
 
 class Overview(Struct, frozen=True):
@@ -68,43 +73,50 @@ class Overview(Struct, frozen=True):
 
     @property
     def next(self) -> VisitView | None:
+        """The first visit that is today or still to come."""
         return next(
-            (visit_view for visit_view in self.every if visit_view.look in ("today", "coming")),
+            (visit_view for visit_view in self.every if visit_view.status in ("today", "coming")),
             None,
         )
 
 
 def overview(connection: Connection, request: PageRequest, supervision: int) -> Overview:
     query = store.with_subject().where(visits.c.supervision == supervision)
-    rows = connection.execute(query.order_by(visits.c.day, visits.c.departure, visits.c.id)).all()
+    loaded = fetch_all(
+        connection, Visit, query.order_by(visits.c.day, visits.c.departure, visits.c.id)
+    )
     keeps = store.keeps(connection, request, supervision)
-    return Overview(supervision, build_visit_views(connection, request, rows), keeps)
+    return Overview(supervision, build_visit_views(connection, request, loaded), keeps)
 
 
 def _host_due(deadlines: Deadlines, day: date) -> date:
-    """Calendar days are not moved off a weekend, which would shift the dates already shown."""
+    """Return the day by which the host must be told of a visit.
+
+    Calendar days are not moved off a weekend, which would shift the dates already shown.
+    """
     due = deadlines.before("supervision_visit", day)
     return due.day if due.rule.working else day - timedelta(days=due.rule.days)
 
 
 def build_visit_views(
-    connection: Connection, request: PageRequest, rows: Sequence[Row[Any]]
+    connection: Connection, request: PageRequest, loaded: Sequence[Visit]
 ) -> list[VisitView]:
-    held, by = holders(connection, rows, request.today), (entries.c.visit, entries.c.kind)
+    """Return the views of some visits, with a few queries for all of them."""
+    held, by = holders(connection, loaded, request.today), (entries.c.visit, entries.c.kind)
     counted = select(*by, func.count()).where(entries.c.visit.in_(held), ~entries.c.removed)
     counts = {(id, kind): count for id, kind, count in connection.execute(counted.group_by(*by))}
     deadlines, older = Deadlines(connection), entered_before_upgrade(connection, visits)
     return [
         VisitView(
-            row=row,
+            stored=visit,
             today=request.today,
-            when=format_weekday(request.user.language, row.day, request.today.year),
+            when=format_weekday(request.user.language, visit.day, request.today.year),
             host_due=_host_due(
-                deadlines.before_upgrade() if row.id in older else deadlines, row.day
+                deadlines.before_upgrade() if visit.id in older else deadlines, visit.day
             ),
-            notes=counts.get((row.id, NOTE), 0),
-            photos=counts.get((row.id, PHOTO), 0),
-            holders=held[row.id],
+            notes=counts.get((visit.id, NOTE), 0),
+            photos=counts.get((visit.id, PHOTO), 0),
+            holders=held[visit.id],
         )
-        for row in rows
+        for visit in loaded
     ]

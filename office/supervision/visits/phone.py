@@ -30,12 +30,10 @@ from office.supervision.visits import notes, papers, store
 from office.supervision.visits.devices import note_device
 from office.supervision.visits.notes import NOTE, PHOTO, Sending
 from office.supervision.visits.overview import build_visit_views
-from office.supervision.visits.store import OWN
+from office.supervision.visits.store import OWN, Visit
 from office.supervision.visits.tables import visits
 
 if TYPE_CHECKING:
-    from sqlalchemy import Row
-
     from hub.web.requests import PageRequest
     from office.kit.slice import Handler
 
@@ -43,7 +41,7 @@ _KEY, _NUMBER = re.compile(r"[0-9a-f]{1,40}"), re.compile(r"[0-9]{1,15}")
 MILLISECOND = 1000
 
 
-def _visit(request: PageRequest) -> Row[Any]:
+def _get_writable_visit(request: PageRequest) -> Visit:
     with request.site.office.connect() as connection:
         return store.get_writable_visit(connection, request)
 
@@ -52,7 +50,10 @@ FILES = Attachments(visits, OWN, Policy(), Policy())  # `document` sends them to
 
 
 def _for_the_writer(handler: Handler) -> Handler:
-    """A device that two people share sends each one's notes only under their own sign-in."""
+    """Wrap a script's handler, so that it refuses notes of anybody but the signed-in user.
+
+    Two people may share a device, and each one's notes are sent only under their own sign-in.
+    """
 
     @wraps(handler)
     def answer(request: PageRequest) -> Response:
@@ -63,18 +64,18 @@ def _for_the_writer(handler: Handler) -> Handler:
 
 
 def page(request: PageRequest, refusal: UserError | None = None) -> Response:
-    """With `?kept`, the copy that a device keeps: it holds no note."""
-    row = _visit(request)
+    """Show the page for taking notes. With `?kept` it is the offline copy, which holds no note."""
+    visit = _get_writable_visit(request)
     with request.site.office.connect() as connection:
-        visit = build_visit_views(connection, request, [row])[0]
+        view = build_visit_views(connection, request, [visit])[0]
     values: dict[str, Any] = {
-        "said": None if "kept" in request.query else _user_notes(request, row),
-        "documents": FILES.panel(request, row).files,
+        "said": None if "kept" in request.query else _user_notes(request, visit),
+        "documents": FILES.panel(request, visit).files,
         "inside": request.user.may(READ.allowed),
         "typed": request.form,
         "refusal": refusal,
     }
-    return render(request, "visits/notes.html", visit=visit, row=row, **values)
+    return render(request, "visits/notes.html", visit=view, row=visit, **values)
 
 
 def save_without_script(request: PageRequest) -> Response:
@@ -83,10 +84,10 @@ def save_without_script(request: PageRequest) -> Response:
     key = fingerprint_of((submission_key(request), len(photo)))
     form = request.form | {"key": key, "revision": "1", "kind": PHOTO if photo else NOTE}
     try:
-        row = _save(request, _sending(replace(request, form=form)))
+        visit = _save(request, _sending(replace(request, form=form)))
     except UserError as error:
         return page(request, error)
-    return request.redirect(f"{OWN}/{row.id}")
+    return request.redirect(f"{OWN}/{visit.id}")
 
 
 @_for_the_writer
@@ -94,7 +95,7 @@ def every(request: PageRequest) -> Response:
     """Return the visitor's entries, and the token of this sign-in: the page may be older."""
     return json_response(
         {
-            "lines": _user_notes(request, _visit(request)),
+            "lines": _user_notes(request, _get_writable_visit(request)),
             "token": csrf_token(request.site, request.user),
         }
     )
@@ -102,6 +103,7 @@ def every(request: PageRequest) -> Response:
 
 @_for_the_writer
 def save(request: PageRequest) -> Response:
+    """Store one sending from the script, and return the entry as it now stands."""
     sent = _sending(request)
     return json_response(
         {"line": next(iter(_user_notes(request, _save(request, sent), key=sent.key)), None)}
@@ -110,40 +112,46 @@ def save(request: PageRequest) -> Response:
 
 @_for_the_writer
 def device(request: PageRequest) -> Response:
-    row, own = _visit(request), request.form.get("device", "")
-    if not _KEY.fullmatch(own):
+    """Record how many notes the user's device has not yet sent."""
+    visit, device_key = _get_writable_visit(request), request.form.get("device", "")
+    if not _KEY.fullmatch(device_key):
         raise UserError("doors.form_expired")
-    said = {
+    reported = {
         "waiting": parse_id(request.form.get("waiting", "")),
         "name": _name(request),
         "seen_at": request.now,
     }
     finished = bool(request.form.get("finished"))
     with write(request.site.office) as connection:
-        note_device(connection, row.id, request.session.person, own, finished=finished, **said)
+        note_device(
+            connection, visit.id, request.session.person, device_key, finished=finished, **reported
+        )
     return json_response({})
 
 
 def photo(request: PageRequest) -> Response:
     """Send a photo to anybody inside, and to a member who took it."""
     with request.site.office.connect() as connection:
-        row = store.get_visit(connection, request)
-        rows = notes.of_visit(connection, row.id, id=parse_id(request.path["file"]))
-    for entry in rows:
-        if entry.photo and (
-            entry.person == request.session.person or request.user.may(READ.allowed)
-        ):
+        visit = store.get_visit(connection, request)
+        found = notes.of_visit(connection, visit.id, id=parse_id(request.path["file"]))
+    for entry in found:
+        is_own = entry.person == request.session.person
+        if entry.photo and (is_own or request.user.may(READ.allowed)):
+            assert entry.small is not None  # a photo is stored in both sizes
             digest = entry.small if "small" in request.query else entry.photo
-            return send_file(request, digest, f"anh-{row.day:%d-%m-%Y}-{entry.id}.jpg", inline=True)
+            return send_file(
+                request, digest, f"anh-{visit.day:%d-%m-%Y}-{entry.id}.jpg", inline=True
+            )
     raise NotFound
 
 
 def document(request: PageRequest) -> Response:
-    return send_attachment(request, FILES.panel(request, _visit(request)).files)
+    """Send one of the files that are attached to the visit."""
+    return send_attachment(request, FILES.panel(request, _get_writable_visit(request)).files)
 
 
 def programme(request: PageRequest) -> Response:
-    return papers.as_download(request, _visit(request), papers.PROGRAMME)
+    return papers.as_download(request, _get_writable_visit(request), papers.PROGRAMME)
 
 
 def _name(request: PageRequest) -> str:
@@ -151,6 +159,7 @@ def _name(request: PageRequest) -> str:
 
 
 def _sending(request: PageRequest) -> Sending:
+    """Read a sending from the form, or refuse a malformed one."""
     key, revision, kind, at = (
         request.form.get(value, "") for value in ("key", "revision", "kind", "at")
     )
@@ -169,7 +178,8 @@ def _sending(request: PageRequest) -> Sending:
     )
 
 
-def _save(request: PageRequest, sent: Sending) -> Row[Any]:
+def _save(request: PageRequest, sent: Sending) -> Visit:
+    """Store a sending with its photo, and return the visit."""
     with request.site.office.connect() as connection:
         old = notes.stored(connection, store.get_writable_visit(connection, request).id, sent)
     wanted = sent.kind == PHOTO and not (sent.removed or (old and old.photo))
@@ -177,18 +187,19 @@ def _save(request: PageRequest, sent: Sending) -> Row[Any]:
         notes.keep_photo(request.site, request.upload.content) if wanted and request.upload else {}
     )
     with change(request.site.office, request.acting_user, request.now) as tx:
-        row = store.get_visit(tx.connection, request)
-        notes.save(tx, row, sent, files)
-    return row
+        visit = store.get_visit(tx.connection, request)
+        notes.save(tx, visit, sent, files)
+    return visit
 
 
-def _user_notes(request: PageRequest, row: Row[Any], **having: str) -> list[dict[str, Any]]:
+def _user_notes(request: PageRequest, visit: Visit, **having: str) -> list[dict[str, Any]]:
+    """Return the user's entries on a visit, as the script needs them."""
     with request.site.office.connect() as connection:
-        rows = notes.of_visit(connection, row.id, person=request.session.person, **having)
+        found = notes.of_visit(connection, visit.id, person=request.session.person, **having)
     return [
-        {name: entry._mapping[name] for name in ("id", "key", "revision", "kind", "site", "text")}
+        {name: getattr(entry, name) for name in ("id", "key", "revision", "kind", "site", "text")}
         | {"at": entry.at // MILLISECOND}
-        | {"photo": entry.photo and f"{OWN}/{row.id}/photos/{entry.id}?small"}
-        | {"late": notes.is_late(row, entry), "locked": notes.is_locked(row, entry)}
-        for entry in rows
+        | {"photo": entry.photo and f"{OWN}/{visit.id}/photos/{entry.id}?small"}
+        | {"late": notes.is_late(visit, entry), "locked": notes.is_locked(visit, entry)}
+        for entry in found
     ]

@@ -23,8 +23,8 @@ class State(StrEnum):
     SIGNED = auto()
 
 
-class Hold(StrEnum):
-    """What a device's last word means, the most pressing first."""
+class DeviceState(StrEnum):
+    """What a device's last report means, the most pressing first."""
 
     HOLDS = auto()
     UNHEARD = auto()  # it took the page along, and has not said since that it is done
@@ -41,25 +41,31 @@ STEPS = {
 
 
 def require_step(state: str, to: State, day: date, today: date) -> None:
+    """Refuse a change of state that is not allowed, or closing a visit before its day."""
     if to not in STEPS[State(state)]:
         raise UserError("visits.moved_on")
     if to is State.CLOSED and day > today:
         raise UserError("visits.not_yet_made")
 
 
-def hold_of(waiting: int, seen: date, day: date, today: date, *, finished: bool) -> Hold:
-    """A device without a network says nothing, so only a word after the visit clears it."""
+def device_state(
+    waiting: int, seen: date, day: date, today: date, *, finished: bool
+) -> DeviceState:
+    """Return what a device's last report means. It was made on `seen`, with `waiting` notes.
+
+    A device without a network reports nothing, so only a report after the visit clears it.
+    """
     if waiting:
-        return Hold.HOLDS
+        return DeviceState.HOLDS
     if today < day:
-        return Hold.READY
+        return DeviceState.READY
     if seen > day or (finished and seen == day):
-        return Hold.CLEAR
-    return Hold.UNHEARD
+        return DeviceState.CLEAR
+    return DeviceState.UNHEARD
 
 
-def look_of(state: str, day: date, today: date, *, awaited: bool) -> str:
-    """Return the word for a visit's state; `awaited`: a device holds notes, or may."""
+def status_of(state: str, day: date, today: date, *, awaited: bool) -> str:
+    """Return the word for a visit's status. `awaited` says that a device may still hold notes."""
     if state != State.OPEN:
         return state
     if day >= today:
@@ -68,6 +74,7 @@ def look_of(state: str, day: date, today: date, *, awaited: bool) -> str:
 
 
 def is_credible(written: date, day: date) -> bool:
+    """Return whether a device's date for a note can be right for a visit on `day`."""
     return (day - written).days <= EARLIEST_DAYS
 
 

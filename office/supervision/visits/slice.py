@@ -16,7 +16,7 @@ from office.supervision import permissions
 from office.supervision.visits import phone, store, views
 from office.supervision.visits.calendar_entries import calendar_entries
 from office.supervision.visits.store import OWN, PATH, WRITERS
-from office.supervision.visits.tables import entries, visits
+from office.supervision.visits.tables import FieldVisit, VisitEntry, entries, visits
 from office.supervision.visits.today import today
 
 ONE, MINE, READERS = f"{PATH}/{{id}}", f"{OWN}/{{id}}", permissions.READ.allowed
@@ -24,21 +24,23 @@ GOING = WithPin(WRITERS | DEPUTIES)  # each handler checks who is on the visit
 FIELDS = 300  # a tick for each of a delegation
 
 
-def _visit(row: Row[Any]) -> Hit:
-    title = store.title_of(LANGUAGES[0], row)
-    return Hit(title, f"{PATH}/{row.id}", joined(row.sites, row.findings), day=row.day)
+def _visit_hit(row: Row[Any]) -> Hit:
+    visit = FieldVisit.from_row(row)
+    title = store.title_of(LANGUAGES[0], visit)
+    return Hit(title, f"{PATH}/{visit.id}", joined(visit.sites, visit.findings), day=visit.day)
 
 
-def _entry(row: Row[Any]) -> Hit:
-    path = f"{PATH}/{row.visit}"
-    return Hit(gist(row.text) or row.site, path, joined(row.text, row.site, row.name))
+def _entry_hit(row: Row[Any]) -> Hit:
+    entry = VisitEntry.from_row(row)
+    path = f"{PATH}/{entry.visit}"
+    return Hit(gist(entry.text) or entry.site, path, joined(entry.text, entry.site, entry.name))
 
 
-def _inside(request: PageRequest) -> ColumnElement[bool]:
+def _readable(request: PageRequest) -> ColumnElement[bool]:
     return visits.c.supervision.in_(permissions.readable(request))
 
 
-_THEIRS = (
+_MEMBER_PAGES = (
     Page(MINE, GOING, phone.page, phone.save_without_script, file=True),
     Page(f"{MINE}/lines", GOING, phone.every, phone.save, file=True, refusing=json_error),
     Page(f"{MINE}/device", GOING, post=phone.device),
@@ -57,16 +59,16 @@ SLICE = Slice(
         Page(f"{ONE}/act", READERS, post=views.act),
         Page(f"{ONE}/papers/{{file}}", READERS, views.paper),
         *views.FILES.pages(),
-        *(replace(page, doors=OWN_DOOR) for page in _THEIRS),
+        *(replace(page, doors=OWN_DOOR) for page in _MEMBER_PAGES),
     ],
     search=[
-        TableSearch("visits.title", visits, _visit, _inside),
+        TableSearch("visits.title", visits, _visit_hit, _readable),
         TableSearch(
             "visits.entry",
             entries,
-            _entry,
+            _entry_hit,
             lambda request: (
-                entries.c.visit.in_(select(visits.c.id).where(_inside(request)))
+                entries.c.visit.in_(select(visits.c.id).where(_readable(request)))
                 & ~entries.c.removed
             ),
         ),

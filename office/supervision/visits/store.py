@@ -10,16 +10,17 @@ from hub.catalogue import text
 from hub.clock import localtime
 from hub.errors import NotFound, UserError
 from hub.meeting.people import Role
+from office.kit.database.records import fetch_first
 from office.kit.formats import parse_id
 from office.kit.rights import actor_of
 from office.kit.shortcuts import or_404
 from office.supervision import permissions
 from office.supervision.tables import supervisions
 from office.supervision.visits.rules import State, require_step
-from office.supervision.visits.tables import devices, entries, visits
+from office.supervision.visits.tables import FieldVisit, devices, entries, visits
 
 if TYPE_CHECKING:
-    from sqlalchemy import Connection, Row, Select
+    from sqlalchemy import Connection, Select
 
     from hub.web.requests import PageRequest
     from office.kit.changes import Change
@@ -30,79 +31,91 @@ WRITERS = permissions.READ.allowed | {Role.DELEGATE}
 BLANK = {"state": State.OPEN, "hosts": "", "host_view": "", "findings": "", "told": {}}
 
 
+class Visit(FieldVisit, frozen=True):
+    """A visit with the title and legal basis of its supervision."""
+
+    title: str
+    basis: str
+
+
 def with_subject() -> Select[Any]:
+    """Select the columns of `Visit`."""
     return select(visits, supervisions.c.title, supervisions.c.basis).join(supervisions)
 
 
-def read(connection: Connection, id: int) -> Row[Any]:
-    return or_404(connection.execute(with_subject().where(visits.c.id == id)).first())
+def read(connection: Connection, id: int) -> Visit:
+    """Return a visit, or raise NotFound."""
+    return or_404(fetch_first(connection, Visit, with_subject().where(visits.c.id == id)))
 
 
-def get_visit(connection: Connection, request: PageRequest) -> Row[Any]:
-    """Return the visit `{id}`. Whoever passes the office's guard reads every supervision."""
+def get_visit(connection: Connection, request: PageRequest) -> Visit:
+    """Return the visit in the address. Whoever passes the office's guard may read all."""
     return read(connection, parse_id(request.path["id"]))
 
 
 def keeps(connection: Connection, request: PageRequest, supervision: int) -> bool:
-    return permissions.holds(connection, supervision, permissions.managed_by(actor_of(request)))
+    """Return whether the user manages a supervision."""
+    return permissions.matches(connection, supervision, permissions.managed_by(actor_of(request)))
 
 
-def get_managed_visit(connection: Connection, request: PageRequest) -> Row[Any]:
-    row = get_visit(connection, request)
-    if not keeps(connection, request, row.supervision):
+def get_managed_visit(connection: Connection, request: PageRequest) -> Visit:
+    visit = get_visit(connection, request)
+    if not keeps(connection, request, visit.supervision):
         raise NotFound
-    return row
+    return visit
 
 
-def people_on(row: Row[Any]) -> list[str]:
+def people_on(visit: FieldVisit) -> list[str]:
     """Return those who go and have an account."""
-    return [entry["person"] for entry in row.going if entry["person"]]
+    return [member["person"] for member in visit.going if member["person"]]
 
 
-def writes(connection: Connection, request: PageRequest, row: Row[Any]) -> bool:
-    """Say whether the user may write notes on a visit.
+def writes(connection: Connection, request: PageRequest, visit: Visit) -> bool:
+    """Return whether the user may write notes on a visit.
 
     Somebody who is taken off the delegation can still hand in what their device holds, but not
     somebody who has left the council.
     """
     person = request.session.person
-    if not (request.user.roles & WRITERS or request.user.own_posts()):
+    is_in_council = request.user.roles & WRITERS or request.user.own_posts()
+    if not is_in_council:
         return False
-    return (
-        person in people_on(row)
-        or permissions.holds(
-            connection, row.supervision, permissions.worked_on_by(actor_of(request))
-        )
-        or bool(connection.scalar(select(devices.c.id).filter_by(visit=row.id, person=person)))
-    )
+    if person in people_on(visit):
+        return True
+    works_on = permissions.worked_on_by(actor_of(request))
+    if permissions.matches(connection, visit.supervision, works_on):
+        return True
+    own_devices = select(devices.c.id).filter_by(visit=visit.id, person=person)
+    return bool(connection.scalar(own_devices))
 
 
-def get_writable_visit(connection: Connection, request: PageRequest) -> Row[Any]:
-    row = get_visit(connection, request)
-    if not writes(connection, request, row):
+def get_writable_visit(connection: Connection, request: PageRequest) -> Visit:
+    visit = get_visit(connection, request)
+    if not writes(connection, request, visit):
         raise NotFound
-    return row
+    return visit
 
 
-def require_open(row: Row[Any]) -> None:
-    if row.state != State.OPEN:
+def require_open(visit: Visit) -> None:
+    if visit.state != State.OPEN:
         raise UserError("visits.moved_on")
 
 
-def move(tx: Change, row: Row[Any], to: State) -> None:
+def move(tx: Change, visit: Visit, to: State) -> None:
+    """Move a visit to another state. Closing it fixes which entries its record holds."""
     today = localtime(tx.now).date()
-    require_step(row.state, to, row.day, today)
-    closed_at = row.closed_at
+    require_step(visit.state, to, visit.day, today)
+    closed_at = visit.closed_at
     if closed_at is None:
         closed_at = tx.connection.scalar(select(func.max(entries.c.id))) or 0
     tx.update(
         visits,
-        row.id,
+        visit.id,
         state=to,
         closed_at=closed_at if to in (State.CLOSED, State.SIGNED) else None,
         signed_on=today if to is State.SIGNED else None,
     )
 
 
-def title_of(language: str, row: Row[Any]) -> str:
-    return text(language, "visits.at", place=row.place)
+def title_of(language: str, visit: FieldVisit) -> str:
+    return text(language, "visits.at", place=visit.place)

@@ -1,5 +1,8 @@
 """Field visits, what was noted on them, and what each device last said that it holds."""
 
+from datetime import date
+from typing import Any
+
 from sqlalchemy import (
     JSON,
     BigInteger,
@@ -14,6 +17,7 @@ from sqlalchemy import (
 )
 
 from db.tables import office
+from office.kit.database.records import Record
 from office.kit.derived_columns import text_columns
 from office.kit.files.tables import files
 from office.supervision.tables import supervisions
@@ -33,6 +37,30 @@ visits = Table(
     sqlite_autoincrement=True,
 )
 
+
+class FieldVisit(Record, frozen=True):
+    """A delegation's visit to a place."""
+
+    stored_in = visits
+
+    id: int
+    supervision: int
+    day: date
+    place: str
+    sites: str
+    departure: str
+    gathering: str
+    programme: str
+    state: str
+    going: list[dict[str, str]]
+    hosts: str
+    host_view: str
+    findings: str
+    told: dict[str, dict[str, Any]]
+    closed_at: int | None
+    signed_on: date | None
+
+
 # A removed entry stays, so that a late copy of it brings nothing back.
 entries = Table(
     "field_visit_entry",
@@ -50,6 +78,28 @@ entries = Table(
     sqlite_autoincrement=True,
 )
 
+
+class VisitEntry(Record, frozen=True):
+    """A note or a photo that somebody took on a visit."""
+
+    stored_in = entries
+
+    id: int
+    visit: int
+    person: str
+    key: str
+    name: str
+    kind: str
+    site: str
+    text: str
+    revision: int
+    at: int
+    photo: str | None
+    small: str | None
+    removed: bool
+    omitted: bool
+
+
 # Not logged.
 devices = Table(
     "field_visit_device",
@@ -61,3 +111,17 @@ devices = Table(
     Column("finished", Boolean, nullable=False),
     Column("seen_at", BigInteger, nullable=False),
 )
+
+
+class VisitDevice(Record, frozen=True):
+    """What one person's device last reported about its unsent notes."""
+
+    stored_in = devices
+
+    id: str
+    visit: int
+    person: str
+    name: str
+    waiting: int
+    finished: bool
+    seen_at: int

@@ -26,5 +26,6 @@ def _counts(ids: tuple[int, ...], today: date) -> Select[int, int, int]:
 
 
 def visits_made(connection: Connection, ids: list[int], today: date) -> dict[int, Tally]:
+    """Count each supervision's visits that are not cancelled, and those that were made."""
     rows = connection.execute(_counts(tuple(ids), today))
     return {id: Tally(done, total, total - done) for id, done, total in rows}

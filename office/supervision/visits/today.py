@@ -8,12 +8,14 @@ from typing import TYPE_CHECKING, Any
 from hub.catalogue import text
 from office.kit.council.cached_sql import cached_sql
 from office.kit.council.workspace_sql import in_workspace
+from office.kit.database.records import fetch_all
 from office.kit.today import Todo
 from office.supervision.tables import supervisions
 from office.supervision.visits import store
 from office.supervision.visits.notifications import GOING, HOST
 from office.supervision.visits.overview import build_visit_views
-from office.supervision.visits.rules import Hold, State
+from office.supervision.visits.rules import DeviceState, State
+from office.supervision.visits.store import Visit
 from office.supervision.visits.tables import visits
 
 if TYPE_CHECKING:
@@ -27,8 +29,13 @@ if TYPE_CHECKING:
 AHEAD, BACK = timedelta(days=14), timedelta(days=90)
 
 
+class _OwnedVisit(Visit, frozen=True):
+    owner: str  # who entered its supervision
+
+
 @cached_sql
 def _unsigned_near(day: date) -> Select[Any]:
+    """Select the visits of the last and the coming weeks whose record is not signed."""
     near = store.with_subject().where(visits.c.day.between(day - BACK, day + AHEAD))
     near = near.where(visits.c.state != State.SIGNED, in_workspace(supervisions)).add_columns(
         supervisions.c.owner
@@ -39,30 +46,38 @@ def _unsigned_near(day: date) -> Select[Any]:
 def today(request: PageRequest) -> Iterator[Todo]:
     person = request.session.person
     with request.site.office.connect() as connection:
-        rows = connection.execute(_unsigned_near(request.today)).all()
-        own = [row for row in rows if row.owner == person or person in store.people_on(row)]
+        near = fetch_all(connection, _OwnedVisit, _unsigned_near(request.today))
+        own = [
+            stored for stored in near if stored.owner == person or person in store.people_on(stored)
+        ]
         visit_views = build_visit_views(connection, request, own) if own else []
-    for visit_view in visit_views:
-        yield from _to_go(request, visit_view)
-        yield from _to_keep(request, visit_view) if visit_view.row.owner == person else ()
+    for stored, visit_view in zip(own, visit_views, strict=True):
+        yield from _member_todos(request, visit_view)
+        yield from _owner_todos(request, visit_view) if stored.owner == person else ()
 
 
-def _to_go(request: PageRequest, visit: VisitView) -> Iterator[Todo]:
-    row, holder = visit.row, visit.holders.get(request.session.person)
-    told = request.session.person in row.told.get(GOING, {}).get("people", ())
-    path = f"{store.OWN}/{row.id}"
-    if visit.ahead and told and row.state == State.OPEN:
+def _member_todos(request: PageRequest, visit: VisitView) -> Iterator[Todo]:
+    """Yield what a member must do: go on the visit, or send the notes in their device."""
+    stored, holder = visit.stored, visit.holders.get(request.session.person)
+    was_notified = request.session.person in stored.told.get(GOING, {}).get("people", ())
+    path = f"{store.OWN}/{stored.id}"
+    if visit.ahead and was_notified and stored.state == State.OPEN:
         yield _todo(request, visit, "open", path, dated=True)
-    elif holder and holder.hold in (Hold.HOLDS, Hold.UNHEARD) and row.state == State.OPEN:
+    elif (
+        holder
+        and holder.state in (DeviceState.HOLDS, DeviceState.UNHEARD)
+        and stored.state == State.OPEN
+    ):
         yield _todo(request, visit, "send", path)
 
 
-def _to_keep(request: PageRequest, visit: VisitView) -> Iterator[Todo]:
+def _owner_todos(request: PageRequest, visit: VisitView) -> Iterator[Todo]:
+    """Yield what the supervision's owner must do: notify people, or close or sign the record."""
     if visit.owes(HOST) or visit.owes(GOING):
         yield _todo(request, visit, "tell", visit.path, dated=True)
-    elif visit.look in ("drafting", "awaited", "closed"):
-        action = "sign" if visit.look == "closed" else "close"
-        yield _todo(request, visit, action, visit.path, waiting=visit.look != "drafting")
+    elif visit.status in ("drafting", "awaited", "closed"):
+        action = "sign" if visit.status == "closed" else "close"
+        yield _todo(request, visit, action, visit.path, waiting=visit.status != "drafting")
 
 
 def _todo(
@@ -74,12 +89,14 @@ def _todo(
     dated: bool = False,
     waiting: bool = False,
 ) -> Todo:
-    language, row = request.user.language, visit.row
+    language, stored = request.user.language, visit.stored
     return Todo(
-        title=store.title_of(language, row),
-        detail=text(language, f"visits.todo_{action}_about", when=visit.when, hour=row.departure),
+        title=store.title_of(language, stored),
+        detail=text(
+            language, f"visits.todo_{action}_about", when=visit.when, hour=stored.departure
+        ),
         act=text(language, f"visits.todo_{action}"),
         path=path,
-        due=row.day if dated else None,
+        due=stored.day if dated else None,
         waiting=waiting,
     )

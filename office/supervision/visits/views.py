@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 from msgspec.structs import replace
 from sqlalchemy import true
@@ -21,26 +21,33 @@ from office.supervision.visits import notes, notifications, papers, store
 from office.supervision.visits.forms import PlanForm, RecordForm
 from office.supervision.visits.overview import build_visit_views
 from office.supervision.visits.rules import State
-from office.supervision.visits.store import PATH
+from office.supervision.visits.store import PATH, Visit
 from office.supervision.visits.tables import entries, visits
 
 if TYPE_CHECKING:
-    from sqlalchemy import ColumnElement, Connection, Row
+    from sqlalchemy import ColumnElement, Connection
     from starlette.responses import Response
 
     from hub.web.requests import PageRequest
     from office.kit.changes import Change
 
 
-def _filed_by(request: PageRequest) -> ColumnElement[bool]:
-    """Everybody inside reads the files; a form changes them, which is for its keepers."""
+class _Topic(NamedTuple):
+    """The supervision for which a visit is planned."""
+
+    id: int
+    title: str
+
+
+def _check_file_access(request: PageRequest) -> ColumnElement[bool]:
+    """Let all inside read a visit's files, but only its supervision's managers change them."""
     if request.form:
         with request.site.office.connect() as connection:
             store.get_managed_visit(connection, request)
     return true()
 
 
-FILES = Attachments(visits, PATH, permissions.READ, permissions.READ, narrow=_filed_by)
+FILES = Attachments(visits, PATH, permissions.READ, permissions.READ, narrow=_check_file_access)
 
 
 def plan(request: PageRequest) -> Response:
@@ -48,94 +55,96 @@ def plan(request: PageRequest) -> Response:
     if request.form and (saved := run_idempotent(request, lambda tx: _save_plan(tx, request))):
         return request.redirect(f"{PATH}/{saved}?done={submission_key(request)}")
     with request.site.office.connect() as connection:
-        subject, row, form = _planning(connection, request)
-        return render_form(request, form, "visits/plan.html", row=row, subject=subject)
+        subject, visit, form = _planning(connection, request)
+        return render_form(request, form, "visits/plan.html", row=visit, subject=subject)
 
 
 def _planning(
     connection: Connection, request: PageRequest
-) -> tuple[dict[str, Any], Row[Any] | None, PlanForm]:
-    row = None
+) -> tuple[_Topic, Visit | None, PlanForm]:
+    """Return the supervision, the visit if it exists already, and the form of its plan."""
+    visit = None
     if request.user.path.startswith(PATH):
-        row = store.get_managed_visit(connection, request)
-        store.require_open(row)
-        subject = {"id": row.supervision, "title": row.title}
+        visit = store.get_managed_visit(connection, request)
+        store.require_open(visit)
+        subject = _Topic(visit.supervision, visit.title)
     else:
-        subject = dict(
-            permissions.get_supervision(
-                connection, request, permissions.managed_by(actor_of(request))
-            )
-        )
-        check_open(subject)
-    return subject, row, PlanForm(connection, request, subject["id"], row)
+        managed = permissions.managed_by(actor_of(request))
+        supervision = permissions.get_supervision(connection, request, managed)
+        check_open(supervision)
+        subject = _Topic(supervision.id, supervision.title)
+    return subject, visit, PlanForm(connection, request, subject.id, visit)
 
 
 def _save_plan(tx: Change, request: PageRequest) -> int | None:
-    subject, row, form = _planning(tx.connection, request)
+    subject, visit, form = _planning(tx.connection, request)
     if not form.accepted():
         return None
-    if row is None:
-        return int(tx.insert(visits, supervision=subject["id"], **store.BLANK, **form.columns()))
-    tx.update(visits, row.id, **form.columns())
-    return int(row.id)
+    if visit is None:
+        return int(tx.insert(visits, supervision=subject.id, **store.BLANK, **form.columns()))
+    tx.update(visits, visit.id, **form.columns())
+    return visit.id
 
 
 def wording(request: PageRequest) -> Response:
+    """Show or save the words of a visit's record."""
     if request.form and (saved := run_idempotent(request, lambda tx: _save_wording(tx, request))):
         return request.redirect(f"{PATH}/{saved}?done={submission_key(request)}")
     with request.site.office.connect() as connection:
-        row = store.get_managed_visit(connection, request)
-    form = RecordForm(request.user.language, request.form or None, row._mapping)
-    error = None if row.state == State.OPEN else UserError("visits.moved_on")
-    return render_form(request, form, "visits/wording.html", row=row, refusal=error)
+        visit = store.get_managed_visit(connection, request)
+    form = RecordForm(request.user.language, request.form or None, visit.as_dict())
+    error = None if visit.state == State.OPEN else UserError("visits.moved_on")
+    return render_form(request, form, "visits/wording.html", row=visit, refusal=error)
 
 
 def _save_wording(tx: Change, request: PageRequest) -> int | None:
-    row = store.get_managed_visit(tx.connection, request)
-    form = RecordForm(request.user.language, request.form, row._mapping)
-    if row.state != State.OPEN or not form.accepted():
+    visit = store.get_managed_visit(tx.connection, request)
+    form = RecordForm(request.user.language, request.form, visit.as_dict())
+    if visit.state != State.OPEN or not form.accepted():
         return None
-    tx.update(visits, row.id, **form.data)
-    return int(row.id)
+    tx.update(visits, visit.id, **form.data)
+    return visit.id
 
 
 def one(request: PageRequest) -> Response:
+    """Show a visit with its notes, its record and its people."""
     with request.site.office.connect() as connection:
-        row = store.get_visit(connection, request)
-        visit, noted = (
-            build_visit_views(connection, request, [row])[0],
-            notes.of_visit(connection, row.id),
+        visit = store.get_visit(connection, request)
+        view, noted = (
+            build_visit_views(connection, request, [visit])[0],
+            notes.of_visit(connection, visit.id),
         )
-        keeps = store.keeps(connection, request, row.supervision)
+        keeps = store.keeps(connection, request, visit.supervision)
         values: dict[str, Any] = {
-            "grouped": papers.by_site(row, noted),
-            "late": [entry.id for entry in noted if notes.is_late(row, entry)],
+            "grouped": papers.by_site(visit, noted),
+            "late": [entry.id for entry in noted if notes.is_late(visit, entry)],
             "done": get_action_summary(connection, request, visits),
-            "writes": store.writes(connection, request, row),
-            "officials": visit.ahead and notifications.officials_of(connection, row, request.now),
+            "writes": store.writes(connection, request, visit),
+            "officials": view.ahead and notifications.officials_of(connection, visit, request.now),
         }
-    files = FILES.panel(request, row)
+    files = FILES.panel(request, visit)
     files = files if keeps else replace(files, may_change=False, may_add=False, removed=())
     return render(
-        request, "visits/one.html", visit=visit, row=row, keeps=keeps, files=files, **values
+        request, "visits/one.html", visit=view, row=visit, keeps=keeps, files=files, **values
     )
 
 
 def act(request: PageRequest) -> Response:
+    """Handle a button of a visit's page: change its state, notify, omit an entry, or undo."""
     with request.site.office.connect() as connection:
-        row = store.get_managed_visit(connection, request)
+        visit = store.get_managed_visit(connection, request)
     name = request.form.get("act", "")
     if "undo" in request.form:
-        return _undo(request, row)
+        return _undo(request, visit)
     if name in tuple(State):
-        run_idempotent(request, lambda tx: _move(tx, row.id, State(name)))
-        return request.redirect(f"{PATH}/{row.id}?done={submission_key(request)}")
+        run_idempotent(request, lambda tx: _move(tx, visit.id, State(name)))
+        return request.redirect(f"{PATH}/{visit.id}?done={submission_key(request)}")
     # These change nothing when they come again, and a notice cannot be taken back.
     with change(request.site.office, request.acting_user, request.now) as tx:
         if name in (notifications.GOING, notifications.HOST):
-            notifications.notify_audience(tx, store.read(tx.connection, row.id), name)
-            return request.redirect(f"{PATH}/{row.id}")
-        return request.redirect(f"{PATH}/{row.id}#entry-{_omit(tx, request)}")
+            notifications.notify_audience(tx, store.read(tx.connection, visit.id), name)
+            return request.redirect(f"{PATH}/{visit.id}")
+        return request.redirect(f"{PATH}/{visit.id}#entry-{_omit(tx, request)}")
 
 
 def _move(tx: Change, id: int, to: State) -> bool:
@@ -144,28 +153,30 @@ def _move(tx: Change, id: int, to: State) -> bool:
 
 
 def _omit(tx: Change, request: PageRequest) -> int:
-    row, id = (
+    """Leave an entry out of the record, or put it back. Return its id."""
+    visit, id = (
         store.get_visit(tx.connection, request),
         parse_id(request.form.get("omit", request.form.get("keep", ""))),
     )
-    store.require_open(row)
-    if not notes.of_visit(tx.connection, row.id, id=id):
+    store.require_open(visit)
+    if not notes.of_visit(tx.connection, visit.id, id=id):
         raise NotFound
     tx.update(entries, id, omitted="omit" in request.form)
     return id
 
 
-def _undo(request: PageRequest, row: Row[Any]) -> Response:
+def _undo(request: PageRequest, visit: Visit) -> Response:
     undo_action(request, visits, entries)
     try:
         with request.site.office.connect() as connection:
-            store.read(connection, row.id)
+            store.read(connection, visit.id)
     except UserError:  # it was its planning that was taken back
-        return request.redirect(f"{permissions.PATH}/{row.supervision}")
-    return request.redirect(f"{PATH}/{row.id}?done={submission_key(request)}")
+        return request.redirect(f"{permissions.PATH}/{visit.supervision}")
+    return request.redirect(f"{PATH}/{visit.id}?done={submission_key(request)}")
 
 
 def paper(request: PageRequest) -> Response:
+    """Send a visit's programme or record."""
     with request.site.office.connect() as connection:
-        row = store.get_visit(connection, request)
-    return papers.as_download(request, row, papers.PROGRAMME, papers.RECORD)
+        visit = store.get_visit(connection, request)
+    return papers.as_download(request, visit, papers.PROGRAMME, papers.RECORD)

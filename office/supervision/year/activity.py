@@ -14,9 +14,10 @@ from office.documents.rules import Kind as FileKind
 from office.documents.rules import State as FileState
 from office.documents.tables import documents, renditions, versions
 from office.kit.council.workspace_sql import in_workspace
+from office.kit.database.records import fetch_all
 from office.kit.hooks import SupervisionWork
 from office.kit.registry import active_slices
-from office.kit.rights.tables import post, unit
+from office.kit.rights.tables import Unit, post, unit
 from office.kit.tables.words import normalize_text
 from office.paperwork.drafts import say
 from office.record.life.draft_items import DRAFTS_WITH_ITEMS
@@ -33,33 +34,37 @@ if TYPE_CHECKING:
 
     from hub.web.users import Site
     from office.supervision.year.rules import Period
-    from office.supervision.year.store import Body
+    from office.supervision.year.store import ProgrammeBody
 
 
 def under_way(period: Period) -> ColumnElement[bool]:
-    """From its first day to its conclusion. One that was closed before it began never was."""
-    it = supervisions.c
+    """Return the condition that a supervision runs during a period.
+
+    It runs from its first day to its conclusion. One that was closed before it began never ran.
+    """
+    columns = supervisions.c
     concluded = select(papers.c.supervision).where(
         papers.c.kind == Kind.CONCLUSION, papers.c.day < period.first
     )
-    lasting = it.closed_on.is_(None) | (
-        (it.closed_on >= period.first) & (it.closed_on >= it.first_day)
+    lasting = columns.closed_on.is_(None) | (
+        (columns.closed_on >= period.first) & (columns.closed_on >= columns.first_day)
     )
     return (
         in_workspace(supervisions)
-        & (it.first_day <= period.last)
+        & (columns.first_day <= period.last)
         & lasting
-        & it.id.not_in(concluded)
+        & columns.id.not_in(concluded)
     )
 
 
 def _held_in(period: Period) -> ColumnElement[bool]:
+    """Return the condition that a post was held at some time in a period."""
     lasting = post.c.last_day.is_(None) | (post.c.last_day >= period.first)
     return (post.c.first_day <= period.last) & lasting
 
 
 def _through_groups(period: Period) -> Select[Any]:
-    """A delegate reports through their group. Select such supervisions with the group's id."""
+    """Select each delegate's own supervision with the group through which they report."""
     return (
         select(members.c.supervision, post.c.unit)
         .join_from(members, post, post.c.person == members.c.person)
@@ -71,8 +76,11 @@ def _through_groups(period: Period) -> Select[Any]:
     )
 
 
-def carried_out_by(body: Body, period: Period) -> ColumnElement[bool]:
-    """The Standing Committee's reports sum up everybody's."""
+def carried_out_by(body: ProgrammeBody, period: Period) -> ColumnElement[bool]:
+    """Return the condition that a supervision belongs in a body's reports.
+
+    Those of the Standing Committee cover all supervisions.
+    """
     if body.kind == STANDING_COMMITTEE:
         return true()
     own = _through_groups(period).where(post.c.unit == body.unit)
@@ -82,15 +90,19 @@ def carried_out_by(body: Body, period: Period) -> ColumnElement[bool]:
 
 
 def active_units(connection: Connection, period: Period) -> set[int]:
+    """Return the committees and groups that have a supervision to report for a period."""
     own = select(supervisions.c.unit).where(under_way(period), supervisions.c.unit.is_not(None))
     of_delegates = _through_groups(period).where(under_way(period))
     return {*connection.scalars(own), *(row.unit for row in connection.execute(of_delegates))}
 
 
 def hearings_and_questioning(
-    site: Site, body: Body, period: Period
+    site: Site, body: ProgrammeBody, period: Period
 ) -> Iterator[tuple[date, str, str]]:
-    """Yield the day, the activity and who held it. A private meeting's name is not copied."""
+    """Yield the day, kind and holder of each hearing or questioning of a body in a period.
+
+    The name of a private meeting is not copied.
+    """
     schedule = site.sessions.schedule()
     for number in reversed(schedule.latest_first):
         outline = schedule.outlines[number]
@@ -110,7 +122,7 @@ def hearings_and_questioning(
 
 
 def other_work(
-    connection: Connection, site: Site, body: Body, period: Period
+    connection: Connection, site: Site, body: ProgrammeBody, period: Period
 ) -> list[SupervisionWork]:
     """Return the appraisals, and the work that other slices keep, by day."""
     found = list(_appraisals(connection, site, period))
@@ -125,9 +137,12 @@ def other_work(
 
 
 def _appraisals(connection: Connection, site: Site, period: Period) -> Iterator[SupervisionWork]:
-    """Read them from the dossiers. A title is not copied, since its item may become a secret."""
+    """Yield each verification report of the period, as the sessions' dossiers have them.
+
+    Its title is not copied, because its item may become a secret.
+    """
     schedule = site.sessions.schedule()
-    committees = connection.execute(select(unit).filter_by(kind="committee")).all()
+    committees = fetch_all(connection, Unit, select(unit).filter_by(kind="committee"))
     assigned = {
         (row.session, row.item): row.committee for row in connection.execute(DRAFTS_WITH_ITEMS)
     }
@@ -147,7 +162,11 @@ def _appraisals(connection: Connection, site: Site, period: Period) -> Iterator[
         if is_repeat or not period.first <= day <= period.last:
             continue
         by = row.body or assigned.get((row.session, row.item), "")
-        named = (one.id for one in committees if normalize_text(one.name) in normalize_text(by))
+        named = (
+            committee.id
+            for committee in committees
+            if normalize_text(committee.name) in normalize_text(by)
+        )
         name = schedule.names[row.session]
         title = say("year.paper_appraisal", number=row.document_number, session=name)
         yield SupervisionWork(day, " ".join(title.split()), by, max(named, default=None))

@@ -36,7 +36,10 @@ MINUTES = 10
 
 
 class Filing(NamedTuple):
-    """`session` has the draft, and `current` says that its words are still the programme's."""
+    """Where the council's draft resolution can be filed, and the `session` that has it.
+
+    `current` says that the filed words are still those of the programme.
+    """
 
     choices: dict[int, str]
     session: int | None = None
@@ -53,6 +56,7 @@ class Unreported(NamedTuple):
 
 
 def unreported_changes(site: Site, programme: Programme) -> Unreported | None:
+    """Return the adopted changes that no agenda has yet, if a session is coming to hear them."""
     changes = {programme.agenda_subject(number): number for number in programme.adopted if number}
     if programme.body.kind != COUNCIL or not changes:
         return None
@@ -74,7 +78,9 @@ def report_changes(request: PageRequest, programme: Programme) -> None:
         return
     session = get_session_by_number(request, unreported.session).number
     subjects = [programme.agenda_subject(number) for number in programme.decisions if number]
-    shared = {one.item.id for one in placements(request.site, subjects) if one.session == session}
+    shared = {
+        placed.item.id for placed in placements(request.site, subjects) if placed.session == session
+    }
     for number in unreported.rounds:
         matter = Matter(
             programme.agenda_subject(number),
@@ -89,6 +95,7 @@ def report_changes(request: PageRequest, programme: Programme) -> None:
 
 
 def filing_of(request: PageRequest, programme: Programme) -> Filing | None:
+    """Return where the council's draft resolution stands, or None if none is to be filed."""
     if not (programme.is_for_council(programme.round) and programme.pending):
         return None
     schedule = request.site.sessions.schedule()
@@ -108,7 +115,10 @@ def filing_of(request: PageRequest, programme: Programme) -> Filing | None:
 
 
 def file_draft(request: PageRequest, programme: Programme, session: int) -> None:
-    """Each step is skipped if it is done, so a second press changes nothing."""
+    """Put the council's programme on a session's agenda, and file its draft resolution.
+
+    Each step is skipped if it is done, so a second press changes nothing.
+    """
     filing = filing_of(request, programme)
     if filing is None or session not in filing.choices:
         raise UserError("year.moved_on")
@@ -135,6 +145,7 @@ def file_draft(request: PageRequest, programme: Programme, session: int) -> None
 def _add_to_dossier(
     tx: Change, programme: Programme, facts: Facts, digest: str, words: str
 ) -> None:
+    """File the typeset draft as a new version, unless these `words` are filed already."""
     refuse_paper_item(tx, facts.session, facts.item)
     place = {"session": facts.session, "item": facts.item}
     document = tx.connection.scalar(select(documents.c.id).filter_by(**place, title=facts.title))

@@ -23,19 +23,23 @@ if TYPE_CHECKING:
 
 
 def opening_of(outline: Outline) -> date | None:
-    """A rehearsal has no day in law."""
+    """Return the day on which a session opens. A rehearsal has none in law."""
     starts = first_day(outline)[:10]
     return date.fromisoformat(starts) if starts and outline.mark is not Mark.REHEARSAL else None
 
 
 def regular_openings(schedule: Schedule) -> list[date]:
+    """Return the opening days of the council's regular sessions."""
     sessions = (schedule.outlines[number] for number in schedule.plenary)
     regular = (outline for outline in sessions if is_regular_session(outline.session))
     return [day for day in map(opening_of, regular) if day]
 
 
 class LegalDays:
-    """A day is None while the session or the decision that it counts from is unknown."""
+    """The legal deadlines of one year's programmes.
+
+    A day is None while the session or the decision that it counts from is unknown.
+    """
 
     def __init__(
         self, connection: Connection, schedule: Schedule, programmes: Mapping[str, Programme]
@@ -48,9 +52,11 @@ class LegalDays:
 
     @property
     def proposals(self) -> date | None:
+        """The last day for proposals."""
         return self._before("programme_proposals", self.adopting_session)
 
     def adoption(self, kind: str) -> date | None:
+        """Return the day by which a body of this kind must adopt its programme."""
         if kind in rules.DECEMBER_DAYS:
             return date(self._year - 1, 12, rules.DECEMBER_DAYS[kind])
         if kind == STANDING_COMMITTEE:
@@ -59,10 +65,14 @@ class LegalDays:
 
     @property
     def plan(self) -> date | None:
+        """The last day for the Standing Committee's plan."""
         return self._after("programme_plan", STANDING_COMMITTEE)
 
     def report(self, kind: str) -> date | None:
-        """The Standing Committee sums up the others' reports at the session itself."""
+        """Return the day by which a body of this kind must report on its year.
+
+        The Standing Committee sums up the others' reports at the session itself.
+        """
         if kind == STANDING_COMMITTEE:
             return self.reporting_session
         return self._before("programme_report", self.reporting_session)
@@ -71,5 +81,6 @@ class LegalDays:
         return self._deadlines.before(code, opening).day if opening else None
 
     def _after(self, code: str, key: str) -> date | None:
+        """Return a deadline that counts from the adoption of the programme `key`."""
         adopted = self._programmes[key].adopted.get(0)
-        return self._deadlines.due(code, adopted.day).day if adopted else None
+        return self._deadlines.due(code, adopted.day).day if adopted and adopted.day else None

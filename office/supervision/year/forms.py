@@ -29,7 +29,7 @@ class PeriodForm(Form):
 
 
 class ProposalForm(PeriodForm):
-    """A select field without `choices` is left out, and so are the fields in `without`."""
+    """A proposal. Select fields without `choices`, and the fields in `without`, are left out."""
 
     title = TextField("year.subject", required=True, width=6, longest=300)
     programme = NamedChoiceField("year.for_programme", {}, required=True)
@@ -51,7 +51,7 @@ class ProposalForm(PeriodForm):
         self,
         language: str,
         sent: Mapping[str, str] | None,
-        stored: Mapping[Any, Any] | None,
+        stored: Mapping[str, Any] | None,
         choices: Mapping[str, Mapping[str, str]],
         years: range,
         without: tuple[str, ...] = (),
@@ -77,7 +77,7 @@ class ProposalForm(PeriodForm):
             raise Invalid(field, "supervision.too_many_lines", most=MOST_BODIES)
 
     def columns(self, connection: Connection) -> dict[str, Any]:
-        """Bodies get their registered names, by which clashes are found."""
+        """Return the values to store. Bodies get their registered names, so that clashes show."""
         own = ("title", "activity", "first_day", "last_day", "reason", "scope")
         typed, directory = self.data, Directory(connection)
         names = dict.fromkeys(directory.body(name)["body"] for name in names_in(typed["bodies"]))

@@ -11,12 +11,15 @@ from hub.clock import localtime
 from hub.errors import UserError
 from office.agenda.links import forget_links, item_column
 from office.kit.council.workspace_sql import in_workspace
+from office.kit.database.records import fetch_all
 from office.kit.derived_columns import empty_text_values
-from office.kit.formats import parse_id
 from office.kit.notices import notify
+from office.kit.rights.tables import Unit
+from office.kit.subjects import Subject
 from office.kit.tables.words import normalize_text
 from office.kit.unit_merge import reassign_rows
 from office.outgoing.operations import active_edition
+from office.outgoing.tables import OutgoingPaper
 from office.paperwork.drafts import say
 from office.supervision import hooks
 from office.supervision import store as supervision_store
@@ -24,10 +27,15 @@ from office.supervision.amending import set_bodies
 from office.supervision.forms import names_in
 from office.supervision.overseers import put_in_charge
 from office.supervision.rules import COUNCIL, DELEGATE
-from office.supervision.tables import supervisions
+from office.supervision.tables import Supervision, supervisions
 from office.supervision.year import store
 from office.supervision.year.rules import THEMATIC, Action, Line, State
-from office.supervision.year.tables import decisions, proposals
+from office.supervision.year.tables import (
+    ProgrammeDecision,
+    ProgrammeProposal,
+    decisions,
+    proposals,
+)
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
@@ -42,7 +50,10 @@ MOST_UNDECIDED = 50  # of one person, in one programme
 
 
 def is_locked(connection: Connection, programme: Programme) -> bool:
-    """What is being signed stays as it is. The council may still amend what is submitted to it."""
+    """Return whether the open round's paper is being signed, so that the round cannot change.
+
+    The council's own programme is never locked: it may still amend what is submitted to it.
+    """
     subject = programme.subject("programme", programme.round)
     signing = active_edition(connection, subject) is not None
     return signing and not programme.is_for_council(programme.round)
@@ -54,7 +65,8 @@ def check_unlocked(connection: Connection, programme: Programme) -> None:
 
 
 def propose(tx: Change, programme: Programme, **values: Any) -> int:
-    if sum(row["owner"] == tx.by.actor for row in programme.undecided) >= MOST_UNDECIDED:
+    """Store a proposal for a programme, and return its id."""
+    if sum(proposal.owner == tx.by.actor for proposal in programme.undecided) >= MOST_UNDECIDED:
         raise UserError("year.too_many", count=MOST_UNDECIDED)
     usual = {
         "year": programme.year,
@@ -74,127 +86,148 @@ def change_line(tx: Change, programme: Programme, line: Line, **values: Any) -> 
     if not programme.round:
         raise UserError("year.adopt_first")
     for earlier in programme.pending:
-        if earlier["target"] == line.proposal["id"]:
-            tx.delete(proposals, earlier["id"])
-    same = {"target": line.proposal["id"], "first_day": line.first_day, "last_day": line.last_day}
+        if earlier.target == line.proposal.id:
+            tx.delete(proposals, earlier.id)
+    same = {"target": line.proposal.id, "first_day": line.first_day, "last_day": line.last_day}
     return propose(tx, programme, **same | values, state=State.ACCEPTED, round=programme.round)
 
 
-def accept(tx: Change, programme: Programme, row: Mapping[Any, Any]) -> None:
+def accept(tx: Change, programme: Programme, proposal: ProgrammeProposal) -> None:
+    """Put a proposal into the open round. A delegate's own takes effect at once."""
     check_unlocked(tx.connection, programme)
-    tx.update(proposals, row["id"], state=State.ACCEPTED, round=programme.round, remark="")
+    tx.update(proposals, proposal.id, state=State.ACCEPTED, round=programme.round, remark="")
     if programme.body.kind == DELEGATE:
-        _follow(tx, Line(row, row["first_day"], row["last_day"]), tx.by.actor)
+        _sync_supervision(tx, Line(proposal, proposal.first_day, proposal.last_day), tx.by.actor)
 
 
 def set_aside(
-    tx: Change, programme: Programme, row: Mapping[Any, Any], state: State, remark: str = ""
+    tx: Change, programme: Programme, proposal: ProgrammeProposal, state: State, remark: str = ""
 ) -> None:
-    if row["state"] == State.ACCEPTED:
+    """Decline or withdraw a proposal, notify its author, and close its supervision if any."""
+    if proposal.state == State.ACCEPTED:
         check_unlocked(tx.connection, programme)
-    tx.update(proposals, row["id"], state=state, round=None, remark=remark)
-    if row["owner"] != tx.by.actor and row["action"] == Action.ADD:
-        link = store.OWN if row["person"] == row["owner"] else programme.path
-        words = {"title": row["title"], "reason": remark}
-        notify(tx.connection, row["owner"], "year.notice_declined", tx.now, link=link, **words)
+    tx.update(proposals, proposal.id, state=state, round=None, remark=remark)
+    if proposal.owner != tx.by.actor and proposal.action == Action.ADD:
+        link = store.OWN if proposal.person == proposal.owner else programme.path
+        words: dict[str, Any] = {"title": proposal.title, "reason": remark}
+        notify(tx.connection, proposal.owner, "year.notice_declined", tx.now, link=link, **words)
     # Its paper may have been annulled after it had taken effect.
-    if row["supervision"]:
-        _close(tx, row["supervision"], remark or say("year.state_withdrawn"))
+    if proposal.supervision:
+        _close(tx, proposal.supervision, remark or say("year.state_withdrawn"))
 
 
 def set_decision(tx: Change, programme: Programme, number: int, **values: Any) -> None:
-    if row := programme.decisions.get(number):
-        tx.update(decisions, row.id, **values)
+    """Update the decision of a round, or insert it."""
+    if decision := programme.decisions.get(number):
+        tx.update(decisions, decision.id, **values)
     else:
         own = {"year": programme.year, "programme": programme.body.key, "round": number}
         tx.insert(decisions, **{"notation": ""} | values, **own)
 
 
 def adopt(
-    tx: Change, programme: Programme, number: int, notation: str, day: date, paper: Row[Any] | None
+    tx: Change,
+    programme: Programme,
+    number: int,
+    notation: str,
+    day: date,
+    paper: OutgoingPaper | None,
 ) -> None:
-    set_decision(tx, programme, number, notation=notation, day=day, outgoing=paper and paper.id)
+    """Record the paper that adopts a round, and open, move or close its supervisions."""
+    set_decision(
+        tx, programme, number, notation=notation, day=day, outgoing=paper.id if paper else None
+    )
     lines = store.load_programmes(tx.connection, programme.year)[programme.body.key].lines
-    for row in programme.in_round(number):
-        if line := lines.get(row["target"] or row["id"]):
-            _follow(tx, line, paper.owner if paper else tx.by.actor)
+    for proposal in programme.in_round(number):
+        if line := lines.get(proposal.target or proposal.id):
+            _sync_supervision(tx, line, paper.owner if paper else tx.by.actor)
 
 
-def take_back(tx: Change, decision: Row[Any]) -> None:
-    """Undo a change in its supervisions too.
+def take_back(tx: Change, decision: ProgrammeDecision) -> None:
+    """Clear a round's adoption. If the round was a change, undo it in its supervisions too.
 
-    Those of the programme itself stay, since its paper is usually annulled to be issued again.
+    The supervisions of round 0 stay, since its paper is usually annulled to be issued again.
     """
     tx.update(decisions, decision.id, notation="", day=None, outgoing=None)
     if not decision.round:
         return
     programme = store.load_programmes(tx.connection, decision.year)[decision.programme]
     forget_links(tx.connection, programme.agenda_subject(decision.round))  # it is reported anew
-    for row in programme.in_round(decision.round):
-        if row["supervision"]:
-            _close(tx, row["supervision"], say("year.why_annulled", number=decision.notation))
-        elif line := programme.lines.get(row["target"]):
-            _follow(tx, line, tx.by.actor)
+    for proposal in programme.in_round(decision.round):
+        if proposal.supervision:
+            _close(tx, proposal.supervision, say("year.why_annulled", number=decision.notation))
+        elif line := programme.line_changed_by(proposal):
+            _sync_supervision(tx, line, tx.by.actor)
 
 
-def _follow(tx: Change, line: Line, owner: str) -> None:
-    """Make a line's supervision agree with it."""
-    row = line.proposal
-    if row["activity"] != THEMATIC:
+def _sync_supervision(tx: Change, line: Line, owner: str) -> None:
+    """Open, move, close or reopen a line's supervision, so that it agrees with the line."""
+    proposal = line.proposal
+    if proposal.activity != THEMATIC:
         return
-    id = row["supervision"] or _entered_already(tx.connection, row) or _open(tx, row, owner)
-    if id != row["supervision"]:
-        tx.update(proposals, row["id"], supervision=id)
+    id = (
+        proposal.supervision
+        or _entered_already(tx.connection, proposal)
+        or _open_supervision(tx, proposal, owner)
+    )
+    if id != proposal.supervision:
+        tx.update(proposals, proposal.id, supervision=id)
     if line.dropped:
         _close(tx, id, line.dropped)
         return
     current = supervision_store.read(tx.connection, id)
-    if current["closed_on"]:
-        if not current["remark"].startswith(say("year.why_dropped", reason="")):
+    if current.closed_on:
+        if not current.remark.startswith(say("year.why_dropped", reason="")):
             return
         tx.update(supervisions, id, closed_on=None, remark="")
-        hooks.ask_again(tx, id, current["remark"])
+        hooks.ask_again(tx, id, current.remark)
     values = {"first_day": line.first_day, "last_day": line.last_day}
-    if current["report_due"] and not line.first_day <= current["report_due"] <= line.last_day:
+    if current.report_due and not line.first_day <= current.report_due <= line.last_day:
         values["report_due"] = line.last_day
     tx.update(supervisions, id, **values)
 
 
-def _entered_already(connection: Connection, row: Mapping[Any, Any]) -> int | None:
+def _entered_already(connection: Connection, proposal: ProgrammeProposal) -> int | None:
     """Find the same body's supervision of that subject and year, if no line has it yet."""
     taken = select(proposals.c.supervision).where(proposals.c.supervision.is_not(None))
-    query = select(supervisions).filter_by(kind=row["kind"], overseer=row["overseer"])
-    for found in connection.execute(
-        query.where(in_workspace(supervisions), supervisions.c.id.not_in(taken))
-    ):
-        same = normalize_text(found.title) == normalize_text(row["title"])
-        if same and found.first_day.year == row["year"]:
-            return int(found.id)
+    query = select(supervisions).filter_by(kind=proposal.kind, overseer=proposal.overseer)
+    query = query.where(in_workspace(supervisions), supervisions.c.id.not_in(taken))
+    for found in fetch_all(connection, Supervision, query):
+        same = normalize_text(found.title) == normalize_text(proposal.title)
+        if same and found.first_day.year == proposal.year:
+            return found.id
     return None
 
 
-def _open(tx: Change, row: Mapping[Any, Any], owner: str) -> int:
+def _open_supervision(tx: Change, proposal: ProgrammeProposal, owner: str) -> int:
+    """Create the supervision that a proposal describes, and return its id."""
     copied = ("title", "scope", "kind", "overseer", "unit", "first_day", "last_day")
-    values = {name: row[name] for name in copied}
+    values = {name: getattr(proposal, name) for name in copied}
     id = int(tx.insert(supervisions, **values, owner=owner, basis="", remark=""))
-    set_bodies(tx, id, names_in(row["bodies"]))
-    if row["kind"] == DELEGATE:
-        put_in_charge(tx, id, row["person"], row["overseer"])
+    set_bodies(tx, id, names_in(proposal.bodies))
+    if proposal.kind == DELEGATE:
+        put_in_charge(tx, id, proposal.person, proposal.overseer)
     return id
 
 
-def correct_supervision(tx: Change, row: Mapping[Any, Any], values: Mapping[str, Any]) -> None:
+def correct_supervision(tx: Change, proposal: ProgrammeProposal, values: Mapping[str, Any]) -> None:
     """Correct the supervision that an annulled paper opened, unless it has papers by now."""
-    id = row["supervision"]
-    begun = (supervision_store.papers_of, supervision_store.written_kinds)
-    if id and not any(find(tx.connection, id) for find in begun):
+    id = proposal.supervision
+    if id and not _has_papers(tx.connection, id):
         copied = ("title", "scope", "kind", "overseer", "unit")
         tx.update(supervisions, id, **{name: values[name] for name in copied})
         set_bodies(tx, id, names_in(values["bodies"]))
 
 
+def _has_papers(connection: Connection, id: int) -> bool:
+    """Return whether any paper of a supervision is submitted, numbered or being written."""
+    papers = supervision_store.papers_of(connection, id)
+    return bool(papers or supervision_store.written_kinds(connection, id))
+
+
 def _close(tx: Change, id: int, reason: str) -> None:
-    if not supervision_store.read(tx.connection, id)["closed_on"]:
+    """Close the supervision of a dropped line, and cancel the reports that it is owed."""
+    if not supervision_store.read(tx.connection, id).closed_on:
         remark = say("year.why_dropped", reason=reason)
         tx.update(supervisions, id, closed_on=localtime(tx.now).date(), remark=remark)
         hooks.release(tx, id, remark)
@@ -207,30 +240,40 @@ def names_programme(title: str, year: int) -> bool:
     return bool(named) and not re.search("to trinh|bao cao|dieu chinh", words)
 
 
-def issued(tx: Change, paper: Row[Any]) -> None:
-    prefix, _, key = paper.subject.partition(":")
-    if prefix == "programme" and (found := store.find_round(tx.connection, key)):
-        if not found[0].is_for_council(found[1]):
-            adopt(tx, *found, paper.notation, paper.day, paper)
-    elif prefix == "resolution":
+def issued(tx: Change, row: Row[Any]) -> None:
+    """Adopt the round of a programme for which this paper, or this resolution, was issued."""
+    paper = OutgoingPaper.from_row(row)
+    subject = Subject.parse(paper.subject)
+    if subject.kind == "programme" and (found := store.find_round(tx.connection, subject.key)):
+        programme, number = found
+        if not programme.is_for_council(number):
+            _adopt_by(tx, programme, number, paper)
+    elif subject.kind == "resolution":
         waiting = select(decisions).where(decisions.c.filed.is_not(None)).filter_by(day=None)
-        session, _, item = key.partition(":")
-        for row in tx.connection.execute(waiting).all():
-            programme = store.load_programmes(tx.connection, row.year)[COUNCIL]
-            subject = programme.agenda_subject(0)
-            own = tx.connection.scalar(select(item_column(subject, parse_id(session))))
+        session, item = subject.part_key
+        for decision in fetch_all(tx.connection, ProgrammeDecision, waiting):
+            programme = store.load_programmes(tx.connection, decision.year)[COUNCIL]
+            placed = tx.connection.scalar(select(item_column(programme.agenda_subject(0), session)))
             # The vote may have had an item of its own.
-            if own and (own == item or names_programme(paper.title, row.year)):
-                adopt(tx, programme, 0, paper.notation, paper.day, paper)
+            if placed and (placed == item or names_programme(paper.title, decision.year)):
+                _adopt_by(tx, programme, 0, paper)
 
 
-def annulled(tx: Change, paper: Row[Any]) -> None:
-    for row in tx.connection.execute(select(decisions).filter_by(outgoing=paper.id)).all():
-        take_back(tx, row)
+def _adopt_by(tx: Change, programme: Programme, number: int, paper: OutgoingPaper) -> None:
+    assert paper.day is not None  # an issued paper is dated
+    adopt(tx, programme, number, paper.notation, paper.day, paper)
 
 
-def merged(tx: Change, old: Row[Any], heir: Row[Any]) -> dict[str, int]:
-    """The heir takes what is still only proposed. An adopted programme keeps its body's name."""
+def annulled(tx: Change, row: Row[Any]) -> None:
+    """Take back each decision that this paper adopted."""
+    query = select(decisions).filter_by(outgoing=OutgoingPaper.from_row(row).id)
+    for decision in fetch_all(tx.connection, ProgrammeDecision, query):
+        take_back(tx, decision)
+
+
+def merged(tx: Change, old_row: Row[Any], heir_row: Row[Any]) -> dict[str, int]:
+    """Hand a merged unit's proposals to its heir. An adopted programme keeps its body's name."""
+    old, heir = Unit.from_row(old_row), Unit.from_row(heir_row)
     lead = {"unit": heir.id, "overseer": heir.name}
     unopened = proposals.c.unit == old.id, proposals.c.supervision.is_(None)
     count = reassign_rows(tx, proposals, lead, *unopened)

@@ -3,26 +3,27 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import TYPE_CHECKING, NamedTuple
 
 from sqlalchemy import select, true
 
 from hub.catalogue import text
 from office.kit.council.workspace import DELEGATION_WORK
+from office.kit.database.records import fetch_all
 from office.kit.tables.cells import format_value
 from office.kit.tables.words import normalize_text
 from office.kit.workspaces import serves_delegation
 from office.supervision.dossier import overseer_of
 from office.supervision.forms import names_in
 from office.supervision.permissions import PATH
-from office.supervision.tables import bodies, supervisions
+from office.supervision.tables import SupervisedBody, Supervision, bodies, supervisions
 from office.supervision.year import rules
 from office.supervision.year.rules import THEMATIC, Action, Period, State
 from office.supervision.year.store import PROGRAMMES
-from office.supervision.year.tables import proposals
+from office.supervision.year.tables import ProgrammeProposal, proposals
 
 if TYPE_CHECKING:
-    from collections.abc import Iterator, Mapping
+    from collections.abc import Iterator
     from datetime import date
 
     from sqlalchemy import Connection
@@ -43,13 +44,15 @@ class Plan(NamedTuple):
 
 
 class Overlap(NamedTuple):
+    """A warning, with the title and page of what it is about."""
+
     words: str
     title: str
     path: str
 
 
 class Plans:
-    """Read once for all that a page compares."""
+    """The recent and planned supervisions. Create it once for all that a page compares."""
 
     def __init__(self, connection: Connection, request: PageRequest) -> None:
         self._language, self._today = request.user.language, request.today
@@ -58,9 +61,10 @@ class Plans:
             for plan in (*_supervisions(connection, request), *_proposed(connection, request))
         }
 
-    def for_supervision(self, row: Mapping[Any, Any], resolution: Life | None) -> list[Overlap]:
-        plan = self._plans.get(f"{PATH}/{row['id']}")
-        chosen_on = min(self._today, row["formed_on"] or row["first_day"])
+    def for_supervision(self, supervision: Supervision, resolution: Life | None) -> list[Overlap]:
+        """Return a supervision's overlaps, and a warning if its resolution is too new."""
+        plan = self._plans.get(f"{PATH}/{supervision.id}")
+        chosen_on = min(self._today, supervision.formed_on or supervision.first_day)
         found = self._compare(plan, chosen_on) if plan else []
         since = resolution.issued.effective if resolution and resolution.issued else None
         if resolution and since and since > rules.months_before(chosen_on, rules.NEW_LAW_MONTHS):
@@ -68,17 +72,18 @@ class Plans:
             found.append(Overlap(words, resolution.notation, resolution.path))
         return found
 
-    def for_proposal(self, programme: Programme, row: Mapping[Any, Any]) -> list[Overlap]:
-        line = programme.lines.get(row["target"])
-        added = line.proposal if line else row
-        if added["activity"] != THEMATIC or row["action"] == Action.DROP:
+    def for_proposal(self, programme: Programme, proposal: ProgrammeProposal) -> list[Overlap]:
+        """Return the overlaps that a proposal would have if it were adopted."""
+        line = programme.line_changed_by(proposal)
+        added = line.proposal if line else proposal
+        if added.activity != THEMATIC or proposal.action == Action.DROP:
             return []
-        period = Period(row["first_day"], row["last_day"])
+        period = Period(proposal.first_day, proposal.last_day)
         plan = _plan_of(self._language, added)._replace(period=period)
-        return self._compare(plan, row["received_on"])
+        return self._compare(plan, proposal.received_on)
 
     def _compare(self, plan: Plan, proposed_on: date) -> list[Overlap]:
-        """Repeats come first, since a page shows only a few."""
+        """Return the plans that repeat this one's subject, then those that clash with it."""
         repeats, clashes = [], []
         since = rules.months_before(proposed_on, rules.REPEAT_MONTHS)
         own = set(map(normalize_text, plan.bodies))
@@ -98,38 +103,48 @@ class Plans:
 
 
 def _supervisions(connection: Connection, request: PageRequest) -> Iterator[Plan]:
-    """The National Assembly delegation's count too, for those who may read them."""
-    it = supervisions.c
-    readable = true() if serves_delegation(request) else it.workspace != DELEGATION_WORK
-    recent = it.last_day >= rules.months_before(request.today, 2 * rules.REPEAT_MONTHS)
-    held = it.closed_on.is_(None) | (it.closed_on >= it.first_day)
-    query = select(supervisions).where(readable, recent, held).order_by(it.first_day, it.id)
+    """Yield the recent supervisions, with the Assembly delegation's if the user serves it."""
+    columns = supervisions.c
+    readable = true() if serves_delegation(request) else columns.workspace != DELEGATION_WORK
+    recent = columns.last_day >= rules.months_before(request.today, 2 * rules.REPEAT_MONTHS)
+    held = columns.closed_on.is_(None) | (columns.closed_on >= columns.first_day)
+    query = (
+        select(supervisions).where(readable, recent, held).order_by(columns.first_day, columns.id)
+    )
     names = defaultdict(list)
-    for body in connection.execute(select(bodies).join(supervisions).where(recent)):
+    for body in fetch_all(
+        connection, SupervisedBody, select(bodies).join(supervisions).where(recent)
+    ):
         names[body.supervision].append(body.body)
-    for row in connection.execute(query).mappings():
-        period = Period(row["first_day"], min(row["last_day"], row["closed_on"] or row["last_day"]))
-        overseer = overseer_of(request.user.language, row)
-        yield Plan(f"{PATH}/{row['id']}", row["title"], overseer, period, names[row["id"]])
+    for supervision in fetch_all(connection, Supervision, query):
+        period = Period(
+            supervision.first_day,
+            min(supervision.last_day, supervision.closed_on or supervision.last_day),
+        )
+        overseer = overseer_of(request.user.language, supervision)
+        yield Plan(
+            f"{PATH}/{supervision.id}", supervision.title, overseer, period, names[supervision.id]
+        )
 
 
 def _proposed(connection: Connection, request: PageRequest) -> Iterator[Plan]:
+    """Yield the proposed thematic supervisions that are not opened yet."""
     query = (
         select(proposals)
         .filter_by(action=Action.ADD, activity=THEMATIC, supervision=None)
         .where(proposals.c.state.in_((State.PROPOSED, State.ACCEPTED)))
         .where(proposals.c.year >= request.today.year)
     )
-    for row in connection.execute(query.order_by(proposals.c.id)).mappings():
-        yield _plan_of(request.user.language, row)
+    for proposal in fetch_all(connection, ProgrammeProposal, query.order_by(proposals.c.id)):
+        yield _plan_of(request.user.language, proposal)
 
 
-def _plan_of(language: str, row: Mapping[Any, Any]) -> Plan:
-    own = f"{PROGRAMMES}/{row['year']}/{row['programme']}#proposal-{row['id']}"
+def _plan_of(language: str, proposal: ProgrammeProposal) -> Plan:
+    own = f"{PROGRAMMES}/{proposal.year}/{proposal.programme}#proposal-{proposal.id}"
     return Plan(
-        f"{PATH}/{row['supervision']}" if row["supervision"] else own,
-        row["title"],
-        overseer_of(language, row),
-        Period(row["first_day"], row["last_day"]),
-        names_in(row["bodies"]),
+        f"{PATH}/{proposal.supervision}" if proposal.supervision else own,
+        proposal.title,
+        overseer_of(language, proposal),
+        Period(proposal.first_day, proposal.last_day),
+        names_in(proposal.bodies),
     )

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from office.kit.rights import actor_of
 from office.kit.tables.cells import format_value
@@ -18,20 +18,21 @@ from office.supervision.year.dates import regular_openings
 from office.supervision.year.rules import Action, Line, State, adopting_session
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator, Mapping
+    from collections.abc import Iterable, Iterator
 
     from hub.web.requests import PageRequest
     from office.supervision.year.store import Programme
+    from office.supervision.year.tables import ProgrammeProposal
 
 
 def inline(words: object) -> str:
-    """Typed text must not start a paragraph or a cell of the paper."""
+    """Return typed text as one line, so that it starts no paragraph or cell of the paper."""
     lines = (line.rstrip(" .;") for line in str(words).replace("|", "/").splitlines())
     return "; ".join(filter(None, lines))
 
 
 def table(heads: str, rows: Iterable[Iterable[object]]) -> list[str]:
-    """`heads` is the catalogue key of the first line."""
+    """Return the lines of a table, or "none". `heads` is the catalogue key of its headings."""
     lines = [CELLS.join(inline(cell) or "–" for cell in row) for row in rows]
     return [say(heads), *lines] if lines else [say("year.paper_none")]
 
@@ -41,39 +42,46 @@ def span(first: object, last: object) -> str:
 
 
 def parent_of(request: PageRequest, programme: Programme) -> tuple[str, str]:
+    """Return the label and address of the page to which a programme's papers lead back."""
     return f"{programme.body.name(request.user.language)}, {programme.year}", programme.path
 
 
-def _describe(programme: Programme, row: Mapping[Any, Any]) -> str:
-    activity = say(f"year.activity_{row['activity']}")
-    parts = [f"{activity}: “{inline(row['title'])}”."]
-    if row["scope"]:
-        parts.append(say("year.paper_scope", scope=inline(row["scope"])))
-    if row["bodies"]:
-        parts.append(say("year.paper_bodies", bodies=inline(row["bodies"])))
-    parts.append(say("year.paper_time", span=span(row["first_day"], row["last_day"])))
-    if (row["kind"], row["unit"]) != (programme.body.kind, programme.body.unit):
-        parts.append(say("year.paper_lead", by=overseer_of("vi", row)))
+def _describe(programme: Programme, proposal: ProgrammeProposal) -> str:
+    """Return the sentences that describe one line of a programme."""
+    activity = say(f"year.activity_{proposal.activity}")
+    parts = [f"{activity}: “{inline(proposal.title)}”."]
+    if proposal.scope:
+        parts.append(say("year.paper_scope", scope=inline(proposal.scope)))
+    if proposal.bodies:
+        parts.append(say("year.paper_bodies", bodies=inline(proposal.bodies)))
+    parts.append(say("year.paper_time", span=span(proposal.first_day, proposal.last_day)))
+    if (proposal.kind, proposal.unit) != (programme.body.kind, programme.body.unit):
+        parts.append(say("year.paper_lead", by=overseer_of("vi", proposal)))
     return " ".join(parts)
 
 
-def describe_change(programme: Programme, row: Mapping[Any, Any]) -> str:
-    target = next((other for other in programme.proposals if other["id"] == row["target"]), row)
+def describe_change(programme: Programme, proposal: ProgrammeProposal) -> str:
+    """Return the sentence that describes how a proposal adds, moves or drops a line."""
+    target = next((other for other in programme.proposals if other.id == proposal.target), proposal)
     return say(
-        f"year.paper_{row['action']}",
-        what=_describe(programme, row) if row["action"] == Action.ADD else inline(target["title"]),
-        span=span(row["first_day"], row["last_day"]),
-        reason=inline(row["reason"]),
+        f"year.paper_{proposal.action}",
+        what=_describe(programme, proposal)
+        if proposal.action == Action.ADD
+        else inline(target.title),
+        span=span(proposal.first_day, proposal.last_day),
+        reason=inline(proposal.reason),
     )
 
 
 def _numbered(programme: Programme, number: int) -> Iterator[str]:
-    for at, row in enumerate(programme.in_round(number), 1):
-        describe = _describe if row["action"] == Action.ADD and not number else describe_change
-        yield f"{at}. {describe(programme, row)}"
+    """Yield the numbered paragraphs of a round's proposals."""
+    for at, proposal in enumerate(programme.in_round(number), 1):
+        describe = _describe if proposal.action == Action.ADD and not number else describe_change
+        yield f"{at}. {describe(programme, proposal)}"
 
 
-def _facts(programme: Programme, number: int) -> str:
+def _programme_text(programme: Programme, number: int) -> str:
+    """Return the text of the paper that adopts a round."""
     names = {"year": programme.year, "by": programme.body.name("vi")}
     if programme.body.unit:
         opening = say("year.paper_changes" if number else "year.paper_contents")
@@ -84,7 +92,8 @@ def _facts(programme: Programme, number: int) -> str:
 
 
 def draft_resolution(programme: Programme, council: str) -> Official:
-    words = _facts(programme, 0), say("year.usual_council")
+    """Return the council's draft resolution on its programme."""
+    words = _programme_text(programme, 0), say("year.usual_council")
     return Official(
         kind=say("outgoing.type_resolution").upper(),
         title=say("year.heading_resolution", year=programme.year, by=council),
@@ -96,22 +105,26 @@ def draft_resolution(programme: Programme, council: str) -> Official:
     )
 
 
-def _submission(programme: Programme) -> str:
+def _submission_text(programme: Programme) -> str:
+    """Return the text that submits the programme to the council, with all proposals."""
     proposed = (
-        (row["title"], row["proposer"], say(f"year.state_{row['state']}"))
-        for row in sorted(programme.proposals, key=lambda row: row["title"])
-        if row["action"] == Action.ADD and row["state"] != State.WITHDRAWN and not row["round"]
+        (proposal.title, proposal.proposer, say(f"year.state_{proposal.state}"))
+        for proposal in sorted(programme.proposals, key=lambda proposal: proposal.title)
+        if proposal.action == Action.ADD
+        and proposal.state != State.WITHDRAWN
+        and not proposal.round
     )
-    planned = (
-        f"{at}. {_describe(programme, row)} {say('year.paper_need', reason=inline(row['reason']))}"
-        for at, row in enumerate(programme.in_round(0), 1)
-    )
+    planned = []
+    for at, proposal in enumerate(programme.in_round(0), 1):
+        need = say("year.paper_need", reason=inline(proposal.reason))
+        planned.append(f"{at}. {_describe(programme, proposal)} {need}")
     opening = say("year.paper_submission", year=programme.year)
     summary = table("year.heads_proposals", proposed)
     return "\n".join((opening, *summary, say("year.paper_planned"), *planned))
 
 
 def programme_paper(request: PageRequest, key: str) -> Draft | None:
+    """Return the draft of the paper that adopts or submits the round that `key` names."""
     with request.site.office.connect() as connection:
         found = store.find_round(connection, key)
     if found is None:
@@ -121,9 +134,9 @@ def programme_paper(request: PageRequest, key: str) -> Draft | None:
     if body.kind in ("group", DELEGATE) or not (typed or number == programme.round):
         return None
     if programme.is_for_council(number):
-        type, facts, usual = "submission", _submission(programme), "submission"
+        type, facts, usual = "submission", _submission_text(programme), "submission"
     else:
-        type, facts = "programme" if body.unit else "resolution", _facts(programme, number)
+        type, facts = "programme" if body.unit else "resolution", _programme_text(programme, number)
         usual = f"change_{body.kind}" if number else body.kind
     heading = f"year.heading_change_{type}" if number else f"year.heading_{type}"
     recipients = "year.recipients_committee" if body.unit else "year.recipients"
@@ -141,26 +154,28 @@ def programme_paper(request: PageRequest, key: str) -> Draft | None:
     )
 
 
-def _planned(line: Line) -> tuple[str, ...]:
-    row = line.proposal
-    subject = ": ".join((say(f"year.activity_{row['activity']}"), row["title"]))
+def _plan_row(line: Line) -> tuple[str, ...]:
+    proposal = line.proposal
+    subject = ": ".join((say(f"year.activity_{proposal.activity}"), proposal.title))
     days = span(line.first_day, line.last_day)
-    return subject, row["scope"], row["bodies"], overseer_of("vi", row), days
+    return subject, proposal.scope, proposal.bodies, overseer_of("vi", proposal), days
 
 
 def plan_paper(request: PageRequest, key: str) -> Draft | None:
-    """One plan carries out the council's programme and the Standing Committee's."""
+    """Return the draft of the one plan for the council's and Standing Committee's programmes."""
     with request.site.office.connect() as connection:
         found = store.find_round(connection, key)
         if found is None or (found[0].body.kind, found[1]) != (STANDING_COMMITTEE, 0):
             return None
         standing = found[0]
         both = store.load_programmes(connection, standing.year)[COUNCIL], standing
-    facts = [say("year.paper_cited", paper=one.citation("vi")) for one in both if 0 in one.adopted]
+    facts = [
+        say("year.paper_cited", paper=each.citation("vi")) for each in both if 0 in each.adopted
+    ]
     facts.append(say("year.paper_plan"))
     for at, programme in enumerate(both, 1):
         facts.append(f"{at}. {programme.body.name('vi')}")
-        lines = (_planned(line) for line in programme.lines.values() if not line.dropped)
+        lines = (_plan_row(line) for line in programme.lines.values() if not line.dropped)
         facts += table("year.heads_plan", lines)
     return Draft(
         type="plan",
@@ -175,7 +190,7 @@ def plan_paper(request: PageRequest, key: str) -> Draft | None:
 
 
 def letter_paper(request: PageRequest, key: str) -> Draft | None:
-    """One letter asks for opinions on the council's draft and the Standing Committee's."""
+    """Return the draft of the letter that asks for opinions on both draft programmes."""
     with request.site.office.connect() as connection:
         found = store.find_round(connection, key)
         if found is None or not found[0].is_for_council(found[1]):
@@ -197,5 +212,5 @@ def letter_paper(request: PageRequest, key: str) -> Draft | None:
         recipients=tuple(say("year.recipients_letter").splitlines()),
         parent=parent_of(request, council),
         may_edit=council.kept_by(actor_of(request)),
-        lacks="" if any(one.in_round(0) for one in both) else "year.lacks_lines",
+        lacks="" if any(each.in_round(0) for each in both) else "year.lacks_lines",
     )

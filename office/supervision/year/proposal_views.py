@@ -11,6 +11,7 @@ from hub.catalogue import text
 from hub.errors import NotFound, UserError
 from office.kit.acts import run_idempotent
 from office.kit.council.workspace_sql import in_workspace
+from office.kit.database.records import fetch_all, fetch_first, get_or_404
 from office.kit.formats import parse_id
 from office.kit.forms.views import render_form, save_form
 from office.kit.rights import actor_of, may
@@ -24,13 +25,13 @@ from office.supervision.tables import supervisions
 from office.supervision.year import operations, store
 from office.supervision.year.dates import LegalDays
 from office.supervision.year.forms import ChangeForm, ProposalForm
-from office.supervision.year.rules import Action, State
-from office.supervision.year.tables import proposals
+from office.supervision.year.rules import Action, Line, State
+from office.supervision.year.tables import ProgrammeProposal, proposals
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
 
-    from sqlalchemy import Connection, RowMapping
+    from sqlalchemy import Connection
     from starlette.responses import Response
 
     from hub.web.requests import PageRequest
@@ -41,53 +42,63 @@ WHOLE = (COUNCIL, STANDING_COMMITTEE)  # anybody inside proposes for these
 
 
 def may_propose(request: PageRequest, programme: Programme) -> bool:
+    """Return whether the user may propose a line for a programme."""
     kind = programme.body.kind
     return kind in WHOLE or (kind != "group" and programme.kept_by(actor_of(request)))
 
 
-def may_correct(request: PageRequest, programme: Programme, row: Mapping[Any, Any]) -> bool:
-    """Its author may until it is decided, and the programme's keeper until it is adopted."""
+def may_correct(request: PageRequest, programme: Programme, proposal: ProgrammeProposal) -> bool:
+    """Return whether the user may correct a proposal.
+
+    Its author may until it is decided, and the programme's keeper until it is adopted.
+    """
     if programme.kept_by(actor_of(request)):
-        return row in programme.undecided or row in programme.pending
-    return row in programme.undecided and row["owner"] == request.session.person
+        return proposal in programme.undecided or proposal in programme.pending
+    return proposal in programme.undecided and proposal.owner == request.session.person
 
 
-def get_proposal(programme: Programme, id: str) -> RowMapping:
-    return or_404(next((row for row in programme.proposals if row["id"] == parse_id(id)), None))
+def get_proposal(programme: Programme, id: str) -> ProgrammeProposal:
+    return or_404(
+        next((proposal for proposal in programme.proposals if proposal.id == parse_id(id)), None)
+    )
 
 
 def edit(request: PageRequest) -> Response:
     """Enter a proposal, or correct the one in the address."""
 
-    def load(connection: Connection) -> tuple[Programme, RowMapping | None]:
+    def load(connection: Connection) -> tuple[Programme, ProgrammeProposal | None]:
         programme = store.get_programme(connection, request)
-        row = get_proposal(programme, request.path["id"]) if "id" in request.path else None
-        allowed = may_correct(request, programme, row) if row else may_propose(request, programme)
-        if not allowed or (row and row["action"] != Action.ADD):
+        proposal = get_proposal(programme, request.path["id"]) if "id" in request.path else None
+        allowed = (
+            may_correct(request, programme, proposal)
+            if proposal
+            else may_propose(request, programme)
+        )
+        if not allowed or (proposal and proposal.action != Action.ADD):
             raise NotFound
-        return programme, row
+        return programme, proposal
 
     def build_form(connection: Connection) -> ProposalForm:
         return _office_form(connection, request, *load(connection))
 
     def save(tx: Change, form: ProposalForm) -> int:
-        programme, row = load(tx.connection)
+        programme, proposal = load(tx.connection)
         key = form.data.get("programme", programme.body.key)
         values = form.columns(tx.connection) | _lead(tx.connection, form, key)
         if "speaks_for" in form:
             values["proposer"] = form.speaks_for.data
-        if row is None:
+        if proposal is None:
             wanted = store.load_programmes(tx.connection, programme.year)[key]
             return operations.propose(tx, wanted, **values)
-        if row["state"] == State.ACCEPTED:
+        if proposal.state == State.ACCEPTED:
             operations.check_unlocked(tx.connection, programme)
-        tx.update(proposals, row["id"], programme=key, **values)
-        operations.correct_supervision(tx, row, values)
-        return int(row["id"])
+        tx.update(proposals, proposal.id, programme=key, **values)
+        operations.correct_supervision(tx, proposal, values)
+        return proposal.id
 
     if id := save_form(request, build_form, save):
         with request.site.office.connect() as connection:
-            saved = connection.execute(select(proposals).filter_by(id=id)).one()
+            saved = get_or_404(connection, ProgrammeProposal, id)
         return request.redirect(f"{store.PROGRAMMES}/{saved.year}/{saved.programme}#proposal-{id}")
     with request.site.office.connect() as connection:
         programme, form = load(connection)[0], build_form(connection)
@@ -95,28 +106,36 @@ def edit(request: PageRequest) -> Response:
 
 
 def _office_form(
-    connection: Connection, request: PageRequest, programme: Programme, row: RowMapping | None
+    connection: Connection,
+    request: PageRequest,
+    programme: Programme,
+    proposal: ProgrammeProposal | None,
 ) -> ProposalForm:
+    """Return a proposal's form, with the fields that this user and this programme need."""
     language, kind, actor = request.user.language, programme.body.kind, actor_of(request)
     choices: dict[str, Mapping[str, str]] = {}
     if kind in WHOLE:
         leads = overseers.body_choices(connection, request)
         choices["lead"] = {key: name for key, name in leads.items() if key != COUNCIL}
-        if row is None or row["state"] == State.PROPOSED:
+        if proposal is None or proposal.state == State.PROPOSED:
             choices["programme"] = {key: leads[key] for key in WHOLE}
     elif kind == DELEGATE:
         choices["delegate"] = overseers.delegate_choices(connection, request)
     in_office = may(actor, KEEP, {"unit": None})
-    if not (in_office or row):
+    if not (in_office or proposal):
         names = (
             *(post.unit_name for post in actor.posts),
             accounts.name_of(request.site.auth, actor.person),
         )
         choices["speaks_for"] = {name: name for name in names}
     stored: dict[str, Any] | None = None
-    if row:
-        by = overseers.overseer_key(row, row["person"])
-        stored = {**row, "lead": "" if by == programme.body.key else by, "delegate": by}
+    if proposal:
+        by = overseers.overseer_key(proposal, proposal.person)
+        stored = {
+            **proposal.as_dict(),
+            "lead": "" if by == programme.body.key else by,
+            "delegate": by,
+        }
     elif not request.form:
         stored = {"programme": kind, "received_on": request.today}
         stored["proposer"] = programme.body.unit_name
@@ -130,10 +149,10 @@ def _office_form(
 
 
 def _lead(connection: Connection, form: ProposalForm, programme: str) -> dict[str, Any]:
-    """The programme's own body carries a line out, unless it hands it to another."""
+    """Return the columns that name who carries out a line: the chosen body, or else its own."""
     if "delegate" in form:
         key = form.delegate.data
-        return _delegate_columns(key.partition(":")[2], form.delegate.format(key))
+        return _delegate_columns(overseers.delegate_in(key), form.delegate.format(key))
     return overseers.overseer_columns(connection, form.data.get("lead") or programme, "")
 
 
@@ -144,7 +163,7 @@ def _delegate_columns(person: str, title: str) -> dict[str, Any]:
 def change(request: PageRequest) -> Response:
     """Move or drop a line of an adopted programme."""
 
-    def load(connection: Connection) -> tuple[Programme, Any]:
+    def load(connection: Connection) -> tuple[Programme, Line]:
         programme = store.get_programme(connection, request)
         line = programme.lines.get(parse_id(request.path["id"]))
         keeps = programme.kept_by(actor_of(request)) and programme.body.kind != DELEGATE
@@ -163,12 +182,12 @@ def change(request: PageRequest) -> Response:
         (programme, line), form = load(connection), build_form(connection)
     if id := save_form(request, build_form, save):
         return request.redirect(f"{programme.path}#proposal-{id}")
-    values = {"programme": programme, "act": "year.change", "about": line.proposal["title"]}
+    values = {"programme": programme, "act": "year.change", "about": line.proposal.title}
     return render_form(request, form, "year/form.html", **values)
 
 
 def own(request: PageRequest) -> Response:
-    """A delegate proposes a subject, or reports one that they will supervise alone."""
+    """Show or save a delegate's form, which proposes a subject or reports their own."""
     person, language, year = request.session.person, request.user.language, request.today.year
     name = accounts.name_of(request.site.auth, person)
     choices = {"programme": {key: text(language, f"year.own_{key}") for key in (*WHOLE, DELEGATE)}}
@@ -194,7 +213,7 @@ def own(request: PageRequest) -> Response:
         programmes = store.load_programmes(connection, year + 1)
         statuses = load_statuses(connection, request.today, in_workspace(supervisions), *alone)
         values = {
-            "rows": connection.execute(mine.order_by(proposals.c.id.desc())).mappings().all(),
+            "rows": fetch_all(connection, ProgrammeProposal, mine.order_by(proposals.c.id.desc())),
             "supervisions": [StatusText(language, status) for status in statuses],
             "days": LegalDays(connection, request.site.sessions.schedule(), programmes),
         }
@@ -203,15 +222,17 @@ def own(request: PageRequest) -> Response:
 
 
 def withdraw_own(request: PageRequest) -> Response:
+    """Withdraw a delegate's own proposal, unless it is already decided."""
+
     def work(tx: Change) -> int:
         query = select(proposals).filter_by(
             id=parse_id(request.path["id"]), person=request.session.person
         )
-        row = or_404(tx.connection.execute(query).first())
-        if row.state not in (State.PROPOSED, State.WITHDRAWN):
+        proposal = or_404(fetch_first(tx.connection, ProgrammeProposal, query))
+        if proposal.state not in (State.PROPOSED, State.WITHDRAWN):
             raise UserError("year.moved_on")
-        tx.update(proposals, row.id, state=State.WITHDRAWN)
-        return int(row.id)
+        tx.update(proposals, proposal.id, state=State.WITHDRAWN)
+        return proposal.id
 
     run_idempotent(request, work)
     return request.redirect(store.OWN)

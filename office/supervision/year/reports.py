@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 from sqlalchemy import select
 
 from office.kit.council.workspace_sql import in_workspace
+from office.kit.database.records import fetch_all
 from office.kit.rights import actor_of
 from office.kit.tables.cells import format_value
 from office.outgoing.operations import State as PaperState
@@ -19,18 +20,20 @@ from office.supervision.dossier import overseer_of
 from office.supervision.permissions import delegation_of
 from office.supervision.rules import COUNCIL, DELEGATE, STANDING_COMMITTEE, Kind, conclusion_subject
 from office.supervision.store import bodies_of, papers_of
-from office.supervision.tables import papers, supervisions
+from office.supervision.tables import Supervision, papers, supervisions
 from office.supervision.visits.rules import State as VisitState
+from office.supervision.visits.store import Visit, with_subject
 from office.supervision.visits.tables import visits
 from office.supervision.year import activity, store
 from office.supervision.year.papers import describe_change, parent_of, span, table
 from office.supervision.year.rules import Line, Period, month_of, year_of
 from office.tasks.rules import Status
 from office.tasks.store import COUNTED
-from office.tasks.tables import tasks
+from office.tasks.tables import Task, tasks
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Iterator, Sequence
+    from datetime import date
 
     from sqlalchemy import Connection
 
@@ -40,8 +43,8 @@ if TYPE_CHECKING:
 MOST_NAMED = 3  # people in a cell of a table
 
 
-class Record:
-    """One body's work, as lines of a paper. What happened after a period is left out of it."""
+class ReportWriter:
+    """Writes one body's work as lines of a paper, leaving out what came after the period."""
 
     def __init__(
         self,
@@ -55,9 +58,11 @@ class Record:
         self._body, self._all_names = programme.body, all_names
 
     def of_period(self, month: int) -> Iterator[str]:
+        """Return the lines of a month's return, or for month 0 of the yearly report."""
         return self.of_month(month) if month else self.of_year()
 
     def of_month(self, month: int) -> Iterator[str]:
+        """Yield a month's work, and the plans for the next."""
         this, following = (month_of(self._programme.year, month + at) for at in (0, 1))
         yield say("year.paper_month")
         yield from self._work(this)
@@ -66,6 +71,7 @@ class Record:
         yield from _sections(coming=coming, visits=self._visits(following))
 
     def of_year(self) -> Iterator[str]:
+        """Yield how the programme was fulfilled, and the year's work."""
         year = year_of(self._programme.year)
         yield say("year.paper_fulfilment")
         own = [self._programme]
@@ -79,44 +85,47 @@ class Record:
         yield from self._work(year)
 
     def of_coordination(self) -> Iterator[str]:
+        """Yield all programmes' fulfilment, the returns, and the bodies supervised twice."""
         year = year_of(self._programme.year)
         programmes = store.load_programmes(self._connection, self._programme.year).values()
         yield say("year.paper_to_standing")
         yield say("year.paper_coordination")
-        for programme in (found := [one for one in programmes if one.lines]):
+        for programme in (found := [each for each in programmes if each.lines]):
             yield from self._fulfilment(programme, year)
         if not found:
             yield say("year.paper_none")
         yield say("year.paper_returns")
-        reporting = (one for one in programmes if one.body.unit)
-        rows = ((one.body.name("vi"), self._months_reported(one)) for one in reporting)
+        reporting = (each for each in programmes if each.body.unit)
+        rows = ((each.body.name("vi"), self._months_reported(each)) for each in reporting)
         yield from table("year.heads_returns", rows)
         yield say("year.paper_repeated")
         ids = self._connection.scalars(select(supervisions.c.id).where(activity.under_way(year)))
-        times = Counter(row["body"] for id in ids.all() for row in bodies_of(self._connection, id))
+        times = Counter(body.body for id in ids.all() for body in bodies_of(self._connection, id))
         yield from table("year.heads_repeated", (row for row in times.most_common() if row[1] > 1))
 
     def _months_reported(self, programme: Programme) -> str:
+        """Return the months for which a body has issued its return."""
         months = {programme.subject("supervision_report", month): month for month in range(1, 13)}
         editions = last_editions(self._connection, months)
         issued = (key for key, edition in editions.items() if edition.state == PaperState.ISSUED)
         return ", ".join(map(str, sorted(months[key] for key in issued)))
 
     def _fulfilment(self, programme: Programme, year: Period) -> Iterator[str]:
+        """Yield a programme's lines with their outcomes, followed by its changes."""
         yield ": ".join(filter(None, (programme.body.name("vi"), programme.citation("vi")))) + "."
         lines = (
-            (line.proposal["title"], span(line.first_day, line.last_day), self._outcome(line, year))
+            (line.proposal.title, span(line.first_day, line.last_day), self._outcome(line, year))
             for line in programme.lines.values()
         )
         yield from table("year.heads_fulfilment", lines)
         for number in sorted(programme.adopted.keys() - {0}):
-            for row in programme.in_round(number):
-                yield f"{programme.citation('vi', number)}: {describe_change(programme, row)}"
+            for proposal in programme.in_round(number):
+                yield f"{programme.citation('vi', number)}: {describe_change(programme, proposal)}"
 
     def _outcome(self, line: Line, period: Period) -> str:
         if line.dropped:
             return say("year.dropped")
-        id = line.proposal["supervision"]
+        id = line.proposal.supervision
         return self._progress(id, period) if id else say("year.paper_elsewhere")
 
     def _progress(self, id: int, period: Period) -> str:
@@ -129,6 +138,7 @@ class Record:
         return say("year.paper_not_begun")
 
     def _work(self, period: Period) -> Iterator[str]:
+        """Yield a table for each kind of work that the body did in a period."""
         held = activity.hearings_and_questioning(self._request.site, self._body, period)
         done = activity.other_work(self._connection, self._request.site, self._body, period)
         yield from _sections(
@@ -142,18 +152,19 @@ class Record:
         )
 
     def _supervisions(self, period: Period) -> Iterator[tuple[str, ...]]:
+        """Yield a table row for each of the body's supervisions in a period."""
         own = activity.under_way(period), activity.carried_out_by(self._body, period)
         query = select(supervisions).where(*own).order_by(*supervisions.c["first_day", "id"])
-        for row in self._connection.execute(query).mappings().all():
-            team = [member["name"] for member in delegation_of(self._connection, row["id"])]
-            is_alone = row["kind"] == DELEGATE
+        for supervision in fetch_all(self._connection, Supervision, query):
+            team = [member.name for member in delegation_of(self._connection, supervision.id)]
+            is_alone = supervision.kind == DELEGATE
             people = self._people(team[is_alone:], has_head=not is_alone)
             yield (
-                row["title"],
-                span(row["first_day"], row["last_day"]),
-                ": ".join(filter(None, (overseer_of("vi", row), people))),
-                "; ".join(body["body"] for body in bodies_of(self._connection, row["id"])),
-                self._progress(row["id"], period),
+                supervision.title,
+                span(supervision.first_day, supervision.last_day),
+                ": ".join(filter(None, (overseer_of("vi", supervision), people))),
+                "; ".join(body.body for body in bodies_of(self._connection, supervision.id)),
+                self._progress(supervision.id, period),
             )
 
     def _people(self, names: Sequence[str], *, has_head: bool = True) -> str:
@@ -165,15 +176,15 @@ class Record:
         return say("year.paper_companions", count=len(names))
 
     def _visits(self, period: Period) -> Iterator[tuple[str, ...]]:
+        """Yield a table row for each of the body's visits in a period."""
         query = (
-            select(visits, supervisions.c.title)
-            .join(supervisions)
+            with_subject()
             .where(in_workspace(supervisions), activity.carried_out_by(self._body, period))
             .where(visits.c.day.between(*period), visits.c.state != VisitState.CANCELLED)
         )
-        for row in self._connection.execute(query.order_by(visits.c.day, visits.c.id)).all():
-            going = self._people([person["name"] for person in row.going])
-            yield format_value(row.day), row.place, row.title, going
+        for visit in fetch_all(self._connection, Visit, query.order_by(visits.c.day, visits.c.id)):
+            going = self._people([person["name"] for person in visit.going])
+            yield format_value(visit.day), visit.place, visit.title, going
 
     def _recommendations(self, period: Period) -> Iterator[tuple[object, ...]]:
         """Count the tasks of each conclusion that was issued or still followed in the period."""
@@ -188,19 +199,22 @@ class Record:
             for row in self._connection.execute(query.order_by(papers.c.day, papers.c.id))
         }
         given = defaultdict(list)
-        for task in self._connection.execute(
-            select(tasks).where(tasks.c.subject.in_(titles), COUNTED)
-        ):
+        counted = select(tasks).where(tasks.c.subject.in_(titles), COUNTED)
+        for task in fetch_all(self._connection, Task, counted):
             given[task.subject].append(task)
         as_of = min(self._request.today, period.last)
         for subject, title in titles.items():
             own = given[subject]
-            done = [task for task in own if task.status == Status.DONE and task.done_on <= as_of]
+            done = [task for task in own if _is_done_by(task, as_of)]
             failed = [task for task in own if task.status == Status.NOT_IMPLEMENTED]
             owed = [task for task in own if task not in done and task not in failed]
             if owed or any((task.done_on or task.due) >= period.first for task in own):
                 late = sum(task.due < as_of for task in owed)
                 yield title, len(own), len(done), len(owed) - late, late, len(failed)
+
+
+def _is_done_by(task: Task, day: date) -> bool:
+    return task.status == Status.DONE and task.done_on is not None and task.done_on <= day
 
 
 def _sections(**sections: Iterable[Iterable[object]]) -> list[str]:
@@ -213,7 +227,10 @@ def _sections(**sections: Iterable[Iterable[object]]) -> list[str]:
 
 
 def report_paper(request: PageRequest, key: str) -> Draft | None:
-    """Its own body reads a draft, and everybody inside the issued report."""
+    """Return the draft of a body's monthly return or yearly report.
+
+    Only that body reads it until it is issued. Then everybody inside the council does.
+    """
     with request.site.office.connect() as connection:
         found = store.find_round(connection, key)
         if found is None or found[1] > 12 or found[0].body.kind in (COUNCIL, DELEGATE):
@@ -223,9 +240,9 @@ def report_paper(request: PageRequest, key: str) -> Draft | None:
         subject = programme.subject("supervision_report", month)
         if not (keeps or _is_issued(connection, subject)):
             return None
-        lines = list(Record(connection, request, programme).of_period(month))
+        lines = list(ReportWriter(connection, request, programme).of_period(month))
         # 0.4.0 had no opening and named everybody. Its reports are still compared to the record.
-        former = Record(connection, request, programme, all_names=True).of_period(month)
+        former = ReportWriter(connection, request, programme, all_names=True).of_period(month)
         former_lines = list(former) if stored_text(connection, subject) != StoredText() else []
     body = programme.body
     to = [say("year.paper_to_standing")] if body.unit else []
@@ -248,7 +265,7 @@ def report_paper(request: PageRequest, key: str) -> Draft | None:
 
 
 def coordination_paper(request: PageRequest, key: str) -> Draft | None:
-    """The office's December report to the Standing Committee, read as the other reports are."""
+    """Return the draft of the office's December report, which is read as the others are."""
     with request.site.office.connect() as connection:
         found = store.find_round(connection, key)
         if found is None or (found[0].body.kind, found[1]) != (STANDING_COMMITTEE, 0):
@@ -257,7 +274,7 @@ def coordination_paper(request: PageRequest, key: str) -> Draft | None:
         keeps = programme.kept_by(actor_of(request))
         if not (keeps or _is_issued(connection, programme.subject("coordination", 0))):
             return None
-        facts = "\n".join(Record(connection, request, programme).of_coordination())
+        facts = "\n".join(ReportWriter(connection, request, programme).of_coordination())
     return Draft(
         type="report",
         title=say("year.heading_coordination", year=programme.year),

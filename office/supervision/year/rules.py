@@ -2,15 +2,16 @@
 
 import re
 from calendar import monthrange
-from collections.abc import Collection, Iterable, Mapping
+from collections.abc import Collection, Iterable
 from datetime import date
 from enum import StrEnum, auto
 from itertools import count
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 from office.kit.tables.words import normalize_text
 from office.petitions.likeness.rules import common_terms, word_cosine
 from office.petitions.likeness.terms import Wording, analyze_text
+from office.supervision.year.tables import ProgrammeProposal
 
 # Only a thematic supervision has a page of its own; the others happen in meetings and registers.
 THEMATIC = "thematic"
@@ -44,7 +45,7 @@ class Action(StrEnum):
 class Line(NamedTuple):
     """A line of an adopted programme. `dropped` is the reason why it no longer counts."""
 
-    proposal: Mapping[Any, Any]
+    proposal: ProgrammeProposal
     first_day: date
     last_day: date
     dropped: str = ""
@@ -55,27 +56,27 @@ class Period(NamedTuple):
     last: date
 
 
-def lines_of(proposals: Iterable[Mapping[Any, Any]], adopted: Collection[int]) -> dict[int, Line]:
+def lines_of(proposals: Iterable[ProgrammeProposal], adopted: Collection[int]) -> dict[int, Line]:
     """Apply the adopted rounds in their order. Return the lines by their proposals' ids."""
-    counted = (row for row in proposals if row["round"] in adopted)
+    counted = (proposal for proposal in proposals if proposal.round in adopted)
     lines: dict[int, Line] = {}
-    for row in sorted(counted, key=lambda row: (row["round"], row["id"])):
-        if row["action"] == Action.ADD:
-            lines[row["id"]] = Line(row, row["first_day"], row["last_day"])
-        elif line := lines.get(row["target"]):
-            moved = line._replace(first_day=row["first_day"], last_day=row["last_day"])
-            dropped = line._replace(dropped=row["reason"])
-            lines[row["target"]] = moved if row["action"] == Action.MOVE else dropped
+    for proposal in sorted(counted, key=lambda proposal: (proposal.round, proposal.id)):
+        if proposal.action == Action.ADD:
+            lines[proposal.id] = Line(proposal, proposal.first_day, proposal.last_day)
+        elif proposal.target is not None and (line := lines.get(proposal.target)):
+            moved = line._replace(first_day=proposal.first_day, last_day=proposal.last_day)
+            dropped = line._replace(dropped=proposal.reason)
+            lines[proposal.target] = moved if proposal.action == Action.MOVE else dropped
     return lines
 
 
 def open_round(adopted: Collection[int]) -> int:
-    """A round whose paper was annulled is open again."""
+    """Return the first round that is not adopted. One whose paper was annulled is open again."""
     return next(number for number in count() if number not in adopted)
 
 
 def month_of(year: int, month: int) -> Period:
-    """Month 13 is the next January."""
+    """Return the days of a month. Month 13 is the next January."""
     year, month = year + (month - 1) // 12, (month - 1) % 12 + 1
     return Period(date(year, month, 1), date(year, month, monthrange(year, month)[1]))
 
@@ -105,11 +106,15 @@ def coincide(first: Period, other: Period) -> bool:
 
 
 def same_subject(first: str, other: str) -> bool:
-    """One shared word is not enough, unless it is all that one of them says."""
+    """Return whether two titles name the same subject.
+
+    One shared word is not enough, unless it is all that one of them says.
+    """
     one, two = _subject(first), _subject(other)
     needed = min(2, len(one.weights), len(two.weights))
     return len(common_terms(one, two)) >= needed and word_cosine(one, two) >= SAME_SUBJECT
 
 
 def _subject(title: str) -> Wording:
+    """Return the words of a title without those that nearly every title has."""
     return analyze_text(_USUAL_WORDS.sub(",", normalize_text(title)))

@@ -5,27 +5,33 @@ from __future__ import annotations
 from dataclasses import dataclass
 from datetime import date
 from functools import cached_property
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import TYPE_CHECKING, NamedTuple
 
 from sqlalchemy import select
 
 from hub.catalogue import text
+from office.kit.database.records import fetch_all, fetch_first
 from office.kit.formats import parse_id
 from office.kit.forms.fields import YEARS
 from office.kit.rights import may
-from office.kit.rights.tables import unit
+from office.kit.rights.tables import Unit, unit
 from office.kit.shortcuts import or_404
 from office.kit.tables.cells import format_value
 from office.supervision.permissions import KEEP, PATH
 from office.supervision.rules import COUNCIL, DELEGATE, STANDING_COMMITTEE
 from office.supervision.year import rules
 from office.supervision.year.rules import Line, State
-from office.supervision.year.tables import decisions, proposals
+from office.supervision.year.tables import (
+    ProgrammeDecision,
+    ProgrammeProposal,
+    decisions,
+    proposals,
+)
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
 
-    from sqlalchemy import Connection, Row, RowMapping
+    from sqlalchemy import Connection
 
     from hub.web.requests import PageRequest
     from office.kit.rights import Actor
@@ -34,8 +40,8 @@ PROGRAMMES = f"{PATH}/programmes"
 OWN = "/my/supervision"
 
 
-class Body(NamedTuple):
-    """A group has reports but no programme. All delegates share one page."""
+class ProgrammeBody(NamedTuple):
+    """A body that has a yearly page. A group has only reports, and all delegates share one."""
 
     kind: str
     unit: int | None = None
@@ -47,7 +53,7 @@ class Body(NamedTuple):
 
     @property
     def issuer(self) -> str:
-        """The Standing Committee submits and changes the council's programme."""
+        """Who issues its papers. For the council's programme that is the Standing Committee."""
         return f"{self.kind}:{self.unit}" if self.unit else STANDING_COMMITTEE
 
     def name(self, language: str) -> str:
@@ -56,18 +62,21 @@ class Body(NamedTuple):
 
 @dataclass(frozen=True)
 class Programme:
+    """One body's proposals and decisions for one year."""
+
     year: int
-    body: Body
-    proposals: Sequence[RowMapping]
-    decisions: Mapping[int, Row[Any]]  # by round
+    body: ProgrammeBody
+    proposals: Sequence[ProgrammeProposal]
+    decisions: Mapping[int, ProgrammeDecision]  # by round
 
     @property
     def path(self) -> str:
         return f"{PROGRAMMES}/{self.year}/{self.body.key}"
 
     @cached_property
-    def adopted(self) -> dict[int, Row[Any]]:
-        return {number: row for number, row in self.decisions.items() if row.day}
+    def adopted(self) -> dict[int, ProgrammeDecision]:
+        """The decisions that are adopted, by round."""
+        return {number: decision for number, decision in self.decisions.items() if decision.day}
 
     @property
     def round(self) -> int:
@@ -76,27 +85,32 @@ class Programme:
 
     @cached_property
     def lines(self) -> dict[int, Line]:
-        """A delegate's own supervision needs no paper."""
+        """The programme's present lines, by their proposals' ids. A delegate's need no paper."""
         rounds = (0,) if self.body.kind == DELEGATE else self.adopted
         return rules.lines_of(self.proposals, rounds)
 
     @property
-    def pending(self) -> list[RowMapping]:
+    def pending(self) -> list[ProgrammeProposal]:
         """What is accepted, and waits for its paper."""
         return [] if self.body.kind == DELEGATE else self.in_round(self.round)
 
     @property
-    def undecided(self) -> list[RowMapping]:
-        return [row for row in self.proposals if row["state"] == State.PROPOSED]
+    def undecided(self) -> list[ProgrammeProposal]:
+        return [proposal for proposal in self.proposals if proposal.state == State.PROPOSED]
 
-    def in_round(self, number: int) -> list[RowMapping]:
-        return [row for row in self.proposals if row["round"] == number]
+    def in_round(self, number: int) -> list[ProgrammeProposal]:
+        return [proposal for proposal in self.proposals if proposal.round == number]
+
+    def line_changed_by(self, proposal: ProgrammeProposal) -> Line | None:
+        """Return the adopted line that a proposal moves or drops, if there is one."""
+        return None if proposal.target is None else self.lines.get(proposal.target)
 
     def is_for_council(self, number: int) -> bool:
         """Whether a round is adopted by the council's resolution. Its paper only submits it."""
         return self.body.kind == COUNCIL and number == 0
 
     def subject(self, prefix: str, number: int) -> str:
+        """Return the subject of this body's paper of a kind, for a round or a month."""
         return f"{prefix}:{self.year}-{self.body.key}-{number}"
 
     def agenda_subject(self, number: int) -> str:
@@ -104,45 +118,54 @@ class Programme:
         return self.subject("programme", number)
 
     def citation(self, language: str, number: int = 0) -> str:
-        if not (row := self.adopted.get(number)):
+        """Return the words that cite a round's paper, or "" if it is not adopted."""
+        if not (decision := self.adopted.get(number)):
             return ""
         key = "year.cited_programme" if self.body.unit else "year.cited_resolution"
-        return text(language, key, number=row.notation, day=format_value(row.day))
+        return text(language, key, number=decision.notation, day=format_value(decision.day))
 
     def kept_by(self, actor: Actor) -> bool:
+        """Return whether somebody may decide on this programme and write its papers."""
         return may(actor, KEEP, {"unit": self.body.unit})
 
 
 def load_programmes(connection: Connection, year: int) -> dict[str, Programme]:
     """Return one for each body of that year, by its key, whether or not it has proposals."""
     query = select(proposals).filter_by(year=year).order_by(*proposals.c["first_day", "id"])
-    proposed = connection.execute(query).mappings().all()
-    decided = connection.execute(select(decisions).filter_by(year=year)).all()
-    used = {row["programme"] for row in proposed}
+    proposed = fetch_all(connection, ProgrammeProposal, query)
+    decided = fetch_all(connection, ProgrammeDecision, select(decisions).filter_by(year=year))
+    used = {row.programme for row in proposed}
     units = select(unit).where(unit.c.kind.in_(("committee", "group")))
     bodies = [
-        Body(row.kind, row.id, row.name)
-        for row in connection.execute(units.order_by(unit.c.kind, unit.c.name_order))
+        ProgrammeBody(row.kind, row.id, row.name)
+        for row in fetch_all(connection, Unit, units.order_by(unit.c.kind, unit.c.name_order))
         if (row.last_day or date.max).year >= year or str(row.id) in used
     ]
     return {
         body.key: Programme(
             year,
             body,
-            [row for row in proposed if row["programme"] == body.key],
+            [row for row in proposed if row.programme == body.key],
             {row.round: row for row in decided if row.programme == body.key},
         )
-        for body in (Body(COUNCIL), Body(STANDING_COMMITTEE), *bodies, Body(DELEGATE))
+        for body in (
+            ProgrammeBody(COUNCIL),
+            ProgrammeBody(STANDING_COMMITTEE),
+            *bodies,
+            ProgrammeBody(DELEGATE),
+        )
     }
 
 
 def programme_citation(connection: Connection, supervision: int) -> str:
     """Return the paper that put a supervision into a programme, in Vietnamese, if one did."""
     query = select(proposals).filter_by(supervision=supervision).order_by(proposals.c.id)
-    row = connection.execute(query).first()
-    if row is None or row.round is None:
+    proposal = fetch_first(connection, ProgrammeProposal, query)
+    if proposal is None or proposal.round is None:
         return ""
-    return load_programmes(connection, row.year)[row.programme].citation("vi", row.round)
+    return load_programmes(connection, proposal.year)[proposal.programme].citation(
+        "vi", proposal.round
+    )
 
 
 def find_programme(connection: Connection, year: str, key: str) -> Programme | None:
@@ -155,7 +178,10 @@ def get_programme(connection: Connection, request: PageRequest) -> Programme:
 
 
 def find_round(connection: Connection, key: str) -> tuple[Programme, int] | None:
-    """Read the end of a `Programme.subject`. Another spelling of it would be a second paper."""
+    """Return the programme and the round or month that the key of a `Programme.subject` names.
+
+    Any other spelling of that key gives None, because it would be a second paper.
+    """
     year, _, rest = key.partition("-")
     body, _, last = rest.partition("-")
     programme, number = find_programme(connection, year, body), parse_id(last)

@@ -4,10 +4,13 @@
 Round 0 adopts a programme, and each later round changes it.
 """
 
+from datetime import date
+
 from sqlalchemy import Column, Date, ForeignKey, Integer, Table, Text, UniqueConstraint
 
 from db.tables import office
 from office.kit import citizen_words
+from office.kit.database.records import Record
 from office.kit.derived_columns import text_columns
 from office.kit.doubles import listed_once
 from office.kit.rights.tables import unit
@@ -41,6 +44,37 @@ proposals = Table(
     ),
 )
 
+
+class ProgrammeProposal(Record, frozen=True):
+    """A proposal to add a line to a programme, or to move or drop one."""
+
+    stored_in = proposals
+
+    id: int
+    year: int
+    programme: str
+    action: str
+    state: str
+    owner: str
+    proposer: str
+    round: int | None
+    target: int | None
+    received_on: date
+    activity: str
+    title: str
+    scope: str
+    reason: str
+    bodies: str
+    person: str
+    kind: str
+    overseer: str
+    unit: int | None
+    first_day: date
+    last_day: date
+    remark: str
+    supervision: int | None
+
+
 decisions = Table(
     "supervision_decision",
     office,
@@ -57,5 +91,21 @@ decisions = Table(
     UniqueConstraint("year", "programme", "round"),
     sqlite_autoincrement=True,
 )
+
+
+class ProgrammeDecision(Record, frozen=True):
+    """The paper that adopts one round of a programme."""
+
+    stored_in = decisions
+
+    id: int
+    year: int
+    programme: str
+    round: int
+    notation: str
+    day: date | None
+    outgoing: int | None
+    filed: str | None
+
 
 citizen_words.copied(proposals, "title", "scope", "reason")

@@ -49,19 +49,23 @@ def today(request: PageRequest) -> list[Todo]:
 
 
 class Duties:
+    """Works out one user's to-dos. `units` are the committees and groups that they head."""
+
     def __init__(self, connection: Connection, request: PageRequest, units: set[int]) -> None:
         self._connection, self._request, self._units = connection, request, units
         self._today, self._language = request.today, request.user.language
 
     def _load(self, year: int) -> tuple[list[Programme], LegalDays]:
+        """Return the user's programmes of a year, and that year's legal days."""
         programmes = store.load_programmes(self._connection, year)
         days = LegalDays(self._connection, self._request.site.sessions.schedule(), programmes)
         in_office = self._request.user.may(OFFICE)
         return [
-            one for one in programmes.values() if in_office or one.body.unit in self._units
+            each for each in programmes.values() if in_office or each.body.unit in self._units
         ], days
 
     def programmes(self) -> Iterator[Todo]:
+        """Yield the programmes that wait for a decision, and the plan once it is owed."""
         years = select(proposals.c.year).where(proposals.c.year >= self._today.year).distinct()
         for year in sorted(self._connection.scalars(years)):
             own, days = self._load(year)
@@ -78,7 +82,7 @@ class Duties:
                     )
 
     def _adoption(self, programme: Programme, days: LegalDays) -> Todo:
-        """The legal day is for adopting a programme, not for what is added during its year."""
+        """Return the to-do of deciding a programme. Only its first adoption has a legal day."""
         kind, ahead = programme.body.kind, programme.year > self._today.year
         is_first = ahead if kind == DELEGATE else programme.round == 0
         counts = {"undecided": len(programme.undecided), "pending": len(programme.pending)}
@@ -92,7 +96,7 @@ class Duties:
         )
 
     def changes(self) -> Iterator[Todo]:
-        """The council hears at its next session of a change to its programme."""
+        """Yield the changes to the council's programme that its next session must hear of."""
         if not self._request.user.may(OFFICE):
             return
         schedule = self._request.site.sessions.schedule()
@@ -110,17 +114,18 @@ class Duties:
                 )
 
     def returns(self) -> Iterator[Todo]:
-        """A month without work or plans needs no return."""
+        """Yield this month's returns shortly before they are due. An idle body owes none."""
         year, month = self._today.year, self._today.month
         due = self._today.replace(day=rules.RETURN_DAY)
         if self._today < due - RETURN_AHEAD:
             return
         both = rules.Period(rules.month_of(year, month).first, rules.month_of(year, month + 1).last)
         if active := activity.active_units(self._connection, both):
-            owing = [one for one in self._load(year)[0] if one.body.unit in active]
+            owing = [each for each in self._load(year)[0] if each.body.unit in active]
             yield from self._papers(owing, "supervision_report", month, due, "year.todo_month")
 
     def reports(self) -> Iterator[Todo]:
+        """Yield last year's reports in the weeks before the session that hears them."""
         year = self._today.year - 1
         opening = rules.reporting_session(
             regular_openings(self._request.site.sessions.schedule()), year
@@ -129,20 +134,22 @@ class Duties:
             return
         own, days = self._load(year)
         active = activity.active_units(self._connection, rules.year_of(year))
-        owing = [one for one in own if one.body.unit and (one.adopted or one.body.unit in active)]
+        owing = [
+            each for each in own if each.body.unit and (each.adopted or each.body.unit in active)
+        ]
         due = days.report("committee") or opening
         yield from self._papers(owing, "supervision_report", 0, due, "year.todo_year")
-        if any(one.adopted for one in own) or owing:
-            standing = [one for one in own if one.body.kind == STANDING_COMMITTEE]
+        if any(each.adopted for each in own) or owing:
+            standing = [each for each in own if each.body.kind == STANDING_COMMITTEE]
             yield from self._papers(standing, "supervision_report", 0, opening, "year.todo_year")
 
     def coordination(self) -> Iterator[Todo]:
-        """The office sums up a year with supervisions in its December."""
+        """Yield the office's summary in the December of a year that had supervisions."""
         year = rules.year_of(self._today.year)
         held = select(supervisions.c.id).where(activity.under_way(year)).limit(1)
         if self._today.month == 12 and self._connection.scalar(held):
             own = self._load(self._today.year)[0]
-            standing = [one for one in own if one.body.kind == STANDING_COMMITTEE]
+            standing = [each for each in own if each.body.kind == STANDING_COMMITTEE]
             yield from self._papers(
                 standing, "coordination", 0, year.last, "year.todo_coordination"
             )
@@ -151,22 +158,22 @@ class Duties:
         self, programmes: list[Programme], prefix: str, number: int, due: date, title: str
     ) -> Iterator[Todo]:
         """Yield one to-do for all bodies that have not submitted such a paper."""
-        subjects = {one.subject(prefix, number): one for one in programmes}
+        subjects = {each.subject(prefix, number): each for each in programmes}
         editions = last_editions(self._connection, subjects)
         sent = {subject for subject, edition in editions.items() if edition.state in STANDING}
-        owing = {subject: one for subject, one in subjects.items() if subject not in sent}
+        owing = {subject: each for subject, each in subjects.items() if subject not in sent}
         if not owing:
             return
         subject, first = next(iter(owing.items()))
         yield Todo(
             title=text(self._language, title, month=number, year=first.year),
-            detail=", ".join(one.body.name(self._language) for one in owing.values()),
+            detail=", ".join(each.body.name(self._language) for each in owing.values()),
             path=paper_path(subject),
             act=text(self._language, "year.draft_paper"),
             due=due,
             # The office only watches over a body that keeps no programme here.
             waiting=not any(
-                one.adopted or not one.body.unit or one.body.unit in self._units
-                for one in owing.values()
+                each.adopted or not each.body.unit or each.body.unit in self._units
+                for each in owing.values()
             ),
         )

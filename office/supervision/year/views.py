@@ -32,7 +32,7 @@ if TYPE_CHECKING:
 
 
 def overview(connection: Connection, request: PageRequest, year: int) -> dict[str, Any]:
-    """For the year's page. A group is listed once it has something to report."""
+    """Return the year's programmes and legal days. A group is listed once it has work."""
     programmes = store.load_programmes(connection, year)
     active = activity.active_units(connection, year_of(year))
     return {
@@ -46,6 +46,7 @@ def overview(connection: Connection, request: PageRequest, year: int) -> dict[st
 
 
 def page(request: PageRequest, refusal: UserError | None = None) -> Response:
+    """Show one body's proposals, programme and papers for a year."""
     with request.site.office.connect() as connection:
         programme = store.get_programme(connection, request)
         programmes = store.load_programmes(connection, programme.year)
@@ -73,8 +74,8 @@ def page(request: PageRequest, refusal: UserError | None = None) -> Response:
         programme=programme,
         keeps=programme.kept_by(actor_of(request)),
         proposes=may_propose(request, programme),
-        may_correct=lambda row: may_correct(request, programme, row),
-        overlaps=lambda row: plans.for_proposal(programme, row),
+        may_correct=lambda proposal: may_correct(request, programme, proposal),
+        overlaps=lambda proposal: plans.for_proposal(programme, proposal),
         overseer_of=overseer_of,
         return_day=RETURN_DAY,
         today=request.today,
@@ -87,17 +88,17 @@ def decide(request: PageRequest) -> Response:
 
     def work(tx: Change) -> str:
         programme = store.get_programme(tx.connection, request)
-        row, wanted = get_proposal(programme, request.path["id"]), request.form.get("state")
+        proposal, wanted = get_proposal(programme, request.path["id"]), request.form.get("state")
         keeps = programme.kept_by(actor_of(request))
-        if not (keeps or (wanted == State.WITHDRAWN and row["owner"] == request.session.person)):
+        if not (keeps or (wanted == State.WITHDRAWN and proposal.owner == request.session.person)):
             raise NotFound
-        if wanted == State.ACCEPTED and row["state"] in (State.PROPOSED, State.DECLINED):
-            operations.accept(tx, programme, row)
-        elif wanted == State.DECLINED and may_correct(request, programme, row):
-            operations.set_aside(tx, programme, row, State.DECLINED, read_reason(request))
-        elif wanted == State.WITHDRAWN and may_correct(request, programme, row):
-            operations.set_aside(tx, programme, row, State.WITHDRAWN)
-        elif wanted != row["state"]:
+        if wanted == State.ACCEPTED and proposal.state in (State.PROPOSED, State.DECLINED):
+            operations.accept(tx, programme, proposal)
+        elif wanted == State.DECLINED and may_correct(request, programme, proposal):
+            operations.set_aside(tx, programme, proposal, State.DECLINED, read_reason(request))
+        elif wanted == State.WITHDRAWN and may_correct(request, programme, proposal):
+            operations.set_aside(tx, programme, proposal, State.WITHDRAWN)
+        elif wanted != proposal.state:
             raise UserError("year.moved_on")
         return programme.path
 
@@ -110,6 +111,7 @@ def decide(request: PageRequest) -> Response:
 
 
 def _get_kept(connection: Connection, request: PageRequest) -> Programme:
+    """Return the programme in the address, if the user keeps it and a paper adopts it."""
     programme = store.get_programme(connection, request)
     keeps = programme.kept_by(actor_of(request)) and programme.body.kind not in ("group", DELEGATE)
     return or_404(programme if keeps else None)
@@ -139,7 +141,7 @@ def record(request: PageRequest) -> Response:
 
 
 def unrecord(request: PageRequest) -> Response:
-    """Take back a number that was typed. One from the register is annulled there."""
+    """Take back a typed number. A number from the register is annulled there instead."""
 
     def work(tx: Change) -> str:
         programme = _get_kept(tx.connection, request)
@@ -153,6 +155,7 @@ def unrecord(request: PageRequest) -> Response:
 
 
 def put_on_agenda(request: PageRequest) -> Response:
+    """Take the council's programme to the chosen session."""
     with request.site.office.connect() as connection:
         programme = _get_kept(connection, request)
     try:
@@ -163,6 +166,7 @@ def put_on_agenda(request: PageRequest) -> Response:
 
 
 def report_changes(request: PageRequest) -> Response:
+    """Put the unreported changes of the council's programme on the next session's agenda."""
     with request.site.office.connect() as connection:
         programme = _get_kept(connection, request)
     try:

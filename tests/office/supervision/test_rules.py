@@ -10,6 +10,7 @@ from office.official.document import Paragraph, Picture, Style, Table
 from office.official.prose import blocks_of, demands_in, words_of
 from office.supervision.progress import StatusText
 from office.supervision.rules import SupervisionStatus, Tally, share_of_year
+from office.supervision.tables import Supervision
 
 TODAY, FIRST, LAST = date(2027, 7, 30), date(2027, 6, 1), date(2027, 11, 30)
 NOTICED = {"notice": date(2027, 5, 20)}
@@ -20,7 +21,8 @@ def standing(report_due=None, closed_on=None, **more) -> SupervisionStatus:
     row = {"id": 1, "first_day": FIRST, "last_day": LAST}
     row |= {"report_due": report_due, "closed_on": closed_on}
     usual = {"people": 3, "issued": NOTICED, "notice_by": date(2027, 8, 25)}
-    return SupervisionStatus(row=row, today=TODAY, **usual | more)
+    supervision = Supervision.from_mapping(dict.fromkeys(Supervision.__struct_fields__) | row)
+    return SupervisionStatus(supervision=supervision, today=TODAY, **usual | more)
 
 
 @pytest.mark.parametrize(

@@ -5,6 +5,7 @@ from datetime import date
 import pytest
 
 from office.deadlines.calculator import Deadlines
+from office.supervision.tables import Supervision
 from office.supervision.time_limits import notice_due
 from tests.office.supervision.test_pages import (
     CONCLUDED,
@@ -26,7 +27,8 @@ from tests.office.tasks.workshop import Workshop
 )
 def test_the_notice_is_due_by_who_supervises(kind, due):
     row = {"kind": kind, "formed_on": date(2026, 10, 5), "first_day": date(2026, 11, 20)}
-    assert f"{notice_due(Deadlines(None), row, predates_upgrade=False).day:%d/%m}" == due
+    supervision = Supervision.from_mapping(dict.fromkeys(Supervision.__struct_fields__) | row)
+    assert f"{notice_due(Deadlines(None), supervision, predates_upgrade=False).day:%d/%m}" == due
 
 
 @pytest.mark.slow

@@ -7,11 +7,11 @@ import pytest
 from hub.errors import UserError
 from office.supervision.visits.rules import (
     State,
-    hold_of,
+    device_state,
     is_credible,
-    look_of,
     require_step,
     sites_in,
+    status_of,
 )
 
 BEFORE, DAY, AFTER = (date(2027, 8, day) for day in (4, 5, 6))
@@ -29,14 +29,14 @@ BEFORE, DAY, AFTER = (date(2027, 8, day) for day in (4, 5, 6))
     ],
 )
 def test_only_a_word_after_the_visit_clears_a_device(waiting, seen, today, finished, hold):
-    assert hold_of(waiting, seen, DAY, today, finished=finished) == hold
+    assert device_state(waiting, seen, DAY, today, finished=finished) == hold
 
 
 def test_a_visit_looks_by_its_day_until_the_office_decides():
-    looks = [look_of("open", DAY, today, awaited=True) for today in (BEFORE, DAY, AFTER)]
+    looks = [status_of("open", DAY, today, awaited=True) for today in (BEFORE, DAY, AFTER)]
     assert looks == ["coming", "today", "awaited"]
-    assert look_of("open", DAY, AFTER, awaited=False) == "drafting"
-    assert look_of("closed", DAY, AFTER, awaited=True) == "closed"
+    assert status_of("open", DAY, AFTER, awaited=False) == "drafting"
+    assert status_of("closed", DAY, AFTER, awaited=True) == "closed"
 
 
 def test_a_record_is_closed_after_the_visit_and_signed_after_that():

@@ -6,13 +6,17 @@ import pytest
 
 from office.supervision.year import rules
 from office.supervision.year.rules import Period
+from office.supervision.year.tables import ProgrammeProposal
 
 MARCH, MAY = date(2027, 3, 1), date(2027, 5, 1)
 
 
 def proposal(id, number, action="add", target=None, day=MARCH):
     days = {"first_day": day, "last_day": day}
-    return {"id": id, "round": number, "action": action, "target": target, "reason": "Bão"} | days
+    values = {"id": id, "round": number, "action": action, "target": target, "reason": "Bão"} | days
+    return ProgrammeProposal.from_mapping(
+        dict.fromkeys(ProgrammeProposal.__struct_fields__) | values
+    )
 
 
 def test_only_adopted_rounds_count():
