@@ -1,11 +1,10 @@
-"""The resolutions that a page is about, after the visitor's rights in the session are checked."""
+"""Loads the resolutions that a page is about, after checking the user's rights in the session."""
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from msgspec import Struct
-from sqlalchemy import Row
 
 from db.engine import write
 from hub.errors import UserError
@@ -14,8 +13,8 @@ from office.kit.jobs.queue import active_args
 from office.kit.roles import CLOSED_RECORD_READERS
 from office.record.account import Account, Part
 from office.record.loader import account_for
-from office.record.resolutions.resolution import Resolution, resolutions_of
-from office.record.resolutions.store import WRITERS, lacks_details, rows_in
+from office.record.resolutions.resolution import VotedResolution, resolutions_of
+from office.record.resolutions.store import WRITERS, ResolutionWithText, lacks_details, rows_in
 from office.record.resolutions.submission import SUBMIT, SubmitArgs
 from office.record.resolutions.sync import follow_soon, is_followed
 from office.record.resolutions.voted_draft import lacks_voted
@@ -30,25 +29,30 @@ if TYPE_CHECKING:
 
 
 class ResolutionsContext(Struct, frozen=True):
-    """`fallen` were submitted, but no vote on them stands any more."""
+    """A session's resolutions as one user may see them.
+
+    `fallen` were submitted, but no valid vote adopts them any more. `submitting` has the items for
+    which a submission is queued.
+    """
 
     held: SessionContext
     account: Account
-    resolutions: list[Resolution]
-    fallen: list[Row[Any]]
+    resolutions: list[VotedResolution]
+    fallen: list[ResolutionWithText]
     submitting: set[str]
 
     @property
     def may_write(self) -> bool:
         return bool(self.held.roles & WRITERS)
 
-    def one(self, request: PageRequest) -> Resolution:
-        return picked(request, self.resolutions)
+    def requested(self, request: PageRequest) -> VotedResolution:
+        """Return the resolution that the address names."""
+        return _find_requested(request, self.resolutions)
 
     def queue_ready(
         self, connection: Connection, request: PageRequest, wanted: Collection[str]
     ) -> None:
-        """Submit those of some items that are still ready; the job checks each again."""
+        """Queue the submission of those wanted items that are ready. The job checks each again."""
         if not self.may_write:
             raise UserError("doors.not_allowed")
         chosen = [resolution for resolution in self.resolutions if resolution.item in wanted]
@@ -59,9 +63,9 @@ class ResolutionsContext(Struct, frozen=True):
             args = SubmitArgs(self.held.number, tuple(items), request.acting_user.address)
             enqueue(connection, SUBMIT, args, owner=request.session.person)
 
-    def anew(self, request: PageRequest, connection: Connection) -> Resolution:
-        """Return the page's resolution as a change finds it, if it has a row to change."""
-        resolution = picked(request, resolutions_of(connection, self.account))
+    def reload_for_change(self, request: PageRequest, connection: Connection) -> VotedResolution:
+        """Load the page's resolution again inside a change, and refuse if it cannot be edited."""
+        resolution = _find_requested(request, resolutions_of(connection, self.account))
         if resolution.closed and not self.held.roles & CLOSED_RECORD_READERS:
             raise UserError("resolutions.none_here")
         if resolution.row is None or resolution.behind or not resolution.decided.passed:
@@ -69,7 +73,8 @@ class ResolutionsContext(Struct, frozen=True):
         return resolution
 
 
-def picked(request: PageRequest, among: list[Resolution]) -> Resolution:
+def _find_requested(request: PageRequest, among: list[VotedResolution]) -> VotedResolution:
+    """Return the resolution of the item in the address, or refuse."""
     resolution = next((entry for entry in among if entry.item == request.path["item"]), None)
     if resolution is None:
         raise UserError("resolutions.none_here")
@@ -77,36 +82,40 @@ def picked(request: PageRequest, among: list[Resolution]) -> Resolution:
 
 
 def visit(request: PageRequest) -> ResolutionsContext:
-    """Nobody waits for the job's next look at the journal: a page that is ahead calls it."""
+    """Check the user's rights, and load the session's resolutions that they may see.
+
+    If the stored rows lag behind the journal, queue the job now, so that nobody waits for it.
+    """
     context = get_session(request)
-    account, entitled = account_for(request, context.number), context.roles & CLOSED_RECORD_READERS
-    if entitled and account.has_closed_part:
+    account = account_for(request, context.number)
+    may_read_closed = context.roles & CLOSED_RECORD_READERS
+    if may_read_closed and account.has_closed_part:
         account = account_for(request, context.number, Part.WHOLE)
     with request.site.office.connect() as connection:
         submitting = _being_submitted(connection, context.number)  # before the rows that it locks
         listed, rows = resolutions_of(connection, account), rows_in(connection, context.number)
-        if not entitled:
+        if not may_read_closed:
             listed = [resolution for resolution in listed if not resolution.closed]
             rows = {item: row for item, row in rows.items() if not row.closed}
         voted = {resolution.item for resolution in listed} | account.secret
-        left = [row for row in rows.values() if row.item not in voted]
-        behind = any(
+        without_vote = [row for row in rows.values() if row.item not in voted]
+        is_behind = any(
             resolution.stage == "reading"
             or resolution.behind
             or lacks_details(resolution.row)
             or lacks_voted(resolution.row)
             for resolution in listed
         )
-        call = behind or any(row.basis for row in left)
-        call = call and not is_followed(connection, context.number)
-    if call:
+        is_outdated = is_behind or any(row.basis for row in without_vote)
+        needs_job = is_outdated and not is_followed(connection, context.number)
+    if needs_job:
         with write(request.site.office) as connection:
             follow_soon(connection, context.number)
-    return ResolutionsContext(
-        context, account, listed, [row for row in left if row.paper], submitting
-    )
+    fallen = [row for row in without_vote if row.paper]
+    return ResolutionsContext(context, account, listed, fallen, submitting)
 
 
 def _being_submitted(connection: Connection, session: int) -> set[str]:
+    """Return a session's items that a waiting or running job will submit."""
     asked = (args for args in active_args(connection, SUBMIT) if args.session == session)
     return {item for args in asked for item in args.items}

@@ -1,9 +1,12 @@
-"""What the secretary does on a resolution's page. Each act is one change."""
+"""What the secretary does on a resolution's page.
+
+Each action is one change, and returns the anchor on the page to which the user is sent.
+"""
 
 from __future__ import annotations
 
 from datetime import date
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from sqlalchemy import select
 
@@ -22,7 +25,7 @@ from office.record.resolutions.access import visit
 from office.record.resolutions.annexes import AttachedAnnex, available_annexes
 from office.record.resolutions.checks import FORBIDDEN
 from office.record.resolutions.effect import KINDS, name_in
-from office.record.resolutions.store import store_text
+from office.record.resolutions.store import ResolutionWithText, store_text
 from office.record.resolutions.sync import READ
 from office.record.resolutions.tables import relations, resolutions, usual_recipients
 from office.record.resolutions.text.final_text import MOST_EDITS, Edit
@@ -35,20 +38,22 @@ if TYPE_CHECKING:
 
     from hub.web.requests import PageRequest
     from office.kit.changes import Change
-    from office.record.resolutions.resolution import Resolution
+    from office.record.resolutions.resolution import VotedResolution
 
 LONGEST_REASON, LONGEST_TEXT, MOST_RELATIONS = 500, 500_000, 300
 
 
 def act(request: PageRequest) -> Response:
-    result, name = visit(request), request.form.get("act", "")
-    if not result.may_write or name not in _ACTS:
+    """Carry out the action that the form names."""
+    context, name = visit(request), request.form.get("act", "")
+    if not context.may_write or name not in _ACTS:
         raise UserError("doors.not_allowed")
 
     def work(tx: Change) -> str:
-        resolution = result.anew(request, tx.connection)
+        resolution = context.reload_for_change(request, tx.connection)
         if resolution.locked and name not in ("relate", "unrelate"):  # these are not in the paper
             raise UserError("resolutions.locked")
+        assert resolution.row is not None, "reload_for_change refuses one without a row"
         return f"{resolution.path}#{_ACTS[name](tx, request, resolution, resolution.row)}"
 
     try:
@@ -57,8 +62,8 @@ def act(request: PageRequest) -> Response:
         return views.index(request, error)
 
 
-def by_hand(request: PageRequest, number: int = 0, **what: str) -> Edit:
-    """Return an edit by the visitor, with the reason on the form."""
+def new_edit(request: PageRequest, number: int = 0, **what: str) -> Edit:
+    """Return an edit by the user, with the reason from the form. Refuse one without a reason."""
     reason = tidy(request.form.get("reason", ""))
     if not reason:
         raise UserError("outgoing.reason_needed")
@@ -68,24 +73,33 @@ def by_hand(request: PageRequest, number: int = 0, **what: str) -> Edit:
 
 
 def submitted_text(request: PageRequest) -> str:
+    """Return the form's text, tidied and without empty lines."""
     if len(raw_value := request.form.get("text", "")) > LONGEST_TEXT:
         raise UserError("text_too_long", most=LONGEST_TEXT)
     return "\n".join(filter(None, map(tidy, raw_value.splitlines())))
 
 
 def _add_edit(
-    tx: Change, request: PageRequest, resolution: Resolution, row: Any, **what: str
+    tx: Change,
+    request: PageRequest,
+    resolution: VotedResolution,
+    row: ResolutionWithText,
+    **what: str,
 ) -> None:
+    """Store one more edit, which also settles the matter that the form names, if any."""
     matter = request.form.get("matter", "")
     if matter and all(point.matter.id != matter for point in resolution.points):
         raise UserError("changed_meanwhile")
     if len(resolution.edits) >= MOST_EDITS:
         raise UserError("resolutions.too_many", most=MOST_EDITS)
-    edit = by_hand(request, resolution.next_edit, matter=matter, **what)
+    edit = new_edit(request, resolution.next_edit, matter=matter, **what)
     store_text(tx.connection, row.id, edits=[*resolution.edits, edit])
 
 
-def _edit(tx: Change, request: PageRequest, resolution: Resolution, row: Any) -> str:
+def _edit(
+    tx: Change, request: PageRequest, resolution: VotedResolution, row: ResolutionWithText
+) -> str:
+    """Rewrite or delete one paragraph or table."""
     piece = next(
         (entry for entry in resolution.revised.pieces if entry.key == request.form.get("at")), None
     )
@@ -96,14 +110,17 @@ def _edit(tx: Change, request: PageRequest, resolution: Resolution, row: Any) ->
         raise UserError("resolutions.unchanged")
     if not text and len(resolution.revised.pieces) == 1:
         raise UserError("resolutions.text_needed")
-    if not request.form.get("matter"):  # else the council's own amendment may name another
+    if not request.form.get("matter"):  # the council's own amendment may change these
         require_same_people(piece.text, text)
         require_same_verdict(piece.text, text)
     _add_edit(tx, request, resolution, row, key=piece.key, was=piece.text, text=text)
     return piece.key
 
 
-def _confirm(tx: Change, request: PageRequest, resolution: Resolution, row: Any) -> str:
+def _confirm(
+    tx: Change, request: PageRequest, resolution: VotedResolution, row: ResolutionWithText
+) -> str:
+    """Settle a point that needs no change of the text."""
     if not request.form.get("matter"):
         raise UserError("doors.form_expired")
     forbidden = (point.matter.id for point in resolution.checks if point.why == FORBIDDEN)
@@ -113,7 +130,10 @@ def _confirm(tx: Change, request: PageRequest, resolution: Resolution, row: Any)
     return "points"
 
 
-def _undo(tx: Change, request: PageRequest, resolution: Resolution, row: Any) -> str:
+def _undo(
+    tx: Change, request: PageRequest, resolution: VotedResolution, row: ResolutionWithText
+) -> str:
+    """Remove an edit, unless a later one builds on it."""
     left = [
         edit for edit in resolution.edits if edit.number != parse_id(request.form.get("edit", ""))
     ]
@@ -123,7 +143,10 @@ def _undo(tx: Change, request: PageRequest, resolution: Resolution, row: Any) ->
     return "edits"
 
 
-def _details(tx: Change, request: PageRequest, resolution: Resolution, row: Any) -> str:
+def _save_details(
+    tx: Change, request: PageRequest, resolution: VotedResolution, row: ResolutionWithText
+) -> str:
+    """Save the title, series, dates, recipients, signer and heading."""
     require_unchanged(request, resolution.details)
     normative, title = (
         request.form.get("series") == "normative",
@@ -137,15 +160,18 @@ def _details(tx: Change, request: PageRequest, resolution: Resolution, row: Any)
     begins = resolution.effect_in_text or effective or resolution.usually_effective(normative)
     if expires and expires < begins:
         raise UserError("resolutions.expires_early")
-    to = _recipients(tx, request, resolution, normative)
-    own = {"effective": effective, "expires": expires, **_signer(request, resolution)}
+    recipients = _recipients(tx, request, resolution, normative)
+    columns = {"effective": effective, "expires": expires, **_signer(request, resolution)}
     heading = bool(request.form.get("heading"))
-    tx.update(resolutions, row.id, normative=normative, recipients=to, heading=heading, **own)
+    tx.update(
+        resolutions, row.id, normative=normative, recipients=recipients, heading=heading, **columns
+    )
     store_text(tx.connection, row.id, title=title)
     return "details"
 
 
-def _signer(request: PageRequest, resolution: Resolution) -> dict[str, str | None]:
+def _signer(request: PageRequest, resolution: VotedResolution) -> dict[str, str | None]:
+    """Return the columns for the chosen signer and capacity. None means the usual one."""
     person, capacity = request.form.get("signer") or None, request.form.get("capacity") or None
     people = presiders(resolution.account.export, resolution.account.chair)
     if person not in (None, *(entry.id for entry in people)):
@@ -155,7 +181,10 @@ def _signer(request: PageRequest, resolution: Resolution) -> dict[str, str | Non
     return {"signer": person, "capacity": capacity}
 
 
-def _attach(tx: Change, request: PageRequest, resolution: Resolution, row: Any) -> str:
+def _attach(
+    tx: Change, request: PageRequest, resolution: VotedResolution, row: ResolutionWithText
+) -> str:
+    """Attach the ticked annexes, and queue the reading of their files."""
     had, wanted = (
         {annex.version: annex for annex in resolution.attached},
         set(request.form_lists.get("annex", ())),
@@ -179,6 +208,7 @@ def _day(raw_value: str) -> date | None:
 
 
 def recipient_names(lines: str) -> list[str]:
+    """Split typed recipients into names, and refuse too many or too long ones."""
     typed = parse_list(map(tidy, split_recipients(lines)))
     names = [within(name, LONGEST_REASON) for name in typed]
     if len(names) > MOST_RECIPIENTS:
@@ -187,9 +217,12 @@ def recipient_names(lines: str) -> list[str]:
 
 
 def _recipients(
-    tx: Change, request: PageRequest, resolution: Resolution, normative: bool
+    tx: Change, request: PageRequest, resolution: VotedResolution, normative: bool
 ) -> list[str] | None:
-    """Return None for the usual ones, so that they follow the series and the office's custom."""
+    """Return the recipients to store, and save them as the usual ones if the form says so.
+
+    Return None for the usual ones, so that they follow the series and the office's setting.
+    """
     names = recipient_names(request.form.get("recipients", ""))
     if resolution.withheld or not (names and request.form.get("usual")):
         return None if names in ([], resolution.usual_recipients(resolution.normative)) else names
@@ -201,7 +234,10 @@ def _recipients(
     return names if resolution.drafted.recipients else None
 
 
-def _add_recipients(tx: Change, request: PageRequest, resolution: Resolution, row: Any) -> str:
+def _add_recipients(
+    tx: Change, request: PageRequest, resolution: VotedResolution, row: ResolutionWithText
+) -> str:
+    """Add the bodies that the articles name to the recipients, before the file copy."""
     names = [*resolution.recipients, *resolution.unlisted(tx.connection, request.today)]
     if len(names) > MOST_RECIPIENTS:
         raise UserError("outgoing.too_many_recipients", limit=MOST_RECIPIENTS)
@@ -209,7 +245,10 @@ def _add_recipients(tx: Change, request: PageRequest, resolution: Resolution, ro
     return "details"
 
 
-def _relate(tx: Change, request: PageRequest, one: Resolution, row: Any) -> str:
+def _relate(
+    tx: Change, request: PageRequest, resolution: VotedResolution, row: ResolutionWithText
+) -> str:
+    """Record that the resolution amends, replaces or annuls another."""
     name = name_in(request.form.get("notation", ""), request.form.get("year", ""))
     if (kind := request.form.get("kind")) not in KINDS:
         raise UserError("doors.form_expired")
@@ -225,7 +264,10 @@ def _relate(tx: Change, request: PageRequest, one: Resolution, row: Any) -> str:
     return "relations"
 
 
-def _unrelate(tx: Change, request: PageRequest, one: Resolution, row: Any) -> str:
+def _unrelate(
+    tx: Change, request: PageRequest, resolution: VotedResolution, row: ResolutionWithText
+) -> str:
+    """Delete one of the resolution's relations."""
     query = select(relations.c.id).filter_by(
         resolution=row.id, id=parse_id(request.form.get("relation", ""))
     )
@@ -238,7 +280,7 @@ _ACTS = {
     "edit": _edit,
     "confirm": _confirm,
     "undo": _undo,
-    "details": _details,
+    "details": _save_details,
     "recipients": _add_recipients,
     "attach": _attach,
     "relate": _relate,

@@ -1,32 +1,34 @@
 """The adopted resolutions of a session, for the archive."""
 
-from typing import Any
-
 from msgspec import Struct
 from msgspec.structs import replace
-from sqlalchemy import Connection, Engine, Row
+from sqlalchemy import Connection, Engine
 
 from hub.catalogue import text
 from hub.settings import Settings
 from office.official.document import Official
 from office.outgoing.operations import State, active_edition
+from office.outgoing.tables import OutgoingPaper
 from office.record.account import Account, Part
-from office.record.resolutions.resolution import Resolution, resolutions_of
+from office.record.resolutions.resolution import VotedResolution, resolutions_of
 from office.record.resolutions.store import subject_of
 
 
 class AdoptedResolution(Struct, frozen=True):
-    """`official` is None without a text; `paper` is the edition on its way or issued."""
+    """An adopted resolution.
+
+    `official` is None if it has no text. `paper` is the edition that is being signed or issued.
+    """
 
     item: str
     vote: str
     title: str
     official: Official | None
-    paper: Row[Any] | None
+    paper: OutgoingPaper | None
 
 
 def adopted_in(settings: Settings, office: Engine, account: Account) -> list[AdoptedResolution]:
-    """Return them in the order of the programme. It only reads what the office has stored."""
+    """Return a session's adopted resolutions in agenda order, from what the office has stored."""
     with office.connect() as connection:
         resolutions = resolutions_of(connection, account)
         return [
@@ -36,7 +38,11 @@ def adopted_in(settings: Settings, office: Engine, account: Account) -> list[Ado
         ]
 
 
-def _adopted(connection: Connection, resolution: Resolution) -> AdoptedResolution:
+def _adopted(connection: Connection, resolution: VotedResolution) -> AdoptedResolution:
+    """Return a resolution for the archive.
+
+    In the open part, one that rests on a closed sitting has no text until it is issued openly.
+    """
     paper = active_edition(connection, subject_of(resolution.account.session, resolution.item))
     official = build_preview(resolution) if resolution.draft else None
     public = paper and paper.state == State.ISSUED and not resolution.withheld
@@ -45,14 +51,15 @@ def _adopted(connection: Connection, resolution: Resolution) -> AdoptedResolutio
             resolution.item, resolution.decided.vote, resolution.decided.title, None, None
         )
     if official and paper and paper.state == State.ISSUED:
+        assert paper.day is not None, "an issued paper has its day"
         official = replace(resolution.official(), number=paper.notation, day=paper.day.isoformat())
     return AdoptedResolution(
         resolution.item, resolution.decided.vote, resolution.title, official, paper
     )
 
 
-def build_preview(resolution: Resolution, now: int = 0) -> Official:
-    """Return the paper, marked so that nobody takes it for the certified one."""
+def build_preview(resolution: VotedResolution, now: int = 0) -> Official:
+    """Return the paper with a mark that says that it is not certified."""
     official = resolution.official(now)
     marks = official.mark, text("vi", "resolutions.uncertified")
     return replace(official, mark=" · ".join(filter(None, marks)), origin=resolution.origin)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from msgspec import Struct, convert
 from msgspec.structs import replace
@@ -10,21 +10,22 @@ from msgspec.structs import replace
 from db.engine import write
 from office.documents.access import select_versions
 from office.documents.rules import Kind, State
-from office.documents.tables import versions
+from office.documents.tables import VersionDetails, versions
+from office.kit.database.records import fetch_all
 from office.record.resolutions import sources
-from office.record.resolutions.store import row_of, store_text
+from office.record.resolutions.store import ResolutionWithText, row_of, store_text
 from office.record.resolutions.text.extraction import extract_annex
 from office.record.resolutions.text.pieces import Piece
 
 if TYPE_CHECKING:
-    from sqlalchemy import ColumnElement, Connection, Engine, Row
+    from sqlalchemy import ColumnElement, Connection, Engine
 
     from hub.settings import Settings
     from office.record.resolutions.decided import DraftDecision
 
 
 class AttachedAnnex(Struct, frozen=True):
-    """`pieces` is None until the job has read the file."""
+    """A document version that is attached as an annex. `pieces` is None until it is read."""
 
     version: int
     added_at: int  # of the version: after an archive is restored, its id may be another's
@@ -32,32 +33,44 @@ class AttachedAnnex(Struct, frozen=True):
     doubt: str = ""
 
 
-def attached_to(row: Row[Any] | None) -> list[AttachedAnnex]:
-    return convert(getattr(row, "annexes", None) or [], list[AttachedAnnex])
+def attached_to(row: ResolutionWithText | None) -> list[AttachedAnnex]:
+    return convert((row.annexes if row else None) or [], list[AttachedAnnex])
 
 
-def is_unread(row: Row[Any] | None) -> bool:
-    return any(entry["pieces"] is None for entry in getattr(row, "annexes", None) or ())
+def has_unread_annex(row: ResolutionWithText | None) -> bool:
+    return row is not None and any(annex["pieces"] is None for annex in row.annexes or ())
 
 
 def available_annexes(
-    connection: Connection, row: Row[Any], decided: DraftDecision, seen: ColumnElement[bool]
-) -> list[Row[Any]]:
-    """Return each annex in the dossiers: as attached, else as at the vote, else the newest."""
-    own = sources.drafts_in(row.session, decided.dossiers, Kind.ANNEX) & seen
-    kept = {annex.version for annex in attached_to(row)}
+    connection: Connection,
+    row: ResolutionWithText,
+    decided: DraftDecision,
+    visible: ColumnElement[bool],
+) -> list[VersionDetails]:
+    """Return one version of each annex in the dossiers that meets the condition `visible`.
+
+    It is the attached version, or else the one that was voted on, or else the newest.
+    """
+    in_dossiers = sources.drafts_in(row.session, decided.dossiers, Kind.ANNEX) & visible
+    attached = {annex.version for annex in attached_to(row)}
     voted = {
-        entry.id for entry in sources.at_the_vote(connection, row.session, decided, Kind.ANNEX)
+        version.id for version in sources.at_the_vote(connection, row.session, decided, Kind.ANNEX)
     }
-    usable = (versions.c.state != State.WITHDRAWN) | versions.c.id.in_(kept | voted)
-    rows = connection.execute(select_versions(own & usable)).all()
+    usable = (versions.c.state != State.WITHDRAWN) | versions.c.id.in_(attached | voted)
+    rows = fetch_all(connection, VersionDetails, select_versions(in_dossiers & usable))
     ranked = sorted(
-        rows, key=lambda entry: (entry.document, entry.id in kept, entry.id in voted, entry.number)
+        rows,
+        key=lambda version: (
+            version.document,
+            version.id in attached,
+            version.id in voted,
+            version.number,
+        ),
     )
-    return list({entry.document: entry for entry in ranked}.values())
+    return list({version.document: version for version in ranked}.values())
 
 
-def follow_annexes(connection: Connection, row: Row[Any], decided: DraftDecision) -> None:
+def follow_annexes(connection: Connection, row: ResolutionWithText, decided: DraftDecision) -> None:
     """After a repeated vote, attach the versions that it was on in place of the earlier ones."""
     if not (annexes := attached_to(row)):
         return
@@ -70,17 +83,18 @@ def follow_annexes(connection: Connection, row: Row[Any], decided: DraftDecision
     store_text(connection, row.id, annexes=annexes)
 
 
-def read_annexes(office: Engine, settings: Settings, row: Row[Any]) -> bool:
-    """Store the words of those that are unread; False while some pages are being made."""
-    were = attached_to(row)
-    read = [_read(office, settings, annex) if annex.pieces is None else annex for annex in were]
+def read_annexes(office: Engine, settings: Settings, row: ResolutionWithText) -> bool:
+    """Read and store the unread annexes. Return False if some still wait for their pages."""
+    before = attached_to(row)
+    read = [_read(office, settings, annex) if annex.pieces is None else annex for annex in before]
     with write(office) as connection:
-        if read != were and attached_to(row_of(connection, row.session, row.item)) == were:
+        if read != before and attached_to(row_of(connection, row.session, row.item)) == before:
             store_text(connection, row.id, annexes=read)
     return all(annex.pieces is not None for annex in read)
 
 
 def _read(office: Engine, settings: Settings, annex: AttachedAnnex) -> AttachedAnnex:
+    """Return an annex with its words, or unchanged while its pages are being made."""
     with office.connect() as connection:
         version = sources.version_of(connection, annex.version)
         if version and sources.is_in_work(connection, version.rendition):

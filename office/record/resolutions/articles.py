@@ -3,11 +3,13 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from typing import TYPE_CHECKING, Any
+from datetime import date
+from typing import TYPE_CHECKING
 
 from msgspec import convert
 from sqlalchemy import Text, cast, select
 
+from office.kit.database.records import Record, fetch_first
 from office.official.document import Official
 from office.outgoing.operations import STANDING
 from office.outgoing.tables import outgoing
@@ -16,7 +18,7 @@ from office.record.resolutions.tables import resolutions, texts
 from office.record.resolutions.text.pieces import Piece, units_of
 
 if TYPE_CHECKING:
-    from sqlalchemy import Connection, Row
+    from sqlalchemy import Connection
 
 KEY = cast(resolutions.c.session, Text) + ":" + resolutions.c.item
 OPEN = (
@@ -28,12 +30,27 @@ OPEN = (
 )
 
 
-def resolution_of(connection: Connection, key: str) -> Row[Any] | None:
-    return connection.execute(OPEN.where(KEY.in_([key]))).first()
+class SubmittedResolution(Record, frozen=True):
+    """A row of `OPEN`: a resolution that was adopted in the open, and is submitted or issued."""
+
+    key: str  # SESSION:ITEM
+    id: int
+    session: int
+    item: str
+    paper: int
+    state: str  # of the paper
+    title: str
+    notation: str
+    day: date | None
+
+
+def resolution_of(connection: Connection, key: str) -> SubmittedResolution | None:
+    """Return the open, submitted resolution with the key `SESSION:ITEM`, if there is one."""
+    return fetch_first(connection, SubmittedResolution, OPEN.where(KEY.in_([key])))
 
 
 def articles_of(connection: Connection, resolution: int) -> dict[str, list[str]]:
-    """Return the paragraphs of each article, by its number."""
+    """Return the paragraphs of each article of the submitted text, by the article's number."""
     locked = connection.scalar(select(texts.c.locked).filter_by(id=resolution))
     blocks = convert(locked, Official).blocks if locked else ()
     pieces = [Piece(f"p{at}", block) for at, block in enumerate(blocks)]

@@ -17,6 +17,7 @@ from office.session.access import SessionContext
 
 
 def checklist(request: PageRequest, context: SessionContext) -> Iterator[ChecklistItem]:
+    """Yield the checklist's line that says how many adopted resolutions are submitted."""
     t = partial(text, request.user.language)
     query = select(outgoing.c.state).select_from(KEPT)
     query = query.where(resolutions.c.session == context.number, texts.c.basis != "")

@@ -34,7 +34,10 @@ def date_checks(
     commune: bool = False,
     entered: date | None = None,
 ) -> Iterator[Point]:
-    """`entered` is the day of effect in the details, which the text need not state."""
+    """Yield a point for each day of effect that is unclear, before the vote or too soon after.
+
+    `entered` is the day of effect in the details, which the text need not state.
+    """
     backdated = FORBIDDEN if commune and normative else "effect_before_vote"
     if entered and entered < adopted and backdated == FORBIDDEN:
         yield _point(FORBIDDEN, f"{entered:%d/%m/%Y}", adopted)
@@ -59,18 +62,21 @@ def date_checks(
 
 
 def replacement_checks(voted: VotedDraft, supplied: Sequence[Piece]) -> Iterator[Point]:
+    """Yield a point if a text that the office supplied differs from the voted draft."""
     old, new = (" ".join(piece.text for piece in side).split() for side in (voted.pieces, supplied))
     if voted.version and not voted.reading and old != new:
         yield _point("replaced" if old else "voted_unread", "", voted.version)
 
 
 def gap_checks(pieces: Sequence[Piece]) -> Iterator[Point]:
+    """Yield a point for each paragraph that still has a gap to fill in."""
     for piece in pieces:
         if gaps := gaps_in(piece.text):
             yield _point("gap", "; ".join(gaps), piece.key, piece.key)
 
 
 def detail_checks(drafted: Details, paper: Details) -> Iterator[Point]:
+    """Yield a point if the paper has another title than the draft, or lacks its recipients."""
     if drafted.title and drafted.title.casefold() != paper.title.casefold():
         yield _point("title", drafted.title, paper.title)
     if missing := [name for name in drafted.recipients if name not in paper.recipients]:
@@ -78,7 +84,10 @@ def detail_checks(drafted: Details, paper: Details) -> Iterator[Point]:
 
 
 def _point(reason: str, text: str, compared: object, *keys: str) -> Point:
-    """The id depends on the values, so a confirmation does not carry over to other ones."""
+    """Return a point to confirm.
+
+    Its id depends on the values, so a confirmation does not carry over to other values.
+    """
     matter = Matter(
         id=PREFIX + fingerprint_of((reason, text, compared)), kind="check", text=text, why=reason
     )

@@ -1,4 +1,4 @@
-"""The text of a resolution that was adopted without a draft, where the results alone give it."""
+"""Composes the text of a resolution that has no draft from the results of an election."""
 
 from collections.abc import Iterable
 

@@ -31,7 +31,7 @@ _NORMATIVE = re.compile(
 
 
 class DraftDecision(Struct, frozen=True, kw_only=True):
-    """The result that stands on one draft."""
+    """The valid result of the vote on one draft resolution."""
 
     item: str
     vote: str
@@ -45,14 +45,17 @@ class DraftDecision(Struct, frozen=True, kw_only=True):
 
     @property
     def basis(self) -> str:
-        """A mark of the votes that the text rests on."""
-        return self._mark() if self.passed else ""
+        """A fingerprint of the votes that the text rests on. It is empty unless it passed."""
+        return self._fingerprint() if self.passed else ""
 
     def supports(self, basis: str) -> bool:
-        """Earlier releases also marked whether the item had several votes."""
-        return self.passed and basis in (self._mark(), self._mark((VOTES, "", VOTES)))
+        """Return whether a stored `basis` still matches these votes.
 
-    def _mark(self, *more: tuple[str, str, str]) -> str:
+        Earlier releases also put into it whether the item had several votes.
+        """
+        return self.passed and basis in (self._fingerprint(), self._fingerprint((VOTES, "", VOTES)))
+
+    def _fingerprint(self, *more: tuple[str, str, str]) -> str:
         votes = [
             (matter.id, matter.vote, matter.why)
             for matter in self.matters
@@ -62,18 +65,19 @@ class DraftDecision(Struct, frozen=True, kw_only=True):
 
 
 def draft_decisions(account: Account) -> list[DraftDecision]:
-    """Return them in the order of the programme."""
+    """Return the decisions on a session's draft resolutions, in agenda order."""
     standing = {decision.item: decision for decision in account.decisions}
-    draft_decisions = []
+    decisions = []
     for item in (entry for entry in account.export.agenda if entry.id in standing):
         votes = [account.votes[value] for value, on in account.voted_items.items() if item.id in on]
         named = [vote for vote in votes if says(RESOLUTION, vote.title)]
         if named or item.kind is ItemKind.DRAFT_RESOLUTION or says(RESOLUTION, item.title):
-            draft_decisions.append(_decided(account, item, standing[item.id], named or votes))
-    return draft_decisions
+            decisions.append(_decided(account, item, standing[item.id], named or votes))
+    return decisions
 
 
 def _checks(account: Account, vote: str, votes: list[VoteRecord]) -> Iterator[Matter]:
+    """Yield a matter to check if the item has a conflicting result, or another valid one."""
     if any(later == vote for _, later in account.conflicts):
         yield Matter(id=VOTES, kind="check", why="conflict")
     elif any(entry.id != vote and entry.status is ResultStatus.STANDS for entry in votes):
@@ -83,11 +87,12 @@ def _checks(account: Account, vote: str, votes: list[VoteRecord]) -> Iterator[Ma
 def _decided(
     account: Account, item: ItemRecord, decision: Decision, votes: list[VoteRecord]
 ) -> DraftDecision:
+    """Describe the decision on one item. `votes` are all that were held on its draft."""
     vote = account.votes[decision.vote]
     opened = vote.opened_at or vote.prepared_at
-    own = says(RESOLUTION, item.title) or not says(RESOLUTION, vote.title)
-    title = title_in(item.title if own else vote.title)
-    same = (
+    uses_item_title = says(RESOLUTION, item.title) or not says(RESOLUTION, vote.title)
+    title = title_in(item.title if uses_item_title else vote.title)
+    same_draft = (
         entry.id
         for entry in account.export.agenda
         if (item.resolution and entry.resolution == item.resolution)
@@ -102,7 +107,7 @@ def _decided(
         day=to_local_time(vote.declared_at or opened).date(),
         matters=(*_matters(account, item.id), *_checks(account, vote.id, votes)),
         versions=tuple(text.version for text in vote.texts if text.item == item.id),
-        dossiers=tuple(dict.fromkeys((item.id, *same))),
+        dossiers=tuple(dict.fromkeys((item.id, *same_draft))),
     )
 
 
@@ -140,4 +145,5 @@ def title_in(worded: str) -> str:
 
 
 def seems_normative(title: str) -> bool:
+    """Guess from its title whether a resolution is a normative legal act."""
     return bool(_NORMATIVE.match(title))

@@ -4,7 +4,8 @@ from __future__ import annotations
 
 import re
 from collections import defaultdict
-from typing import TYPE_CHECKING, Any
+from datetime import date
+from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
 from sqlalchemy import Text, cast, select, true
@@ -14,6 +15,7 @@ from office.documents.compare.clauses import Place
 from office.kit.act_numbers import read_number
 from office.kit.council.profile import COUNCIL
 from office.kit.council.store import read_profile
+from office.kit.database.records import Record, fetch_all
 from office.outgoing.operations import State
 from office.record.life.divisions import locate_divisions
 from office.record.life.force import History, days_of, force_of
@@ -37,7 +39,6 @@ from office.record.resolutions.tables import relations
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Iterator, Mapping, Sequence
-    from datetime import date
 
     from sqlalchemy import ColumnElement, Connection
 
@@ -49,6 +50,29 @@ _LINKS = select(
     *links.c["notation", "year", "issuer", "issued_on", "title"],
 ).where(links.c.state != LinkState.REJECTED)
 _LOWER_BODY = re.compile(r"\b(?:xã|phường|huyện|quận|thị trấn|đặc khu)\b")
+
+
+class _Link(Record, frozen=True):
+    """A row of `_LINKS`. The table `links` explains its columns."""
+
+    id: int
+    resolution: str
+    kind: str
+    state: str
+    day: date | None
+    until: date | None
+    part: str
+    places: str
+    target: str
+    origins: str
+    area: str
+    redates: str
+    new_day: date | None
+    notation: str
+    year: int
+    issuer: str
+    issued_on: date | None
+    title: str
 
 
 class Effects:
@@ -63,7 +87,7 @@ class Effects:
         keys: Iterable[str] | None = None,
         cited: Sequence[Reference] = (),
     ) -> None:
-        """`cited` are acts that the register may lack, and whose fate is wanted too."""
+        """Load the acts. `cited` are further acts of interest, which the register may lack."""
         wanted = None if keys is None else set(filter(str.isalnum, keys))
         conditions = (TYPED, true()) if wanted is None else key_conditions(wanted)
         acts = load_issued(connection, *conditions)
@@ -76,7 +100,7 @@ class Effects:
         self.relations: list[Relation] = []  # the confirmed ones
         self._made: dict[str, list[Relation]] = defaultdict(list)
         self._upon: dict[str, list[Relation]] = defaultdict(list)
-        loader = _Loader(connection, self.council, self.known)
+        loader = _RelationLoader(connection, self.council, self.known)
         near = loader.load(wanted or set(self.known), cited)
         every = _completed(connection, loader.follow())
         self.history = History(loader.acts.values(), every)
@@ -94,10 +118,11 @@ class Effects:
         return "" if act.issuer is None else act.issuer or self.council or COUNCIL
 
     def of(self, resolution: int) -> list[Relation]:
-        """Return those that were recorded with a session's resolution."""
+        """Return the relations that were recorded with a session's resolution."""
         return [relation for relation in self.made_by(str(resolution)) if relation.recorded]
 
     def made_by(self, key: str, *, proposed: bool = False) -> list[Relation]:
+        """Return what an act does to others; the unconfirmed relations too if `proposed`."""
         return [found for found in self._made.get(key, []) if proposed or not found.proposed]
 
     def acting_on(self, key: str) -> list[Relation]:
@@ -123,7 +148,7 @@ class Effects:
         return self.history.dates.get(key, [])
 
     def state(self, act: IssuedResolution, day: date) -> str:
-        """Return one of `STATUSES`."""
+        """Return an act's status on a day, which is one of `STATUSES`."""
         return force_of(self.history, act.key, day).status
 
     def days(self, act: IssuedResolution, day: date) -> tuple[date, date | None]:
@@ -142,7 +167,7 @@ class Effects:
         return key if key in self.history.upon else ""
 
 
-class _Loader:
+class _RelationLoader:
     """Loads the relations of some acts, and then those of every act on which their force rests."""
 
     def __init__(
@@ -157,7 +182,9 @@ class _Loader:
         """Load at least the relations from and to these acts. Return how many there are by now."""
         self._loaded |= keys
         acts = [self.acts[key] for key in keys if key in self.acts]
-        numbers = ({act.notation for act in acts} | {it.notation for it in cited}) - {""}
+        numbers = ({act.notation for act in acts} | {reference.notation for reference in cited}) - {
+            ""
+        }
         laws = {law_name(act.title) for act in acts if act.kind == "law"}
         laws |= {law_name(reference.title) for reference in cited if reference.title}
         recorded = at_least(cast(relations.c.resolution, Text), keys)
@@ -166,14 +193,13 @@ class _Loader:
         linked |= at_least(links.c.notation, numbers)
         if laws:
             query = select(links.c.title).where(links.c.title > "").distinct()
-            titles = [it for it in self._connection.scalars(query) if law_name(it) in laws]
+            titles = [title for title in self._connection.scalars(query) if law_name(title) in laws]
             linked |= at_least(links.c.title, titles)
         self._add(recorded, linked)
         for relation in self._relations.values() if cited else ():
             is_cited = relation.cited.notation in numbers or law_name(relation.cited.title) in laws
-            if is_cited and not (
-                relation.to or relation.ambiguous
-            ):  # all that is known of an absent act is here now
+            if is_cited and not (relation.to or relation.ambiguous):
+                # All that is known of an absent act is loaded now.
                 self._loaded.update(relation.meant)
         return len(self._relations)
 
@@ -197,8 +223,15 @@ class _Loader:
         return list(self._relations.values())
 
     def _add(self, recorded: ColumnElement[bool], linked: ColumnElement[bool]) -> None:
+        """Load and identify the relations that meet these conditions, unless they are loaded."""
         stored = _load_stored(self._connection, recorded, linked)
-        if not (new := [it for it in stored if (it.recorded, it.id) not in self._relations]):
+        if not (
+            new := [
+                relation
+                for relation in stored
+                if (relation.recorded, relation.id) not in self._relations
+            ]
+        ):
             return
         keys = {key for relation in new for key in (relation.source, relation.target)}
         index = ActIndex.load(self._connection, [relation.cited for relation in new], keys)
@@ -215,8 +248,10 @@ def load_history(connection: Connection, register: Sequence[IssuedResolution]) -
 
 
 def _identify(stored: Sequence[Relation], index: ActIndex, council: str) -> Iterator[Relation]:
-    """Find the acts at both ends of each relation."""
-    chosen = {(it.source, it.kind, it.name) for it in stored if it.target}
+    """Yield each relation with the acts at both of its ends."""
+    chosen = {
+        (relation.source, relation.kind, relation.name) for relation in stored if relation.target
+    }
     for relation in stored:
         by = index.by_key.get(relation.source)
         if relation.kind in OWN_DATES:
@@ -244,6 +279,7 @@ def _completed(connection: Connection, identified: Iterable[Relation]) -> list[R
 
 
 def _with_source_dates(identified: list[Relation]) -> list[Relation]:
+    """Add to each relation the dates that its acting act gives to its own parts."""
     dates: dict[str, tuple[Relation, ...]] = defaultdict(tuple)
     for relation in identified:
         if relation.kind in OWN_DATES:
@@ -259,7 +295,8 @@ def _with_source_dates(identified: list[Relation]) -> list[Relation]:
 def _load_stored(
     connection: Connection, recorded: ColumnElement[bool], linked: ColumnElement[bool]
 ) -> list[Relation]:
-    rows = connection.execute(_LINKS.where(linked).order_by(links.c.id)).all()
+    """Return the recorded relations and the links that meet these conditions, unidentified."""
+    rows = fetch_all(connection, _Link, _LINKS.where(linked).order_by(links.c.id))
     return [*_load_recorded(connection, recorded), *map(_from_link, rows)]
 
 
@@ -268,37 +305,38 @@ def _load_recorded(connection: Connection, which: ColumnElement[bool]) -> Iterat
         yield Relation(row.id, str(row.resolution), row.kind, Reference(row.notation, row.year))
 
 
-def _from_link(row: Sequence[Any]) -> Relation:
-    id, source, kind, state, day, until, part, places, target, origins, *more = row
-    area, redates, new_day, *cited = more
+def _from_link(link: _Link) -> Relation:
     return Relation(
-        id,
-        source,
-        kind,
-        Reference(*cited),
+        link.id,
+        link.resolution,
+        link.kind,
+        Reference(link.notation, link.year, link.issuer, link.issued_on, link.title),
         recorded=False,
-        day=day,
-        until=until,
-        proposed=state == LinkState.PROPOSED,
-        part=part,
-        places=tuple(map(_place, places.split())),
-        target=target,
-        area=area,
-        redates=redates,
-        new_day=new_day,
+        day=link.day,
+        until=link.until,
+        proposed=link.state == LinkState.PROPOSED,
+        part=link.part,
+        places=tuple(map(_decode_place, link.places.split())),
+        target=link.target,
+        area=link.area,
+        redates=link.redates,
+        new_day=link.new_day,
         origins=tuple(
-            (_place(own), _place(changed))
-            for own, _, changed in (pair.partition(">") for pair in origins.split())
+            (_decode_place(acting), _decode_place(changed))
+            for acting, _, changed in (pair.partition(">") for pair in link.origins.split())
         ),
     )
 
 
-def _place(encoded: str) -> Place:
+def _decode_place(encoded: str) -> Place:
     return Place(*encoded.split("/", 2))
 
 
 def name_in(raw_value: str, year: str) -> Name:
-    """Return a typed number as the register writes it. One without a year needs it beside."""
+    """Return a typed number as the register writes it, with its year.
+
+    `year` is used if the number contains none.
+    """
     number = read_number(raw_value)
     if number and number.year and not number.code:
         number = number._replace(code="NQ-HĐND")

@@ -28,7 +28,7 @@ if TYPE_CHECKING:
 
 
 class Erratum(Struct, frozen=True):
-    """What a resolution's pages say of its correction."""
+    """What a resolution's page shows of the letter that corrects it."""
 
     subject: str
     editions: dict[str, Edition]
@@ -47,7 +47,10 @@ def erratum_subjects(connection: Connection, subject: str) -> list[str]:
 
 
 def load_erratum(request: PageRequest, key: str) -> Draft | None:
-    """Return the letter's draft. A closed sitting's resolution has none, as letters are open."""
+    """Return the draft of the letter for the edition whose id is `key`, if the user may read it.
+
+    A closed sitting's resolution has none, because letters are open.
+    """
     with request.site.office.connect() as connection:
         edition = get_edition(connection, parse_id(key))
         rows = rows_where(connection, resolutions.c.paper == parse_id(key))
@@ -56,6 +59,7 @@ def load_erratum(request: PageRequest, key: str) -> Draft | None:
     row, roles = rows[0], request.user.roles_in(rows[0].session)
     if not roles & READERS:
         return None
+    assert row.locked is not None, "a resolution with a paper has its submitted text"
     facts = say(
         "resolutions.erratum_facts",
         number=edition.notation,
@@ -79,16 +83,18 @@ def load_erratum(request: PageRequest, key: str) -> Draft | None:
 
 
 def section(request: PageRequest, subject: str) -> Erratum | None:
-    """Name the issued letter to every reader of a resolution, and offer its page to the office."""
+    """Return a resolution's issued letter for every reader, and its page for the office."""
     with request.site.office.connect() as connection:
         rows = rows_where(
             connection, (outgoing.c.subject == subject) & (outgoing.c.state == State.ISSUED)
         )
         if not rows or rows[0].withheld:
             return None
-        own = erratum_subject(rows[0].paper)
-        editions = last_editions(connection, [own])
-        is_issued = own in editions and editions[own].state == State.ISSUED
-        issued = editions[own].current if is_issued else None
-    may_open = bool(request.user.roles_in(rows[0].session) & (READERS if editions else WRITERS))
-    return Erratum(own, editions, issued, may_open) if issued or may_open else None
+        assert rows[0].paper is not None, "the condition is on its paper"
+        letter = erratum_subject(rows[0].paper)
+        editions = last_editions(connection, [letter])
+        is_issued = letter in editions and editions[letter].state == State.ISSUED
+        issued = editions[letter].current if is_issued else None
+    allowed_roles = READERS if editions else WRITERS  # only a writer may begin the letter
+    may_open = bool(request.user.roles_in(rows[0].session) & allowed_roles)
+    return Erratum(letter, editions, issued, may_open) if issued or may_open else None

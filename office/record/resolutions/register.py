@@ -65,11 +65,12 @@ class IssuedResolution(Struct, frozen=True):
 
     @property
     def name(self) -> Name:
+        """Its number and year."""
         return self.notation, self.day.year
 
 
 class ActIndex:
-    """Acts by key, by number and, for laws, by name."""
+    """Acts indexed by key, by number and, for laws, by name."""
 
     def __init__(self, acts: Iterable[IssuedResolution]) -> None:
         self.by_key = {act.key: act for act in acts}
@@ -126,6 +127,7 @@ def key_conditions(keys: Collection[str]) -> tuple[ColumnElement[bool], ColumnEl
 
 
 def _stage_day(key: ColumnElement[str], stage: Stage) -> ColumnElement[date]:
+    """Select the day that was entered for one stage of an act."""
     return select(stages.c.day).filter_by(resolution=key, stage=stage).scalar_subquery()
 
 

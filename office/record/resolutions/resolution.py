@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from functools import cached_property
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from msgspec import convert
 from msgspec.structs import replace
@@ -19,7 +19,7 @@ from office.outgoing.operations import STANDING, State
 from office.paperwork.recipients import named_bodies
 from office.paperwork.signers import certifier, is_council_chair
 from office.paperwork.word import origin_name
-from office.record.resolutions.annexes import AttachedAnnex, attached_to, is_unread
+from office.record.resolutions.annexes import AttachedAnnex, attached_to, has_unread_annex
 from office.record.resolutions.checks import (
     FORBIDDEN,
     NOTICE,
@@ -30,7 +30,13 @@ from office.record.resolutions.checks import (
     replacement_checks,
 )
 from office.record.resolutions.decided import draft_decisions, seems_normative
-from office.record.resolutions.store import lacks_details, path_of, rows_in, subject_of
+from office.record.resolutions.store import (
+    ResolutionWithText,
+    lacks_details,
+    path_of,
+    rows_in,
+    subject_of,
+)
 from office.record.resolutions.tables import usual_recipients
 from office.record.resolutions.text.details import Details
 from office.record.resolutions.text.effective_dates import EffectiveDate, main_date
@@ -43,39 +49,51 @@ from office.record.resolutions.voted_draft import VotedDraft, is_supplied, lacks
 if TYPE_CHECKING:
     from datetime import date
 
-    from sqlalchemy import Connection, Row
+    from sqlalchemy import Connection
 
     from office.record.account import Account
     from office.record.resolutions.decided import DraftDecision
 
 COMMUNE = re.compile(r"(HĐND|nhân dân) (xã|phường|đặc khu)\b", re.IGNORECASE)
 
+# Stands in for the row of a resolution that has none yet.
+_NOT_STORED = ResolutionWithText(
+    id=0, session=0, item="", normative=None, recipients=None, effective=None, expires=None,
+    paper=None, submitted_on="", document=None, signer=None, capacity=None, closed=False,
+    withheld=False, heading=None, basis="", title="", version=None, chosen=None, reading=False,
+    issued_at=None, draft=[], doubts=[], edits=[], locked=None, notation="", day=None, annexes=None,
+    details=None, voted=None, state=None, reason=None, pdf=None, docx=None, owner=None,
+)  # fmt: skip
 
-class Resolution:
-    """`row` is None until the job has seen the vote."""
+
+class VotedResolution:
+    """A draft resolution that a session has voted on, with the office's work on it.
+
+    `row` is None until the job has seen the vote.
+    """
 
     def __init__(
         self,
         account: Account,
         decided: DraftDecision,
-        row: Row[Any] | None,
+        row: ResolutionWithText | None,
         usual: dict[bool, list[str]],
     ) -> None:
         self.account, self.decided, self.row, self._usual = account, decided, row, usual
         self.item, self.path = decided.item, path_of(account.session, decided.item)
-        self.title: str = self._kept("title") or decided.title
-        self.locked = self._kept("state") in STANDING
-        self.closed, self.withheld = bool(self._kept("closed")), bool(self._kept("withheld"))
+        self._stored = row or _NOT_STORED
+        self.title = self._stored.title or decided.title
+        self.locked = self._stored.state in STANDING
+        self.closed, self.withheld = self._stored.closed, self._stored.withheld
         self.supplied = is_supplied(row)
-
-    def _kept(self, name: str) -> Any:
-        return getattr(self.row, name, None)
 
     @cached_property
     def draft(self) -> list[Piece]:
-        return self._with_annexes(convert(self._kept("draft") or [], list[Piece]))
+        """The text before amendments and edits, followed by its attached annexes."""
+        return self._with_annexes(convert(self._stored.draft, list[Piece]))
 
     def _with_annexes(self, pieces: list[Piece]) -> list[Piece]:
+        """Return a text followed by the attached annexes. An empty text stays empty."""
         return pieces and [
             *pieces,
             *(piece for annex in self.attached for piece in annex.pieces or ()),
@@ -83,8 +101,8 @@ class Resolution:
 
     @cached_property
     def drafted(self) -> Details:
-        """What the draft says. Where a supplied one is silent, the voted one counts."""
-        details, voted = convert(self._kept("details") or {}, Details), self.voted.details
+        """The draft's title and recipients. Where a supplied draft lacks them, the voted one's."""
+        details, voted = convert(self._stored.details or {}, Details), self.voted.details
         return Details(
             details.title or voted.title,
             details.recipients or voted.recipients,
@@ -93,9 +111,10 @@ class Resolution:
 
     @cached_property
     def voted(self) -> VotedDraft:
+        """The draft that was voted on, which is `draft` unless the office supplied another."""
         if not self.supplied:
-            details = convert(self._kept("details") or {}, Details)
-            return VotedDraft(self._kept("version"), self.draft, details)
+            details = convert(self._stored.details or {}, Details)
+            return VotedDraft(self._stored.version, self.draft, details)
         result = voted_draft(self.row)
         return replace(result, pieces=self._with_annexes(result.pieces))
 
@@ -110,22 +129,27 @@ class Resolution:
 
     @cached_property
     def edits(self) -> list[Edit]:
-        return convert(self._kept("edits") or [], list[Edit])
+        return convert(self._stored.edits, list[Edit])
 
     @cached_property
     def revised(self) -> RevisedText:
+        """The draft with the council's amendments and the secretary's edits applied."""
         return self.revised_by(self.edits)
 
     def revised_by(self, edits: list[Edit]) -> RevisedText:
-        """Only a draft that the delegates had before an amendment was proposed cannot hold it."""
-        since = self._kept("issued_at")
+        """Return the draft with the amendments and these edits applied.
+
+        An amendment is applied automatically only if the delegates had the draft before it was
+        proposed. A later draft may contain it already.
+        """
+        since = self._stored.issued_at
         matters = [
             matter
             if matter.why or (since and since <= matter.at)
             else replace(matter, why="may_hold_it")
             for matter in self.decided.matters
         ]
-        checks = [Matter(id=why, kind="check", why=why) for why in self._kept("doubts") or ()]
+        checks = [Matter(id=why, kind="check", why=why) for why in self._stored.doubts]
         checks = [matter for matter in checks if not (matter.why == "annexes" and self.attached)]
         doubted = (annex for annex in self.attached if annex.doubt)
         checks += [
@@ -136,9 +160,9 @@ class Resolution:
 
     @cached_property
     def checks(self) -> list[Point]:
-        """The points about the finished paper, as opposed to those that change its text."""
+        """The points to confirm about the finished paper. They do not change its text."""
         drafted = replace(self.original, recipients=[]) if self.withheld else self.original
-        signed = self.locked and self._kept("state") != State.SIGNING  # it keeps its given reason
+        signed = self.locked and self._stored.state != State.SIGNING  # it keeps its given reason
         result = (
             *(replacement_checks(self.voted, self.draft) if self.supplied else ()),
             *(() if self.locked else gap_checks(self.pieces)),
@@ -160,15 +184,16 @@ class Resolution:
 
     @property
     def by_commune(self) -> bool:
+        """Whether a commune's council adopted it."""
         named = COMMUNE.search(self.account.export.session.council)
         return bool(named) or current_profile().is_commune
 
     @property
     def heading(self) -> bool:
         """Whether council and session stand above the text, as in individual resolutions."""
-        if self.locked and self._kept("locked"):
+        if self.locked and self._stored.locked:
             return has_heading(self.official(), self.account.export.session)
-        return not self.normative or bool(self._kept("heading"))
+        return not self.normative or bool(self._stored.heading)
 
     @property
     def points(self) -> list[Point]:
@@ -176,16 +201,18 @@ class Resolution:
 
     @property
     def normative(self) -> bool:
-        chosen = self._kept("normative")
+        """Whether it is a normative legal act: as chosen, or else guessed from its draft."""
+        chosen = self._stored.normative
         if chosen is None:
             return self.drafted.numbered_by_year or seems_normative(self.title)
         return bool(chosen)
 
     @property
     def recipients(self) -> list[str]:
-        return self._kept("recipients") or self.usual_recipients(self.normative)
+        return self._stored.recipients or self.usual_recipients(self.normative)
 
     def usual_recipients(self, normative: bool) -> list[str]:
+        """Return the default recipients: the draft's, or else the office's usual ones."""
         if self.withheld:
             return [text("vi", "resolutions.to_closed")]
         if self.drafted.recipients:
@@ -204,8 +231,8 @@ class Resolution:
 
     @property
     def proposed(self) -> set[str]:
-        """The details that are our proposal, which nobody has saved or submitted yet."""
-        if self._kept("normative") is not None:
+        """The names of the details that are only a default, and not yet saved or submitted."""
+        if self._stored.normative is not None:
             return set()
         recipients = self.drafted.recipients or self._usual.get(self.normative)
         given = {"effective": self.effect_in_text, "recipients": recipients}
@@ -217,21 +244,24 @@ class Resolution:
 
     @property
     def effect_in_text(self) -> date | None:
+        """The day of effect, if the text states it exactly."""
         return self._stated_date.day if self._stated_date and self._stated_date.exact else None
 
     @property
     def effective(self) -> date:
-        chosen = self.effect_in_text or self._kept("effective")
+        """The day of effect: from the text, or else as entered, or else the usual one."""
+        chosen = self.effect_in_text or self._stored.effective
         return chosen or self.usually_effective(self.normative)
 
     def usually_effective(self, normative: bool) -> date:
+        """Return the earliest day that the text allows, or else that which the law allows."""
         earliest = self._stated_date.day if self._stated_date else None
         return earliest or self.decided.day + NOTICE * normative
 
     @property
     def details(self) -> tuple[object, ...]:
-        """What the form of the details is filled in for."""
-        dates = self.effective, self._kept("expires")
+        """The values that the form of details shows, to notice a change meanwhile."""
+        dates = self.effective, self._stored.expires
         return self.title, self.normative, *dates, self.recipients, self.signer, self.heading
 
     @cached_property
@@ -240,43 +270,47 @@ class Resolution:
         return self.as_printed(self.revised.pieces)
 
     def as_printed(self, pieces: list[Piece]) -> list[Piece]:
+        """Return a text with the heading, the enacting clause and the day of effect added."""
         session, day = self.account.export.session, self.decided.day
         return add_enacting_text(pieces, session, day, self.effective, heading=self.heading)
 
     @property
     def next_edit(self) -> int:
+        """The number for the next edit."""
         return max((edit.number for edit in self.edits), default=0) + 1
 
     @cached_property
     def blanks(self) -> list[str]:
+        """The keys of the paragraphs that still lack a number or a date."""
         return blanks_in(self.pieces)
 
     @cached_property
     def open_count(self) -> int:
-        """How many things somebody must see to before it is submitted."""
+        """How many points, lapsed edits and blanks must be settled before it is submitted."""
         points = sum(point.open for point in self.points)
         return points + len(self.revised.lapsed) + len(self.blanks)
 
     @property
     def behind(self) -> bool:
-        """Whether the job has yet to see the votes as they are now."""
-        return (self._kept("basis") or "") != self.decided.basis
+        """Whether the stored row does not yet reflect the current votes."""
+        return self._stored.basis != self.decided.basis
 
     @cached_property
     def stage(self) -> str:
+        """How far it is. If it is locked, its paper's state or else "overtaken" by a vote."""
         if self.locked:
-            stands = self.decided.supports(self._kept("submitted_on"))
-            return str(self._kept("state")) if stands else "overtaken"
+            stands = self.decided.supports(self._stored.submitted_on)
+            return str(self._stored.state) if stands else "overtaken"
         if not self.decided.passed:
             return "rejected"
-        unread = is_unread(self.row) or lacks_details(self.row) or lacks_voted(self.row)
-        if self.behind or self._kept("reading") or unread:
+        unread = has_unread_annex(self.row) or lacks_details(self.row) or lacks_voted(self.row)
+        if self.behind or self._stored.reading or unread:
             return "reading"
         if not self.draft:
             return "textless"
         if self.open_count:
             return "open"
-        return "returned" if self._kept("state") in (State.RETURNED, State.ANNULLED) else "ready"
+        return "returned" if self._stored.state in (State.RETURNED, State.ANNULLED) else "ready"
 
     @property
     def may_be_submitted(self) -> bool:
@@ -284,19 +318,19 @@ class Resolution:
 
     @property
     def unmended(self) -> bool:
-        """Whether it came back and would be submitted word for word as it was."""
-        if self.stage != "returned" or self._kept("state") != State.RETURNED:
+        """Whether it was returned, and would be submitted again without any change."""
+        if self.stage != "returned" or self._stored.state != State.RETURNED:
             return False
-        was = self._kept("locked")
-        if not was or self._kept("submitted_on") != self.decided.basis:
+        was = self._stored.locked
+        if not was or self._stored.submitted_on != self.decided.basis:
             return False
         before = convert(was, Official)
         return before == self.official(before.made_at)
 
     def official(self, now: int = 0) -> Official:
         """Return the paper: as it was submitted while it is locked, else as it would be."""
-        if self.locked and self._kept("locked"):
-            return convert(self._kept("locked"), Official)
+        if self.locked and self._stored.locked:
+            return convert(self._stored.locked, Official)
         session, body = self.account.export.session, [p for p in self.pieces if not p.annex]
         return Official(
             kind=text("vi", "resolutions.paper_kind"),
@@ -313,25 +347,34 @@ class Resolution:
 
     @property
     def origin(self) -> str:
-        """What names it in its DOCX."""
+        """The name by which its DOCX identifies it."""
         subject = subject_of(self.account.session, self.item)
         return origin_name(self.account.export.session.council, subject)
 
     @property
     def signer(self) -> Signer:
-        chosen = self._kept("signer"), self._kept("capacity")
+        chosen = self._stored.signer, self._stored.capacity
         return certifier(self.account.export, self.account.chair, *chosen)
 
     @property
     def certified_by_other(self) -> bool:
+        """Whether somebody other than the council's chair certifies it."""
         return not is_council_chair(self.official().signers[0])
 
 
-def resolutions_of(connection: Connection, account: Account) -> list[Resolution]:
+def find_voted_resolution(
+    connection: Connection, account: Account, item: str
+) -> VotedResolution | None:
+    """Return the resolution of one item, or None if the session has not voted on one."""
+    voted = resolutions_of(connection, account)
+    return next((resolution for resolution in voted if resolution.item == item), None)
+
+
+def resolutions_of(connection: Connection, account: Account) -> list[VotedResolution]:
     """Return each draft resolution that a session has voted on."""
     rows = rows_in(connection, account.session)
     usual = {row.normative: row.recipients for row in connection.execute(select(usual_recipients))}
     return [
-        Resolution(account, draft_decision, rows.get(draft_decision.item), usual)
+        VotedResolution(account, draft_decision, rows.get(draft_decision.item), usual)
         for draft_decision in draft_decisions(account)
     ]

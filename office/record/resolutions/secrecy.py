@@ -1,8 +1,8 @@
-"""Forgets a resolution whose item or draft turns out to be a state secret. Its number stays."""
+"""Erases a resolution whose item or draft turns out to be a state secret. Its number stays."""
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from sqlalchemy import exists, select
 
@@ -12,45 +12,49 @@ from office.kit.search.index import index
 from office.paperwork.secrecy import erase_papers
 from office.paperwork.store import erase_texts
 from office.record.resolutions.erratum import erratum_subjects
-from office.record.resolutions.store import rows_where, subject_of
+from office.record.resolutions.store import ResolutionWithText, rows_where, subject_of
 from office.record.resolutions.tables import resolutions, texts
 
 if TYPE_CHECKING:
     from collections.abc import Collection
-
-    from sqlalchemy import Row
 
     from office.kit.changes import Change
 
 
 def forget_secrets(tx: Change) -> None:
     """Forget each resolution whose item is marked, or whose draft or annex is marked or erased."""
-    condition = exists().where(
+    is_item_marked = exists().where(
         paper_items.c.session == resolutions.c.session, paper_items.c.item == resolutions.c.item
     )
-    marked = exists().where(
+    is_document_marked = exists().where(
         paper_items.c.session == documents.c.session, paper_items.c.item == documents.c.item
     )
-    gone = select(versions.c.id).select_from(SHELF).where(marked | (renditions.c.state == "erased"))
+    gone = (
+        select(versions.c.id)
+        .select_from(SHELF)
+        .where(is_document_marked | (renditions.c.state == "erased"))
+    )
     voted = texts.c.voted["version"].as_integer()
-    for row in rows_where(tx.connection, condition | texts.c.version.in_(gone) | voted.in_(gone)):
+    for row in rows_where(
+        tx.connection, is_item_marked | texts.c.version.in_(gone) | voted.in_(gone)
+    ):
         forget(tx, row)
     lost = set(map(tuple, tx.connection.execute(gone.add_columns(versions.c.added_at))))
     for row in rows_where(tx.connection, texts.c.annexes.is_not(None)) if lost else ():
-        if any((annex["version"], annex["added_at"]) in lost for annex in row.annexes):
+        if any((annex["version"], annex["added_at"]) in lost for annex in row.annexes or ()):
             forget(tx, row)
 
 
 def forget_items(tx: Change, session: int, items: Collection[str]) -> None:
     """Forget the resolutions of an item that is marked, and of its parts."""
-    own = (resolutions.c.session == session) & resolutions.c.item.in_(items)
-    for row in rows_where(tx.connection, own):
+    of_items = (resolutions.c.session == session) & resolutions.c.item.in_(items)
+    for row in rows_where(tx.connection, of_items):
         forget(tx, row)
     forget_secrets(tx)
 
 
-def forget(tx: Change, row: Row[Any]) -> None:
-    """Delete its words, and the title and files of each edition and of its correction."""
+def forget(tx: Change, row: ResolutionWithText) -> None:
+    """Delete a resolution's text, and the title and files of each edition and correction."""
     tx.connection.execute(texts.delete().filter_by(id=row.id))
     index(tx.connection, texts, row.id)
     subject = subject_of(row.session, row.item)

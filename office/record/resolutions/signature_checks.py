@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from textwrap import shorten
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from msgspec import convert
 from sqlalchemy import select
@@ -19,8 +19,8 @@ from office.outgoing.operations import State
 from office.paperwork.figures import changed_figures
 from office.paperwork.signers import is_council_chair
 from office.record.loader import whole_account_since
-from office.record.resolutions.resolution import resolutions_of
-from office.record.resolutions.store import path_of, rows_where
+from office.record.resolutions.resolution import find_voted_resolution
+from office.record.resolutions.store import ResolutionWithText, path_of, rows_where
 from office.record.resolutions.sync import DECIDING, UNISSUED
 from office.record.resolutions.tables import resolutions
 from office.record.resolutions.text.final_text import Edit, net_changes
@@ -29,7 +29,7 @@ from office.record.resolutions.voted_draft import is_supplied, voted_draft
 if TYPE_CHECKING:
     from collections.abc import Iterator
 
-    from sqlalchemy import Engine, Row
+    from sqlalchemy import Engine
 
     from hub.settings import Settings
     from hub.web.requests import PageRequest
@@ -38,16 +38,17 @@ MOST_QUOTED = 10  # changes; the page of differences has all
 
 
 def check_signing(office: Engine, settings: Settings, paper: int) -> None:
-    """The job that returns such a paper runs seconds later, and not at all without a worker."""
+    """Refuse to sign a resolution whose votes have changed, or that has unconfirmed points.
+
+    The job that returns such a paper runs seconds later, and not at all without a worker.
+    """
     with office.connect() as connection:
         rows = rows_where(connection, resolutions.c.paper == paper)
     for row in (entry for entry in rows if entry.state in UNISSUED):
         last = _last_decision(settings, row.session)
         account = whole_account_since(settings, office, row.session, last)
         with office.connect() as connection:
-            resolution = {entry.item: entry for entry in resolutions_of(connection, account)}.get(
-                row.item
-            )
+            resolution = find_voted_resolution(connection, account, row.item)
         if resolution is None or resolution.stage == "overtaken":
             raise UserError("resolutions.cannot_sign")
         if any(point.open for point in resolution.checks):  # submitted by an earlier release
@@ -55,10 +56,13 @@ def check_signing(office: Engine, settings: Settings, paper: int) -> None:
 
 
 def signing_notes(request: PageRequest, paper: int) -> Iterator[SigningNote]:
+    """Yield notes for the signer: an unusual certifier, and what the office changed in the text."""
     with request.site.office.connect() as connection:
         rows = rows_where(connection, resolutions.c.paper == paper)
     unsigned = (*UNISSUED, State.NUMBERED)  # on paper, the number may come first
-    for row in (entry for entry in rows if entry.state in unsigned and entry.locked):
+    for row in rows:
+        if row.state not in unsigned or not row.locked:
+            continue
         signers = convert(row.locked["signers"], list[Signer])
         if not row.closed and not all(map(is_council_chair, signers)):
             yield SigningNote(
@@ -67,16 +71,16 @@ def signing_notes(request: PageRequest, paper: int) -> Iterator[SigningNote]:
                 text(request.user.language, "resolutions.details"),
             )
         signs = any(signer.person == request.session.person for signer in signers)
-        if signs or not row.closed:  # a reason or a figure may tell of a closed sitting
+        if signs or not row.closed:  # a reason or a figure may reveal a closed sitting
             path = f"{path_of(row.session, row.item)}/difference"
             label = text(request.user.language, "resolutions.difference")
             for note in _changes_by_office(row, request.user.language):
                 yield SigningNote(note, path, label)
 
 
-def _changes_by_office(row: Row[Any], language: str) -> Iterator[str]:
+def _changes_by_office(row: ResolutionWithText, language: str) -> Iterator[str]:
     """Yield a sentence on a supplied text, on the edits by hand, and on the figures they change."""
-    if is_supplied(row):
+    if row.chosen and is_supplied(row):
         key = (
             "resolutions.sign_replaced" if voted_draft(row).pieces else "resolutions.sign_supplied"
         )
@@ -103,6 +107,7 @@ def _changed_words(pieces: list[tuple[str, bool]]) -> str:
 
 
 def _last_decision(settings: Settings, session: int) -> str:
+    """Return the digest of the session's last event that declared or undid a result."""
     event = journal.event.c
     digests = select(event.digest).where(event.meeting == session, event.name.in_(DECIDING))
     with read_live(settings) as connection:

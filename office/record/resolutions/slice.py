@@ -7,7 +7,6 @@ from office.paperwork.word import MOST_FIELDS
 from office.record.resolutions import (
     actions,
     erratum,
-    issued_views,
     source_views,
     sync,
     views,
@@ -22,13 +21,13 @@ from office.record.resolutions.today import today
 
 SLICE = Slice(
     pages=[
-        Page(LIST, READERS, views.every, views.submit_ready, fields=500),
+        Page(LIST, READERS, views.show_list, views.submit_ready, fields=500),
         Page(ONE, READERS, views.index, actions.act, fields=100, file=True),  # for a long table
         Page(f"{ONE}/difference", READERS, get=views.difference),
         Page(f"{ONE}/preview", READERS, get=views.preview),
         Page(f"{ONE}/word", WRITERS, post=word.upload, fields=MOST_FIELDS, file=True),
         Page(f"{ONE}/source", WRITERS, source_views.index, source_views.choose, file=True),
-        Page(ISSUED + "/{id}/pdf", READERS, get=issued_views.signed),
+        Page(ISSUED + "/{id}/pdf", READERS, get=views.send_signed),
     ],
     entries=[
         Entry(

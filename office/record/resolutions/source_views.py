@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import io
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from hub.catalogue import text
 from hub.errors import UserError
@@ -12,15 +12,16 @@ from office.documents.access import findable, reader_of, select_versions, versio
 from office.documents.operations import Facts, add_document
 from office.documents.pipeline import start_rendition
 from office.documents.rules import Kind
-from office.documents.tables import versions
+from office.documents.tables import VersionDetails, versions
 from office.kit.acts import run_idempotent
+from office.kit.database.records import fetch_all
 from office.kit.files.content import save_file
 from office.kit.files.file_types import detect_type
 from office.kit.files.quota import require_quota
 from office.kit.rendering import render
 from office.record.resolutions import sources
 from office.record.resolutions.access import visit
-from office.record.resolutions.actions import by_hand, submitted_text
+from office.record.resolutions.actions import new_edit, submitted_text
 from office.record.resolutions.store import keep_typed
 from office.record.resolutions.sync import choose_version, follow_soon
 
@@ -30,35 +31,37 @@ if TYPE_CHECKING:
 
     from hub.web.requests import PageRequest
     from office.kit.changes import Change
-    from office.record.resolutions.resolution import Resolution
+    from office.record.resolutions.resolution import VotedResolution
 
 
 def index(request: PageRequest, refusal: UserError | None = None) -> Response:
-    result = visit(request)
-    resolution = result.one(request)
+    """Show the drafts in the dossiers, with the forms to upload or type another."""
+    context = visit(request)
+    resolution = context.requested(request)
     with request.site.office.connect() as connection:
-        drafts = connection.execute(
-            select_versions(_offered(request, resolution)).order_by(versions.c.id)
-        ).all()
+        query = select_versions(_offered(request, resolution)).order_by(versions.c.id)
+        drafts = fetch_all(connection, VersionDetails, query)
     values = {
-        "found": result,
+        "found": context,
         "one": resolution,
         "drafts": drafts,
         "typed": request.form,
         "refusal": refusal,
     }
-    return render(request, "resolutions/source.html", held=result.held, **values)
+    return render(request, "resolutions/source.html", held=context.held, **values)
 
 
 def choose(request: PageRequest) -> Response:
-    result = visit(request)
-    path = result.one(request).path
+    """Replace the draft with the chosen version, the uploaded file or the typed text."""
+    context = visit(request)
+    path = context.requested(request).path
     try:
-        chosen, digest = by_hand(request), _kept_upload(request)
+        chosen, digest = new_edit(request), _save_upload(request)
 
         def work(tx: Change) -> bool:
-            resolution = result.anew(request, tx.connection)
-            row: Any = resolution.row
+            resolution = context.reload_for_change(request, tx.connection)
+            row = resolution.row
+            assert row is not None, "reload_for_change refuses one without a row"
             if resolution.locked:
                 raise UserError("resolutions.locked")
             if version := _version(tx, request, resolution, digest):
@@ -74,13 +77,15 @@ def choose(request: PageRequest) -> Response:
     return request.redirect(path)
 
 
-def _offered(request: PageRequest, resolution: Resolution) -> ColumnElement[bool]:
+def _offered(request: PageRequest, resolution: VotedResolution) -> ColumnElement[bool]:
+    """Return the condition that a version is a draft in its dossiers that the user may find."""
     return sources.drafts_in(resolution.account.session, resolution.decided.dossiers) & findable(
         reader_of(request)
     )
 
 
-def _kept_upload(request: PageRequest) -> str:
+def _save_upload(request: PageRequest) -> str:
+    """Store the uploaded draft and return its digest; nothing if the form has another source."""
     if request.form.get("from") != "file":
         return ""
     content = io.BytesIO(request.upload.content if request.upload else b"")
@@ -90,8 +95,13 @@ def _kept_upload(request: PageRequest) -> str:
     return save_file(request.site.office, request.site.auth.settings, content, request.now)
 
 
-def _version(tx: Change, request: PageRequest, resolution: Resolution, digest: str) -> int | None:
-    """An upload goes into the dossier, so that it is looked through for stamps like any other."""
+def _version(
+    tx: Change, request: PageRequest, resolution: VotedResolution, digest: str
+) -> int | None:
+    """Return the id of the chosen or uploaded version, or None for typed text.
+
+    An upload is filed in the dossier, so that it is searched for secrecy stamps like any other.
+    """
     if digest and request.upload:
         name, session = safe_name(request.upload.name), resolution.account.session
         rendition = start_rendition(tx.connection, digest, name, request.session.person)
@@ -101,9 +111,6 @@ def _version(tx: Change, request: PageRequest, resolution: Resolution, digest: s
         )
         return add_document(tx, facts, rendition)[1]
     if request.form.get("from") == "version":
-        return int(
-            version_for(
-                tx.connection, request.form.get("version", ""), _offered(request, resolution)
-            ).id
-        )
+        asked = request.form.get("version", "")
+        return version_for(tx.connection, asked, _offered(request, resolution)).id
     return None

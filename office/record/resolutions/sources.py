@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from sqlalchemy import exists, select
 
@@ -10,9 +10,10 @@ from hub.errors import UserError
 from office.documents.access import Reader, in_the_open, select_versions
 from office.documents.pipeline.tables import unfinished
 from office.documents.rules import Kind, State
-from office.documents.tables import documents, pages, versions
+from office.documents.tables import VersionDetails, documents, pages, versions
 from office.documents.word_files import load_docx
 from office.kit.changes import history
+from office.kit.database.records import fetch_all, fetch_first
 from office.kit.jobs.tables import ACTIVE, jobs
 from office.official.document import Table
 from office.official.files import read_draft
@@ -23,9 +24,10 @@ from office.record.resolutions.text.extraction import extract_draft, read_pages
 if TYPE_CHECKING:
     from collections.abc import Iterable
 
-    from sqlalchemy import ColumnElement, Connection, Engine, Row
+    from sqlalchemy import ColumnElement, Connection, Engine
 
     from hub.settings import Settings
+    from office.kit.database.rows import Values
     from office.official.document import Block
     from office.record.resolutions.decided import DraftDecision
 
@@ -35,51 +37,58 @@ KEPT = in_the_open(Reader(person="", roles=frozenset()))
 def drafts_in(
     session: int, items: Iterable[str], kind: Kind = Kind.DRAFT_RESOLUTION
 ) -> ColumnElement[bool]:
-    """Return the condition on the shelf that a version is a draft in one of these dossiers."""
-    own = (documents.c.session == session) & documents.c.item.in_(items)
-    return own & (documents.c.kind == kind) & KEPT
+    """Return the condition that a version is a draft, or another kind, in these dossiers."""
+    of_session = (documents.c.session == session) & documents.c.item.in_(items)
+    return of_session & (documents.c.kind == kind) & KEPT
 
 
 def at_the_vote(
     connection: Connection, session: int, decided: DraftDecision, kind: Kind = Kind.DRAFT_RESOLUTION
-) -> list[Row[Any]]:
+) -> list[VersionDetails]:
     """Return the version of each draft that was voted on, the likeliest last.
 
-    If the vote recorded none, those count that the delegates had when it opened.
+    If the vote recorded no versions, use those that the delegates had when it opened.
     """
     if decided.versions:
-        own = (documents.c.session == session) & (documents.c.kind == kind) & KEPT
-        rows = connection.execute(select_versions(own & versions.c.id.in_(decided.versions))).all()
+        of_kind = (documents.c.session == session) & (documents.c.kind == kind) & KEPT
+        query = select_versions(of_kind & versions.c.id.in_(decided.versions))
+        voted = fetch_all(connection, VersionDetails, query)
     else:
         early = drafts_in(session, decided.dossiers, kind) & (versions.c.issued_at <= decided.at)
-        rows = connection.execute(select_versions(early).order_by(versions.c.number)).all()
-        rows = [row for row in rows if not _withdrawn_by(connection, row, decided.at)]
-    last = {row.document: row for row in rows}
-    return sorted(last.values(), key=lambda row: (row.item == decided.item, row.issued_at))
+        query = select_versions(early).order_by(versions.c.number)
+        voted = [
+            version
+            for version in fetch_all(connection, VersionDetails, query)
+            if not _withdrawn_by(connection, version, decided.at)
+        ]
+    last = {version.document: version for version in voted}.values()
+    return sorted(last, key=lambda version: (version.item == decided.item, version.issued_at))
 
 
-def _withdrawn_by(connection: Connection, row: Row[Any], moment: int) -> bool:
-    past = history(connection, versions, row.id) if row.state == State.WITHDRAWN else []
+def _withdrawn_by(connection: Connection, version: VersionDetails, moment: int) -> bool:
+    """Return whether a version had been withdrawn by this time."""
+    past = history(connection, versions, version.id) if version.state == State.WITHDRAWN else []
     return any(
-        revision.at <= moment and (revision.after or {}).get("state") == row.state
+        revision.at <= moment and (revision.after or {}).get("state") == version.state
         for revision in past
     )
 
 
-def version_of(connection: Connection, id: int | None) -> Row[Any] | None:
-    return connection.execute(select_versions((versions.c.id == id) & KEPT)).first()
+def version_of(connection: Connection, id: int | None) -> VersionDetails | None:
+    """Return the version with this id, unless it is a secret."""
+    return fetch_first(connection, VersionDetails, select_versions((versions.c.id == id) & KEPT))
 
 
 def is_in_work(connection: Connection, rendition: int) -> bool:
-    """Say whether a file's pages are still being made, or its scans read."""
+    """Return whether a file's pages are still being made, or its scans read."""
     queued = exists().where(jobs.c.id == unfinished.c.job, jobs.c.state.in_(ACTIVE))
     return bool(
         connection.scalar(select(unfinished.c.job).filter_by(rendition=rendition).where(queued))
     )
 
 
-def read_if_ready(office: Engine, settings: Settings, id: int | None) -> dict[str, Any] | None:
-    """Return None while the version's pages are being made."""
+def read_if_ready(office: Engine, settings: Settings, id: int | None) -> Values | None:
+    """Return the text columns for a version, or None while its pages are being made."""
     with office.connect() as connection:
         version = version_of(connection, id)
         if version and is_in_work(connection, version.rendition):
@@ -88,8 +97,8 @@ def read_if_ready(office: Engine, settings: Settings, id: int | None) -> dict[st
     return read(office, settings, version) if version else {"doubts": []}
 
 
-def read(office: Engine, settings: Settings, version: Row[Any]) -> dict[str, Any]:
-    """Return the columns of a text that a version fills. For a job: it may take seconds."""
+def read(office: Engine, settings: Settings, version: VersionDetails) -> Values:
+    """Return the text columns that a version fills. It may take seconds, so only jobs call it."""
     blocks, whole, how = blocks_of(office, settings, version)
     if not blocks:
         return {"draft": [], "doubts": []}
@@ -107,7 +116,7 @@ def read(office: Engine, settings: Settings, version: Row[Any]) -> dict[str, Any
 
 
 def blocks_of(
-    office: Engine, settings: Settings, version: Row[Any]
+    office: Engine, settings: Settings, version: VersionDetails
 ) -> tuple[list[Block], list[Block], str]:
     """Return a version's body, all its blocks, and "scan" or "layout" if read from its pages."""
     if version.rendition_state != "ready":
@@ -115,7 +124,7 @@ def blocks_of(
     with office.connect() as connection:
         query = select(*pages.c["paragraphs", "scanned"]).filter_by(rendition=version.rendition)
         stored = connection.execute(query.order_by(pages.c.number)).all()
-    body, whole = _from_word(load_docx(office, settings, version.source))
+    body, whole = _from_word(load_docx(office, settings, version.source) if version.source else b"")
     if body:
         return body, whole, ""
     how = "scan" if any(page.scanned for page in stored) else "layout"
@@ -124,13 +133,17 @@ def blocks_of(
 
 
 def _from_word(docx: bytes) -> tuple[list[Block], list[Block]]:
-    """A file that only LibreOffice can open is read from its pages instead."""
+    """Return a DOCX's body and all its blocks; nothing if it is missing or cannot be read.
+
+    A file that only LibreOffice can open is read from its pages instead.
+    """
     try:
         return read_draft(docx) if docx else ([], [])
     except UserError:
         return [], []
 
 
-def _has_annexes(connection: Connection, version: Row[Any]) -> bool:
-    own = {"session": version.session, "item": version.item, "kind": Kind.ANNEX}
-    return bool(connection.scalar(select(documents.c.id).filter_by(**own).limit(1)))
+def _has_annexes(connection: Connection, version: VersionDetails) -> bool:
+    """Return whether the version's dossier has a document that is an annex."""
+    identity = {"session": version.session, "item": version.item, "kind": Kind.ANNEX}
+    return bool(connection.scalar(select(documents.c.id).filter_by(**identity).limit(1)))

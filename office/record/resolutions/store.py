@@ -1,4 +1,4 @@
-"""A resolution's rows, and the address and subject by which others know it."""
+"""Loads and stores resolutions with their texts, and builds their addresses and subjects."""
 
 from __future__ import annotations
 
@@ -10,17 +10,21 @@ from sqlalchemy import select
 
 from hub.auth.audit import ActingUser
 from hub.errors import UserError
+from office.kit.database.records import fetch_all, fetch_first
 from office.kit.roles import ORGANIZERS, RECORD_READERS
 from office.kit.slice import SESSION
 from office.outgoing.tables import outgoing
-from office.record.resolutions.tables import resolutions, texts
+from office.record.resolutions.tables import Resolution, resolutions, texts
 from office.record.resolutions.text.extraction import extract_draft
 from office.record.resolutions.text.pieces import parse_blocks
 
 if TYPE_CHECKING:
-    from sqlalchemy import ColumnElement, Connection, Row
+    from datetime import date
+
+    from sqlalchemy import ColumnElement, Connection
 
     from office.kit.changes import Change
+    from office.kit.database.rows import Values
     from office.record.resolutions.text.details import Details
     from office.record.resolutions.text.final_text import Edit
 
@@ -42,9 +46,35 @@ UNREAD: dict[str, object] = {
 
 KEPT = resolutions.join(texts).outerjoin(outgoing, outgoing.c.id == resolutions.c.paper)
 _PAPER = outgoing.c["state", "reason", "pdf", "docx", "owner"]
-WHOLE = select(
+_WITH_TEXT = select(
     resolutions, *(column for column in texts.c if column.name != "id"), *_PAPER
 ).select_from(KEPT)
+
+
+class ResolutionWithText(Resolution, frozen=True):
+    """A resolution with its row of `texts`, and the state of the paper that was submitted last."""
+
+    basis: str
+    title: str
+    version: int | None
+    chosen: dict[str, Any] | None
+    reading: bool
+    issued_at: int | None
+    draft: list[dict[str, Any]]
+    doubts: list[str]
+    edits: list[dict[str, Any]]
+    locked: dict[str, Any] | None
+    notation: str
+    day: date | None
+    annexes: list[dict[str, Any]] | None
+    details: dict[str, Any] | None
+    voted: dict[str, Any] | None
+    # These are the outgoing paper's, and None until one is submitted.
+    state: str | None
+    reason: str | None
+    pdf: str | None
+    docx: str | None
+    owner: str | None
 
 
 def list_path(session: int) -> str:
@@ -64,48 +94,51 @@ def without_article(subject: str) -> str:
     return ":".join(subject.split(":")[:3])
 
 
-def rows_where(connection: Connection, condition: ColumnElement[bool]) -> list[Row[Any]]:
+def rows_where(connection: Connection, condition: ColumnElement[bool]) -> list[ResolutionWithText]:
     """Return resolutions with their texts and the state of their last paper."""
-    return list(connection.execute(WHOLE.where(condition)))
+    return fetch_all(connection, ResolutionWithText, _WITH_TEXT.where(condition))
 
 
-def rows_in(connection: Connection, session: int) -> dict[str, Row[Any]]:
+def rows_in(connection: Connection, session: int) -> dict[str, ResolutionWithText]:
+    """Return a session's resolutions by item."""
     return {row.item: row for row in rows_where(connection, resolutions.c.session == session)}
 
 
-def row_of(connection: Connection, session: int, item: str) -> Row[Any] | None:
-    own = (resolutions.c.session == session) & (resolutions.c.item == item)
-    return connection.execute(WHOLE.where(own)).first()
+def row_of(connection: Connection, session: int, item: str) -> ResolutionWithText | None:
+    condition = (resolutions.c.session == session) & (resolutions.c.item == item)
+    return fetch_first(connection, ResolutionWithText, _WITH_TEXT.where(condition))
 
 
-def get_or_create_row(tx: Change, session: int, item: str) -> Row[Any]:
-    """Return a resolution's row, made now if it has none."""
-    own = {"session": session, "item": item}
-    id = tx.connection.scalar(select(resolutions.c.id).filter_by(**own))
+def get_or_create_row(tx: Change, session: int, item: str) -> ResolutionWithText:
+    """Return an item's resolution, and create it with an empty text if there is none."""
+    identity = {"session": session, "item": item}
+    id = tx.connection.scalar(select(resolutions.c.id).filter_by(**identity))
     if row_of(tx.connection, session, item) is None:
-        id = id or tx.insert(resolutions, **own)
+        id = id or tx.insert(resolutions, **identity)
         tx.connection.execute(texts.insert().values(id=id, basis=""))
     return rows_where(tx.connection, resolutions.c.id == id)[0]
 
 
 def store_text(connection: Connection, id: int, **values: object) -> None:
+    """Update columns of a resolution's text. Structs among the values are stored as JSON."""
     plain = {name: value if name == "day" else to_builtins(value) for name, value in values.items()}
     connection.execute(texts.update().filter_by(id=id).values(plain))
 
 
-def detail_columns(details: Details) -> dict[str, Any]:
+def detail_columns(details: Details) -> Values:
+    """Return the text columns for a draft's details. An empty title leaves the stored one."""
     return {"details": details} | ({"title": details.title} if details.title else {})
 
 
-def lacks_details(row: Row[Any] | None) -> bool:
-    """Say whether an earlier release read the draft's file, without title and recipients."""
+def lacks_details(row: ResolutionWithText | None) -> bool:
+    """Return whether an earlier release read the draft without its title and recipients."""
     return bool(row and row.version and row.draft and row.details is None)
 
 
 def keep_typed(connection: Connection, id: int, words: str, chosen: Edit) -> None:
-    """Let typed words be the draft."""
+    """Store typed text as a resolution's draft. `chosen` says who typed it and why."""
     details, draft = extract_draft(parse_blocks(words))
     if not draft:
         raise UserError("resolutions.text_needed")
-    own = {"draft": draft, "chosen": chosen} | detail_columns(details)
-    store_text(connection, id, **UNREAD | own)
+    columns = {"draft": draft, "chosen": chosen} | detail_columns(details)
+    store_text(connection, id, **UNREAD | columns)

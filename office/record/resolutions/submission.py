@@ -22,13 +22,24 @@ from office.official.texts import dated
 from office.outgoing import operations as outgoing_operations
 from office.outgoing.reached import note_filed
 from office.outgoing.series import NORMATIVE, RESOLUTION
+from office.outgoing.tables import OutgoingPaper
 from office.paperwork.corrections import replaced_edition
 from office.paperwork.store import withdraw_paper
 from office.paperwork.submitting import Typeset, submit_typeset, typesetting
 from office.record.resolutions import sources
 from office.record.resolutions.erratum import erratum_subject
-from office.record.resolutions.resolution import Resolution, resolutions_of
-from office.record.resolutions.store import HUB, list_path, rows_where, store_text, subject_of
+from office.record.resolutions.resolution import (
+    VotedResolution,
+    find_voted_resolution,
+)
+from office.record.resolutions.store import (
+    HUB,
+    ResolutionWithText,
+    list_path,
+    rows_where,
+    store_text,
+    subject_of,
+)
 from office.record.resolutions.sync import account_of, follow_soon
 from office.record.resolutions.tables import resolutions, texts
 
@@ -37,6 +48,7 @@ if TYPE_CHECKING:
 
     from sqlalchemy import Connection, Row
 
+    from office.kit.database.rows import Values
     from office.official.document import Official
     from office.record.account import Account
 
@@ -52,56 +64,50 @@ class FileArgs(Struct, frozen=True):
 
 
 def submit_items(job: Job, account: Account, items: Sequence[str], acting_user: ActingUser) -> int:
-    """Submit those of some items that are ready; return how many of them are locked by now."""
+    """Submit those of these items that are ready, and return how many are locked by now."""
     locked = 0
     for done, item in enumerate(items):
         job.progress(done, len(items))
         with job.office.connect() as connection:
-            resolution = _now(connection, account, item)
-        if resolution and (
-            resolution.locked
-            or (resolution.may_be_submitted and _submit(job, resolution, acting_user))
+            resolution = find_voted_resolution(connection, account, item)
+        if resolution is None:
+            continue
+        if resolution.locked or (
+            resolution.may_be_submitted and _submit(job, resolution, acting_user)
         ):
             locked += 1
     return locked
 
 
-def _now(connection: Connection, account: Account, item: str) -> Resolution | None:
-    return next(
-        (
-            resolution
-            for resolution in resolutions_of(connection, account)
-            if resolution.item == item
-        ),
-        None,
-    )
-
-
-def _submit(job: Job, resolution: Resolution, acting_user: ActingUser) -> bool:
+def _submit(job: Job, resolution: VotedResolution, acting_user: ActingUser) -> bool:
+    """Typeset a resolution and submit it for signature. Return False if it changed meanwhile."""
     series = NORMATIVE if resolution.normative else RESOLUTION
     with (
         typesetting(job.office, job.settings, _printed(job, resolution), series) as files,
         change(job.office, acting_user, job.now) as tx,
     ):
         job.require_lease(tx.connection)
-        again = _now(tx.connection, resolution.account, resolution.item)
+        again = find_voted_resolution(tx.connection, resolution.account, resolution.item)
         if not (again and again.row and again.row == resolution.row):
             return False  # changed while it was typeset
-        kept = {"normative": resolution.normative, "effective": resolution.effective}
-        stands = {"paper": _enter(tx, resolution, files), "submitted_on": resolution.decided.basis}
+        details = {"normative": resolution.normative, "effective": resolution.effective}
+        submitted = {
+            "paper": _enter(tx, resolution, files),
+            "submitted_on": resolution.decided.basis,
+        }
         # The draft's own list is not copied, so that it follows a later draft.
-        to = (
+        stored_recipients = (
             None
             if resolution.recipients == resolution.drafted.recipients
             else resolution.recipients
         )
-        tx.update(resolutions, again.row.id, **kept, **stands, recipients=to)
+        tx.update(resolutions, again.row.id, **details, **submitted, recipients=stored_recipients)
         store_text(tx.connection, again.row.id, locked=resolution.official(job.now))
     return True
 
 
-def _printed(job: Job, resolution: Resolution) -> Official:
-    """Return the paper. An annulled number is named in its footer, outside the adopted text."""
+def _printed(job: Job, resolution: VotedResolution) -> Official:
+    """Return the paper to typeset. Its footer names an annulled number that it replaces."""
     official = replace(resolution.official(job.now), origin=resolution.origin)
     with job.office.connect() as connection:
         old = replaced_edition(connection, subject_of(resolution.account.session, resolution.item))
@@ -111,7 +117,8 @@ def _printed(job: Job, resolution: Resolution) -> Official:
     return replace(official, mark=" · ".join(filter(None, (note, official.mark))))
 
 
-def _enter(tx: Change, resolution: Resolution, files: Typeset) -> int:
+def _enter(tx: Change, resolution: VotedResolution, files: Typeset) -> int:
+    """Enter the typeset paper in the outgoing register, and return its id."""
     session, head = resolution.account.session, resolution.account.export.head.digest
     title, link = full_title(resolution.title), resolution.path
     if resolution.withheld:  # register, notices and mail reach people outside the closed sitting
@@ -121,11 +128,13 @@ def _enter(tx: Change, resolution: Resolution, files: Typeset) -> int:
 
 
 def full_title(title: str) -> str:
+    """Return a title with the word for a resolution before it."""
     inline = title if title[1:2].isupper() else title[:1].lower() + title[1:]
     return text("vi", "resolutions.full_title", title=inline)
 
 
 def _submit_all(job: Job[SubmitArgs]) -> Outcome:
+    """Submit the job's items, and report how many were submitted."""
     session, items = job.args.session, job.args.items
     count = submit_items(
         job, account_of(job, session), items, ActingUser(job.owner or "", job.args.address)
@@ -136,8 +145,9 @@ def _submit_all(job: Job[SubmitArgs]) -> Outcome:
     return Outcome(key, {"count": count, "left": len(items) - count}, link=list_path(session))
 
 
-def on_issued(tx: Change, paper: Row[Any]) -> None:
-    """Let an issued resolution be found, and queue its filing."""
+def on_issued(tx: Change, paper_row: Row[Any]) -> None:
+    """Add an issued resolution to the search, and queue its filing."""
+    paper = OutgoingPaper.from_row(paper_row)
     for row in rows_where(tx.connection, resolutions.c.paper == paper.id):
         store_text(tx.connection, row.id, notation=paper.notation, day=paper.day)
         if row.withheld:
@@ -147,8 +157,9 @@ def on_issued(tx: Change, paper: Row[Any]) -> None:
         enqueue(tx.connection, FILE, FileArgs(row.id))
 
 
-def on_annulled(tx: Change, paper: Row[Any]) -> None:
-    """Take back its waiting correction, and let its text follow a vote that was held since."""
+def on_annulled(tx: Change, paper_row: Row[Any]) -> None:
+    """Withdraw an annulled resolution's waiting correction, and follow any newer vote on it."""
+    paper = OutgoingPaper.from_row(paper_row)
     for row in rows_where(tx.connection, resolutions.c.paper == paper.id):
         withdraw_paper(tx, erratum_subject(paper.id), text("vi", "resolutions.erratum_needless"))
         if row.submitted_on != row.basis:
@@ -159,8 +170,8 @@ def on_annulled(tx: Change, paper: Row[Any]) -> None:
 def is_filing(connection: Connection, session: int) -> bool:
     """Return whether an issued resolution is still on its way into the session's documents."""
     ids = [args.resolution for args in active_args(connection, FILE)]
-    own = select(resolutions.c.id).filter_by(session=session).where(resolutions.c.id.in_(ids))
-    return connection.scalar(own.limit(1)) is not None
+    query = select(resolutions.c.id).filter_by(session=session).where(resolutions.c.id.in_(ids))
+    return connection.scalar(query.limit(1)) is not None
 
 
 def _file(job: Job[FileArgs]) -> None:
@@ -176,11 +187,14 @@ def _file(job: Job[FileArgs]) -> None:
         first = select(versions.c.id).filter_by(document=document, number=1)
         version = sources.version_of(tx.connection, tx.connection.scalar(first))
         if issue_when_ready(tx, version, FILE, job.args):
+            assert rows[0].paper is not None, "its paper is issued"
             note_filed(tx, rows[0].paper, document)
 
 
-def _add_document(tx: Change, row: Row[Any]) -> int:
-    place = {"session": row.session, "item": row.item}
+def _add_document(tx: Change, row: ResolutionWithText) -> int:
+    """File the signed PDF for the same readers as its draft, and return the document's id."""
+    assert row.locked is not None, "an issued resolution has its submitted text"
+    place: Values = {"session": row.session, "item": row.item}
     document, _ = file_issued(tx, row, **place, kind=Kind.RESOLUTION, body=row.locked["council"])
     draft = sources.version_of(tx.connection, row.version)
     if draft and not draft.to_all:

@@ -1,9 +1,12 @@
-"""Follows the journal: reads each adopted draft once, and takes back what lost its vote."""
+"""Keeps the stored resolutions in step with the journal.
+
+It reads each adopted draft once, and returns a paper whose vote is no longer valid.
+"""
 
 from __future__ import annotations
 
 from datetime import timedelta
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from sqlalchemy import select
 
@@ -25,13 +28,14 @@ from office.record.account import Account, Part
 from office.record.loader import account_in
 from office.record.minutes.adoption import notify_secretaries
 from office.record.resolutions import sources
-from office.record.resolutions.annexes import follow_annexes, is_unread, read_annexes
+from office.record.resolutions.annexes import follow_annexes, has_unread_annex, read_annexes
 from office.record.resolutions.composed import compose_texts, store_composed
 from office.record.resolutions.decided import draft_decisions
 from office.record.resolutions.secrecy import forget, forget_secrets
 from office.record.resolutions.store import (
     HUB,
     UNREAD,
+    ResolutionWithText,
     get_or_create_row,
     lacks_details,
     list_path,
@@ -40,10 +44,10 @@ from office.record.resolutions.store import (
     store_text,
 )
 from office.record.resolutions.tables import resolutions, watched
-from office.record.resolutions.voted_draft import find_voted, lacks_voted, read_voted
+from office.record.resolutions.voted_draft import lacks_voted, read_voted, store_voted_version
 
 if TYPE_CHECKING:
-    from sqlalchemy import Connection, Engine, Row
+    from sqlalchemy import Connection, Engine
 
     from hub.settings import Settings
     from office.official.document import Official
@@ -54,7 +58,7 @@ UNISSUED = (operations.State.SIGNING, operations.State.SIGNED)
 
 
 def account_of(job: Job, session: int) -> Account:
-    """Return it with the closed sittings: their amendments belong in the text too."""
+    """Return a session's whole account, since amendments of closed sittings count too."""
     try:
         return account_in(job.settings, job.office, session, Part.WHOLE)
     except UserError as refused:
@@ -64,27 +68,28 @@ def account_of(job: Job, session: int) -> Account:
 
 
 def follow_soon(connection: Connection, session: int) -> None:
-    """Queue the job unless it waits already."""
+    """Queue the job that updates a session's resolutions, unless it is waiting already."""
     if SessionArgs(session) not in active_args(connection, FOLLOW, state=State.WAITING):
         enqueue(connection, FOLLOW, SessionArgs(session))
 
 
 def is_followed(connection: Connection, session: int) -> bool:
+    """Return whether a job that updates or reads a session's resolutions is queued or running."""
     active = jobs.c.kind.in_((FOLLOW.name, READ.name)) & jobs.c.state.in_(ACTIVE)
     query = select(jobs.c.id).where(active, jobs.c.args["session"].as_integer() == session)
     return connection.scalar(query.limit(1)) is not None
 
 
 def follow(office: Engine, settings: Settings, account: Account, now: int) -> None:
-    """Bring a session's rows up to its account. For a job or a command."""
-    account, told = _both_parts(office, settings, account)
-    adopted, known = (
+    """Update a session's stored resolutions from its account. Only jobs and commands call it."""
+    account, open_account = _both_parts(office, settings, account)
+    adopted, openly_adopted = (
         {
             draft_decision.item: draft_decision
             for draft_decision in draft_decisions(part)
             if draft_decision.passed
         }
-        for part in (account, told)
+        for part in (account, open_account)
     )
     composed = compose_texts(office, settings, account, adopted.values())
     with change(office, HUB, now) as tx:
@@ -92,44 +97,53 @@ def follow(office: Engine, settings: Settings, account: Account, now: int) -> No
             if row.item in account.secret:
                 forget(tx, row)
             else:
-                _check(tx, row, adopted.get(row.item))
+                _check_votes(tx, row, adopted.get(row.item))
         for decided in adopted.values():
             row = get_or_create_row(tx, account.session, decided.item)
-            _veil(tx, row, decided, known.get(decided.item))
-            _note(tx, row, decided, composed.get(decided.vote))
-            find_voted(tx.connection, account.session, decided)
-        notify_secretaries(tx, told)
+            _store_secrecy(tx, row, decided, openly_adopted.get(decided.item))
+            _store_decision(tx, row, decided, composed.get(decided.vote))
+            store_voted_version(tx.connection, account.session, decided)
+        notify_secretaries(tx, open_account)
         forget_secrets(tx)  # marked since the account was read
     _read_waiting(office, settings, account.session)
 
 
 def _both_parts(office: Engine, settings: Settings, account: Account) -> tuple[Account, Account]:
     """Return the whole account and the open one."""
-    whole, told = (
+    whole, open_account = (
         account_in(settings, office, account.session, part)
         if account.has_closed_part and account.part is not part
         else account
         for part in (Part.WHOLE, Part.OPEN)
     )
-    return whole, told
+    return whole, open_account
 
 
-def _veil(
-    tx: Change, row: Row[Any], decided: DraftDecision, draft_decision: DraftDecision | None
+def _store_secrecy(
+    tx: Change,
+    row: ResolutionWithText,
+    decided: DraftDecision,
+    open_decision: DraftDecision | None,
 ) -> None:
-    """Note how much of a decision was taken behind closed doors. A paper stays as it was sent."""
-    closed = draft_decision is None or draft_decision.basis != decided.basis
-    withheld = (
-        row.withheld
-        if row.state in operations.STANDING
-        else not draft_decision or draft_decision.vote != decided.vote
-    )
-    if (row.closed, row.withheld) != (closed or withheld, withheld):
-        tx.update(resolutions, row.id, closed=closed or withheld, withheld=withheld)
+    """Store whether a resolution rests on a closed sitting, and whether it was adopted in one.
+
+    `open_decision` is the decision as the open account has it, if it does.
+    """
+    rests_on_closed = open_decision is None or open_decision.basis != decided.basis
+    if row.state in operations.STANDING:  # a submitted paper stays as it was sent
+        withheld = row.withheld
+    else:
+        withheld = open_decision is None or open_decision.vote != decided.vote
+    closed = rests_on_closed or withheld
+    if (row.closed, row.withheld) != (closed, withheld):
+        tx.update(resolutions, row.id, closed=closed, withheld=withheld)
 
 
-def _check(tx: Change, row: Row[Any], decided: DraftDecision | None) -> None:
-    """A paper is returned when a vote it rests on falls; an issued one needs a person."""
+def _check_votes(tx: Change, row: ResolutionWithText, decided: DraftDecision | None) -> None:
+    """Notify a paper's owner if its votes have changed, and send it back if it is unissued.
+
+    `decided` is None if no vote adopts the resolution any more.
+    """
     if decided is None:
         store_text(tx.connection, row.id, basis="")
     basis = decided.basis if decided else ""
@@ -137,12 +151,20 @@ def _check(tx: Change, row: Row[Any], decided: DraftDecision | None) -> None:
         if row.submitted_on != basis:
             tx.update(resolutions, row.id, submitted_on=basis)
     elif row.state in operations.STANDING and row.submitted_on != basis and row.basis != basis:
+        assert row.paper is not None, "it has a paper's state"
+        assert row.owner is not None, "every paper has an owner"
         if row.state in UNISSUED:
             operations.give_back(tx, row.paper, text("vi", "resolutions.vote_fell"))
         notify(tx.connection, row.owner, "resolutions.fell", tx.now, link=list_path(row.session))
 
 
-def _note(tx: Change, row: Row[Any], decided: DraftDecision, composed: Official | None) -> None:
+def _store_decision(
+    tx: Change, row: ResolutionWithText, decided: DraftDecision, composed: Official | None
+) -> None:
+    """Store a new decision and, unless the paper is submitted, switch to the voted draft.
+
+    A draft that the office chose stays, unless the council has since voted on a newer one.
+    """
     if row.basis == decided.basis:
         return
     store_text(
@@ -150,40 +172,43 @@ def _note(tx: Change, row: Row[Any], decided: DraftDecision, composed: Official 
     )
     if row.state in operations.STANDING:
         return
-    rows = sources.at_the_vote(tx.connection, row.session, decided)
+    versions = sources.at_the_vote(tx.connection, row.session, decided)
     follow_annexes(tx.connection, row, decided)
     if row.chosen:
-        if not (rows and row.chosen["at"] < rows[-1].issued_at):
+        if not (versions and row.chosen["at"] < versions[-1].issued_at):
             return
-        store_text(
-            tx.connection, row.id, chosen=None
-        )  # the council has since voted on a newer text
-    version, issued_at = (rows[-1].id, rows[-1].issued_at) if rows else (None, None)
+        store_text(tx.connection, row.id, chosen=None)
+    version, issued_at = (versions[-1].id, versions[-1].issued_at) if versions else (None, None)
     if version != row.version:
-        unread = {"draft": [], "doubts": ["drafts"] if rows[1:] else [], "reading": bool(rows)}
+        unread = {
+            "draft": [],
+            "doubts": ["drafts"] if versions[1:] else [],
+            "reading": bool(versions),
+        }
         store_text(tx.connection, row.id, title=decided.title, details=None)
-        # Whoever has settled a point has vouched for another text.
+        # Points were settled for the old text, so they must be settled again.
         edits = [edit | {"matter": ""} for edit in row.edits if edit["key"]]
         store_text(
             tx.connection, row.id, version=version, issued_at=issued_at, edits=edits, **unread
         )
-    if composed and not rows:
+    if composed and not versions:
         store_composed(tx.connection, row.id, composed)
 
 
 def _read_waiting(office: Engine, settings: Settings, session: int) -> None:
+    """Read the drafts and annexes that are unread. Queue another run if some lack their pages."""
     with office.connect() as connection:
         rows = rows_in(connection, session).values()
     done = [_read(office, settings, row) for row in rows if row.reading or lacks_details(row)]
-    done += [read_annexes(office, settings, row) for row in rows if is_unread(row)]
+    done += [read_annexes(office, settings, row) for row in rows if has_unread_annex(row)]
     done += [read_voted(office, settings, row) for row in rows if row.voted and lacks_voted(row)]
     if not all(done):
         with write(office) as connection:
             enqueue(connection, READ, SessionArgs(session), at=queue_time(connection) + SECOND)
 
 
-def _read(office: Engine, settings: Settings, row: Row[Any]) -> bool:
-    """Store the words of a row's version; False while its pages are being made."""
+def _read(office: Engine, settings: Settings, row: ResolutionWithText) -> bool:
+    """Store the words of a resolution's version. Return False while its pages are being made."""
     if (result := sources.read_if_ready(office, settings, row.version)) is None:
         return False
     with write(office) as connection:
@@ -197,7 +222,7 @@ def _read(office: Engine, settings: Settings, row: Row[Any]) -> bool:
 
 
 def _watch(job: Job) -> None:
-    """Look for new results. Only the events since the last look are touched."""
+    """Queue the update of each session that has new results since the last run."""
     with job.office.connect() as connection:
         seen = {row.id: row.number for row in connection.execute(select(watched))}
     with read_live(job.settings) as connection:
@@ -216,13 +241,16 @@ def _watch(job: Job) -> None:
 
 
 def _has_voted(connection: Connection, session: int, after: int) -> bool:
+    """Return whether a result was declared or undone after this event."""
     event = journal.event.c
     new = select(event.number).where(event.meeting == session, event.number > after)
     return bool(connection.scalar(new.where(event.name.in_(DECIDING)).limit(1)))
 
 
-def choose_version(connection: Connection, row: Row[Any], version: int, chosen: object) -> None:
-    """Let the job read another version in place of the draft."""
+def choose_version(
+    connection: Connection, row: ResolutionWithText, version: int, chosen: object
+) -> None:
+    """Replace a resolution's draft with another version, which the job will then read."""
     store_text(connection, row.id, **UNREAD | {"reading": True, "version": version}, chosen=chosen)
 
 

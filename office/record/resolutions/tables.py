@@ -1,7 +1,6 @@
-"""What the office decides about a resolution is logged. Its words are not, to be erasable."""
+"""The tables of resolutions. Decisions are logged; texts are not, so that they can be erased."""
 
 from datetime import date
-from typing import Any
 
 from sqlalchemy import (
     JSON,
@@ -44,7 +43,7 @@ resolutions = Table(
 
 
 class Resolution(Record, frozen=True):
-    """A resolution in the council's records."""
+    """What the office has decided about a session's resolution. Its words are in `texts`."""
 
     stored_in = resolutions
 
@@ -52,7 +51,7 @@ class Resolution(Record, frozen=True):
     session: int
     item: str
     normative: bool | None
-    recipients: Any
+    recipients: list[str] | None
     effective: date | None
     expires: date | None
     paper: int | None
@@ -69,7 +68,7 @@ texts = Table(
     "resolution_text",
     office,
     Column("id", ForeignKey(resolutions.c.id), primary_key=True, autoincrement=False),
-    Column("basis", Text, nullable=False),  # a mark of the votes that adopt it; "" if none does
+    Column("basis", Text, nullable=False),  # fingerprint of the adopting votes, or ""
     Column("title", Text, nullable=False, default=""),
     Column("version", Integer),  # of the document that the draft is read from
     Column("chosen", JSON(none_as_null=True)),  # an `Edit`, if somebody chose or typed the draft

@@ -1,4 +1,4 @@
-"""The resolutions on "Việc hôm nay". Signing and numbering have todos of their own."""
+"""The to-dos for resolutions on Today. Signing and numbering have their own."""
 
 from __future__ import annotations
 
@@ -22,25 +22,30 @@ if TYPE_CHECKING:
 
 
 def today(request: PageRequest) -> Iterator[Todo]:
+    """Yield a to-do for each fallen or returned resolution, and one for those not yet submitted."""
     t, session = partial(text, request.user.language), request.site.sessions.schedule().last_held()
     if not request.user.may(WRITERS, session or 0):
         return
     facts = *resolutions.c["session", "item", "submitted_on"], *texts.c["basis", "title"]
     fallen = outgoing.c.state.in_(STANDING) & (resolutions.c.submitted_on != texts.c.basis)
     concerning = (resolutions.c.session == session) | (outgoing.c.state == State.RETURNED) | fallen
-    every = select(*facts, *outgoing.c["state", "reason"]).select_from(KEPT).where(concerning)
-    entitled = session if request.user.roles_in(session) & CLOSED_RECORD_READERS else None
-    every = every.where(~resolutions.c.closed | (resolutions.c.session == entitled))
+    query = select(*facts, *outgoing.c["state", "reason"]).select_from(KEPT).where(concerning)
+    session_with_closed_access = (
+        session if request.user.roles_in(session) & CLOSED_RECORD_READERS else None
+    )
+    query = query.where(
+        ~resolutions.c.closed | (resolutions.c.session == session_with_closed_access)
+    )
     with request.site.office.connect() as connection:
-        rows = connection.execute(every).all()
+        rows = connection.execute(query).all()
     waiting, action = 0, t("resolutions.todo_act")
     for row in rows:
-        own = partial(Todo, path=path_of(row.session, row.item), act=action)
+        todo = partial(Todo, path=path_of(row.session, row.item), act=action)
         if row.state in STANDING and row.submitted_on != row.basis:
-            yield own(title=t("resolutions.fell"), detail=row.title, urgent=True)
+            yield todo(title=t("resolutions.fell"), detail=row.title, urgent=True)
         elif row.basis and row.state in (State.RETURNED, State.ANNULLED):
             title = t(f"resolutions.todo_{row.state}", title=row.title)
-            yield own(title=title, detail=row.reason)
+            yield todo(title=title, detail=row.reason)
         elif row.basis and row.state not in STANDING:
             waiting += 1
     if waiting and session:

@@ -1,4 +1,4 @@
-"""A session's resolutions, one of them beside its amendments, and its difference from the draft."""
+"""The pages of resolutions: the list, one beside its amendments, its changes and its files."""
 
 from __future__ import annotations
 
@@ -18,12 +18,16 @@ from office.documents.dossiers.paths import item_path, read_path
 from office.documents.tables import versions
 from office.documents.word_files import is_docx
 from office.kit.download import download, make_file
+from office.kit.files.content import send_file
+from office.kit.formats import parse_id
 from office.kit.hooks import Slot
 from office.kit.jobs.display import recent_jobs
 from office.kit.registry import load_sections
 from office.kit.rendering import render
 from office.kit.roles import CLOSED_RECORD_READERS
 from office.official.files import MAKERS
+from office.outgoing.operations import State
+from office.outgoing.tables import OutgoingPaper
 from office.paperwork.signers import CAPACITIES, presiders
 from office.record.resolutions import sources
 from office.record.resolutions.access import visit
@@ -31,7 +35,8 @@ from office.record.resolutions.adopted import build_preview
 from office.record.resolutions.annexes import available_annexes
 from office.record.resolutions.checks import NOTICE
 from office.record.resolutions.effect import KINDS, Effects
-from office.record.resolutions.store import list_path, path_of, rows_where
+from office.record.resolutions.register import NUMBERED
+from office.record.resolutions.store import list_path, path_of, rows_where, subject_of
 from office.record.resolutions.submission import SUBMIT, full_title
 from office.record.resolutions.tables import resolutions
 from office.signing.issuing import load_issuing
@@ -41,76 +46,87 @@ if TYPE_CHECKING:
     from starlette.responses import Response
 
     from hub.web.requests import PageRequest
-    from office.record.resolutions.resolution import Resolution
+    from office.record.resolutions.resolution import VotedResolution
 
 LONGEST_MARKED = 3000  # letters; a longer paragraph is marked as a whole, which takes no time
 
 
-def every(request: PageRequest) -> Response:
-    result = visit(request)
+def show_list(request: PageRequest) -> Response:
+    """Show a session's resolutions."""
+    context = visit(request)
     with request.site.office.connect() as connection:
-        jobs = recent_jobs(connection, request, [SUBMIT], session=result.held.number)
-    values = {"found": result, "jobs": jobs, "here_path": list_path(result.held.number)}
-    return render(request, "resolutions/list.html", 200, held=result.held, **values)
+        jobs = recent_jobs(connection, request, [SUBMIT], session=context.held.number)
+    values = {"found": context, "jobs": jobs, "here_path": list_path(context.held.number)}
+    return render(request, "resolutions/list.html", 200, held=context.held, **values)
 
 
 def submit_ready(request: PageRequest) -> Response:
-    result = visit(request)
+    """Queue the submission of the ticked resolutions."""
+    context = visit(request)
     with write(request.site.office) as connection:
-        result.queue_ready(connection, request, request.form_lists.get("item", ()))
+        context.queue_ready(connection, request, request.form_lists.get("item", ()))
     if "stay" in request.form:
-        return request.redirect(path_of(result.held.number, request.form["item"]))
-    return request.redirect(list_path(result.held.number))
+        return request.redirect(path_of(context.held.number, request.form["item"]))
+    return request.redirect(list_path(context.held.number))
 
 
-def paper_page(request: PageRequest, paper: Row[Any]) -> str | None:
-    """Not all who issue a closed sitting's resolution have its page, and a fallen one has none."""
+def paper_page(request: PageRequest, paper_row: Row[Any]) -> str | None:
+    """Return the page of a paper's resolution, or None if the user cannot open it.
+
+    Not everybody who issues a closed sitting's resolution may, and a fallen one has no page.
+    """
+    paper = OutgoingPaper.from_row(paper_row)
     with request.site.office.connect() as connection:
         rows = rows_where(connection, resolutions.c.paper == paper.id)
-    entitled = request.user.roles_in(paper.session) & CLOSED_RECORD_READERS
-    shown = (row for row in rows if (entitled or not row.closed) and row.submitted_on == row.basis)
+    may_read_closed = request.user.roles_in(paper.session) & CLOSED_RECORD_READERS
+    readable = (row for row in rows if may_read_closed or not row.closed)
+    current = (row for row in readable if row.submitted_on == row.basis)
     # Not the paper's link, which does not name a closed item.
-    return next((path_of(row.session, row.item) for row in shown), None)
+    return next((path_of(row.session, row.item) for row in current), None)
 
 
 def index(request: PageRequest, refusal: UserError | None = None) -> Response:
-    result = visit(request)
-    if any(row.item == request.path["item"] for row in result.fallen):
-        return request.redirect(list_path(result.held.number))
-    resolution = result.one(request)
+    """Show one resolution beside its amendments and details."""
+    context = visit(request)
+    if any(row.item == request.path["item"] for row in context.fallen):
+        return request.redirect(list_path(context.held.number))
+    resolution = context.requested(request)
     row = resolution.row
     values = {
-        "issuing": load_issuing(request, row.paper) if row and resolution.locked else None,
-        "found": result,
+        "issuing": load_issuing(request, row.paper)
+        if row and row.paper and resolution.locked
+        else None,
+        "found": context,
         "one": resolution,
-        **_beside(request, resolution),
+        **_side_values(request, resolution),
         "certifiers": presiders(resolution.account.export, resolution.account.chair),
         "earliest": resolution.decided.day + NOTICE,
         "capacities": CAPACITIES,
-        "dossier": item_path(result.held.number, resolution.item),
+        "dossier": item_path(context.held.number, resolution.item),
         "kinds": KINDS,
         "sections": load_sections(
-            request, Slot.RESOLUTION, f"resolution:{result.held.number}:{resolution.item}"
+            request, Slot.RESOLUTION, subject_of(context.held.number, resolution.item)
         ),
         "words": _changed_words(resolution),
         "typed": request.form,
         "asked": request.form or request.query,
         "clock": localtime,
     }
-    return render(request, "resolutions/front.html", held=result.held, refusal=refusal, **values)
+    return render(request, "resolutions/front.html", held=context.held, refusal=refusal, **values)
 
 
-def _beside(request: PageRequest, resolution: Resolution) -> dict[str, object]:
+def _side_values(request: PageRequest, resolution: VotedResolution) -> dict[str, object]:
+    """Return the values of the side panel: source, recipients, relations and annexes."""
     if resolution.row is None:
         return {"version": None, "from_pages": False, "unlisted": []}
     with request.site.office.connect() as connection:
         version = sources.version_of(connection, resolution.row.version)
         readable = findable(reader_of(request))
-        own = select_versions(readable & (versions.c.id == resolution.row.version))
+        query = select_versions(readable & (versions.c.id == resolution.row.version))
         return {
             "version": version,
-            "opens_version": connection.execute(own).first() is not None,
-            "from_pages": version and not is_docx(connection, version.source),
+            "opens_version": connection.execute(query).first() is not None,
+            "from_pages": version and not (version.source and is_docx(connection, version.source)),
             "read_path": read_path,
             "unlisted": resolution.unlisted(connection, request.today),
             "relations": Effects(connection, [str(resolution.row.id)]).of(resolution.row.id),
@@ -118,11 +134,13 @@ def _beside(request: PageRequest, resolution: Resolution) -> dict[str, object]:
         }
 
 
-def _changed_words(resolution: Resolution) -> dict[str, list[tuple[str, bool]]]:
+def _changed_words(resolution: VotedResolution) -> dict[str, list[tuple[str, bool]]]:
     """Return the paragraphs that differ from the draft, cut into old words and new."""
     was, changed = {piece.key: piece.text for piece in resolution.draft}, {}
-    own = {piece.key for piece in resolution.revised.pieces if was.get(piece.key) != piece.text}
-    for piece in (piece for piece in resolution.pieces if piece.key in own):
+    changed_keys = {
+        piece.key for piece in resolution.revised.pieces if was.get(piece.key) != piece.text
+    }
+    for piece in (piece for piece in resolution.pieces if piece.key in changed_keys):
         fine = piece.key in was and len(piece.text) < LONGEST_MARKED
         cut = diff_words(was[piece.key], piece.text)[1] if fine else None
         changed[piece.key] = cut or [(piece.text, True)]
@@ -130,8 +148,9 @@ def _changed_words(resolution: Resolution) -> dict[str, list[tuple[str, bool]]]:
 
 
 def difference(request: PageRequest) -> Response:
-    result, language = visit(request), request.user.language
-    resolution = _with_text(result.one(request))
+    """Show how the final text, title and recipients differ from the voted draft."""
+    context, language = visit(request), request.user.language
+    resolution = _require_text(context.requested(request))
     sides = resolution.voted.pieces or resolution.draft, resolution.revised.pieces
     old, new = ("\n".join(piece.text for piece in side) for side in sides)
     lines = msgspec.json.decode(make_file(encoded_lines, [old], [new]), type=list[ClauseDiff])
@@ -142,29 +161,45 @@ def difference(request: PageRequest) -> Response:
     }
     count = sum(line.counts for line in lines) + sum(was != now for was, now in details.values())
     shown = {"runs": stretches(lines, ()), "count": count, "details": details, "marked": _marked}
-    values = {"found": result, "one": resolution, "clock": localtime}
+    values = {"found": context, "one": resolution, "clock": localtime}
     return render(
-        request, "resolutions/difference.html", 200, held=result.held, **values, **payload, **shown
+        request, "resolutions/difference.html", 200, held=context.held, **values, **payload, **shown
     )
 
 
 def _marked(was: str, now: str) -> tuple[list[tuple[str, bool]], list[tuple[str, bool]]]:
+    """Split two texts into stretches, each with whether it differs."""
     if max(len(was), len(now)) < LONGEST_MARKED:
         return diff_words(was, now)
     return [(was, was != now)], [(now, was != now)]
 
 
 def preview(request: PageRequest) -> Response:
-    resolution, kind = _with_text(visit(request).one(request)), request.query.get("as", "pdf")
+    """Send the uncertified paper as PDF or DOCX."""
+    resolution, kind = (
+        _require_text(visit(request).requested(request)),
+        request.query.get("as", "pdf"),
+    )
     if kind not in MAKERS:
         raise NotFound
-    result = make_file(MAKERS[kind], build_preview(resolution, request.now))
+    content = make_file(MAKERS[kind], build_preview(resolution, request.now))
     return download(
-        request, result, f"{full_title(resolution.title)[:100]}.{kind}", inline=kind == "pdf"
+        request, content, f"{full_title(resolution.title)[:100]}.{kind}", inline=kind == "pdf"
     )
 
 
-def _with_text(resolution: Resolution) -> Resolution:
+def send_signed(request: PageRequest) -> Response:
+    """Send the signed PDF of an issued resolution, unless it was adopted in a closed sitting."""
+    wanted = (resolutions.c.id == parse_id(request.path["id"])) & NUMBERED
+    with request.site.office.connect() as connection:
+        row = next(iter(rows_where(connection, wanted)), None)
+    if row is None or not row.pdf or row.state != State.ISSUED:
+        raise NotFound
+    return send_file(request, row.pdf, f"{row.notation.replace('/', '-')}.pdf", inline=True)
+
+
+def _require_text(resolution: VotedResolution) -> VotedResolution:
+    """Return a resolution, or refuse unless it was adopted and has a text."""
     if not resolution.draft or not resolution.decided.passed:
         raise UserError("resolutions.not_now")
     return resolution

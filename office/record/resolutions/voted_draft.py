@@ -2,25 +2,25 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from msgspec import Struct, convert, field
 
 from db.engine import write
 from office.record.resolutions import sources
-from office.record.resolutions.store import row_of, store_text
+from office.record.resolutions.store import ResolutionWithText, row_of, store_text
 from office.record.resolutions.text.details import Details
 from office.record.resolutions.text.pieces import Piece
 
 if TYPE_CHECKING:
-    from sqlalchemy import Connection, Engine, Row
+    from sqlalchemy import Connection, Engine
 
     from hub.settings import Settings
     from office.record.resolutions.decided import DraftDecision
 
 
 class VotedDraft(Struct, frozen=True):
-    """`pieces` is empty if the vote had no version, or one that cannot be read."""
+    """The draft that was voted on. `pieces` is empty if there was none, or it is unreadable."""
 
     version: int | None = None
     pieces: list[Piece] = []
@@ -28,22 +28,24 @@ class VotedDraft(Struct, frozen=True):
     reading: bool = False
 
 
-def voted_draft(row: Row[Any] | None) -> VotedDraft:
-    return convert(getattr(row, "voted", None) or {}, VotedDraft)
+def voted_draft(row: ResolutionWithText | None) -> VotedDraft:
+    return convert((row.voted if row else None) or {}, VotedDraft)
 
 
-def is_supplied(row: Row[Any] | None) -> bool:
-    """Say whether the text comes from the office instead of the version that was voted on."""
+def is_supplied(row: ResolutionWithText | None) -> bool:
+    """Return whether the text comes from the office instead of the version that was voted on."""
     if row is None or not row.chosen:
         return False
     return not (row.version and row.voted and row.version == row.voted["version"])
 
 
-def lacks_voted(row: Row[Any] | None) -> bool:
+def lacks_voted(row: ResolutionWithText | None) -> bool:
+    """Return whether the office chose a draft, and the voted one is not yet read to compare."""
     return bool(row and row.chosen and row.basis and (not row.voted or row.voted["reading"]))
 
 
-def find_voted(connection: Connection, session: int, decided: DraftDecision) -> None:
+def store_voted_version(connection: Connection, session: int, decided: DraftDecision) -> None:
+    """Store which version was voted on, if the office chose a draft and that is not known yet."""
     row = row_of(connection, session, decided.item)
     if row and row.chosen and not row.voted:
         results = [entry.id for entry in sources.at_the_vote(connection, session, decided)]
@@ -51,8 +53,9 @@ def find_voted(connection: Connection, session: int, decided: DraftDecision) -> 
         store_text(connection, row.id, voted=VotedDraft(version, reading=bool(results)))
 
 
-def read_voted(office: Engine, settings: Settings, row: Row[Any]) -> bool:
-    """Store the voted version's words; False while its pages are being made."""
+def read_voted(office: Engine, settings: Settings, row: ResolutionWithText) -> bool:
+    """Store the voted version's words. Return False while its pages are being made."""
+    assert row.voted is not None, "the caller checks that the voted version is known"
     version = row.voted["version"]
     if (result := sources.read_if_ready(office, settings, version)) is None:
         return False

@@ -11,7 +11,7 @@ from office.paperwork.file_changes import apply_changes
 from office.paperwork.word import WordTarget, take_upload
 from office.record.resolutions import views
 from office.record.resolutions.access import visit
-from office.record.resolutions.actions import LONGEST_REASON, by_hand, recipient_names
+from office.record.resolutions.actions import LONGEST_REASON, new_edit, recipient_names
 from office.record.resolutions.adopted import build_preview
 from office.record.resolutions.store import store_text
 from office.record.resolutions.tables import resolutions
@@ -34,6 +34,8 @@ _VOTED = ("resolutions.person_fixed", "resolutions.verdict_fixed")
 
 
 class _ResolutionTarget(WordTarget):
+    """A resolution, as the target of a DOCX that comes back from Word."""
+
     needs_reason = True
     least_shared = 0.35
 
@@ -41,16 +43,18 @@ class _ResolutionTarget(WordTarget):
         self.request, self.session = request, visit(request)
         if not self.session.may_write:
             raise UserError("doors.not_allowed")
-        self.resolution = self.session.one(request)
+        self.resolution = self.session.requested(request)
         self.path = self.resolution.path
 
     def load(self, connection: Connection) -> Official:
-        self.resolution = resolution = self.session.anew(self.request, connection)
+        """Return the resolution as a paper, or refuse if it is locked or has no text."""
+        self.resolution = resolution = self.session.reload_for_change(self.request, connection)
         if resolution.locked or not (resolution.draft and resolution.row):
             raise UserError("resolutions.locked" if resolution.locked else "resolutions.not_now")
         return build_preview(resolution)
 
     def refusal(self, change: FileChange) -> str:
+        """Return why a change in the file cannot be taken, as a catalogue key; else nothing."""
         if change.part != "body":
             return ""
         if change.old_text == change.new_text or isinstance(change.new, Picture):
@@ -65,18 +69,19 @@ class _ResolutionTarget(WordTarget):
         return ""
 
     def _is_from_journal(self, change: FileChange) -> bool:
-        """Whether it changes a line that the journal adds to the text, or follows one."""
-        own = [piece.block for piece in self.resolution.revised.pieces]
+        """Return whether a change is in, or right after, a line that the journal adds."""
+        editable = [piece.block for piece in self.resolution.revised.pieces]
         above = self.resolution.official().blocks[max(0, change.at - 1)]
-        return (change.old or above) not in own
+        return (change.old or above) not in editable
 
     def _edits(self, blocks: Sequence[Block], first: Edit) -> list[Edit]:
         return edits_from(blocks, self.resolution.revised.pieces, self.resolution.as_printed, first)
 
     def store(self, tx: Change, taken: Taken) -> None:
+        """Save the accepted changes as edits, with any new title and recipients."""
         resolution = self.resolution
         id = resolution.row.id if resolution.row else 0
-        edits = self._edits(taken.blocks, by_hand(self.request, resolution.next_edit))
+        edits = self._edits(taken.blocks, new_edit(self.request, resolution.next_edit))
         store_text(tx.connection, id, edits=[*resolution.edits, *edits])
         if taken.title:
             store_text(tx.connection, id, title=within(taken.title, LONGEST_REASON))
@@ -85,6 +90,7 @@ class _ResolutionTarget(WordTarget):
 
 
 def upload(request: PageRequest) -> Response:
+    """Take the changes of an uploaded DOCX into the resolution."""
     target = _ResolutionTarget(request)
     try:
         return take_upload(request, target, f"{target.path}/difference")

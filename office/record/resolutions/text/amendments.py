@@ -1,4 +1,4 @@
-"""Carries out orders on a draft. Places are those of the draft as the delegates read it."""
+"""Applies amendments to a draft. Places are those of the draft as the delegates read it."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ _MARKED = ("Điều {}. {}", "{}. {}", "{}) {}")
 
 
 class Doubt(Exception):
-    """A person must decide; the argument ends the key of the words that say why."""
+    """An amendment needs a person's decision. The argument ends the catalogue key of the reason."""
 
 
 class Amending:
@@ -48,12 +48,18 @@ class Amending:
         return ""
 
     def _wording_of(self, head: str) -> str:
-        """An article without clauses has its words in the paragraph below its heading."""
-        own = [key for key, unit in self._units.items() if unit.place == self._units[head].place]
-        return own[1] if own[1:] and self._units[head].level == 1 else head
+        """Return the key of the piece that has a unit's words.
+
+        An article without clauses has them in the paragraph below its heading.
+        """
+        keys = [key for key, unit in self._units.items() if unit.place == self._units[head].place]
+        return keys[1] if keys[1:] and self._units[head].level == 1 else head
 
     def carry_out(self, order: Order, stem: str) -> list[str]:
-        """Return the keys of what has changed; new ones begin with `stem`. Raises Doubt."""
+        """Apply an order, and return the keys of the changed pieces. Raise Doubt if it is unclear.
+
+        The keys of new pieces begin with `stem`.
+        """
         if order.verb in (Verb.REPLACE, Verb.INSERT):
             keys = self._reword(order)
         elif not order.place.article:
@@ -64,15 +70,18 @@ class Amending:
         return keys
 
     def _heads(self, place: Place) -> list[str]:
+        """Return the keys of the pieces that begin the unit at a place."""
         return [key for key, unit in self._units.items() if unit.level and unit.place == place]
 
     def _within(self, place: Place) -> list[str]:
+        """Return the keys of all pieces of the unit at a place. Raise Doubt unless there is one."""
         if place.level and len(self._heads(place)) != 1:
             raise Doubt("no_place")
         level = place.level
         return [key for key, unit in self._units.items() if unit.place[:level] == place[:level]]
 
     def _reword(self, order: Order) -> list[str]:
+        """Replace a phrase or insert words beside it, and return the changed keys."""
         keys = set(self._within(order.place))
         old = re.compile(rf"(?<!\w)(?<!\d[.,]){re.escape(order.old)}(?!\w|[.,]\d)")
         hits = [p for p in self.pieces if p.key in keys for _ in old.finditer(p.text)]
@@ -91,6 +100,7 @@ class Amending:
         return list(changed)
 
     def _rewrite(self, order: Order, stem: str) -> list[str]:
+        """Rewrite or remove a whole unit, and return the changed keys."""
         keys = self._within(order.place)
         if self._touched.intersection(keys):
             raise Doubt("collides")
@@ -117,6 +127,7 @@ class Amending:
         return end
 
     def _add(self, order: Order, stem: str) -> list[str]:
+        """Insert a new unit, and return its keys."""
         place = order.place
         if self._heads(place) and not (order.fresh or order.after):  # or words added to it?
             raise Doubt("unclear")
@@ -133,6 +144,7 @@ class Amending:
 
 
 def _with_number(order: Order) -> str:
+    """Return an order's new text, beginning with the number of its unit."""
     level, mark = mark_in(order.new)
     if mark and (level, mark[1]) != (order.place.level, order.place.own):
         raise Doubt("unclear")

@@ -1,4 +1,4 @@
-"""Tells a provision that applies from some time from a report of the past, and reads periods."""
+"""Distinguishes a rule that applies from some time from a report of the past, and reads periods."""
 
 import re
 from datetime import date
@@ -31,7 +31,7 @@ _PERIOD = re.compile(
 
 
 def is_provision(before: str, verb: str, after: str) -> bool:
-    """Say whether the sentence around a verb such as "áp dụng từ" lays down a rule."""
+    """Return whether the sentence around a verb such as "áp dụng từ" lays down a rule."""
     subject = _GROUNDS.sub("", _SENTENCE_END.split(before.lower())[-1])
     rest = re.split(r"[.;](?: |$)| đối với | cho (?!đến)", after.lower())[0]
     if OTHER_ACT.search(subject + verb) or _REPORT.search(subject) or _DESCRIBED.search(rest):

@@ -36,7 +36,7 @@ _BULLETS = "-–—+•*\uf02d\uf0b7"
 
 
 class Details(Struct, frozen=True):
-    """Each is empty if the draft has none."""
+    """A draft's title and recipients. Each is empty if the draft has none."""
 
     title: str = ""
     recipients: list[str] = []
@@ -51,7 +51,7 @@ def details_in(blocks: Sequence[Block]) -> Details:
 
 
 def _texts(block: Block) -> Iterator[str]:
-    """Letterheads and signatures are laid out in tables, which read column by column."""
+    """Yield a block's texts. A table, as in a letterhead or signature, is read by columns."""
     if isinstance(block, Table):
         for column in zip_longest(block.heads, *block.rows, fillvalue=""):
             yield from column
@@ -60,6 +60,7 @@ def _texts(block: Block) -> Iterator[str]:
 
 
 def _title(lines: Sequence[str]) -> str:
+    """Return the title that follows the line "NGHỊ QUYẾT", or nothing."""
     for at, line in enumerate(lines, 1):
         if _BODY.match(line):
             break
@@ -70,6 +71,7 @@ def _title(lines: Sequence[str]) -> str:
 
 
 def _joined_title(lines: Sequence[str]) -> str:
+    """Join lines into a title, up to the council's name, the body or a full stop."""
     title = ""
     for line in lines:
         council = _COUNCIL.match(line) and not title.endswith(("CỦA", "ĐẠI BIỂU"))
@@ -81,7 +83,11 @@ def _joined_title(lines: Sequence[str]) -> str:
 
 
 def _recipients(lines: Sequence[str]) -> list[str]:
-    """An article may say "Nơi nhận:" too, and so may a form in an annex."""
+    """Return the names listed after "Nơi nhận:".
+
+    An article or a form in an annex may say that too, so the list with the file copy counts, or
+    else the last one before the annexes.
+    """
     lists: list[list[str]] = []
     for at, line in enumerate(lines, 1):
         if lists and _ANNEX.match(line):
@@ -99,7 +105,10 @@ def _recipients(lines: Sequence[str]) -> list[str]:
 
 
 def _entries(lines: Sequence[str]) -> list[str]:
-    """Join wrapped lines, and skip the signature, which may stand between them in a PDF."""
+    """Return the entries of a list of recipients, with wrapped lines joined.
+
+    The signature, which may stand between them in a PDF, is skipped.
+    """
     entries: list[str] = []
     signed = False
     for line in lines:

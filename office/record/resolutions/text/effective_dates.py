@@ -49,7 +49,10 @@ _SPELLED = {"năm": 5, "bảy": 7, "mười": 10, "mười lăm": 15}
 
 
 class EffectiveDate(NamedTuple):
-    """`day` is None if it is blank or not understood, and the earliest possible unless `exact`."""
+    """A place in the text that says from when something applies.
+
+    `day` is None if it is blank or not understood, and the earliest possible unless `exact`.
+    """
 
     key: str  # of the piece
     offset: int  # of the date in its text
@@ -61,7 +64,7 @@ class EffectiveDate(NamedTuple):
 
 
 def effective_dates(pieces: Sequence[Piece], adopted: date) -> Iterator[EffectiveDate]:
-    """Dates of other papers, and those in quoted wordings, are left out."""
+    """Yield the days of effect that a text states, except other papers' and quoted ones."""
     quoted = quoted_positions([piece.text for piece in pieces])
     for position, piece in enumerate(pieces):
         if not isinstance(piece.block, Paragraph) or piece.block.style is Style.BASIS:
@@ -77,14 +80,15 @@ def effective_dates(pieces: Sequence[Piece], adopted: date) -> Iterator[Effectiv
 
 
 def _stated(piece: Piece, verb: re.Match[str], before: str, adopted: date) -> EffectiveDate | None:
+    """Return the day of effect that follows a verb, or None if the sentence states none."""
     after, force = piece.text[verb.end() : verb.end() + CONTEXT], bool(verb["force"])
     day, exact = _day(after, adopted)
     whole = not (piece.annex or _PART.search(before))
     applied = (verb["applied"] or "").lower()
-    own = _is_own(before)
-    if own and (force or (_SUBJECT.search(before) and (day or applied == "thi hành"))):
+    is_own = _is_own(before)
+    if is_own and (force or (_SUBJECT.search(before) and (day or applied == "thi hành"))):
         return EffectiveDate(piece.key, verb.end(), day, exact, force, whole)
-    named = own and applied in ("áp dụng", "thi hành")
+    named = is_own and applied in ("áp dụng", "thi hành")
     if force or not (named or is_provision(before, verb[0], after)):
         return None
     first, period = period_in(after)
@@ -92,7 +96,10 @@ def _stated(piece: Piece, verb: re.Match[str], before: str, adopted: date) -> Ef
 
 
 def main_date(pieces: Sequence[Piece], adopted: date) -> EffectiveDate | None:
-    """Without "có hiệu lực", the day from which the whole resolution is carried out counts."""
+    """Return the day of effect of the resolution as a whole, if the text states it.
+
+    Without "có hiệu lực", the day from which it is carried out counts.
+    """
     result = (
         effective_date
         for effective_date in effective_dates(pieces, adopted)
@@ -102,7 +109,7 @@ def main_date(pieces: Sequence[Piece], adopted: date) -> EffectiveDate | None:
 
 
 def _is_own(before: str) -> bool:
-    """Say whether the words before the verb make this resolution its subject."""
+    """Return whether the words before the verb make this resolution its subject."""
     *earlier, last = _OWN.split(before)
     if earlier:
         return not OTHER_ACT.search(last) or last.endswith((" và", ",", ";"))
@@ -119,6 +126,7 @@ def date_at(text: str, position: int = 0) -> date | None:
 
 
 def _day(words: str, adopted: date) -> tuple[date | None, bool]:
+    """Return the day with which some words begin, and whether it is exact."""
     if day := date_at(words):
         return day, True
     if relative := _RELATIVE.match(words.lower()):

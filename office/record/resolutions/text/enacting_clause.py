@@ -58,12 +58,13 @@ def add_enacting_text(
 
 
 def has_heading(official: Official, session: SessionRecord) -> bool:
-    """Say whether a finished paper names the council above its text."""
+    """Return whether a finished paper names the council above its text."""
     council, _ = _council(session)
     return official.blocks[:1] == (Paragraph(" ".join(issuer(council)), Style.CENTRED),)
 
 
 def _filled(piece: Piece, passed: str, effective: date) -> Piece:
+    """Return a paragraph with its enacting clause and any blank day of effect filled in."""
     if not isinstance(piece.block, Paragraph):
         return piece
     words = _PASSED.sub(lambda _: passed, _END.sub(".", piece.text), count=1)
@@ -75,7 +76,7 @@ def _filled(piece: Piece, passed: str, effective: date) -> Piece:
 
 
 def _council(session: SessionRecord) -> tuple[str, str]:
-    """Name council, term and session: `Hội đồng nhân dân tỉnh … khóa XIX, kỳ họp thứ 3`."""
+    """Return the council's name, and its term and session, as in `khóa XIX, kỳ họp thứ 3`."""
     numbered = re.search(r"\bkh(?:óa|oá) ([IVXL]+|\d+)\b", f"{session.term} {session.name}", re.I)
     term = numbered[1] if numbered else "".join(re.findall(r"^[IVXL]+\b", session.term))
     council = session.council.replace("HĐND", text("vi", "resolutions.council"))

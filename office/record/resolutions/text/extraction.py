@@ -39,7 +39,7 @@ SHORT = 60  # letters: a name or a heading, not a line that a page has cut
 
 def extract_draft(blocks: Sequence[Block]) -> tuple[Details, list[Piece]]:
     """Return a draft's title and recipients, and its pieces."""
-    pieces = [Piece(f"p{at}", _set(block)) for at, block in enumerate(blocks, 1)]
+    pieces = [Piece(f"p{at}", _normalize(block)) for at, block in enumerate(blocks, 1)]
     pieces = [piece for piece in pieces if not _is_label(piece)]
     details = details_in(blocks)
     starts = (at for at, piece in enumerate(pieces) if _begins_body(piece, details.title))
@@ -50,7 +50,9 @@ def extract_draft(blocks: Sequence[Block]) -> tuple[Details, list[Piece]]:
 
 def extract_annex(blocks: Sequence[Block], key: str, title: str) -> list[Piece]:
     """Return a file of its own as an annex: without letterhead, but with a label and a title."""
-    pieces = [Piece(f"{key}-{at}", _set(block), annex=True) for at, block in enumerate(blocks, 1)]
+    pieces = [
+        Piece(f"{key}-{at}", _normalize(block), annex=True) for at, block in enumerate(blocks, 1)
+    ]
     pieces = [piece for piece in pieces if not _is_label(piece) and not _MOTTO.search(piece.text)]
     if pieces and _LABEL.fullmatch(pieces[0].text):
         return pieces
@@ -60,7 +62,8 @@ def extract_annex(blocks: Sequence[Block], key: str, title: str) -> list[Piece]:
     return [*(Piece(f"{key}-h{at}", entry, annex=True) for at, entry in enumerate(above)), *pieces]
 
 
-def _set(block: Block) -> Block:
+def _normalize(block: Block) -> Block:
+    """Return a block with tidy text and the decree's style."""
     if isinstance(block, Table):  # a row is typed in one line
         heads, *rows = (tuple(map(tidy, row)) for row in (block.heads, *block.rows))
         return replace(block, heads=heads, rows=tuple(rows))
@@ -70,11 +73,13 @@ def _set(block: Block) -> Block:
 
 
 def _is_label(piece: Piece) -> bool:
+    """Return whether a paragraph is empty, or only says that this is a draft."""
     bare = piece.text.strip("| ")
     return isinstance(piece.block, Paragraph) and (not bare or bool(DRAFT_LABEL.fullmatch(bare)))
 
 
 def _begins_body(piece: Piece, title: str) -> bool:
+    """Return whether a piece is a sentence of the body, not letterhead or title."""
     if piece.text.rstrip(".") in title:
         return False
     sentence = len(piece.text) > SHORT and piece.text.endswith((".", ";", ":"))
@@ -82,11 +87,13 @@ def _begins_body(piece: Piece, title: str) -> bool:
 
 
 def _ends_body(piece: Piece) -> bool:
+    """Return whether a piece begins the signature, the recipients or an annex."""
     first = piece.text.partition("\n")[0]
     return bool(_SIGNED.search(first) or _LABEL.fullmatch(first) or _ATTACHMENT.match(first))
 
 
 def _with_bases(body: Sequence[Piece]) -> Iterator[Piece]:
+    """Yield the body, with the legal bases before the first article styled as such."""
     before = True
     for piece in body:
         before = before and not (piece.text.startswith("QUYẾT NGHỊ") or mark_in(piece.text)[0])
@@ -97,12 +104,16 @@ def _with_bases(body: Sequence[Piece]) -> Iterator[Piece]:
 
 
 def _annexes(tail: Sequence[Piece]) -> list[Piece]:
-    """Whatever is more than recipients and signature is kept: a lost annex would go unnoticed."""
+    """Return what follows the recipients and signature, marked as annex.
+
+    Anything doubtful is kept, because a lost annex would go unnoticed.
+    """
     start = next((at for at, piece in enumerate(tail) if not _is_signature(piece)), len(tail))
     return [replace(piece, annex=True) for piece in tail[start:] if not _MOTTO.search(piece.text)]
 
 
 def _is_signature(piece: Piece) -> bool:
+    """Return whether a piece after the body looks like part of the recipients or signature."""
     if _ANNEX.match(piece.text):
         return False
     if _SIGNED.search(piece.text) or _MOTTO.search(piece.text):
@@ -113,7 +124,10 @@ def _is_signature(piece: Piece) -> bool:
 
 
 def annexes_in(pieces: Sequence[Piece]) -> Iterator[Annex]:
-    """The form prints `Phụ lục II` itself, so the line below such a label is the title."""
+    """Yield a text's annexes, each with its title.
+
+    The form prints `Phụ lục II` itself, so the line below such a label is the title.
+    """
     parts: list[list[Block]] = []
     for piece in (entry for entry in pieces if entry.annex):
         if _LABEL.fullmatch(piece.text):
@@ -132,7 +146,7 @@ def read_pages(pages: Sequence[Sequence[Sequence[Sequence[object]]]]) -> list[Bl
     texts = ["\n".join(_lines([[Word._make(w) for w in p] for p in page if p])) for page in pages]
     lines: list[str] = []
     for page, text in unbroken(texts):
-        if page and lines and _goes_on(lines[-1], text):
+        if page and lines and _continues(lines[-1], text):
             lines[-1] += f" {text}"
         elif page:  # page 0 holds the running heads
             lines.append(text)
@@ -140,7 +154,10 @@ def read_pages(pages: Sequence[Sequence[Sequence[Sequence[object]]]]) -> list[Bl
 
 
 def _lines(paragraphs: list[list[Word]]) -> Iterator[str]:
-    """Paragraphs side by side are a row, and rows of as many cells below each other a table."""
+    """Yield a page's paragraphs as lines.
+
+    Paragraphs side by side are a row, and consecutive rows with as many cells are a table.
+    """
     rows = [paragraphs[:1]]
     for left, right in pairwise(paragraphs):
         beside = right[0].x > left[0].x and abs(right[0].y - left[0].y) < left[0].height
@@ -153,7 +170,8 @@ def _lines(paragraphs: list[list[Word]]) -> Iterator[str]:
             yield from (cell for row in cells for cell in row)
 
 
-def _goes_on(before: str, text: str) -> bool:
+def _continues(before: str, text: str) -> bool:
+    """Return whether a line continues the one before it, which a page or line break has cut."""
     if before.endswith((".", ";", ":", "|", "”")) or text[0] in "|-" or mark_in(text)[0]:
         return False
     cut = len(before) > SHORT and mark_in(before)[0] != 1 and not before.isupper()

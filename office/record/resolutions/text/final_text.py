@@ -21,7 +21,10 @@ MOST_EDITS = 300
 
 
 class Matter(Struct, frozen=True, kw_only=True):
-    """Something that the text must reflect. `why` keeps the machine from seeing to it."""
+    """An amendment, issue or check that the text must reflect.
+
+    If `why` is set, it gives the reason why a person must handle it.
+    """
 
     id: str
     kind: str  # amendment, issue, check
@@ -34,7 +37,7 @@ class Matter(Struct, frozen=True, kw_only=True):
 
 
 class Edit(Struct, frozen=True, kw_only=True):
-    """A piece that a hand has rewritten, or without a `key` a matter that needed no change."""
+    """A piece that a person has rewritten. Without a `key`, a matter that needed no change."""
 
     number: int
     key: str = ""
@@ -56,12 +59,13 @@ class Point(Struct, kw_only=True):
 
     matter: Matter
     keys: list[str]
-    why: str = ""  # empty if the machine has seen to it
+    why: str = ""  # empty if it was handled automatically
     applied: bool = False
     settled: Edit | None = None
 
     @property
     def open(self) -> bool:
+        """Whether a person has yet to settle it."""
         return bool(self.why) and self.settled is None
 
 
@@ -77,6 +81,7 @@ class RevisedText(Struct, frozen=True, kw_only=True):
 def revise_draft(
     draft: Sequence[Piece], matters: Iterable[Matter], edits: Iterable[Edit]
 ) -> RevisedText:
+    """Apply the amendments among `matters` to a draft, and then the edits that still fit."""
     amending = Amending(draft)
     points = {matter.id: _attempt(amending, matter) for matter in matters}
     pieces = renumber_pieces(draft, amending.pieces)
@@ -111,12 +116,14 @@ def net_changes(edits: Iterable[Edit]) -> list[tuple[str, str]]:
 
 
 def apply_edit(pieces: list[Piece], edit: Edit) -> list[Piece]:
+    """Return the pieces with one edit applied, and renumbered."""
     at = [piece.key for piece in pieces].index(edit.key)
     new = rewritten(pieces[at], edit.text, f"e{edit.number}")
     return renumber_pieces(pieces, [*pieces[:at], *new, *pieces[at + 1 :]])
 
 
 def _attempt(amending: Amending, matter: Matter) -> Point:
+    """Apply an amendment if it is clear. Otherwise return a point for a person, near its place."""
     order = None if matter.why else order_of(matter.place, matter.text)
     reason = matter.why or "unclear"
     if order:

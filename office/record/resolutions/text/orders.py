@@ -1,4 +1,4 @@
-"""Reads an amendment's words as an order. It must fit a known wording from end to end."""
+"""Parses an amendment's words into an order. They must fit a known wording from end to end."""
 
 from __future__ import annotations
 
@@ -85,39 +85,45 @@ def order_of(place: str, text: str) -> Order | None:
 
 
 def _order(verb: Verb, raw_value: str, match: re.Match[str]) -> Order | None:
-    said = {name: words for name, words in match.groupdict().items() if words}
+    """Build an order from a matched wording, or return None if its place or text is in doubt."""
+    groups = {name: words for name, words in match.groupdict().items() if words}
     frame = match.string
-    for name in said.keys() & {"old", "new", "words", "after"}:  # these name no place of its own
+    for name in groups.keys() & {"old", "new", "words", "after"}:  # these name no place of its own
         start, end = match.span(name)
         frame = frame[:start] + " " * (end - start) + frame[end:]
-    place, after = place_in(raw_value, frame), place_in(said.get("after", ""))
+    place, after = place_in(raw_value, frame), place_in(groups.get("after", ""))
     if place and after and after.level:
         place = _beside(place, after)
-    new = _unquoted(said["words"]) if "words" in said else said.get("new", "")
+    new = _unquoted(groups["words"]) if "words" in groups else groups.get("new", "")
     if place is None or after is None or new is None:
         return None
-    if "this" in said and _NAMES.index(said["this"].lower()) + 1 != place.level:
+    if "this" in groups and _NAMES.index(groups["this"].lower()) + 1 != place.level:
         return None
     return Order(
         verb=verb,
         place=place,
-        old=said.get("old", ""),
+        old=groups.get("old", ""),
         new=new,
-        before=said.get("side", "").lower() == "trước",
+        before=groups.get("side", "").lower() == "trước",
         after=after.own,
-        fresh="fresh" in said,
+        fresh="fresh" in groups,
     )
 
 
 def _beside(place: Place, after: Place) -> Place | None:
-    """Complete a new unit's place by that of the one it follows."""
+    """Complete a new unit's place from that of the one it follows; None if they disagree."""
     above = list(zip(place, after, strict=True))[: place.level - 1]
-    if place.level != after.level or any(own and other and own != other for own, other in above):
+    if place.level != after.level or any(
+        number and other and number != other for number, other in above
+    ):
         return None
-    return below(Place(*(own or other for own, other in above)), place.level, place.own)
+    return below(Place(*(number or other for number, other in above)), place.level, place.own)
 
 
 def _unquoted(words: str) -> str | None:
-    """Without quotation marks nobody can say where the new text ends and its reasons begin."""
+    """Return the text between quotation marks, or None if it is not quoted as a whole.
+
+    Without the marks nobody can say where the new text ends and its reasons begin.
+    """
     match = re.fullmatch(r'[“"«]([^“”"«»]+)[”"»]\.?', words.strip())
     return match[1].strip() if match else None

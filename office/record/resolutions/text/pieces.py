@@ -1,4 +1,4 @@
-"""A text as keyed pieces, as it is typed, and the numbers of its articles, clauses and points."""
+"""A text as a list of keyed pieces, and the numbering of its articles, clauses and points."""
 
 from __future__ import annotations
 
@@ -40,7 +40,7 @@ class Piece(Struct, frozen=True):
         return self.block.description if isinstance(self.block, Picture) else self.block.text
 
     def saying(self, text: str) -> Piece:
-        """Return the piece with other words, set as it was."""
+        """Return the piece with another text, in the same style."""
         if isinstance(self.block, Paragraph):
             return replace(self, block=paragraph(text, self.block))
         return replace(self, block=parse_blocks(text)[0])
@@ -55,11 +55,12 @@ class Unit(NamedTuple):
 
 
 def tidy(text: str) -> str:
+    """Return text in composed Unicode, on one line and with single spaces."""
     return " ".join(to_nfc(text.replace("\0", "")).split())
 
 
 def paragraph(text: str, like: Paragraph | None = None) -> Paragraph:
-    """Set a paragraph as the decree does; the style of the one it replaces counts first."""
+    """Return a paragraph styled as the decree requires, or like the one that it replaces."""
     style = like.style if like and like.style is not Style.BODY else Style.BODY
     if article := MARKS[0].match(text):
         if len(text) < 160 and not text.endswith((".", ":", ";")):
@@ -73,12 +74,12 @@ def paragraph(text: str, like: Paragraph | None = None) -> Paragraph:
 
 
 def parse_blocks(text: str) -> list[Block]:
-    """Read a paragraph a line; lines that begin with a bar are the rows of a table."""
+    """Parse typed text, a paragraph on each line. Lines that begin with `|` are table rows."""
     blocks: list[Block] = []
     lines = filter(None, map(tidy, text.splitlines()))
     for is_table, run in groupby(lines, lambda line: line.startswith("|")):
-        own = list(run)
-        blocks += [_table(own)] if is_table else map(paragraph, own)
+        run_lines = list(run)
+        blocks += [_table(run_lines)] if is_table else map(paragraph, run_lines)
     return blocks
 
 
@@ -90,7 +91,10 @@ def _table(lines: Iterable[str]) -> Table:
 
 
 def rewritten(piece: Piece, text: str, stem: str) -> list[Piece]:
-    """Return what stands in a piece's place; further pieces get keys that begin with `stem`."""
+    """Return the pieces that replace a piece which gets a new text.
+
+    One keeps its key. The keys of further ones begin with `stem`.
+    """
     pieces = [
         Piece(f"{stem}-{at}", block, piece.annex) for at, block in enumerate(parse_blocks(text))
     ]
@@ -113,7 +117,7 @@ def mark_in(text: str) -> tuple[int, re.Match[str] | None]:
 
 
 def units_of(pieces: Sequence[Piece]) -> dict[str, Unit]:
-    """Say where each piece stands. What is quoted from another text has no place of its own."""
+    """Return where each piece stands, by key. Text quoted from another act begins no unit."""
     result, place, heads = {}, Place(), ["", "", "", ""]
     quotations = quoted_positions([piece.text for piece in pieces])
     for position, piece in enumerate(pieces):
@@ -136,20 +140,20 @@ def below(place: Place, level: int, number: str) -> Place:
 
 
 def _is_outside(piece: Piece) -> bool:
+    """Return whether a piece belongs to no article: a heading, or the enacting clause."""
     centred = isinstance(piece.block, Paragraph) and piece.block.style is Style.CENTRED
     return centred or bool(_CHAPTER.match(piece.text) or ENACTED.match(piece.text))
 
 
 def renumber_pieces(before: Sequence[Piece], after: Sequence[Piece]) -> list[Piece]:
-    """Close the gaps and make the room that a change leaves among units that were in order."""
-    was, now = _rows(before), _rows(after)
+    """Renumber the units among which one was added or removed, if they were in order before."""
+    was, now = _sibling_numbers(before), _sibling_numbers(after)
     numbers: dict[str, str] = {}
     for (parent, level), row in now.items():
-        old, wanted = was.get((parent, level), {}), _counted(level, len(row))
-        in_order = list(old.values()) == _counted(level, len(old))
-        plain = all(
-            value.isdecimal() or len(value) == 1 for value in row.values()
-        )  # "2a" shifts none
+        old, wanted = was.get((parent, level), {}), _number_sequence(level, len(row))
+        in_order = list(old.values()) == _number_sequence(level, len(old))
+        # An inserted number such as "2a" shifts no other.
+        plain = all(value.isdecimal() or len(value) == 1 for value in row.values())
         if old and list(old) != list(row) and in_order and plain and len(wanted) == len(row):
             numbers |= dict(zip(row, wanted, strict=True))
     return [
@@ -157,7 +161,8 @@ def renumber_pieces(before: Sequence[Piece], after: Sequence[Piece]) -> list[Pie
     ]
 
 
-def _rows(pieces: Sequence[Piece]) -> dict[tuple[str, int], dict[str, str]]:
+def _sibling_numbers(pieces: Sequence[Piece]) -> dict[tuple[str, int], dict[str, str]]:
+    """Return the numbers of the units by key, grouped by parent and level."""
     rows: dict[tuple[str, int], dict[str, str]] = defaultdict(dict)
     for key, unit in units_of(pieces).items():
         if unit.level:
@@ -165,11 +170,13 @@ def _rows(pieces: Sequence[Piece]) -> dict[tuple[str, int], dict[str, str]]:
     return rows
 
 
-def _counted(level: int, count: int) -> list[str]:
+def _number_sequence(level: int, count: int) -> list[str]:
+    """Return the first `count` numbers of a level: letters for points, else 1, 2, 3."""
     return list(LETTERS[:count]) if level == len(MARKS) else [str(n + 1) for n in range(count)]
 
 
 def _numbered(piece: Piece, number: str) -> Piece:
+    """Return a piece with another number at its start."""
     _, mark = mark_in(piece.text)
     if mark is None or mark[1] == number:
         return piece

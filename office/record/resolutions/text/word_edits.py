@@ -74,7 +74,7 @@ def require_same_people(voted: str, written: str) -> None:
 
 
 def require_same_verdict(voted: str, written: str) -> None:
-    """Refuse words that turn a paragraph round, or give its person another post."""
+    """Refuse words that reverse a paragraph's meaning, or give its person another post."""
     if not any(keeps_verdict(voted, line) for line in (written, *written.splitlines()[:1])):
         raise UserError("resolutions.verdict_fixed")
 
@@ -87,6 +87,7 @@ def _wording(piece: Piece) -> str:
 
 
 def _unnumbered(piece: Piece) -> str:
+    """Return a piece's words without its leading number."""
     _, mark = mark_in(words := _wording(piece))
     return words[mark.end() :] if mark else words
 
@@ -127,15 +128,15 @@ def _new_lines(pairs: Iterator[Pair], pieces: list[Piece]) -> dict[str, list[str
     A new line joins the piece above it. What the journal adds to the text has no piece to edit.
     """
     lines: dict[str, list[str | None]] = {}
-    own = {piece.key for piece in pieces}
+    editable = {piece.key for piece in pieces}
     key = pieces[0].key
     for old, new in pairs:
-        if old and old.key not in own:
+        if old and old.key not in editable:
             continue
         key = old.key if old else key
         added = [] if new is None else [None if new is old else _typed(new)]
         lines.setdefault(key, []).extend(added)
-    return {key: own_lines for key, own_lines in lines.items() if own_lines != [None]}
+    return {key: new_lines for key, new_lines in lines.items() if new_lines != [None]}
 
 
 def _typed(piece: Piece) -> str:
