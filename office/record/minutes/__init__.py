@@ -1,1 +1,1 @@
-"""The minutes: the draft beside the journal, changes by hand, signature and corrections."""
+"""The minutes: the draft beside the journal, manual edits, signature and corrections."""

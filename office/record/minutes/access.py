@@ -26,12 +26,15 @@ SECRETARY = frozenset({Role.SECRETARY})
 
 
 class MinutesContext(Struct, frozen=True):
+    """The session and the part of its minutes that a page is about."""
+
     held: SessionContext
     account: Account
     language: str  # the council's, in which the minutes are written
 
     @property
     def closed(self) -> bool:
+        """Whether these are the minutes of the closed sittings."""
         return self.account.part is Part.WHOLE
 
     @property
@@ -43,11 +46,12 @@ class MinutesContext(Struct, frozen=True):
         return bool(self.held.roles & (SECRETARY if self.closed else RECORD_KEEPERS))
 
     def minutes(self, connection: Connection) -> Minutes:
+        """Load the minutes as they stand."""
         return minutes_of(connection, self.account, self.language)
 
 
-def visit(request: PageRequest) -> MinutesContext:
-    """Check the visitor's rights in the session, then read the part that the address names."""
+def get_context(request: PageRequest) -> MinutesContext:
+    """Check the user's rights in the session, and load the part that the address names."""
     context = get_session(request)
     part = part_asked(request)
     account = account_for(request, context.number, part)
@@ -57,11 +61,12 @@ def visit(request: PageRequest) -> MinutesContext:
 
 
 def part_asked(request: PageRequest) -> Part:
+    """Return whether the address is of the open minutes or of the closed sittings'."""
     return (
         Part.WHOLE if request.user.path.startswith(CLOSED.format_map(request.path)) else Part.OPEN
     )
 
 
-def read(request: PageRequest, context: MinutesContext) -> Minutes:
+def load_minutes(request: PageRequest, context: MinutesContext) -> Minutes:
     with request.site.office.connect() as connection:
         return context.minutes(connection)

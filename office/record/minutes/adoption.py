@@ -15,7 +15,7 @@ from office.kit.notices.tables import notice
 from office.record.account import to_local_time
 from office.record.drafting import Wording, draft
 from office.record.minutes.access import OPEN
-from office.record.minutes.queries import Minutes, course_of, edition
+from office.record.minutes.queries import Minutes, load_history, submitted_entries
 
 if TYPE_CHECKING:
     from collections.abc import Iterable
@@ -38,14 +38,14 @@ def adoption(account: Account) -> Happening | None:
         vote = account.votes.get(happening.vote) if happening.name == "ResultDeclared" else None
         if vote and vote.result and vote.result.passed and vote.status is ResultStatus.STANDS:
             titles = vote.title, items.get(vote.id, "")
-            if any(says(MINUTES, title) for title in titles) and _are_own(
-                account, " ".join(titles)
-            ):
+            is_on_minutes = any(says(MINUTES, title) for title in titles)
+            if is_on_minutes and _are_own(account, " ".join(titles)):
                 return happening
     return None
 
 
 def _are_own(account: Account, title: str) -> bool:
+    """Return whether a title means this session's minutes, and not an earlier session's."""
     match, session = _EARLIER.search(plain(title)), account.export.session
     return not match or match[1] == session.number or f"{match[0]} " in f"{plain(session.name)} "
 
@@ -54,8 +54,8 @@ def later_decisions(connection: Connection, account: Account, language: str) -> 
     """Return the votes, annulments and reopenings that adopted or submitted minutes lack."""
     adopted = adoption(account)
     since = adopted.number if adopted else account.export.head.number
-    if papers := course_of(connection, account.session).standing:
-        since = max(max(entry.line.events) for entry in edition(connection, papers[0].id))
+    if papers := load_history(connection, account.session).standing:
+        since = max(max(entry.line.events) for entry in submitted_entries(connection, papers[0].id))
     if papers[1:]:  # whoever submitted a correction has seen this list
         seen = (
             happening.number
@@ -71,11 +71,12 @@ def later_decisions(connection: Connection, account: Account, language: str) -> 
 
 
 def _time(happening: Happening) -> float:
+    """Return an event's time in microseconds."""
     return to_local_time(happening.at).timestamp() * 1_000_000
 
 
 def later_edits(account: Account, entries: Iterable[Entry]) -> int:
-    """Count the changes by hand that the council had not seen when it adopted the minutes."""
+    """Count the manual edits that were made after the council adopted the minutes."""
     if (adopted := adoption(account)) is None:
         return 0
     since = _time(adopted)
@@ -91,7 +92,7 @@ def warnings_of(connection: Connection, minutes: Minutes) -> dict[str, object]:
 
 
 def notify_secretaries(tx: Change, account: Account) -> None:
-    """Send one notice for each new state of the open minutes."""
+    """Tell the secretaries of decisions that adopted or submitted minutes lack, once for each."""
     if not (lines := later_decisions(tx.connection, account, "vi")):
         return
     link = f"{OPEN.format(session=account.session)}?line={lines[-1].key}"

@@ -7,14 +7,15 @@ from hub.catalogue import text
 from hub.web.requests import PageRequest
 from office.kit.hooks import ChecklistItem, Phase
 from office.record.minutes.access import OPEN
-from office.record.minutes.queries import course_of
+from office.record.minutes.queries import load_history
 from office.session.access import SessionContext
 
 
 def checklist(request: PageRequest, context: SessionContext) -> Iterator[ChecklistItem]:
+    """Yield the checklist's line that says how far the minutes are."""
     t = partial(text, request.user.language)
     with request.site.office.connect() as connection:
-        course = course_of(connection, context.number)
+        course = load_history(connection, context.number)
     if course.issued:
         detail = course.issued[0].notation
     elif course.under_way:

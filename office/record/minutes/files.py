@@ -1,4 +1,4 @@
-"""The minutes for those who take them elsewhere: the command line and the archive."""
+"""The lines and files of the minutes, for the command line, the archive and extracts."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from office.official.files import MAKERS
 from office.record.loader import account_in
 from office.record.minutes import paper
 from office.record.minutes.handouts import record_export
-from office.record.minutes.queries import course_of, customs_of, minutes_of
+from office.record.minutes.queries import load_history, load_settings, minutes_of
 from office.record.minutes.rules import lines_of
 
 if TYPE_CHECKING:
@@ -26,7 +26,7 @@ NAME = "bien-ban"
 def final_lines(
     settings: Settings, office: Engine, session: int, account: Account
 ) -> list[DraftLine]:
-    """Return the lines with the changes made by hand, and with the corrections that are issued."""
+    """Return the lines with the manual edits, and with the corrections that are issued."""
     with office.connect() as connection:
         return lines_of(minutes_of(connection, account, settings.language).valid)
 
@@ -34,32 +34,34 @@ def final_lines(
 def minutes_files(
     settings: Settings, office: Engine, session: int, account: Account | None = None
 ) -> dict[str, bytes]:
-    """Return the submitted minutes and their issued corrections, or else a marked draft.
+    """Return the files of the submitted minutes and issued corrections, or else a marked draft.
 
-    Not for a hub's own process. `account` saves reading the open part again.
+    This is not for a hub's own process. Passing `account` saves reading the open part again.
     """
     with office.connect() as connection:
-        course = course_of(connection, session)
+        course = load_history(connection, session)
     papers = course.issued or course.standing
-    if not papers or any(row.withheld for row in papers):
+    if not papers or any(edition.withheld for edition in papers):
         return _draft(settings, office, account or account_in(settings, office, session))
     return {
-        f"{name_of(row.subject)}.{kind}": read_stored_file(settings, getattr(row, kind))
-        for row in papers
+        f"{name_of(edition.subject)}.{kind}": read_stored_file(settings, getattr(edition, kind))
+        for edition in papers
         for kind in MAKERS
     }
 
 
 def name_of(subject: str) -> str:
+    """Return the file name, without extension, for the subject of minutes or a correction."""
     _, _, correction = subject.partition(":correction:")
     return f"{NAME}-dinh-chinh-{correction}" if correction else NAME
 
 
 def _draft(settings: Settings, office: Engine, account: Account) -> dict[str, bytes]:
+    """Return the files of the current draft with its annexes, marked as a draft."""
     language, now = settings.language, machine_time()
     with office.connect() as connection:
         minutes = minutes_of(connection, account, language)
-        recipients = customs_of(connection, language).recipients
+        recipients = load_settings(connection, language).recipients
     official = paper.add_page_mark(
         minutes, paper.official_of(minutes, minutes.valid, recipients, now)
     )

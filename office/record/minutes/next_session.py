@@ -17,7 +17,7 @@ from office.documents.pipeline import start_rendition
 from office.documents.tables import documents
 from office.kit.changes import change
 from office.record.minutes.files import name_of
-from office.record.minutes.queries import course_of
+from office.record.minutes.queries import load_history
 from office.session.access import get_session, get_session_by_number
 
 if TYPE_CHECKING:
@@ -25,10 +25,10 @@ if TYPE_CHECKING:
     from starlette.responses import Response
 
     from hub.web.requests import PageRequest
-    from office.record.minutes.queries import Course
+    from office.record.minutes.queries import PaperHistory
 
 
-class Following(NamedTuple):
+class NextSession(NamedTuple):
     """The session that is being prepared, and whether it has every paper of the minutes."""
 
     number: int
@@ -36,53 +36,62 @@ class Following(NamedTuple):
     has_them: bool
 
 
-def following(request: PageRequest, course: Course) -> Following | None:
-    if not course.issued or any(row.withheld for row in course.issued):
+def find_next_session(request: PageRequest, course: PaperHistory) -> NextSession | None:
+    """Return the next session of the same kind that has not begun, if the minutes are issued."""
+    if not course.issued or any(paper.withheld for paper in course.issued):
         return None
     outlines = request.site.sessions.outlines()
-    schedule, own = request.site.sessions.schedule(), outlines[course.session]
+    schedule, current = request.site.sessions.schedule(), outlines[course.session]
     for number in schedule.order:
         outline = schedule.outlines[number]
         alike = (number in schedule.plenary) == (course.session in schedule.plenary)
-        later = not first_day(outline) or first_day(outline) >= first_day(own)
-        if alike and later and not (outline.begun or outline.host) and outline.mark == own.mark:
+        later = not first_day(outline) or first_day(outline) >= first_day(current)
+        if alike and later and not (outline.begun or outline.host) and outline.mark == current.mark:
             with request.site.office.connect() as connection:
                 filed = _filed(connection, number)
-            has_them = all((row.notation, row.title) in filed for row in course.issued)
+            has_them = all((paper.notation, paper.title) in filed for paper in course.issued)
             placed = placements(request.site, [_subject(course)])
-            is_listed = any(one.session == number for one in placed)
-            return Following(number, outline.session.name, has_them and is_listed)
+            is_listed = any(placement.session == number for placement in placed)
+            return NextSession(number, outline.session.name, has_them and is_listed)
     return None
 
 
-def _subject(course: Course) -> str:
+def _subject(course: PaperHistory) -> str:
+    """Return the subject under which the minutes are placed on an agenda."""
     return f"minutes:{course.session}"
 
 
 def _filed(connection: Connection, session: int) -> set[tuple[str, str]]:
+    """Return the number and title of each document of a session."""
     query = select(documents.c.number, documents.c.title).filter_by(session=session)
     return {(row.number, row.title) for row in connection.execute(query)}
 
 
 def carry(request: PageRequest) -> Response:
-    """Each step looks first whether it is done, so a second press finishes a broken first one."""
+    """Put the issued minutes first on the next session's agenda, and file their signed PDFs.
+
+    Each step first checks whether it is done, so a second press finishes a broken first one.
+    """
     context = get_session(request)
     with request.site.office.connect() as connection:
-        course = course_of(connection, context.number)
-    if (next_one := following(request, course)) is None:
+        course = load_history(connection, context.number)
+    if (next_session := find_next_session(request, course)) is None:
         raise UserError("minutes.no_following")
-    get_session_by_number(request, next_one.number)  # the user needs a role there too
+    get_session_by_number(request, next_session.number)  # the user needs a role there too
     language = request.site.auth.settings.language
     title = text(language, "minutes.item_title", minutes=course.issued[0].title)
-    [item] = Agenda.of(request, next_one.number).start_with([Matter(_subject(course), title)])
+    [item] = Agenda.of(request, next_session.number).start_with([Matter(_subject(course), title)])
     place = Facts(
-        session=next_one.number, item=item.id, body=context.meeting.session.council, title=""
+        session=next_session.number, item=item.id, body=context.meeting.session.council, title=""
     )
     with change(request.site.office, request.acting_user, request.now) as tx:
-        filed = _filed(tx.connection, next_one.number)
-        for row in (entry for entry in course.issued if (entry.notation, entry.title) not in filed):
-            name = f"{name_of(row.subject)}.pdf"
-            rendition = start_rendition(tx.connection, row.pdf, name, request.session.person)
-            facts = replace(place, title=row.title, number=row.notation, day=row.day)
+        filed = _filed(tx.connection, next_session.number)
+        for paper in (
+            entry for entry in course.issued if (entry.notation, entry.title) not in filed
+        ):
+            assert paper.pdf is not None, "issued minutes that are not withheld have their file"
+            name = f"{name_of(paper.subject)}.pdf"
+            rendition = start_rendition(tx.connection, paper.pdf, name, request.session.person)
+            facts = replace(place, title=paper.title, number=paper.notation, day=paper.day)
             add_document(tx, facts, rendition)
     return request.redirect(f"{context.path}/minutes")

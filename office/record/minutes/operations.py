@@ -1,4 +1,4 @@
-"""Changes, inserts and deletes lines, each with its reason, and takes such a change back."""
+"""Changes, inserts and deletes lines, each with its reason, and takes such an edit back."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from office.documents.tables import paper_items
 from office.official.document import Paragraph
 from office.record.minutes.rules import (
     changes_counts,
-    mark,
+    fingerprint_line,
     normalize_paragraph,
     overturns_result,
     tidy,
@@ -31,7 +31,7 @@ LINE_LETTERS, REASON_LETTERS = 100_000, 500
 
 
 class Wish(Struct, frozen=True):
-    """A line as somebody wants it; `after` is given for a new one."""
+    """A requested edit of a line. `after` is given for a new line, `seen` for an old one."""
 
     key: str
     paragraph: Paragraph
@@ -39,42 +39,50 @@ class Wish(Struct, frozen=True):
     after: str = ""
 
 
-def keep(tx: Change, minutes: Minutes, wishes: Iterable[Wish], reason: str) -> None:
-    """Make all the changes or none. `minutes` is read inside the same change."""
+def keep(tx: Change, minutes: Minutes, line_edits: Iterable[Wish], reason: str) -> None:
+    """Store all the edits or none. `minutes` must have been read inside the same change."""
     _require_unlocked(tx, minutes)
     if not (reason := _within(tidy(reason), REASON_LETTERS)):
         raise UserError("minutes.reason_needed")
     known = {element.line.key: element for element in minutes.entries}
     places = {key: element.line for key, element in known.items()}
-    for wish in wishes:
-        entry, place = known.get(wish.key), places.get(wish.key) or places.get(wish.after)
+    for edit in line_edits:
+        entry, place = known.get(edit.key), places.get(edit.key) or places.get(edit.after)
         if place is None:
             raise UserError("minutes.line_gone")
         if place.item in minutes.account.secret:
             raise UserError("minutes.on_paper")
-        if entry and entry.seen not in (wish.seen, mark(wish.paragraph)):
+        if entry and entry.seen not in (edit.seen, fingerprint_line(edit.paragraph)):
             raise UserError("minutes.colleague")
-        if entry and changes_counts(entry, wish.paragraph.text):
+        if entry and changes_counts(entry, edit.paragraph.text):
             raise UserError("minutes.counts_fixed")
-        if overturns_result(place if entry is None else None, wish.paragraph.text):
+        if overturns_result(place if entry is None else None, edit.paragraph.text):
             raise UserError("minutes.counts_fixed")
-        _store(tx, minutes, wish, entry, _placed(wish, entry, place) | {"reason": reason})
-        places[wish.key] = place
+        _store(tx, minutes, edit, entry, _position_columns(edit, entry, place) | {"reason": reason})
+        places[edit.key] = place
 
 
-def _placed(wish: Wish, entry: Entry | None, place: DraftLine) -> dict[str, object]:
-    after = entry.hand.after if entry and entry.hand and entry.pending else wish.after
+def _position_columns(edit: Wish, entry: Entry | None, place: DraftLine) -> dict[str, object]:
+    """Return the columns that say where an edit stands, and which text it replaces."""
+    after = entry.hand.after if entry and entry.hand and entry.pending else edit.after
     original = entry.source if entry and entry.pending else entry.line.text if entry else ""
     return {"after": after, "item": place.item, "event": place.events[0], "original": original}
 
 
 def _store(
-    tx: Change, minutes: Minutes, wish: Wish, entry: Entry | None, values: dict[str, object]
+    tx: Change, minutes: Minutes, edit: Wish, entry: Entry | None, values: dict[str, object]
 ) -> None:
-    """A line that reads again as it began is no change any more."""
-    paragraph = normalize_paragraph(wish.paragraph)
-    base = next((element.line for element in minutes.base if element.line.key == wish.key), None)
-    holds = mark(paragraph) != mark(base.paragraph) if base else bool(paragraph.text)
+    """Insert or update the row of one edit.
+
+    An edit that restores the line's original text is stored as taken back.
+    """
+    paragraph = normalize_paragraph(edit.paragraph)
+    base = next((element.line for element in minutes.base if element.line.key == edit.key), None)
+    holds = (
+        fingerprint_line(paragraph) != fingerprint_line(base.paragraph)
+        if base
+        else bool(paragraph.text)
+    )
     if not (holds or (entry and entry.pending)):
         raise UserError("minutes.unchanged" if entry else "minutes.text_needed")
     words = {"text": _within(paragraph.text, LINE_LETTERS), "bold": list(paragraph.bold)}
@@ -85,14 +93,15 @@ def _store(
         "at": tx.now,
         "holds": holds,
     }
-    own = _line_key(minutes, wish.key)
-    if id := tx.connection.scalar(select(edits.c.id).filter_by(**own)):
+    identity = _line_key(minutes, edit.key)
+    if id := tx.connection.scalar(select(edits.c.id).filter_by(**identity)):
         tx.update(edits, id, **values)
     else:
-        tx.insert(edits, **own, **values)
+        tx.insert(edits, **identity, **values)
 
 
 def take_back(tx: Change, minutes: Minutes, key: str, seen: str) -> None:
+    """Take back the pending edit of a line, unless a colleague has changed it since `seen`."""
     _require_unlocked(tx, minutes)
     entry = next(
         (element for element in minutes.entries if element.line.key == key and element.pending),
@@ -107,23 +116,26 @@ def take_back(tx: Change, minutes: Minutes, key: str, seen: str) -> None:
 
 
 def require_same_secrets(tx: Change, minutes: Minutes) -> None:
-    """An item may have been marked secret since the account was read."""
+    """Refuse if an item has been marked secret since the account was read."""
     marked = select(paper_items.c.item).filter_by(session=minutes.account.session)
     if not minutes.account.secret.issuperset(tx.connection.scalars(marked)):
         raise UserError("changed_meanwhile")
 
 
 def _require_unlocked(tx: Change, minutes: Minutes) -> None:
+    """Refuse while a paper of the minutes is being signed, or if a new secret was marked."""
     require_same_secrets(tx, minutes)
     if minutes.course.under_way:
         raise UserError("minutes.locked")
 
 
 def _line_key(minutes: Minutes, key: str) -> dict[str, object]:
+    """Return the columns that identify the edit of a line."""
     return {"session": minutes.account.session, "layer": minutes.layer, "key": key}
 
 
 def _within(raw_value: str, limit: int) -> str:
+    """Return a text, or refuse it if it is longer than the limit."""
     if len(raw_value) > limit:
         raise UserError("parts.too_long", count=len(raw_value), limit=limit)
     return raw_value

@@ -28,10 +28,12 @@ if TYPE_CHECKING:
 
 
 def places_of(minutes: Minutes) -> Places:
+    """Return the people who may sign the minutes, by signature field."""
     return minutes_signers(minutes.account.export, minutes.account.chair, minutes.language)
 
 
 def recipients_in(raw_value: str) -> tuple[str, ...]:
+    """Split typed recipients into tidy names."""
     return tuple(filter(None, map(tidy, split_recipients(raw_value))))
 
 
@@ -47,6 +49,7 @@ def with_term(session: str, term: str, language: str) -> str:
 
 
 def _session_of(minutes: Minutes) -> str:
+    """Return the session's name with its term."""
     session = minutes.account.export.session
     return with_term(session.name, session.term, minutes.language)
 
@@ -55,7 +58,7 @@ def title_of(minutes: Minutes) -> str:
     """Return the title to propose for the paper that is submitted next."""
     t, course = partial(text, minutes.language), minutes.course
     if course.returned and course.returned.subject == course.subject:
-        return str(course.returned.title).removeprefix(f"{t('outgoing.type_minutes')} ")
+        return course.returned.title.removeprefix(f"{t('outgoing.type_minutes')} ")
     if course.issued:
         number = course.issued[0].notation
         return t("minutes.correction_title", number=number, session=_session_of(minutes))
@@ -63,7 +66,7 @@ def title_of(minutes: Minutes) -> str:
 
 
 def official_of(minutes: Minutes, entries: Sequence[Entry], recipients: str, now: int) -> Official:
-    """Return the minutes without annexes, to be signed by the usual two."""
+    """Return the minutes as a paper without annexes, with the usual two signers."""
     t, export = partial(text, minutes.language), minutes.account.export
     session = _session_of(minutes)
     return Official(
@@ -82,14 +85,16 @@ def official_of(minutes: Minutes, entries: Sequence[Entry], recipients: str, now
 
 
 def origin_of(account: Account) -> str:
-    """Return what names the open minutes, or those of the closed sittings, in their DOCX."""
+    """Return the name by which a DOCX identifies the open minutes, or the closed sittings'."""
     return origin_name(account.export.session.council, f"minutes:{account.session}:{account.part}")
 
 
 def add_page_mark(minutes: Minutes, paper: Official) -> Official:
-    """Say on every page that this is a draft, or that it tells of a closed sitting."""
-    own = text(minutes.language, "minutes.mark_closed" if minutes.closed else "minutes.mark_draft")
-    return replace(paper, mark=" · ".join(filter(None, (own, paper.mark))))
+    """Mark every page as a draft, or as the minutes of a closed sitting."""
+    page_mark = text(
+        minutes.language, "minutes.mark_closed" if minutes.closed else "minutes.mark_draft"
+    )
+    return replace(paper, mark=" · ".join(filter(None, (page_mark, paper.mark))))
 
 
 def with_annexes(paper: Official, account: Account, language: str) -> Official:
@@ -119,6 +124,7 @@ def correction_of(minutes: Minutes, paper: Official) -> Official:
 
 
 def _corrected(minutes: Minutes) -> Iterator[Paragraph]:
+    """Yield the paragraphs that state each pending edit: where, what and why."""
     t, count, heading, before = partial(text, minutes.language), 0, "", ""
     for entry in minutes.entries:
         if entry.line.style is not Style.BODY and entry.source:

@@ -2,21 +2,22 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 import msgspec
 from msgspec import Struct
 from msgspec.structs import replace
-from sqlalchemy import Row, select
+from sqlalchemy import select
 
 from hub.catalogue import text
 from hub.meeting.rules.time_limits import usual_days
+from office.kit.database.records import fetch_all
 from office.outgoing.operations import STANDING, State
-from office.outgoing.tables import outgoing
+from office.outgoing.tables import OutgoingPaper, outgoing
 from office.paperwork.secrecy import IS_WITHHELD
 from office.record.account import Account, Part
 from office.record.drafting import Wording, draft
-from office.record.minutes.rules import Entry, ManualEdit, of_closed_sittings, with_hands
+from office.record.minutes.rules import Entry, ManualEdit, apply_edits, of_closed_sittings
 from office.record.minutes.tables import blocks, customs, editions, edits
 from office.record.transcripts.queries import speech_texts
 
@@ -26,61 +27,75 @@ if TYPE_CHECKING:
 USUAL_DAYS = usual_days("minutes")
 
 
-class Customs(Struct, frozen=True):
-    """Within how many days of the closing the minutes go out, and to whom, one a line."""
+class MinutesSettings(Struct, frozen=True):
+    """Within how many days of the closing the minutes go out, and to whom, one on each line."""
 
     days: int
     recipients: str
 
 
-class Course(Struct, frozen=True):
+class MinutesPaper(OutgoingPaper, frozen=True):
+    """A submitted paper of the minutes: the minutes themselves, or a correction."""
+
+    withheld: bool  # nobody may see its files, because they name a state secret
+
+
+class PaperHistory(Struct, frozen=True):
     """Every paper that was submitted of a session's minutes, oldest first."""
 
     session: int
-    papers: tuple[Row[Any], ...] = ()
+    papers: tuple[MinutesPaper, ...] = ()
 
     @property
-    def standing(self) -> list[Row[Any]]:
-        """The minutes and their corrections. Those of annulled minutes fall with them."""
-        rows = [paper for paper in self.papers if paper.state in STANDING]
-        first = next((row.id for row in rows if row.subject == f"minutes:{self.session}"), None)
-        return [row for row in rows if first and row.id >= first]
+    def standing(self) -> list[MinutesPaper]:
+        """The minutes and their corrections that are being signed or issued.
+
+        Corrections of annulled minutes are left out.
+        """
+        papers = [paper for paper in self.papers if paper.state in STANDING]
+        first = next(
+            (paper.id for paper in papers if paper.subject == f"minutes:{self.session}"), None
+        )
+        return [paper for paper in papers if first and paper.id >= first]
 
     @property
-    def issued(self) -> list[Row[Any]]:
-        return [row for row in self.standing if row.state == State.ISSUED]
+    def issued(self) -> list[MinutesPaper]:
+        return [paper for paper in self.standing if paper.state == State.ISSUED]
 
     @property
-    def under_way(self) -> Row[Any] | None:
-        """The paper that waits for signatures or its number. While it does, nothing is changed."""
-        return next((row for row in self.standing if row.state != State.ISSUED), None)
+    def under_way(self) -> MinutesPaper | None:
+        """The paper that waits for signatures or its number. While it does, editing is locked."""
+        return next((paper for paper in self.standing if paper.state != State.ISSUED), None)
 
     @property
-    def returned(self) -> Row[Any] | None:
+    def returned(self) -> MinutesPaper | None:
+        """The last paper, if it was returned or annulled."""
         last = self.papers[-1] if self.papers else None
         return last if last and last.state not in STANDING else None
 
     @property
     def correction(self) -> int:
-        """Which correction changes go into; 0 before the minutes are issued."""
+        """The number of the correction that new edits go into; 0 before the minutes are issued."""
         numbered = {paper.subject for paper in self.papers if paper.number}
         return len(numbered) if self.issued else 0
 
     @property
     def subject(self) -> str:
+        """The subject of the paper that is submitted next."""
         return f"minutes:{self.session}" + (f":{self.layer}" if self.correction else "")
 
     @property
     def layer(self) -> str:
+        """The name under which new edits are stored."""
         return f"correction:{self.correction}" if self.correction else Part.OPEN
 
 
 class Minutes(Struct, frozen=True):
-    """One part of a session's minutes; `base` is without the changes that can be taken back."""
+    """One part of a session's minutes. `base` is `entries` without the pending edits."""
 
     account: Account
     language: str
-    course: Course
+    course: PaperHistory
     layer: str
     base: list[Entry]
     entries: list[Entry]
@@ -91,30 +106,35 @@ class Minutes(Struct, frozen=True):
 
     @property
     def valid(self) -> list[Entry]:
-        """The lines that hold: a correction counts only once it is issued."""
+        """The lines that are in effect. A correction counts only once it is issued."""
         return self.base if self.course.issued else self.entries
 
 
-def course_of(connection: Connection, session: int) -> Course:
+def load_history(connection: Connection, session: int) -> PaperHistory:
+    """Load every paper that was submitted of a session's minutes."""
     subject = outgoing.c.subject
-    own = (subject == f"minutes:{session}") | subject.startswith(f"minutes:{session}:")
+    of_minutes = (subject == f"minutes:{session}") | subject.startswith(f"minutes:{session}:")
     query = select(outgoing, IS_WITHHELD.label("withheld")).join_from(outgoing, editions)
-    query = query.where(outgoing.c.session == session, own).order_by(outgoing.c.id)
-    return Course(session, tuple(connection.execute(query)))
+    query = query.where(outgoing.c.session == session, of_minutes).order_by(outgoing.c.id)
+    return PaperHistory(session, tuple(fetch_all(connection, MinutesPaper, query)))
 
 
 def minutes_of(connection: Connection, account: Account, language: str) -> Minutes:
+    """Load the minutes: the issued or drafted lines, with the pending edits applied."""
     closed = account.part is Part.WHOLE
-    course = Course(account.session) if closed else course_of(connection, account.session)
+    course = PaperHistory(account.session) if closed else load_history(connection, account.session)
     layer = Part.WHOLE if closed else course.layer
     if course.issued:
-        base = [replace(entry, settled=True) for entry in edition(connection, course.issued[-1].id)]
+        base = [
+            replace(entry, settled=True)
+            for entry in submitted_entries(connection, course.issued[-1].id)
+        ]
     else:
         base = _drafted(connection, account, language)
     if course.under_way:
-        entries = edition(connection, course.under_way.id)
+        entries = submitted_entries(connection, course.under_way.id)
     else:
-        entries = with_hands(base, _hands(connection, account, layer))
+        entries = apply_edits(base, _load_edits(connection, account, layer))
     return Minutes(account, language, course, layer, base, entries)
 
 
@@ -123,12 +143,14 @@ def has_edition(connection: Connection, paper: int) -> bool:
     return connection.scalar(select(editions.c.paper).filter_by(paper=paper)) is not None
 
 
-def edition(connection: Connection, paper: int) -> list[Entry]:
+def submitted_entries(connection: Connection, paper: int) -> list[Entry]:
+    """Return the lines of a paper as they were submitted."""
     kept = connection.scalar(select(editions.c.entries).filter_by(paper=paper))
     return msgspec.convert(kept, list[Entry])
 
 
 def _drafted(connection: Connection, account: Account, language: str) -> list[Entry]:
+    """Return the lines as the journal and the transcripts give them, without any edit."""
     lines = draft(
         account, wording_of(connection, language), speech_texts(connection, account.session)
     )
@@ -137,26 +159,35 @@ def _drafted(connection: Connection, account: Account, language: str) -> list[En
     return [Entry(line, line.text) for line in lines]
 
 
-def _hands(connection: Connection, account: Account, layer: str) -> list[ManualEdit]:
-    """A new line below one that was taken back moves up."""
+def _load_edits(connection: Connection, account: Account, layer: str) -> list[ManualEdit]:
+    """Return a layer's manual edits, the oldest first, except those on secret items.
+
+    A line that was inserted below one that was taken back moves up.
+    """
     query = select(edits).filter_by(session=account.session, layer=layer).order_by(edits.c.id)
-    hands, gone = [], dict[str, str]()
+    manual_edits, gone = [], dict[str, str]()
     for row in connection.execute(query):
         after = gone.get(row.after, row.after)
         if row.holds and row.item not in account.secret:
-            hands.append(
+            manual_edits.append(
                 replace(msgspec.convert(row, ManualEdit, from_attributes=True), after=after)
             )
         elif after:
             gone[row.key] = after
-    return hands
+    return manual_edits
 
 
 def wording_of(connection: Connection, language: str) -> Wording:
+    """Return the wording of the minutes, with the text blocks that the office has changed."""
     query = select(blocks.c.name, blocks.c.text).filter_by(language=language)
     return Wording(language, {row.name: row.text for row in connection.execute(query)})
 
 
-def customs_of(connection: Connection, language: str) -> Customs:
+def load_settings(connection: Connection, language: str) -> MinutesSettings:
+    """Return the office's settings for minutes, or the defaults if it has saved none."""
     row = connection.execute(select(customs.c.days, customs.c.recipients)).first()
-    return Customs(*row) if row else Customs(USUAL_DAYS, text(language, "minutes.usual_recipients"))
+    return (
+        MinutesSettings(*row)
+        if row
+        else MinutesSettings(USUAL_DAYS, text(language, "minutes.usual_recipients"))
+    )

@@ -1,4 +1,4 @@
-"""Lays the changes made by hand over the lines, and finds those that somebody should look at."""
+"""Applies manual edits to the drafted lines, and finds those that somebody should look at."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ SPACES = re.compile(r"[^\S\u00a0]+")
 
 
 class ManualEdit(Struct, frozen=True, kw_only=True):
-    """One line as somebody changed, inserted or deleted it; `original` is what they began with."""
+    """A line as somebody changed, inserted or deleted it. `original` is the text they saw."""
 
     key: str
     after: str
@@ -46,13 +46,16 @@ class ManualEdit(Struct, frozen=True, kw_only=True):
 
 
 class Entry(Struct, frozen=True):
-    """A line as it reads now, without text if it is deleted, and as it would without the hand."""
+    """A line as it reads now; without text if it is deleted.
+
+    `hand` is its manual edit, if any, and `source` its text without that edit.
+    """
 
     line: DraftLine
     source: str
     hand: ManualEdit | None = None
-    settled: bool = False  # the hand is part of a paper that is issued
-    counted: DraftLine | None = None  # the journal's own line, once a hand has touched its figures
+    settled: bool = False  # the edit is part of a paper that is issued
+    counted: DraftLine | None = None  # the journal's own line, if it has figures and was edited
 
     @property
     def differs(self) -> bool:
@@ -61,11 +64,12 @@ class Entry(Struct, frozen=True):
 
     @property
     def pending(self) -> bool:
+        """Whether it has an edit that is not issued yet."""
         return self.hand is not None and not self.settled
 
     @property
     def warning(self) -> str:
-        """The end of the key that says why somebody should look at it."""
+        """Why somebody should look at it, as the end of a catalogue key; else empty."""
         if self.hand is None or self.settled:
             return ""
         if self.hand.original != self.source:
@@ -74,12 +78,12 @@ class Entry(Struct, frozen=True):
 
     @property
     def seen(self) -> str:
-        """What a form carries, to find out whether the line has changed meanwhile."""
-        return mark(self.line.paragraph)
+        """The fingerprint that a form carries, to notice that the line has changed meanwhile."""
+        return fingerprint_line(self.line.paragraph)
 
 
 def changes_counts(entry: Entry, words: str) -> bool:
-    """Whether these words for a line would change its counts, its verdict or the people in it."""
+    """Return whether new words for a line would change its counts, verdict or people."""
     counted = entry.counted or entry.line
     if not counted.figures:
         return False
@@ -88,58 +92,71 @@ def changes_counts(entry: Entry, words: str) -> bool:
 
 
 def overturns_result(above: DraftLine | None, words: str) -> bool:
-    """Whether a new line gives another verdict for the result right above it."""
+    """Return whether a new line gives another verdict for the result right above it."""
     if not (above and above.figures and above.bold):
         return False
-    said, declared = (set(VERDICT.findall(line.casefold())) for line in (words, above.text))
-    return bool(said - declared)
+    written, declared = (set(VERDICT.findall(line.casefold())) for line in (words, above.text))
+    return bool(written - declared)
 
 
 def tidy(raw_value: str) -> str:
-    """Return one paragraph, however it was typed or pasted."""
+    """Return typed or pasted text as one clean paragraph."""
     return SPACES.sub(" ", unicodedata.normalize("NFC", UNWRITABLE.sub("", raw_value))).strip()
 
 
 def normalize_paragraph(paragraph: Paragraph) -> Paragraph:
-    """Return a paragraph without what a way through Word may change by itself."""
+    """Return a paragraph without the differences that Word may introduce by itself."""
     if not (text := tidy(paragraph.text)) or paragraph.inset:
         return Paragraph(text, inset=paragraph.inset if text else None)
-    own = normalize_runs(replace(paragraph, text=text, key=""))
-    phrases = {tidy(value) for value in own.bold if own.style is Style.BODY}
+    normalized = normalize_runs(replace(paragraph, text=text, key=""))
+    phrases = {tidy(value) for value in normalized.bold if normalized.style is Style.BODY}
     return replace(
-        own, bold=tuple(sorted(phrase for phrase in phrases if phrase and phrase in text))
+        normalized, bold=tuple(sorted(phrase for phrase in phrases if phrase and phrase in text))
     )
 
 
-def mark(paragraph: Paragraph) -> str:
-    """Files that went out before there were runs and insets still have the same marks."""
-    own = normalize_paragraph(paragraph)
-    first = {"type": "Paragraph", "text": own.text, "style": own.style, "bold": own.bold, "key": ""}
-    return fingerprint_of(own if own.runs or own.inset else first)
+def fingerprint_line(paragraph: Paragraph) -> str:
+    """Return the fingerprint of a normalized paragraph.
+
+    One without runs or an inset has the same as in files exported before those existed.
+    """
+    normalized = normalize_paragraph(paragraph)
+    first = {
+        "type": "Paragraph",
+        "text": normalized.text,
+        "style": normalized.style,
+        "bold": normalized.bold,
+        "key": "",
+    }
+    return fingerprint_of(normalized if normalized.runs or normalized.inset else first)
 
 
 def lines_of(entries: Iterable[Entry]) -> list[DraftLine]:
+    """Return the lines that are not deleted."""
     return [entry.line for entry in entries if entry.line.text]
 
 
-def mark_of_all(entries: Iterable[Entry]) -> str:
-    """Mark what is approved. The journal's count grows with events that change no other line."""
+def fingerprint_minutes(entries: Iterable[Entry]) -> str:
+    """Return the fingerprint of all lines, which is what the secretary approves.
+
+    The journal's line is left out: its count grows with events that change no other line.
+    """
     return fingerprint_of([line.paragraph for line in lines_of(entries) if line.key != "journal"])
 
 
-def with_hands(base: Sequence[Entry], hands: Sequence[ManualEdit]) -> list[Entry]:
-    """Return the lines with the changes, which come oldest first. None of them is dropped."""
-    own, known = (
-        {manual_edit.key: manual_edit for manual_edit in hands},
+def apply_edits(base: Sequence[Entry], edits: Sequence[ManualEdit]) -> list[Entry]:
+    """Return the lines with these edits, which come oldest first. No edit is dropped."""
+    by_key, known = (
+        {manual_edit.key: manual_edit for manual_edit in edits},
         {entry.line.key for entry in base},
     )
     below: dict[str, list[Entry]] = defaultdict(list)
-    for hand in (manual_edit for manual_edit in hands if manual_edit.key not in known):
-        line = DraftLine(key=hand.key, text="", events=(hand.event,), item=hand.item)
-        anchor = hand.after if hand.after in known else _nearest(base, hand)
-        below[anchor].append(_changed(Entry(line, ""), hand))
-        known.add(hand.key)
-    waiting = [_changed(entry, own.get(entry.line.key)) for entry in reversed(base)]
+    for edit in (manual_edit for manual_edit in edits if manual_edit.key not in known):
+        line = DraftLine(key=edit.key, text="", events=(edit.event,), item=edit.item)
+        anchor = edit.after if edit.after in known else _nearest(base, edit)
+        below[anchor].append(_changed(Entry(line, ""), edit))
+        known.add(edit.key)
+    waiting = [_changed(entry, by_key.get(entry.line.key)) for entry in reversed(base)]
     entries = []
     while waiting:
         entries.append(waiting.pop())
@@ -147,26 +164,27 @@ def with_hands(base: Sequence[Entry], hands: Sequence[ManualEdit]) -> list[Entry
     return [entry for entry in entries if entry.line.text or entry.source]
 
 
-def _nearest(base: Sequence[Entry], hand: ManualEdit) -> str:
-    """Place a change whose line the journal no longer has."""
+def _nearest(base: Sequence[Entry], edit: ManualEdit) -> str:
+    """Return the key of the line after which to put an edit whose own line is gone."""
     lines = [entry.line for entry in base]
-    earlier = [line for line in lines if line.events[0] <= hand.event]
+    earlier = [line for line in lines if line.events[0] <= edit.event]
     return (
-        [draft_line for draft_line in earlier if draft_line.item == hand.item] or earlier or lines
+        [draft_line for draft_line in earlier if draft_line.item == edit.item] or earlier or lines
     )[-1].key
 
 
-def _changed(entry: Entry, hand: ManualEdit | None) -> Entry:
-    if hand is None:
+def _changed(entry: Entry, edit: ManualEdit | None) -> Entry:
+    """Return an entry with an edit applied, if there is one."""
+    if edit is None:
         return entry
     was = entry.line
-    line = replace(was, text=hand.text, style=hand.style, bold=hand.bold)
-    line = replace(line, runs=hand.runs, inset=hand.inset)
-    return Entry(line, was.text, hand, counted=entry.counted or (was if was.figures else None))
+    line = replace(was, text=edit.text, style=edit.style, bold=edit.bold)
+    line = replace(line, runs=edit.runs, inset=edit.inset)
+    return Entry(line, was.text, edit, counted=entry.counted or (was if was.figures else None))
 
 
 def of_closed_sittings(account: Account, lines: Iterable[DraftLine]) -> Iterator[DraftLine]:
-    """Leave out the sittings that were open throughout: the open minutes tell them."""
+    """Yield the lines, except those of sittings that were open throughout."""
     wanted = {f"sitting:{sitting.id}": bool(sitting.private) for sitting in account.export.sittings}
     wanted["part:end"] = keep = True
     for line in lines:
@@ -175,7 +193,7 @@ def of_closed_sittings(account: Account, lines: Iterable[DraftLine]) -> Iterator
 
 
 def is_over(account: Account) -> bool:
-    """Say whether the last sitting is closed."""
+    """Return whether the last sitting is closed."""
     sittings = account.export.sittings
     closed = [sitting.stage is Stage.CLOSED for sitting in sittings]
     return any(closed) and (all(closed) or account.export.session.stage is Stage.CLOSED)

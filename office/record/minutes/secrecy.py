@@ -1,4 +1,4 @@
-"""Takes an item that is marked a state secret out of the changes and papers of the minutes."""
+"""Removes an item that is marked a state secret from the edits and papers of the minutes."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from office.documents.pipeline.erasure import FINISH_ERASING, ErasedFiles
 from office.kit.jobs import enqueue
 from office.kit.redaction import redact_rows
 from office.paperwork.secrecy import withhold_editions
-from office.record.minutes.queries import course_of, edition
+from office.record.minutes.queries import load_history, submitted_entries
 from office.record.minutes.tables import editions, edits
 
 if TYPE_CHECKING:
@@ -24,14 +24,17 @@ BLANK |= {"runs": [], "inset": None}
 
 
 def forget(tx: Change, session: int, items: Collection[str]) -> None:
-    """Strike the items from the minutes. Call it inside the change that marks them."""
+    """Blank the items' edits, and withhold papers that name them.
+
+    Call it inside the change that marks them.
+    """
     # The line of a vote on a list names drafts of other items.
-    own = edits.c.item.in_(items) | edits.c.key.startswith("list:")
-    ids = tx.connection.scalars(select(edits.c.id).filter_by(session=session).where(own)).all()
+    of_items = edits.c.item.in_(items) | edits.c.key.startswith("list:")
+    ids = tx.connection.scalars(select(edits.c.id).filter_by(session=session).where(of_items)).all()
     if ids and redact_rows(tx, edits.c.id, ids, **BLANK):
         enqueue(tx.connection, FINISH_ERASING, ErasedFiles(()))
-    for paper in course_of(tx.connection, session).papers:
-        entries = edition(tx.connection, paper.id)
+    for paper in load_history(tx.connection, session).papers:
+        entries = submitted_entries(tx.connection, paper.id)
         left = [entry for entry in entries if entry.line.item not in items]
         if len(left) < len(entries):
             left = [entry for entry in left if not entry.line.key.startswith("list:")]

@@ -18,7 +18,7 @@ from office.kit.shortcuts import or_404
 from office.kit.tables.words import normalize_text
 from office.official.placeholders import BRACKETS
 from office.record.drafting.lines import PLACEHOLDER
-from office.record.minutes.queries import customs_of, wording_of
+from office.record.minutes.queries import load_settings, wording_of
 from office.record.minutes.rules import tidy
 from office.record.minutes.submission import RECIPIENTS_LETTERS
 from office.record.minutes.tables import blocks, customs
@@ -50,6 +50,7 @@ class Block(NamedTuple):
 
 
 def slots_of(name: str, original: str) -> list[str]:
+    """Return the names of the placeholders that a text block may use."""
     more = ["presenter", "title"] if name.startswith("kind_") else []
     if name == "journal":
         more = ["digest"]
@@ -57,24 +58,29 @@ def slots_of(name: str, original: str) -> list[str]:
 
 
 def spelled(language: str, stored: str) -> str:
+    """Return a stored text block with each `{name}` as a placeholder in words."""
     return PLACEHOLDER.sub(lambda match: _slot(language, match[1]), stored)
 
 
 def _slot(language: str, name: str) -> str:
+    """Return a placeholder as people read and type it, in square brackets."""
     return f"[{text(language, f'minutes.slot_{name}')}]"
 
 
 def stored_form(language: str, name: str, original: str, raw_value: str) -> str:
-    """Return a typed block as it is kept; accents and capitals in a placeholder don't matter."""
-    own, raw_value = slots_of(name, original), tidy(raw_value)
+    """Return a typed text block as it is stored, or refuse unknown and missing placeholders.
+
+    Accents and capitals in a placeholder do not matter. An empty block gives the original.
+    """
+    slots, raw_value = slots_of(name, original), tidy(raw_value)
     if len(raw_value) > BLOCK_LETTERS:
         raise UserError("parts.too_long", count=len(raw_value), limit=BLOCK_LETTERS)
     known = {
-        normalize_text(text(its, f"minutes.slot_{value}")): value
-        for value in own
-        for its in LANGUAGES
+        normalize_text(text(any_language, f"minutes.slot_{value}")): value
+        for value in slots
+        for any_language in LANGUAGES
     }
-    if "digest" in own:
+    if "digest" in slots:
         known[normalize_text("mã nhật ký")] = "digest"  # its released name
     unknown = [
         match[0] for match in BRACKETS.finditer(raw_value) if normalize_text(match[1]) not in known
@@ -82,7 +88,7 @@ def stored_form(language: str, name: str, original: str, raw_value: str) -> str:
     if wrong := [*unknown, *(match[0] for match in PLACEHOLDER.finditer(raw_value))]:
         raise UserError("minutes.unknown_slot", slot=wrong[0])
     stored = BRACKETS.sub(lambda match: f"{{{known[normalize_text(match[1])]}}}", raw_value)
-    missing = [value for value in own if value in NEEDED and f"{{{value}}}" not in stored]
+    missing = [value for value in slots if value in NEEDED and f"{{{value}}}" not in stored]
     if stored and missing:
         raise UserError("minutes.missing_slot", slot=_slot(language, missing[0]))
     return stored or original
@@ -91,10 +97,11 @@ def stored_form(language: str, name: str, original: str, raw_value: str) -> str:
 def index(
     request: PageRequest, form: CustomsForm | None = None, refusal: UserError | None = None
 ) -> Response:
+    """Show the text blocks, the usual recipients and the deadline."""
     language = request.site.auth.settings.language
     with request.site.office.connect() as connection:
-        wording, usual = wording_of(connection, language), customs_of(connection, language)
-    every = [
+        wording, usual = wording_of(connection, language), load_settings(connection, language)
+    shown_blocks = [
         Block(
             name,
             spelled(language, original),
@@ -105,7 +112,7 @@ def index(
     ]
     form = form or CustomsForm(request.user.language, None, asdict(usual))
     values = {
-        "blocks": every,
+        "blocks": shown_blocks,
         "form": form,
         "typed": request.form,
         "saved": request.query.get("saved"),
@@ -118,13 +125,14 @@ def save(request: PageRequest) -> Response:
         return _save_customs(request)
     try:
         with change(request.site.office, request.acting_user, request.now) as tx:
-            _keep_block(tx, request, request.form["block"])
+            _save_block(tx, request, request.form["block"])
     except UserError as error:
         return index(request, refusal=error)
     return request.redirect(f"{PATH}?saved={request.form['block']}#block-{request.form['block']}")
 
 
-def _keep_block(tx: Change, request: PageRequest, name: str) -> None:
+def _save_block(tx: Change, request: PageRequest, name: str) -> None:
+    """Save the form's text for one block. One that equals the original is not stored."""
     language = request.site.auth.settings.language
     wording = wording_of(tx.connection, language)
     original = or_404(wording.originals().get(name))
@@ -142,8 +150,9 @@ def _keep_block(tx: Change, request: PageRequest, name: str) -> None:
 
 
 def _save_customs(request: PageRequest) -> Response:
+    """Save the deadline and the usual recipients."""
     with change(request.site.office, request.acting_user, request.now) as tx:
-        usual = customs_of(tx.connection, request.site.auth.settings.language)
+        usual = load_settings(tx.connection, request.site.auth.settings.language)
         form = CustomsForm(request.user.language, request.form, asdict(usual))
         if form.accepted():
             if id := tx.connection.scalar(select(customs.c.id)):

@@ -1,4 +1,4 @@
-"""Tells the signers of minutes where a hand has made them differ from the journal."""
+"""Tells the signers of minutes where manual edits make them differ from the journal."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from office.paperwork.facts import RecordLine, Rule
 from office.paperwork.rewording import Severity, gives_work, judge, kinds_named, tells_of_a_count
 from office.paperwork.store import get_edition
 from office.record.minutes.access import OPEN
-from office.record.minutes.queries import course_of, edition, has_edition
+from office.record.minutes.queries import has_edition, load_history, submitted_entries
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -26,19 +26,20 @@ QUOTED = 200  # letters of a line
 
 
 def signing_notes(request: PageRequest, paper: int) -> Iterator[SigningNote]:
-    """Quote each edit that may change a fact, with its reason, and count the others."""
+    """Yield a note for each edit that may change a fact, and one that counts the others."""
     with request.site.office.connect() as connection:
-        row = get_edition(connection, paper)
-        if not (row and row.session and row.subject.startswith("minutes:")):
+        edition = get_edition(connection, paper)
+        if not (edition and edition.session and edition.subject.startswith("minutes:")):
             return
-        if row.state not in UNISSUED or not request.user.roles_in(row.session):
+        if edition.state not in UNISSUED or not request.user.roles_in(edition.session):
             return
-        if not has_edition(connection, paper) or any(
-            one.id == paper and one.withheld for one in course_of(connection, row.session).papers
-        ):
+        if not has_edition(connection, paper):
             return
-        edited = [entry for entry in edition(connection, paper) if entry.pending]
-    language, path = request.user.language, OPEN.format(session=row.session)
+        papers = load_history(connection, edition.session).papers
+        if any(other.id == paper and other.withheld for other in papers):
+            return
+        edited = [entry for entry in submitted_entries(connection, paper) if entry.pending]
+    language, path = request.user.language, OPEN.format(session=edition.session)
     label = text(language, "paperwork.compare")
     weighty = [entry for entry in edited if _may_change_a_fact(entry)]
     for entry in weighty:
@@ -54,6 +55,7 @@ def signing_notes(request: PageRequest, paper: int) -> Iterator[SigningNote]:
 
 
 def _may_change_a_fact(entry: Entry) -> bool:
+    """Return whether an edit is more than a change of wording."""
     words = entry.line.text
     if not entry.source:
         return tells_of_a_count(words) or gives_work(words) or bool(kinds_named(words))

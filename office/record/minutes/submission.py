@@ -24,8 +24,8 @@ from office.record.minutes import paper
 from office.record.minutes.access import OPEN, MinutesContext
 from office.record.minutes.handouts import record_export
 from office.record.minutes.operations import require_same_secrets
-from office.record.minutes.queries import customs_of, minutes_of
-from office.record.minutes.rules import is_over, mark_of_all
+from office.record.minutes.queries import load_settings, minutes_of
+from office.record.minutes.rules import fingerprint_minutes, is_over
 from office.record.minutes.tables import editions
 from office.record.resolutions import access as resolutions
 from office.record.transcripts.queries import speech_texts
@@ -54,9 +54,9 @@ def approval_context(
     if context.closed or not context.may_write or _obstacle(minutes):
         return None
     with request.site.office.connect() as connection:
-        said = speech_texts(connection, context.held.number)
-        usual = customs_of(connection, context.language).recipients
-    unsure = {f"said:{speech}" for speech, words in said.items() if not words.confirmed}
+        transcripts = speech_texts(connection, context.held.number)
+        usual = load_settings(connection, context.language).recipients
+    unsure = {f"said:{speech}" for speech, words in transcripts.items() if not words.confirmed}
     papers = minutes.course.papers
     with_resolutions = context.account.decisions and not minutes.course.issued
     voted = resolutions.visit(request).resolutions if with_resolutions else []
@@ -68,16 +68,18 @@ def approval_context(
         "former": edition_signers(request, papers[-1].id if papers else None),
         "candidates": paper.places_of(minutes),
         "recipients": "\n".join(papers[-1].recipients) if papers else usual,
-        "seen": mark_of_all(minutes.entries),
+        "seen": fingerprint_minutes(minutes.entries),
         "resolutions": [
-            one for one in voted if one.decided.passed and not (one.locked or one.closed)
+            resolution
+            for resolution in voted
+            if resolution.decided.passed and not (resolution.locked or resolution.closed)
         ],
         "ticked": request.form_lists.get("item", ()),
     }
 
 
 def queue(request: PageRequest, context: MinutesContext) -> int | None:
-    """Queue the minutes and the ticked resolutions, and return the id of the minutes' job."""
+    """Queue the submission of the minutes and the ticked resolutions. Return the minutes' job."""
     ticked = request.form_lists.get("item", ())
     voted = resolutions.visit(request) if ticked else None
 
@@ -106,6 +108,7 @@ def _chosen(request: PageRequest, minutes: Minutes) -> tuple[dict[str, str], str
 
 
 def _obstacle(minutes: Minutes) -> str:
+    """Return why the minutes cannot be submitted now, as a catalogue key; else nothing."""
     if minutes.course.under_way:
         return "minutes.locked"
     if not is_over(minutes.account):
@@ -116,20 +119,22 @@ def _obstacle(minutes: Minutes) -> str:
 
 
 def _require_approved(minutes: Minutes, seen: str) -> None:
+    """Refuse unless the minutes can be submitted, and are still as the secretary saw them."""
     if obstacle := _obstacle(minutes):
         raise UserError(obstacle)
     if any(entry.pending and entry.differs for entry in minutes.entries):
         raise UserError("minutes.counts_fixed")
-    if mark_of_all(minutes.entries) != seen:
+    if fingerprint_minutes(minutes.entries) != seen:
         raise UserError("minutes.changed_since")
 
 
 def _submit(job: Job[SubmitArgs]) -> Outcome:
+    """Typeset the approved minutes or correction, and submit the paper for signature."""
     account = account_in(job.settings, job.office, job.args.session)
     with job.office.connect() as connection:
         minutes = minutes_of(connection, account, job.settings.language)
     done = Outcome("minutes.submitted", link=OPEN.format(session=account.session))
-    if minutes.course.under_way and mark_of_all(minutes.entries) == job.args.seen:
+    if minutes.course.under_way and fingerprint_minutes(minutes.entries) == job.args.seen:
         return done  # by an earlier attempt, or by a colleague
     _require_approved(minutes, job.args.seen)
     job.progress(1, 2)
@@ -143,6 +148,7 @@ def _submit(job: Job[SubmitArgs]) -> Outcome:
 
 
 def _official(job: Job[SubmitArgs], minutes: Minutes) -> Official:
+    """Return the paper to submit: the minutes with annexes, or else a correction."""
     official = paper.official_of(minutes, minutes.entries, job.args.recipients, job.now)
     chosen = {
         "signers": choose_signers(paper.places_of(minutes), job.args.signers),
@@ -160,6 +166,7 @@ def _official(job: Job[SubmitArgs], minutes: Minutes) -> Official:
 
 
 def _lock(tx: Change, job: Job[SubmitArgs], minutes: Minutes, files: Typeset) -> None:
+    """Check the approval again, submit the typeset paper, and store its lines."""
     require_same_secrets(tx, minutes)
     _require_approved(minutes, job.args.seen)
     account, official = minutes.account, files.official

@@ -1,4 +1,4 @@
-"""The draft is never stored, only what hands did to it and what was submitted for signature."""
+"""Manual edits, settings and submitted lines of the minutes. The draft is never stored."""
 
 from sqlalchemy import (
     JSON,

@@ -11,14 +11,14 @@ from hub.meeting.kinds import Mark, Stage
 from office.kit.roles import RECORD_KEEPERS
 from office.kit.today import Todo
 from office.record.minutes.access import OPEN
-from office.record.minutes.next_session import following
-from office.record.minutes.queries import course_of, customs_of
+from office.record.minutes.next_session import find_next_session
+from office.record.minutes.queries import load_history, load_settings
 from office.session.access import roles_by_session
 
 if TYPE_CHECKING:
     from hub.meeting.sitting.outline import Outline
     from hub.web.requests import PageRequest
-    from office.record.minutes.queries import Course
+    from office.record.minutes.queries import PaperHistory
 
 # Minutes that nobody has begun here for so long after their day were written another way.
 GIVEN_UP = timedelta(days=30)
@@ -26,18 +26,19 @@ LATEST = 5  # sessions that are looked at
 
 
 def today(request: PageRequest) -> list[Todo]:
+    """Yield a to-do for each recent session whose minutes need the user's attention."""
     if not request.user.first_session(RECORD_KEEPERS):
         return []
     outlines, todos = request.site.sessions.outlines(), []
-    own = [
+    sessions = [
         number
         for number, roles in roles_by_session(request, outlines).items()
         if roles & RECORD_KEEPERS
     ]
-    for number in sorted(value for value in own if _is_over(outlines[value]))[-LATEST:]:
+    for number in sorted(value for value in sessions if _is_over(outlines[value]))[-LATEST:]:
         with request.site.office.connect() as connection:
-            course = course_of(connection, number)
-            days = customs_of(connection, request.site.auth.settings.language).days
+            course = load_history(connection, number)
+            days = load_settings(connection, request.site.auth.settings.language).days
         due = _closing_day(request, number, outlines[number]) + timedelta(days=days)
         if step := _step(request, course, due):
             todos.append(
@@ -47,12 +48,16 @@ def today(request: PageRequest) -> list[Todo]:
 
 
 def _is_over(outline: Outline) -> bool:
+    """Return whether a session that is no rehearsal has ended."""
     closed = outline.session.stage is Stage.CLOSED or len(outline.over) == outline.sittings
     return bool(outline.over) and closed and outline.mark is not Mark.REHEARSAL
 
 
 def _closing_day(request: PageRequest, number: int, outline: Outline) -> date:
-    """A session that is put away is not read again for this: its planned last day stands in."""
+    """Return the day on which a session's last sitting closed.
+
+    A session that is not in memory is not read for this: its planned last day stands in.
+    """
     if meeting := request.site.sessions.meetings().get(number):
         last = max(sitting.closed_at or 0 for sitting in meeting.sittings.values())
         return localtime(meeting.hours.of(last)).date()
@@ -60,14 +65,15 @@ def _closing_day(request: PageRequest, number: int, outline: Outline) -> date:
     return date.fromisoformat(planned[:10]) if planned else date.min
 
 
-def _step(request: PageRequest, course: Course, due: date) -> str:
+def _step(request: PageRequest, course: PaperHistory, due: date) -> str:
+    """Return what the minutes need next, as the end of a catalogue key; else nothing."""
     if course.under_way:
         return "signing"
     if course.returned:
         return "returned"
     if course.issued:
-        next_one = following(request, course)
-        return "carry" if next_one and not next_one.has_them else ""
+        next_session = find_next_session(request, course)
+        return "carry" if next_session and not next_session.has_them else ""
     return "submit" if localtime(request.now).date() <= due + GIVEN_UP else ""
 
 

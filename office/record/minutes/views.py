@@ -18,13 +18,14 @@ from office.kit.jobs.display import recent_jobs
 from office.kit.rendering import render
 from office.kit.roles import CLOSED_RECORD_READERS
 from office.official.document import Paragraph
+from office.outgoing.tables import OutgoingPaper
 from office.record.account import Part
 from office.record.item_states import ItemState, item_state
 from office.record.minutes import margin_notes, next_session, operations
-from office.record.minutes.access import OPEN, part_asked, read, visit
+from office.record.minutes.access import OPEN, get_context, load_minutes, part_asked
 from office.record.minutes.adoption import warnings_of
 from office.record.minutes.operations import Wish
-from office.record.minutes.queries import course_of
+from office.record.minutes.queries import load_history
 from office.record.minutes.rules import is_over
 from office.record.minutes.submission import SUBMIT, approval_context, queue
 from office.record.minutes.tables import edits
@@ -51,15 +52,14 @@ class Clip(NamedTuple):
 
 
 def index(request: PageRequest, refusal: UserError | None = None) -> Response:
-    """Show the page; its script asks for the side alone when another line is chosen."""
-    progress = _progress(
-        request, get_session(request).number
-    )  # first, so that it is never ahead of the lines
-    context = visit(request)
+    """Show the minutes. The page's script asks for the side panel alone for another line."""
+    # First, so that it is never ahead of the lines.
+    progress = _progress(request, get_session(request).number)
+    context = get_context(request)
     # Before the papers, which the jobs add.
     jobs = [] if context.closed else _jobs(request, context.held.number)
     minutes, key = (
-        read(request, context),
+        load_minutes(request, context),
         request.form.get("line") or request.query.get("line", ""),
     )
     changed = [entry for entry in minutes.entries if entry.hand]
@@ -75,7 +75,7 @@ def index(request: PageRequest, refusal: UserError | None = None) -> Response:
     if "side" in request.query:
         return render(request, "minutes/side.html", 200, **values)
     export = context.account.export
-    values |= _around(request, context, minutes) | {
+    values |= _page_values(request, context, minutes) | {
         "left": sum(item_state(export, item) is ItemState.UNFINISHED for item in export.agenda),
         "progress": progress,
         "asked": bool(key),
@@ -85,6 +85,7 @@ def index(request: PageRequest, refusal: UserError | None = None) -> Response:
 
 
 def _side(request: PageRequest, context: MinutesContext, chosen: Entry) -> dict[str, object]:
+    """Return the values of the side panel for the chosen line."""
     return {
         "chosen": chosen,
         "journal": margin_notes.journal_of(context.account, chosen.line, request.user.language),
@@ -92,7 +93,10 @@ def _side(request: PageRequest, context: MinutesContext, chosen: Entry) -> dict[
     }
 
 
-def _around(request: PageRequest, context: MinutesContext, minutes: Minutes) -> dict[str, object]:
+def _page_values(
+    request: PageRequest, context: MinutesContext, minutes: Minutes
+) -> dict[str, object]:
+    """Return the values for the rest of the page: warnings, approval and issuing."""
     with request.site.office.connect() as connection:
         warnings = warnings_of(connection, minutes)
     standing = [] if context.closed else minutes.course.standing
@@ -102,7 +106,7 @@ def _around(request: PageRequest, context: MinutesContext, minutes: Minutes) -> 
         "over": is_over(context.account),
         "approval": approval_context(request, context, minutes),
         "issuing": load_issuing(request, standing[-1].id) if standing else None,
-        "following": next_session.following(request, minutes.course),
+        "following": next_session.find_next_session(request, minutes.course),
         "behind_doors": context.account.has_closed_part
         and bool(context.held.roles & CLOSED_RECORD_READERS),
     }
@@ -113,11 +117,13 @@ def _jobs(request: PageRequest, session: int) -> list[JobSummary]:
     if "job" not in request.query:
         return []
     with request.site.office.connect() as connection:
-        own = recent_jobs(connection, request, [SUBMIT], session=session)[:1]
-        along = recent_jobs(connection, request, [SUBMIT_RESOLUTIONS], session=session)[:1]
-    if not own or str(own[0].id) != request.query["job"]:
+        minutes_jobs = recent_jobs(connection, request, [SUBMIT], session=session)[:1]
+        resolution_jobs = recent_jobs(connection, request, [SUBMIT_RESOLUTIONS], session=session)[
+            :1
+        ]
+    if not minutes_jobs or str(minutes_jobs[0].id) != request.query["job"]:
         return []
-    return [job for job in (*own, *along) if job.state != "done"]
+    return [job for job in (*minutes_jobs, *resolution_jobs) if job.state != "done"]
 
 
 def to_minutes(request: PageRequest) -> Response:
@@ -125,24 +131,27 @@ def to_minutes(request: PageRequest) -> Response:
 
 
 def submit(request: PageRequest) -> Response:
-    context = visit(request)
+    """Queue the submission, and return to the minutes, which show its progress."""
+    context = get_context(request)
     try:
         return request.redirect(f"{context.path}?job={queue(request, context)}")
     except UserError as error:
         return index(request, error)
 
 
-def paper_page(request: PageRequest, paper: Row[Any]) -> str | None:
-    """The page shows the newest paper: the minutes, or their last correction."""
-    if paper.link != OPEN.format(session=paper.session):
+def paper_page(request: PageRequest, row: Row[Any]) -> str | None:
+    """Return the minutes' page if it shows this paper: the minutes, or their last correction."""
+    paper = OutgoingPaper.from_row(row)
+    if paper.session is None or paper.link != OPEN.format(session=paper.session):
         return None
     with request.site.office.connect() as connection:
-        standing = course_of(connection, paper.session).standing
+        standing = load_history(connection, paper.session).standing
     return paper.link if standing and standing[-1].id == paper.id else None
 
 
 def save(request: PageRequest) -> Response:
-    context, key = visit(request), request.form.get("line", "")
+    """Change, insert, delete or restore one line."""
+    context, key = get_context(request), request.form.get("line", "")
     try:
         if not context.may_write:
             raise UserError("doors.not_allowed")
@@ -153,15 +162,16 @@ def save(request: PageRequest) -> Response:
             if request.form.get("act") == "restore":
                 operations.take_back(tx, minutes, key, request.form.get("seen", ""))
             else:
-                wish = _wish(request, minutes, key)
-                operations.keep(tx, minutes, [wish], request.form.get("reason", ""))
-                key = wish.key
+                edit = _read_edit(request, minutes, key)
+                operations.keep(tx, minutes, [edit], request.form.get("reason", ""))
+                key = edit.key
     except UserError as error:
         return index(request, error)
     return request.redirect(f"{context.path}?line={quote(key, safe='')}")
 
 
-def _wish(request: PageRequest, minutes: Minutes, key: str) -> Wish:
+def _read_edit(request: PageRequest, minutes: Minutes, key: str) -> Wish:
+    """Return the edit that the form asks for."""
     action, raw_value = request.form.get("act"), request.form.get("text", "")
     if action != "delete" and not raw_value.strip():
         raise UserError("minutes.text_needed")
@@ -172,15 +182,14 @@ def _wish(request: PageRequest, minutes: Minutes, key: str) -> Wish:
             after=key,
         )
     was = next((entry.line.paragraph for entry in minutes.entries if entry.line.key == key), None)
-    raw_value = (
-        was.text if was and was.inset else raw_value
-    )  # a table or picture is changed in Word
+    if was and was.inset:  # a table or picture is changed in Word
+        raw_value = was.text
     wanted = replace(was or Paragraph(""), text="" if action == "delete" else raw_value)
     return Wish(key, wanted, request.form.get("seen", ""))
 
 
 def progress(request: PageRequest) -> Response:
-    """Answer with a mark that changes when the page would. It reads no journal."""
+    """Answer with a fingerprint that changes whenever the page would. It reads no journal."""
     return with_cookies(
         request.site,
         request.user,
@@ -189,23 +198,27 @@ def progress(request: PageRequest) -> Response:
 
 
 def _progress(request: PageRequest, session: int) -> str:
+    """Return a fingerprint of the journal's head, the edits and the papers' states."""
     with request.site.office.connect() as connection:
-        course = course_of(connection, session)
+        course = load_history(connection, session)
         layer = Part.WHOLE if part_asked(request) is Part.WHOLE else course.layer
         query = select(func.max(edits.c.at), func.count()).select_from(edits)
-        hands = connection.execute(query.filter_by(session=session, layer=layer, holds=True)).one()
+        edit_state = connection.execute(
+            query.filter_by(session=session, layer=layer, holds=True)
+        ).one()
     papers = [(paper.id, paper.state) for paper in course.papers]
-    return fingerprint_of((request.site.sessions.head(session), tuple(hands), papers))
+    return fingerprint_of((request.site.sessions.head(session), tuple(edit_state), papers))
 
 
 def clip(request: PageRequest) -> Response:
-    if sound := _clip(request, visit(request), request.path["speech"]):
+    """Send the audio of a speech."""
+    if sound := _clip(request, get_context(request), request.path["speech"]):
         return download(request, sound.file, sound.file.name, inline=True, media_type="audio/mpeg")
     raise NotFound
 
 
 def _clip(request: PageRequest, context: MinutesContext, speech: str) -> Clip | None:
-    """Only a speech that the open minutes tell of can be heard."""
+    """Return a speech's audio, if it is on this machine and the open minutes name the speech."""
     record = next((entry for entry in context.account.export.speeches if entry.id == speech), None)
     if record is None or context.closed:
         return None

@@ -16,11 +16,11 @@ from office.paperwork.file_changes import Source
 from office.paperwork.word import WordTarget
 from office.record.minutes import handouts, operations, paper
 from office.record.minutes.operations import Wish
-from office.record.minutes.queries import customs_of, minutes_of
+from office.record.minutes.queries import load_settings, minutes_of
 from office.record.minutes.rules import (
     changes_counts,
+    fingerprint_line,
     lines_of,
-    mark,
     normalize_paragraph,
     overturns_result,
 )
@@ -38,6 +38,8 @@ if TYPE_CHECKING:
 
 
 class MinutesTarget(WordTarget):
+    """The minutes, as the target of a DOCX that comes back from Word."""
+
     needs_reason = True
     takes_details = False
 
@@ -45,14 +47,16 @@ class MinutesTarget(WordTarget):
         self.account, self.language, self.path, self.reason = account, language, path, reason
 
     def load(self, connection: Connection) -> Official:
+        """Return the current minutes as a paper, or refuse while they are locked."""
         self.minutes = minutes = minutes_of(connection, self.account, self.language)
         if minutes.course.under_way:
             raise UserError("minutes.locked")
         self.entries = [entry for entry in minutes.entries if entry.line.text]
-        recipients = customs_of(connection, self.language).recipients
+        recipients = load_settings(connection, self.language).recipients
         return paper.official_of(minutes, minutes.entries, recipients, 0)
 
     def prepare(self, connection: Connection, returned: ReturnedBody) -> ReturnedBody:
+        """Return an uploaded body as lines, with the origin that it states or that was noted."""
         lines = paragraphs_in(returned.blocks, self.language)
         origin = returned.origin or self._noted_origin(connection, lines)
         return replace(returned, blocks=list(lines), origin=origin)
@@ -65,14 +69,21 @@ class MinutesTarget(WordTarget):
             return None
         marks = handouts.marks_of(connection, self.account, named.most_common(1)[0][0])
         current = (line.paragraph for line in lines_of(self.entries))
-        known = {mark(line): line for line in (*lines, *current)}
+        known = {fingerprint_line(line): line for line in (*lines, *current)}
         return Origin(
             paper.origin_of(self.account),
-            tuple(text_mark(known[one]) if one in known else one for one in marks),
-            tuple(format_mark(known[one]) if one in known else "" for one in marks),
+            tuple(
+                text_mark(known[fingerprint]) if fingerprint in known else fingerprint
+                for fingerprint in marks
+            ),
+            tuple(
+                format_mark(known[fingerprint]) if fingerprint in known else ""
+                for fingerprint in marks
+            ),
         )
 
     def refusal(self, change: FileChange) -> str:
+        """Return why a change in the file cannot be taken, as a catalogue key; else nothing."""
         entry, secret = self.entries[max(0, change.at - (change.old is None))], self.account.secret
         # A line that is gone here may have gone because its item became a secret.
         returns_line = change.old is None and change.source in (Source.HERE, Source.BOTH)
@@ -83,10 +94,16 @@ class MinutesTarget(WordTarget):
         return "minutes.counts_fixed" if changes_counts(entry, change.new_text) else ""
 
     def store(self, tx: Change, taken: Taken) -> None:
-        operations.keep(tx, self.minutes, list(self._wishes(taken.changes, tx.now)), self.reason)
+        """Save the accepted changes as edits."""
+        operations.keep(
+            tx, self.minutes, list(self._line_edits(taken.changes, tx.now)), self.reason
+        )
 
-    def _wishes(self, changes: Sequence[FileChange], now: int) -> Iterator[Wish]:
-        """A new line follows the one above it. The first heading stays the first."""
+    def _line_edits(self, changes: Sequence[FileChange], now: int) -> Iterator[Wish]:
+        """Yield an edit for each change.
+
+        A new line follows the one above it. The first heading stays the first.
+        """
         above, done = self.entries[0].line.key, 0
         for change in changes:
             if change.at > done:
@@ -99,7 +116,7 @@ class MinutesTarget(WordTarget):
                 above = key
                 continue
             entry = self.entries[change.at]
-            if entry.seen != mark(new):
+            if entry.seen != fingerprint_line(new):
                 yield Wish(entry.line.key, new, entry.seen)
             above = entry.line.key if new.text else above
 
@@ -113,6 +130,7 @@ def paragraphs_in(blocks: Sequence[Block], language: str = "vi") -> list[Paragra
 
 
 def _line_of(inset: Table | Picture, language: str) -> Paragraph:
+    """Return a table or picture as one line, with a text that describes it."""
     if isinstance(inset, Table):
         rows = ("; ".join(filter(None, row)) for row in (inset.heads, *inset.rows))
         words = text(language, "minutes.table", words=" | ".join(filter(None, rows)))

@@ -13,10 +13,10 @@ from office.kit.rendering import render
 from office.official.files import MAKERS
 from office.paperwork.word import take_upload
 from office.record.minutes import paper
-from office.record.minutes.access import read, visit
+from office.record.minutes.access import get_context, load_minutes
 from office.record.minutes.files import NAME, name_of
 from office.record.minutes.handouts import record_export
-from office.record.minutes.queries import customs_of
+from office.record.minutes.queries import load_settings
 from office.record.minutes.word import MinutesTarget
 
 if TYPE_CHECKING:
@@ -27,22 +27,23 @@ if TYPE_CHECKING:
 
 
 def as_file(request: PageRequest) -> Response:
-    """Hand out a paper that was submitted, or else the lines as they are now."""
-    context, kind = visit(request), "pdf" if "pdf" in request.query else "docx"
-    minutes = read(request, context)
+    """Send a submitted paper, or else the lines as they are now, as PDF or DOCX."""
+    context, kind = get_context(request), "pdf" if "pdf" in request.query else "docx"
+    minutes = load_minutes(request, context)
     if "paper" not in request.query:
         return _download_file(request, context, kind)
-    for row in minutes.course.standing:
-        if str(row.id) == request.query["paper"] and not row.withheld:
-            return send_file(request, getattr(row, kind), f"{name_of(row.subject)}.{kind}")
+    for edition in minutes.course.standing:
+        if str(edition.id) == request.query["paper"] and not edition.withheld:
+            return send_file(request, getattr(edition, kind), f"{name_of(edition.subject)}.{kind}")
     raise NotFound
 
 
 def _download_file(request: PageRequest, context: MinutesContext, kind: str) -> Response:
+    """Send the current lines as a marked file. That of closed sittings is audited."""
     with request.site.office.connect() as connection:
         minutes, customs = (
             context.minutes(connection),
-            customs_of(connection, context.language),
+            load_settings(connection, context.language),
         )
     official = paper.official_of(minutes, minutes.entries, customs.recipients, request.now)
     official, name = (
@@ -69,12 +70,14 @@ def _download_file(request: PageRequest, context: MinutesContext, kind: str) -> 
 
 
 def index(request: PageRequest, refusal: UserError | None = None) -> Response:
-    context = visit(request)
+    """Show the form for uploading a DOCX."""
+    context = get_context(request)
     return render(request, "minutes/word.html", refusal=refusal, held=context.held, visit=context)
 
 
 def take(request: PageRequest) -> Response:
-    context, reason = visit(request), request.form.get("reason", "")
+    """Take the changes of an uploaded DOCX into the minutes."""
+    context, reason = get_context(request), request.form.get("reason", "")
     target = MinutesTarget(context.account, context.language, context.path, reason)
     try:
         return take_upload(request, target)

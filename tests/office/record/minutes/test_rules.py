@@ -20,13 +20,13 @@ from office.record.minutes.queries import minutes_of
 from office.record.minutes.rules import (
     Entry,
     ManualEdit,
+    apply_edits,
+    fingerprint_minutes,
     lines_of,
-    mark_of_all,
     normalize_paragraph,
     of_closed_sittings,
     overturns_result,
     tidy,
-    with_hands,
 )
 from office.record.minutes.settings_views import PATH, spelled, stored_form
 from tests.hub.auth.hall import THE_HUB
@@ -57,18 +57,18 @@ def hand(text, original=COUNT.text):
     ],
 )
 def test_a_change_that_contradicts_the_journal_is_named(edit, warning):
-    assert [one.warning for one in with_hands([Entry(COUNT, COUNT.text)], [edit])] == [warning]
+    assert [one.warning for one in apply_edits([Entry(COUNT, COUNT.text)], [edit])] == [warning]
 
 
 def test_a_correction_is_held_against_the_journal_and_not_the_issued_text():
-    (wrong,) = with_hands([Entry(COUNT, COUNT.text)], [hand("4 thuận. Đạt.")])
-    (mended,) = with_hands([replace(wrong, settled=True)], [hand(COUNT.text, "4 thuận. Đạt.")])
+    (wrong,) = apply_edits([Entry(COUNT, COUNT.text)], [hand("4 thuận. Đạt.")])
+    (mended,) = apply_edits([replace(wrong, settled=True)], [hand(COUNT.text, "4 thuận. Đạt.")])
     assert (wrong.differs, mended.differs) == (True, False)
 
 
 def test_a_change_outlives_its_line():
     base = [Entry(replace(COUNT, key=str(n), events=(n,)), COUNT.text) for n in (1, 3)]
-    found = with_hands(base, [hand("Giữ lại")])
+    found = apply_edits(base, [hand("Giữ lại")])
     assert [(one.line.key, one.warning) for one in found] == [("1", ""), ("a", "lost"), ("3", "")]
 
 
@@ -196,7 +196,7 @@ def test_the_journal_of_a_line_is_in_plain_words(office_db, account):
 def test_approval_covers_every_line_but_the_journals_count():
     def mark(**texts):
         lines = [DraftLine(key=key, text=text, events=()) for key, text in texts.items()]
-        return mark_of_all(Entry(line, line.text) for line in lines)
+        return fingerprint_minutes(Entry(line, line.text) for line in lines)
 
     assert mark(a="Đạt.", journal="7") == mark(a="Đạt.", journal="8") != mark(a="Không đạt.")
 

@@ -21,7 +21,7 @@ from office.official.word.round_trip import returned_in
 from office.record.archive.akoma import debate_xml
 from office.record.minutes import paper, secrecy, word
 from office.record.minutes.handouts import record_export
-from office.record.minutes.rules import lines_of, mark, normalize_paragraph
+from office.record.minutes.rules import fingerprint_line, lines_of, normalize_paragraph
 from tests.hub.auth.hall import THE_HUB
 from tests.hub.record.records import everything
 from tests.machine import needs
@@ -127,7 +127,7 @@ def test_a_file_without_its_keys_is_known_by_its_text_and_assumes_nothing(office
 
 def test_files_of_an_earlier_version_keep_their_marks():
     first = {"type": "Paragraph", "text": "a", "style": "body", "bold": [], "key": ""}
-    assert mark(Paragraph("a")) == fingerprint_of(first)
+    assert fingerprint_line(Paragraph("a")) == fingerprint_of(first)
 
 
 def test_a_picture_is_made_small_once():
