@@ -40,6 +40,8 @@ IF_ANY = ("unissued", *map(str, Unreached))  # the unreached are also counted in
 
 
 class Voting(NamedTuple):
+    """A vote's outcome and counts, for a `voting` element."""
+
     id: str
     passed: bool
     needed: int
@@ -47,7 +49,7 @@ class Voting(NamedTuple):
 
 
 def debate_xml(account: Account, lines: Sequence[DraftLine], language: str) -> bytes:
-    """Return the course of the session as the lines of its minutes tell it."""
+    """Return the course of the session as XML, from the lines of its minutes."""
     export = account.export
     opened = next(
         (sitting.opened_at for sitting in export.sittings if sitting.opened_at), export.head.at
@@ -56,7 +58,10 @@ def debate_xml(account: Account, lines: Sequence[DraftLine], language: str) -> b
     debate = Element("debate", name="session")
     path = f"debate/{slug(export.session.council)}/{day}/{name}"
     meta = add_meta(debate, path, language, export.session.name)
-    standing = ResultStatus.STANDS, ResultStatus.PARTLY_REPLACED  # the text tells of the others
+    standing = (
+        ResultStatus.STANDS,
+        ResultStatus.PARTLY_REPLACED,
+    )  # only the text mentions the others
     declared = (vote for vote in export.votes if vote.status in standing)
     add_votings(meta, [_voting(vote) for vote in declared if vote.tally])
     references = add_references(meta, export.session.council)
@@ -69,7 +74,7 @@ def debate_xml(account: Account, lines: Sequence[DraftLine], language: str) -> b
 
 
 def act_xml(account: Account, official: Official, place: int) -> bytes:
-    """Return a resolution. Until it is issued it is named after its item."""
+    """Return a session's resolution as XML. Until it is issued it is named after its item."""
     day = official.day or to_local_time(account.export.head.at).date().isoformat()
     name = slug(official.number or f"{account.export.session.name} {place}")
     marked = replace(official, mark=official.mark or account.export.mark)
@@ -77,6 +82,7 @@ def act_xml(account: Account, official: Official, place: int) -> bytes:
 
 
 def resolution_xml(official: Official, council: str, day: str, name: str) -> bytes:
+    """Return a resolution as XML. `day` and `name` become part of its identifier."""
     action = Element("act", name="resolution")
     path = f"act/resolution/{slug(official.council)}/{day}/{name}"
     meta = add_meta(action, path, "vi", official.title, official.number)
@@ -95,12 +101,14 @@ def resolution_xml(official: Official, council: str, day: str, name: str) -> byt
 
 
 def add(parent: Element, tag: str, words: str = "", /, **attributes: str) -> Element:
+    """Append a child element with this text and these attributes, and return it."""
     element = SubElement(parent, tag, attributes)
     element.text = words or None
     return element
 
 
 def as_xml(document: Element) -> bytes:
+    """Wrap a document in the root element and encode it, without characters that XML forbids."""
     root = Element("akomaNtoso", xmlns=NAMESPACE)
     root.append(document)
     indent(root)
@@ -111,6 +119,7 @@ def as_xml(document: Element) -> bytes:
 def add_meta(
     document: Element, path: str, language: str, title: str = "", number: str = ""
 ) -> Element:
+    """Add and return the `meta` element. The second-last part of `path` is the date."""
     meta, day = add(document, "meta"), path.split("/")[-2]
     identification = add(meta, "identification", source=COUNCIL)
     work = f"/akn/vn/{path}"
@@ -132,6 +141,7 @@ def add_meta(
 
 
 def add_references(meta: Element, council: str) -> Element:
+    """Add and return the `references` element, with the council and the terms for votes."""
     references = add(meta, "references", source=COUNCIL)
     href = f"/ontology/organization/vn/{slug(council)}"
     add(references, "TLCOrganization", eId="council", href=href, showAs=council)
@@ -157,6 +167,7 @@ def _voting(vote: VoteRecord) -> Voting:
 
 
 def add_votings(meta: Element, votes: Sequence[Voting]) -> None:
+    """Add the outcome and counts of each vote to the `meta` element."""
     if not votes:
         return
     votings = add(add(meta, "analysis", source=COUNCIL), "parliamentary")
@@ -170,6 +181,7 @@ def add_votings(meta: Element, votes: Sequence[Voting]) -> None:
 
 
 def _sections(body: Element, account: Account, lines: Sequence[DraftLine]) -> None:
+    """Add a section for each heading of the minutes, with its speeches and narrative."""
     speeches = {entry.id: entry for entry in account.export.speeches}
     for number, (heading, draft_lines) in enumerate(_under_headings(lines), 1):
         section = add(body, "debateSection", name="section", eId=f"dbsect_{number}")
@@ -185,6 +197,7 @@ def _sections(body: Element, account: Account, lines: Sequence[DraftLine]) -> No
 
 
 def _under_headings(lines: Sequence[DraftLine]) -> list[tuple[str, list[DraftLine]]]:
+    """Group lines under their headings."""
     results: list[tuple[str, list[DraftLine]]] = [("", [])]
     for line in lines:
         if line.style in (Style.PART, Style.HEADING):
@@ -195,6 +208,7 @@ def _under_headings(lines: Sequence[DraftLine]) -> list[tuple[str, list[DraftLin
 
 
 def _narratives(section: Element, lines: Iterable[DraftLine]) -> None:
+    """Add the lines that belong to no speech. That of a vote gets the vote's id."""
     for line in lines:
         if isinstance(line.inset, Table):
             _table(add(section, "other"), line.inset)
@@ -206,6 +220,7 @@ def _narratives(section: Element, lines: Iterable[DraftLine]) -> None:
 def _speech(
     section: Element, account: Account, speech: SpeechRecord, lines: Iterable[DraftLine]
 ) -> None:
+    """Add a speech with its speaker, times and lines."""
     times = {"startTime": speech.started_at, "endTime": speech.ended_at or speech.started_at}
     by = f"#person_{list(account.people).index(speech.person)}"
     spoken = add(section, SPOKEN_AS.get(speech.kind, "speech"), by=by, **times)
@@ -214,6 +229,7 @@ def _speech(
 
 
 def _body(action: Element, blocks: Sequence[Block], annexes: Sequence[Annex]) -> None:
+    """Add a resolution's preamble, articles and annexes."""
     root = outline(blocks)
     if root.children and root.blocks:
         _blocks(add(action, "preamble"), root.blocks)
@@ -228,6 +244,7 @@ def _body(action: Element, blocks: Sequence[Block], annexes: Sequence[Annex]) ->
 
 
 def _contents(element: Element, node: Node) -> None:
+    """Add a node's number, heading, blocks and children to its element."""
     if node.number:
         add(element, "num", node.number)
     if node.heading:

@@ -1,4 +1,4 @@
-"""The last line of a session's checklist."""
+"""The archive's line on a session's checklist."""
 
 from collections.abc import Iterator
 from functools import partial
@@ -14,6 +14,7 @@ from office.session.access import SessionContext
 
 
 def checklist(request: PageRequest, context: SessionContext) -> Iterator[ChecklistItem]:
+    """Yield the line, which is done once the closed session's archive has been downloaded."""
     t = partial(text, request.user.language)
     done = context.meeting.session.stage is Stage.CLOSED and _was_downloaded(request, context)
     yield ChecklistItem(
@@ -27,7 +28,10 @@ def checklist(request: PageRequest, context: SessionContext) -> Iterator[Checkli
 
 
 def _was_downloaded(request: PageRequest, context: SessionContext) -> bool:
-    """The server keeps neither the ZIP nor its job for long, so the audit log is asked."""
+    """Return whether an up-to-date archive of the session has been downloaded.
+
+    The server keeps neither the ZIP nor its job for long, so this asks the audit log.
+    """
     exports = entries_about(request.site.auth, AuditAction.EXPORTED, f"session-{context.number}")
     version = current_version(request, context)
     # Earlier releases logged no version.

@@ -13,7 +13,7 @@ from hub.record.moments import moment
 from office.record.account import Part
 from office.record.archive import documents, papers, recordings, verify
 from office.record.archive.akoma import debate_xml
-from office.record.archive.holdings import Group, Making
+from office.record.archive.holdings import ArchiveWriter, Group
 from office.record.archive.index_page import notices, write_front
 from office.record.archive.office_rows import write_rows
 from office.record.archive.record import record_in, write_json, write_record
@@ -55,55 +55,61 @@ def write_archive(
     folder: Path,
     progress: Callable[[int, int], None] = lambda *_: None,
 ) -> Summary:
-    """Not for a hub's own process. After an exception the folder must be thrown away."""
+    """Write a session's archive. `wanted` is the session and the part.
+
+    It must not run in a hub's own process. After an exception the folder must be thrown away.
+    """
     secrets, account = secrets_of(office, wanted[0]), account_in(settings, office, *wanted)
-    record, making = record_in(settings, account), Making(settings, office, account, folder)
-    steps = _steps(making, record)
+    record, writer = record_in(settings, account), ArchiveWriter(settings, office, account, folder)
+    steps = _steps(writer, record)
     for done, step in enumerate(steps):
         progress(done, len(steps))
         step()
     if secrets_of(office, account.session) != secrets:
         raise UserError("archive.changed")
-    return _summary(making, record)
+    return _summary(writer, record)
 
 
-def _steps(making: Making, record: Record) -> list[Callable[[], None]]:
-    shelved, recorded = documents.issued_versions(making), recordings.recorded_files(making)
-    spoken = recordings.spoken_in(making)
+def _steps(writer: ArchiveWriter, record: Record) -> list[Callable[[], None]]:
+    """Return the steps that write the archive, in order."""
+    versions, recorded = documents.issued_versions(writer), recordings.recorded_files(writer)
+    spoken = recordings.spoken_in(writer)
     return [
-        partial(write_record, making.folder, record),
-        partial(papers.add_minutes, making),
-        partial(papers.add_closed_minutes, making),
+        partial(write_record, writer.folder, record),
+        partial(papers.add_minutes, writer),
+        partial(papers.add_closed_minutes, writer),
         *(
-            partial(papers.add_resolution, making, resolution)
-            for resolution in papers.adopted(making)
+            partial(papers.add_resolution, writer, resolution)
+            for resolution in papers.adopted(writer)
         ),
-        partial(papers.add_annexes, making),
-        partial(papers.add_others, making),
-        *(partial(documents.add_document, making, row) for row in shelved),
-        *(partial(recordings.add_recording, making, *entry) for entry in recorded.items()),
-        partial(recordings.add_transcripts, making, spoken),
-        partial(_add_debate, making, spoken),
-        *([] if record.withheld else [partial(write_rows, making, shelved, spoken)]),
-        partial(_describe, making, record),
-        partial(write_front, making, record, spoken, recorded),
-        partial(_seal, making.folder),
+        partial(papers.add_annexes, writer),
+        partial(papers.add_others, writer),
+        *(partial(documents.add_document, writer, row) for row in versions),
+        *(partial(recordings.add_recording, writer, *entry) for entry in recorded.items()),
+        partial(recordings.add_transcripts, writer, spoken),
+        partial(_add_debate, writer, spoken),
+        *([] if record.withheld else [partial(write_rows, writer, versions, spoken)]),
+        partial(_write_metadata, writer, record),
+        partial(write_front, writer, record, spoken, recorded),
+        partial(_seal, writer.folder),
     ]
 
 
-def _add_debate(making: Making, spoken: recordings.Spoken) -> None:
-    account = making.account
+def _add_debate(writer: ArchiveWriter, spoken: recordings.Spoken) -> None:
+    """Write the course of the session as Akoma Ntoso XML."""
+    account = writer.account
     if account.part is Part.OPEN:
-        lines = final_lines(making.settings, making.office, account.session, account)
+        lines = final_lines(writer.settings, writer.office, account.session, account)
     else:
-        said = {speech: speech_text for speech, (speech_text, _) in spoken.items()}
-        lines = draft(account, Wording(making.language), said)
-    making.put("akn/debate.xml", debate_xml(account, list(lines), making.language))
+        transcripts = {speech: speech_text for speech, (speech_text, _) in spoken.items()}
+        lines = draft(account, Wording(writer.language), transcripts)
+    writer.put("akn/debate.xml", debate_xml(account, list(lines), writer.language))
 
 
-def _describe(making: Making, record: Record) -> None:
-    account, listed = making.account, []
-    for place, holding in enumerate(making.holdings, 1):
+def _write_metadata(writer: ArchiveWriter, record: Record) -> None:
+    """Number the papers, and write `metadata.json` and `session.json`."""
+    account, listed = writer.account, []
+    for place, holding in enumerate(writer.holdings, 1):
         holding.code = f"{account.session}.{place:03}"
         listed.append({k: v for k, v in msgspec.structs.asdict(holding).items() if k != "text"})
     facts: dict[str, object] = {"schema": SCHEMA, "made_at": moment(machine_time())}
@@ -113,19 +119,20 @@ def _describe(making: Making, record: Record) -> None:
         "head": account.export.head,
     }
     facts |= {"whole": account.part is Part.WHOLE, "withheld": len(record.withheld)}
-    facts |= {"notices": list(notices(account, record, making.language)), "records": listed}
-    write_json(making.folder / METADATA, facts)
-    write_json(making.folder / "session.json", account.export)
+    facts |= {"notices": list(notices(account, record, writer.language)), "records": listed}
+    write_json(writer.folder / METADATA, facts)
+    write_json(writer.folder / "session.json", account.export)
 
 
 def _seal(folder: Path) -> None:
+    """Verify the written journal, and write the hashes of all files."""
     verify.read_journal(folder, [])
     lines = (f"{digest}  {path}\n" for path, digest in verify.hashes(folder).items())
     (folder / SUMS).write_bytes("".join(lines).encode())
 
 
-def _summary(making: Making, record: Record) -> Summary:
-    account, signed = making.account, (Group.MINUTES, Group.RESOLUTIONS)
+def _summary(writer: ArchiveWriter, record: Record) -> Summary:
+    account, signed = writer.account, (Group.MINUTES, Group.RESOLUTIONS)
     return Summary(
         session=account.session,
         name=account.export.session.name,
@@ -133,9 +140,9 @@ def _summary(making: Making, record: Record) -> Summary:
         whole=account.part is Part.WHOLE,
         events=len(record.rows),
         withheld=len(record.withheld),
-        files=sum(path.is_file() for path in making.folder.rglob("*")),
+        files=sum(path.is_file() for path in writer.folder.rglob("*")),
         drafts=sum(
-            holding.group in signed and holding.status != "issued" for holding in making.holdings
+            holding.group in signed and holding.status != "issued" for holding in writer.holdings
         ),
-        notices=tuple(notices(account, record, making.language)),
+        notices=tuple(notices(account, record, writer.language)),
     )

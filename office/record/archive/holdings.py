@@ -1,4 +1,4 @@
-"""The files of an archive while it is written, each with the facts that an archivist asks for."""
+"""Writes the files of an archive, and lists each paper with the facts that an archivist needs."""
 
 from __future__ import annotations
 
@@ -35,8 +35,8 @@ class Group(StrEnum):
     DOCUMENTS = auto()
 
 
-class Holding(Struct, kw_only=True):
-    """One paper, by the record fields of Decree 30/2020, Appendix VI. `text` is for searching."""
+class ArchivedPaper(Struct, kw_only=True):
+    """One paper, with the fields of Decree 30/2020, Appendix VI. `text` is for searching."""
 
     group: Group
     abstract: str
@@ -58,35 +58,41 @@ class Holding(Struct, kw_only=True):
 
 
 @dataclass
-class Making:
-    """An archive in the making."""
+class ArchiveWriter:
+    """Writes files into an archive's folder, and collects the papers that it holds."""
 
     settings: Settings
     office: Engine
     account: Account
     folder: Path
-    holdings: list[Holding] = field(default_factory=list)
-    digests: dict[str, str] = field(default_factory=dict)  # of kept files, by path
+    holdings: list[ArchivedPaper] = field(default_factory=list)
+    digests: dict[str, str] = field(default_factory=dict)  # of the written files, by path
 
     @property
     def language(self) -> str:
         return self.settings.language
 
-    def tells_of(self, item: str) -> bool:
+    def may_include(self, item: str) -> bool:
+        """Return whether an item is known and not secret. An empty id means the whole session."""
         return not item or (item in self.account.items and item not in self.account.secret)
 
     def room_for(self, path: str, size: int) -> Path:
+        """Return where to write a file, or refuse if the disk has no room for it."""
         file = self.folder / path
         require_disk_space(self.settings, file.parent, size)
         return file
 
     def put(self, path: str, content: bytes) -> str:
+        """Write a file, and return its path in the archive."""
         self.room_for(path, len(content)).write_bytes(content)
         self.digests[path] = hash_chunks([content])
         return path
 
-    def put_kept(self, path: str, digest: str) -> str:
-        """Copy a file of the store. A damaged one must not get a fresh hash that vouches for it."""
+    def copy_stored(self, path: str, digest: str) -> str:
+        """Copy a file from the store, and return its path in the archive.
+
+        A damaged file is refused, so that it does not get a fresh hash that vouches for it.
+        """
         with self.room_for(path, 0).open("wb") as opened, store_errors():
             result = hash_chunks(
                 _tee_chunks(open_store(self.settings).read(storage_key(digest)), opened.write)
@@ -98,11 +104,12 @@ class Making:
 
 
 def _tee_chunks(chunks: Iterable[bytes], write: Callable[[bytes], int]) -> Iterable[bytes]:
+    """Yield each chunk after passing it to `write`."""
     for chunk in chunks:
         write(chunk)
         yield chunk
 
 
 def slug(words: str) -> str:
-    """Return a part of a name that every system and every ZIP tool leaves as it is."""
+    """Return words as a short ASCII name that every system and ZIP tool leaves unchanged."""
     return "-".join(re.findall("[a-z0-9]+", fold(words)))[:LONGEST_NAME].rstrip("-") or "x"

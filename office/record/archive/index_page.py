@@ -1,4 +1,4 @@
-"""What a person opens: `index.html` with its letters and scripts, and a note on how to check."""
+"""Writes what a person opens: `index.html` with its fonts and scripts, and a note on checking."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ if TYPE_CHECKING:
     from collections.abc import Iterable, Iterator
 
     from office.record.account import Account
-    from office.record.archive.holdings import Making
+    from office.record.archive.holdings import ArchiveWriter
     from office.record.archive.record import Record
     from office.record.archive.recordings import Spoken
 
@@ -36,7 +36,7 @@ FOR_SCRIPTS = re.compile(r"archive\.page_\w+")
 
 
 def notices(account: Account, record: Record, language: str) -> Iterator[str]:
-    """Yield what every reader must be told of this folder."""
+    """Yield the warnings for every reader, such as that events are withheld."""
     if account.export.mark:
         yield account.export.mark
     if account.part is Part.WHOLE:
@@ -49,15 +49,18 @@ def notices(account: Account, record: Record, language: str) -> Iterator[str]:
         yield text(language, "archive.is_unfinished")
 
 
-def write_front(making: Making, record: Record, spoken: Spoken, clips: Iterable[str]) -> None:
-    account, language, viewer = making.account, making.language, making.folder / VIEWER
-    shutil.copyfile(HERE / "verify.py", making.folder / "verify.py")
+def write_front(
+    writer: ArchiveWriter, record: Record, spoken: Spoken, clips: Iterable[str]
+) -> None:
+    """Write `index.html`, `README.txt`, `verify.py` and the viewer's files."""
+    account, language, viewer = writer.account, writer.language, writer.folder / VIEWER
+    shutil.copyfile(HERE / "verify.py", writer.folder / "verify.py")
     viewer.mkdir()
     for file in _assets():
         shutil.copyfile(file, viewer / file.name)
     data = Timeline(account, Wording(language), spoken, clips).data()
     words = {key: value for key, value in catalogue(language).items() if FOR_SCRIPTS.match(key)}
-    data |= {"papers": making.holdings, "words": words}
+    data |= {"papers": writer.holdings, "words": words}
     # A page opened from a disk may load scripts beside it, but may not fetch data.
     (viewer / "session.js").write_bytes(b"const SESSION = %b;\n" % msgspec.json.encode(data))
     for name, escaped in (("index.html", True), ("README.txt", False)):
@@ -67,21 +70,25 @@ def write_front(making: Making, record: Record, spoken: Spoken, clips: Iterable[
             undefined=StrictUndefined,
             extensions=[ExplicitWhitespace],
         )
-        page = environment.get_template(name).render(_values(making, record))
-        (making.folder / name).write_bytes(page.encode())
+        page = environment.get_template(name).render(_values(writer, record))
+        (writer.folder / name).write_bytes(page.encode())
 
 
 def _assets() -> list[Path]:
-    letters, tokens = bundle_dir("office"), Path(str(files("hub"))) / "client/style/tokens.css"
-    named = letters / "letters.css", letters / "licences.txt", tokens
-    return [*named, *letters.glob("*.woff2"), *(HERE / VIEWER).iterdir()]
+    """Return the fonts, styles and scripts that the viewer needs."""
+    fonts, tokens = bundle_dir("office"), Path(str(files("hub"))) / "client/style/tokens.css"
+    named = fonts / "letters.css", fonts / "licences.txt", tokens
+    return [*named, *fonts.glob("*.woff2"), *(HERE / VIEWER).iterdir()]
 
 
-def _values(making: Making, record: Record) -> dict[str, object]:
-    account, language, votes = making.account, making.language, record.meeting.votes.values()
+def _values(writer: ArchiveWriter, record: Record) -> dict[str, object]:
+    """Return the values for the templates of `index.html` and `README.txt`."""
+    account, language, votes = writer.account, writer.language, record.meeting.votes.values()
     declared = (vote for vote in votes if vote.stage is VoteStage.DECLARED and not vote.box)
     results = sum(int(vote.id) not in record.withheld for vote in declared)
-    groups = {group: [held for held in making.holdings if held.group is group] for group in Group}
+    groups = {
+        group: [papers for papers in writer.holdings if papers.group is group] for group in Group
+    }
     return {
         "t": partial(text, language),
         "language": language,
@@ -89,5 +96,5 @@ def _values(making: Making, record: Record) -> dict[str, object]:
         "head": account.export.head.digest,
         "counted": {"events": format_number(language, len(record.rows)), "results": results},
         "notices": list(notices(account, record, language)),
-        "groups": {group: held for group, held in groups.items() if held},
+        "groups": {group: papers for group, papers in groups.items() if papers},
     }

@@ -1,4 +1,4 @@
-"""The job that makes an archive's ZIP. It lies with those of dossiers, which erasing deletes."""
+"""The job that makes an archive's ZIP. It is stored and erased with the dossiers' ZIPs."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ if TYPE_CHECKING:
     from sqlalchemy import Engine
 
     from office.kit.changes import Change
-    from office.kit.jobs.queue import JobRow
+    from office.kit.jobs.tables import StoredJob
 
 TEXTS = frozenset({".jsonl", ".json", ".js", ".xml", ".txt", ".csv"})
 
@@ -41,15 +41,20 @@ def page_of(session: int) -> str:
 
 
 def prefix_of(session: int, part: Part) -> str:
+    """Return how the stored names of a session's ZIPs begin."""
     return f"{FOLDER}archive-{session}-{part}-"
 
 
 def zip_name(office: Engine, session: int, part: Part) -> str:
-    """A ZIP from before something became secret has another name, and is never found."""
+    """Return the name under which the current ZIP is stored.
+
+    It changes when anything becomes secret, so that an older ZIP is never found.
+    """
     return prefix_of(session, part) + secrets_of(office, session)
 
 
 def _pack(part: Part, job: Job[PackArgs]) -> Outcome:
+    """Write the archive into a temporary folder, and store it as a ZIP."""
     from office.record.archive.folder import write_archive  # a hub need not load it
 
     session, settings = job.args.session, job.settings
@@ -80,10 +85,12 @@ def _sweep(job: Job, prefix: str) -> None:
 
 
 def _first_half(job: Job, done: int, total: int) -> None:
+    """Report the writing of the folder as the first half of the job's progress."""
     job.progress(done, 2 * total)
 
 
 def _zip(job: Job[PackArgs], folder: Path, whole: IO[bytes]) -> None:
+    """Pack a folder into the open file `whole`, compressing only text files."""
     files = sorted(path for path in folder.rglob("*") if path.is_file())
     require_disk_space(job.settings, folder, 2 * sum(path.stat().st_size for path in files))
     with ZipFile(whole, "w") as archive:
@@ -94,18 +101,19 @@ def _zip(job: Job[PackArgs], folder: Path, whole: IO[bytes]) -> None:
 
 
 def _drop(job: Job[SessionArgs]) -> None:
+    """Delete a session's ZIPs and unfinished folders."""
     _sweep(job, f".archive-{job.args.session}-")
     for part in Part:
         drop_bundles(job.settings, prefix_of(job.args.session, part))
 
 
-def pack_args(job: JobRow) -> PackArgs:
+def pack_args(job: StoredJob) -> PackArgs:
     """Return the arguments of a stored job of either kind in `PACK`."""
     return PACK[Part.OPEN].load_args(job.args)
 
 
 def forget(tx: Change, session: int, items: Collection[str]) -> None:
-    """Have a session's ZIPs deleted, since one of its items is a state secret now."""
+    """Queue the deletion of a session's ZIPs, because one of its items is now a state secret."""
     enqueue(tx.connection, DROP, SessionArgs(session))
 
 

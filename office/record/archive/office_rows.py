@@ -1,4 +1,4 @@
-"""The office's rows behind an archive's papers and texts, as `office.json` and back."""
+"""Exports the office's rows behind an archive's papers as `office.json`, and imports them."""
 
 from __future__ import annotations
 
@@ -12,8 +12,9 @@ from hub.auth.audit import ActingUser
 from hub.clock import machine_time
 from hub.meeting.base import HUB_ACTOR
 from office.documents.pipeline.queue import start_rendition
-from office.documents.tables import documents, paper_items, recipients, versions
+from office.documents.tables import VersionDetails, documents, paper_items, recipients, versions
 from office.kit.changes import change
+from office.kit.database.rows import Values
 from office.kit.files.content import save_file
 from office.kit.search.index import index
 from office.outgoing.tables import deliveries, outgoing, signers
@@ -29,27 +30,30 @@ if TYPE_CHECKING:
     from collections.abc import Collection, Sequence
     from pathlib import Path
 
-    from sqlalchemy import Column, Connection, Engine, Row, Table
+    from sqlalchemy import Column, Connection, Engine, Table
 
     from hub.settings import Settings
     from office.kit.changes import Change
-    from office.record.archive.holdings import Making
+    from office.record.archive.holdings import ArchiveWriter
 
 OFFICE = "office.json"
-Rows = list[dict[str, Any]]
+Rows = list[Values]  # as they are written to the file, and inserted again
 # Each table follows those it refers to. Ids are kept, so the office must be empty.
 OF_DOCUMENTS = (paper_items, documents, recipients, versions)
 LOGGED = (*OF_DOCUMENTS, outgoing, signers, deliveries, resolutions, relations)
 UNLOGGED = (extracts, editions, texts, transcripts, passages)
 
 
-def write_rows(making: Making, shelved: Sequence[Row[Any]], spoken: Collection[str]) -> None:
-    session, held = making.account.session, set(making.digests.values())
-    with making.office.connect() as connection:
+def write_rows(
+    writer: ArchiveWriter, issued: Sequence[VersionDetails], spoken: Collection[str]
+) -> None:
+    """Write `office.json`, with the rows of these versions, the papers and these speeches."""
+    session, digests = writer.account.session, set(writer.digests.values())
+    with writer.office.connect() as connection:
         result = {
             paper_items: _rows(connection, paper_items.c.session, [session]),
-            **_documents(connection, shelved),
-            **_papers(connection, making, held),
+            **_documents(connection, issued),
+            **_papers(connection, writer, digests),
             **_transcripts(connection, session, spoken),
         }
     # Those that are not in the archive are not named: their ids will be given out again.
@@ -62,10 +66,11 @@ def write_rows(making: Making, shelved: Sequence[Row[Any]], spoken: Collection[s
     for row in result[texts]:
         if row["voted"] and row["voted"]["version"] not in (None, *_ids(result[versions])):
             row["voted"] = None
-    write_json(making.folder / OFFICE, {table.name: rows for table, rows in result.items()})
+    write_json(writer.folder / OFFICE, {table.name: rows for table, rows in result.items()})
 
 
 def _rows(connection: Connection, column: Column[Any], among: Collection[object]) -> Rows:
+    """Return the rows of a column's table whose value in it is one of these."""
     query = select(column.table).where(column.in_(among)).order_by(*column.table.primary_key)
     return [dict(row) for row in connection.execute(query).mappings()]
 
@@ -74,31 +79,35 @@ def _ids(rows: Rows) -> list[int]:
     return [row["id"] for row in rows]
 
 
-def _documents(connection: Connection, shelved: Sequence[Row[Any]]) -> dict[Table, Rows]:
-    ids, files = {entry.document for entry in shelved}, {entry.id: entry for entry in shelved}
-    own = _rows(connection, versions.c.id, files)
-    for row in own:
-        one = files[row["id"]]
-        row["rendition"] = {"digest": one.source or one.pdf, "name": one.name}
+def _documents(connection: Connection, issued: Sequence[VersionDetails]) -> dict[Table, Rows]:
+    """Return the rows of these versions and their documents. A rendition is named by its file."""
+    ids, files = {entry.document for entry in issued}, {entry.id: entry for entry in issued}
+    rows = _rows(connection, versions.c.id, files)
+    for row in rows:
+        version = files[row["id"]]
+        row["rendition"] = {"digest": version.source or version.pdf, "name": version.name}
     return {
         documents: _rows(connection, documents.c.id, ids),
         recipients: _rows(connection, recipients.c.document, ids),
-        versions: own,
+        versions: rows,
         extracts: _rows(connection, extracts.c.document, ids),
     }
 
 
-def _papers(connection: Connection, making: Making, held: set[str]) -> dict[Table, Rows]:
-    """Annulled papers come without their files, so that their numbers stay taken."""
-    session = [making.account.session]
+def _papers(connection: Connection, writer: ArchiveWriter, digests: set[str]) -> dict[Table, Rows]:
+    """Return the rows of the numbered papers and their resolutions. `digests` are the files held.
+
+    Annulled papers come without their files, so that their numbers stay taken.
+    """
+    session = [writer.account.session]
     papers = [row for row in _rows(connection, outgoing.c.session, session) if row["notation"]]
     for row in papers:
-        row.update({end: None for end in ("pdf", "docx") if row[end] not in held})
+        row.update({end: None for end in ("pdf", "docx") if row[end] not in digests})
     adopted = _rows(connection, resolutions.c.session, session)
     adopted = [
-        row for row in adopted if row["paper"] in _ids(papers) and making.tells_of(row["item"])
+        row for row in adopted if row["paper"] in _ids(papers) and writer.may_include(row["item"])
     ]
-    if making.account.part is Part.OPEN:  # its edits may tell of a closed sitting
+    if writer.account.part is Part.OPEN:  # its edits may reveal a closed sitting
         adopted = [row for row in adopted if not row["closed"]]
     return {
         outgoing: papers,
@@ -114,16 +123,17 @@ def _papers(connection: Connection, making: Making, held: set[str]) -> dict[Tabl
 def _transcripts(
     connection: Connection, session: int, spoken: Collection[str]
 ) -> dict[Table, Rows]:
-    own = [
+    """Return the rows of the transcripts of these speeches."""
+    rows = [
         row
         for row in _rows(connection, transcripts.c.session, [session])
         if row["speech"] in spoken
     ]
-    return {transcripts: own, passages: _rows(connection, passages.c.transcript, _ids(own))}
+    return {transcripts: rows, passages: _rows(connection, passages.c.transcript, _ids(rows))}
 
 
 def read_rows(archive: Path, settings: Settings, office: Engine) -> None:
-    """Fill an empty office. The worker makes the documents' pages again."""
+    """Fill an empty office from an archive. The worker makes the documents' pages again."""
     tables, now = json.loads((archive / OFFICE).read_bytes()), machine_time()
     wanted = {row[end] for row in tables[outgoing.name] for end in ("pdf", "docx")}
     wanted |= {row["rendition"]["digest"] for row in tables[versions.name]}
@@ -137,7 +147,8 @@ def read_rows(archive: Path, settings: Settings, office: Engine) -> None:
                 _insert(tx, table, _convert_row(table, row))
 
 
-def _convert_row(table: Table, row: dict[str, Any]) -> dict[str, Any]:
+def _convert_row(table: Table, row: Values) -> Values:
+    """Return a row from the file with its dates parsed, and without unknown columns."""
     known = ((column, row[column.name]) for column in table.c if column.name in row)
     return {
         column.name: date.fromisoformat(value) if value and isinstance(column.type, Date) else value
@@ -145,7 +156,8 @@ def _convert_row(table: Table, row: dict[str, Any]) -> dict[str, Any]:
     }
 
 
-def _insert(tx: Change, table: Table, row: dict[str, Any]) -> None:
+def _insert(tx: Change, table: Table, row: Values) -> None:
+    """Insert a restored row: through the change log, or else directly and into the search."""
     if table is versions:
         row["rendition"] = start_rendition(tx.connection, **row["rendition"], owner=None)
     if table in LOGGED:

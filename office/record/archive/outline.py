@@ -26,7 +26,7 @@ _DIVISION = re.compile(r"(?i:(chương|mục))\s+([IVXL]+|\d+)\b[.:]?")
 
 
 class Node(Struct):
-    """`blocks` are its own words, which stand before its children."""
+    """A chapter, section, article, clause or point. Its own `blocks` precede its children."""
 
     tag: str = ""
     id: str = ""
@@ -43,14 +43,17 @@ def id_of(place: Place, annex: int = 0) -> str:
 
 
 def split_closing(blocks: Sequence[Block]) -> tuple[Sequence[Block], Sequence[Block]]:
-    """Cut off the closing sentence on adoption, unless it is all that its article says."""
+    """Split a text into its body and the closing sentence on adoption.
+
+    That sentence stays in the body if it is all that its article says.
+    """
     if len(blocks) > 1 and ENACTED.match(_text(blocks[-1])) and not _is_title(blocks[-2]):
         return blocks[:-1], blocks[-1:]
     return blocks, ()
 
 
 def outline(blocks: Sequence[Block], annex: int = 0) -> Node:
-    """Return the root, whose own blocks are the preamble."""
+    """Parse a text into a tree, and return the root, whose own blocks are the preamble."""
     pieces = [Piece(str(at), display_block(block)) for at, block in enumerate(blocks)]
     units = list(units_of(pieces).values())
     path, taken = [Node(id=f"annex_{annex}" if annex else "")], set[str]()
@@ -70,6 +73,7 @@ def outline(blocks: Sequence[Block], annex: int = 0) -> Node:
 
 
 def _unit(block: Block, id: str) -> Node:
+    """Return the node for a block that begins an article, clause or point."""
     level, mark = mark_in(_text(block))
     assert mark
     node, rest = Node(_UNITS[level - 1], id, mark[0].strip()), _text(block)[mark.end() :]
@@ -81,6 +85,7 @@ def _unit(block: Block, id: str) -> Node:
 
 
 def _division(block: Block, path: Sequence[Node]) -> Node | None:
+    """Return the node for a block that begins a chapter or section; else None."""
     text = _text(block)
     mark = _DIVISION.match(text)
     if not mark or (rest := text[mark.end() :].strip(" -–"))[:1].islower():  # or a sentence
@@ -91,6 +96,7 @@ def _division(block: Block, path: Sequence[Node]) -> Node | None:
 
 
 def _append(node: Node, block: Block) -> None:
+    """Add a block to a node, as its heading if it is a chapter or section that lacks one."""
     untitled = node.tag in ("chapter", "section") and not (node.heading or node.blocks)
     if untitled and _text(block) and not _text(block).endswith((".", ":", ";")):
         node.heading = _text(block)
@@ -99,7 +105,7 @@ def _append(node: Node, block: Block) -> None:
 
 
 def _unique(id: str, taken: set[str]) -> str:
-    """A drafter may have used a number twice. The first keeps the plain id."""
+    """Reserve and return an id, with a suffix if a drafter has used its number twice."""
     free, count = id, 1
     while free in taken:
         count += 1

@@ -1,4 +1,4 @@
-"""A session's journal and opened boxes, as `journal.jsonl` and `counts.json` and back."""
+"""Writes and reads a session's journal and opened boxes: `journal.jsonl` and `counts.json`."""
 
 from __future__ import annotations
 
@@ -31,7 +31,10 @@ JOURNAL, COUNTS = "journal.jsonl", "counts.json"
 
 
 class Record(NamedTuple):
-    """What the live record holds of a session, up to the head of its account."""
+    """A session's events and ballot boxes, up to the head of its account.
+
+    `withheld` has the numbers of the events of which only a hash is written.
+    """
 
     rows: list[journal.Row]
     boxes: Mapping[str, Box]
@@ -40,6 +43,7 @@ class Record(NamedTuple):
 
 
 def record_in(settings: Settings, account: Account) -> Record:
+    """Load a session's events and boxes from the live database."""
     with read_live(settings) as connection:
         boxes = boxes_of(connection, account.session)
         rows = list(journal.read(connection, account.session))
@@ -47,7 +51,10 @@ def record_in(settings: Settings, account: Account) -> Record:
 
 
 def record_of(account: Account, rows: list[journal.Row], boxes: Mapping[str, Box]) -> Record:
-    """Refused during a vote: its ballots are nobody's to see yet, and a box may be sealed."""
+    """Replay the events, and work out which of them are withheld.
+
+    Refuse during a vote: nobody may see its ballots yet, and a box may be sealed.
+    """
     meeting = meeting_after(rows)
     if any(vote.stage in UNDECIDED for vote in meeting.votes.values()):
         raise UserError("archive.vote_under_way")
@@ -55,6 +62,7 @@ def record_of(account: Account, rows: list[journal.Row], boxes: Mapping[str, Box
 
 
 def meeting_after(rows: list[journal.Row]) -> Meeting:
+    """Replay these events, and return the meeting after the last."""
     meeting = Meeting()
     for step in replay(rows):
         meeting = step.after
@@ -62,6 +70,7 @@ def meeting_after(rows: list[journal.Row]) -> Meeting:
 
 
 def write_record(folder: Path, record: Record) -> None:
+    """Write `journal.jsonl` and `counts.json` into a folder."""
     lines = (_line(row, withheld=row.number in record.withheld) for row in record.rows)
     (folder / JOURNAL).write_bytes(b"".join(msgspec.json.encode(line) + b"\n" for line in lines))
     votes = {
@@ -81,6 +90,7 @@ def write_json(file: Path, content: object) -> None:
 
 
 def _line(row: journal.Row, *, withheld: bool) -> dict[str, object]:
+    """Return an event as a line of the file. A withheld one has a hash in place of its body."""
     head = {"number": row.number, "at": row.at, "actor": row.actor, "command": row.command_id}
     body = {"body": row.body.decode(), "salt": row.salt.hex()}
     seal = {"sealed": sha256(row.salt + row.body).hexdigest()}
@@ -88,6 +98,7 @@ def _line(row: journal.Row, *, withheld: bool) -> dict[str, object]:
 
 
 def _counts(vote: Vote, box: Box) -> dict[str, object]:
+    """Return a vote's entry in `counts.json`: its tally and the contents of its box."""
     return {
         "title": vote.title,
         "form": vote.form,
@@ -114,6 +125,7 @@ def read_record(folder: Path) -> tuple[list[journal.Row], dict[str, Box]]:
 
 
 def _row(line: dict[str, Any]) -> journal.Row:
+    """Return the event that a line of the file holds."""
     head = line["number"], line["at"], line["actor"], line["command"], line["name"]
     seal = bytes.fromhex(line["salt"]), bytes.fromhex(line["digest"])
     return journal.Row(*head, line["body"].encode(), *seal)

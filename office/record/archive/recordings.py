@@ -1,4 +1,4 @@
-"""The sound of the speeches and votes that the archive tells of, each speech with its text."""
+"""Adds the audio of the archive's speeches and votes, and the speeches' transcripts."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ if TYPE_CHECKING:
     from collections.abc import Iterator
 
     from office.record.account import Account
-    from office.record.archive.holdings import Making
+    from office.record.archive.holdings import ArchiveWriter
     from office.record.drafting import SpeechText
     from office.record.transcripts.queries import Word
 
@@ -25,58 +25,62 @@ RECORDINGS, TRANSCRIPTS = "recordings", "transcripts"
 Spoken = dict[str, tuple["SpeechText", list["Word"]]]
 
 
-def recorded_files(making: Making) -> dict[str, Path]:
-    """Return them by their path in the archive."""
-    account, result = making.account, dict[str, Path]()
+def recorded_files(writer: ArchiveWriter) -> dict[str, Path]:
+    """Return the recorded files that belong in the archive, by their path in it."""
+    account, result = writer.account, dict[str, Path]()
     for sitting in account.export.sittings:
-        shelf = Shelf.of(making.settings, account.session, sitting.id)
+        shelf = Shelf.of(writer.settings, account.session, sitting.id)
         # The whole sitting, its film and its plan hold everything that was said in it.
-        uncut = not account.secret and (account.part is Part.WHOLE or not account.has_closed_part)
+        hides_closed_part = account.has_closed_part and account.part is not Part.WHOLE
+        uncut = not account.secret and not hides_closed_part
         files = _all_of(shelf) if uncut else _clips_of(shelf, account)
         result |= {f"{RECORDINGS}/{folder_name(sitting.id)}/{path.name}": path for path in files}
     return result
 
 
 def _all_of(shelf: Shelf) -> Iterator[Path]:
+    """Return all audio, video and JSON files that were made of a sitting."""
     files = sorted((shelf.folder / MADE).glob("*"))
     return (path for path in files if FILE.fullmatch(path.name) or path.suffix == ".json")
 
 
 def _clips_of(shelf: Shelf, account: Account) -> Iterator[Path]:
+    """Return the MP3 clips of the speeches and votes that an account has."""
     speeches = (f"{Subject.SPEECH}-{speech.id}" for speech in account.export.speeches)
     votes = (f"{Subject.VOTE}-{value}" for value in account.votes)
     return filter(None, (shelf.file(f"{name}.mp3") for name in (*speeches, *votes)))
 
 
-def add_recording(making: Making, path: str, file: Path) -> None:
-    shutil.copyfile(file, making.room_for(path, file.stat().st_size))
+def add_recording(writer: ArchiveWriter, path: str, file: Path) -> None:
+    shutil.copyfile(file, writer.room_for(path, file.stat().st_size))
 
 
-def spoken_in(making: Making) -> Spoken:
-    account = making.account
-    with making.office.connect() as connection:
-        said, words = (
+def spoken_in(writer: ArchiveWriter) -> Spoken:
+    """Return the text and timed words of each speech of the account that has a transcript."""
+    account = writer.account
+    with writer.office.connect() as connection:
+        texts, words = (
             speech_texts(connection, account.session),
             words_in(connection, account.session),
         )
-    told = (speech.id for speech in account.export.speeches if speech.id in said)
-    return {speech: (said[speech], words.get(speech, [])) for speech in told}
+    transcribed = (speech.id for speech in account.export.speeches if speech.id in texts)
+    return {speech: (texts[speech], words.get(speech, [])) for speech in transcribed}
 
 
-def add_transcripts(making: Making, spoken: Spoken) -> None:
+def add_transcripts(writer: ArchiveWriter, spoken: Spoken) -> None:
     """Write each speech's text for people and its timed words for programs."""
-    for speech in (entry for entry in making.account.export.speeches if entry.id in spoken):
+    for speech in (entry for entry in writer.account.export.speeches if entry.id in spoken):
         (speech_text, words), stem = (
             spoken[speech.id],
             f"{TRANSCRIPTS}/{Subject.SPEECH}-{speech.id}",
         )
-        who, when = making.account.name_of(speech.person), to_local_time(speech.started_at)
-        mark = "" if speech_text.confirmed else text(making.language, "archive.by_machine")
-        making.put(
+        who, when = writer.account.name_of(speech.person), to_local_time(speech.started_at)
+        mark = "" if speech_text.confirmed else text(writer.language, "archive.by_machine")
+        writer.put(
             f"{stem}.txt", f"{who}, {when:%H:%M %d/%m/%Y}\n{mark}\n{speech_text.text}\n".encode()
         )
         write_json(
-            making.folder / f"{stem}.json", {"confirmed": speech_text.confirmed, "words": words}
+            writer.folder / f"{stem}.json", {"confirmed": speech_text.confirmed, "words": words}
         )
 
 

@@ -30,11 +30,12 @@ if TYPE_CHECKING:
 
 
 def unpack(archive: Path, empty: Settings) -> int:
-    """Fill an empty data folder and return the session's number; Refused if the archive is unfit.
+    """Fill an empty data folder from an archive, and return the session's number.
 
-    It is checked by this installation's `verify.py`; the copy in the archive is never run.
+    Raise UserError if this installation's `verify.py` rejects the archive. The archive's own copy
+    is never run.
     """
-    session = _checked(archive)
+    session = _verify_archive(archive)
     rows, boxes = read_record(archive)
     live, office = live_engine(empty.data_dir), open_office(empty.data_dir)
     try:
@@ -50,7 +51,8 @@ def unpack(archive: Path, empty: Settings) -> int:
     return session
 
 
-def _checked(archive: Path) -> int:
+def _verify_archive(archive: Path) -> int:
+    """Return an archive's session, or refuse if it is damaged, incomplete or of another format."""
     try:
         withheld = verify.read_journal(archive, []).withheld
     except verify.Misfit as misfit:
@@ -76,6 +78,9 @@ def _fill_boxes(connection: Connection, session: int, boxes: Mapping[str, Box]) 
 
 
 def _fill_trackers(connection: Connection, session: int, meeting: Meeting) -> None:
-    """An archive outlives today's encryption, so it has no ballots; empty ones say so."""
+    """Store the trackers of verifiable votes without their ballots.
+
+    An archive outlives today's encryption, so it holds no encrypted ballots.
+    """
     for vote in meeting.votes.values():
         store_bare_trackers(connection, session, vote)

@@ -1,4 +1,4 @@
-"""Which events an archive gives only as a seal, so that the chain holds and nothing is told."""
+"""Decides which events an archive gives only as a hash, so that the chain can still be checked."""
 
 from __future__ import annotations
 
@@ -40,28 +40,33 @@ CITING = frozenset(
 
 
 def withheld_in(account: Account, meeting: Meeting, rows: Iterable[Row]) -> frozenset[int]:
-    """Return their numbers. A vote is given whole or not at all, or it could not be recounted."""
+    """Return the numbers of the events whose contents the archive withholds.
+
+    A vote is given whole or not at all, or it could not be recounted.
+    """
     if account.part is Part.WHOLE:
         return frozenset()
-    sieve = _Sieve(account, meeting)
-    return frozenset(row.number for row in rows if sieve.withholds(row))
+    event_filter = _EventFilter(account, meeting)
+    return frozenset(row.number for row in rows if event_filter.withholds(row))
 
 
 def _is_unseen(vote: Vote) -> bool:
-    """Say whether a vote's events tell what no screen shows, not even the chair's."""
+    """Return whether a vote's events would reveal what no screen shows, not even the chair's."""
     if vote.form is Form.SECRET:
         turned = bool(vote.box and vote.box.shares)  # shares tell the count before the hub does
         return vote.stage is VoteStage.ANNULLED and (vote.is_counted or turned)
     return vote.form is Form.NAMED and not vote.names_shown and bool(vote.ballots)
 
 
-class _Sieve:
+class _EventFilter:
+    """Decides for each event whether the open archive withholds it."""
+
     def __init__(self, account: Account, meeting: Meeting) -> None:
         export, self.account, self.meeting = account.export, account, meeting
         self.veils = meeting.privacy.veils if meeting.settings.closed_stops_export else ()
         self.hidden = account.secret | (meeting.items.keys() - account.items.keys())
-        self.guarded = bool(self.veils or self.hidden)
-        self.told = {
+        self.hides_anything = bool(self.veils or self.hidden)
+        self.disclosed = {
             "vote": set(account.votes),
             "election": {election.id for election in export.elections},
             "amendment": {amendment.id for amendment in account.amendments},
@@ -71,6 +76,7 @@ class _Sieve:
         }
 
     def withholds(self, row: Row) -> bool:
+        """Return whether an event's contents must be left out."""
         body = json.loads(row.body)
         if row.name in BEGINNINGS:
             body[BEGINNINGS[row.name]] = str(row.number)
@@ -79,15 +85,17 @@ class _Sieve:
         vote = self.meeting.votes.get(body.get("vote") or "")
         if vote and row.name not in CITING:
             closed = any(veil.held(vote.id) for veil in self.veils)
-            return closed or _is_unseen(vote) or (self.guarded and vote.id not in self.told["vote"])
-        return self.guarded and not self._is_open(row, body)
+            undisclosed = self.hides_anything and vote.id not in self.disclosed["vote"]
+            return closed or _is_unseen(vote) or undisclosed
+        return self.hides_anything and not self._is_open(row, body)
 
     def _is_open(self, row: Row, body: dict[str, Any]) -> bool:
+        """Return whether an event happened in public, and names nothing that is hidden."""
         happening = self.account.by_number.get(row.number)
         return (
             happening is not None
             and row.name not in PREPARATIONS
             and not any(veil.covers(row.number) for veil in self.veils)
             and self.hidden.isdisjoint((happening.item, body.get("item")))
-            and all(body[key] in ids for key, ids in self.told.items() if body.get(key))
+            and all(body[key] in ids for key, ids in self.disclosed.items() if body.get(key))
         )

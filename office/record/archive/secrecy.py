@@ -14,7 +14,7 @@ if TYPE_CHECKING:
 
 
 def secrets_of(office: Engine, session: int) -> str:
-    """Return a mark that changes when an item is marked or a document erased."""
+    """Return a fingerprint that changes when an item is marked secret or a document is erased."""
     erased = select(func.count()).where(renditions.c.state == "erased")
     with office.connect() as connection:
         items = sorted(connection.scalars(select(paper_items.c.item).filter_by(session=session)))

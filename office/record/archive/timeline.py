@@ -1,4 +1,4 @@
-"""The session as the archive's page plays it: moments in order, each worded for list and wall."""
+"""The session's moments in order, worded for the list and display of the archive's page."""
 
 from __future__ import annotations
 
@@ -36,7 +36,10 @@ PAUSES = {
 
 
 class Moment(Struct, frozen=True, kw_only=True, omit_defaults=True):
-    """Times are milliseconds. `label` and `detail` stand in the list, the rest on the wall."""
+    """One moment. Times are milliseconds.
+
+    `label` and `detail` are shown in the list, and the rest on the hall display.
+    """
 
     at: int
     kind: str
@@ -57,12 +60,15 @@ class Moment(Struct, frozen=True, kw_only=True, omit_defaults=True):
 
 
 class Timeline:
+    """Builds the moments from an account, its transcripts and the paths of its clips."""
+
     def __init__(self, account: Account, wording: Wording, spoken: Spoken, clips: Iterable[str]):
         self.account, self.wording, self.word, self.spoken = account, wording, wording.word, spoken
         self.clips = {path.rpartition("/")[2]: path for path in clips}
         self.rooms = {room.id: room.name for room in account.export.rooms if room.id != HALL}
 
     def data(self) -> dict[str, object]:
+        """Return the sittings, the items' titles and the moments, for the viewer's script."""
         account, export = self.account, self.account.export
         moments = [
             *filter(None, map(self._happening, account.happenings)),
@@ -86,24 +92,27 @@ class Timeline:
         return {"label": label, "at": _time(opened), "until": _time(until)}
 
     def _title(self, item: str) -> str:
+        """Return an item's title, or a placeholder for a secret one."""
         secret = item in self.account.secret
         return self.word("record.secret_item") if secret else self.account.items[item].title
 
-    def _happening(self, one: Happening) -> Moment | None:
-        at, place = _time(one.at), self.account.places.get(one.item, 0)
-        base = Moment(at=at, kind="", label="", number=one.number, place=place)
-        if one.name in PAUSES:
-            label = self.word(f"archive.sitting_{PAUSES[one.name]}")
+    def _happening(self, happening: Happening) -> Moment | None:
+        """Return the moment for an event, or None if the page does not show it."""
+        at, place = _time(happening.at), self.account.places.get(happening.item, 0)
+        base = Moment(at=at, kind="", label="", number=happening.number, place=place)
+        if happening.name in PAUSES:
+            label = self.word(f"archive.sitting_{PAUSES[happening.name]}")
             return replace(base, kind="sitting", label=label, title=label)
-        if one.name == "ItemStarted" and place:
-            title, kicker = self._title(one.item), self.word("archive.item", place=place)
-            notes = (self.account.items[one.item].presenter,)
+        if happening.name == "ItemStarted" and place:
+            title, kicker = self._title(happening.item), self.word("archive.item", place=place)
+            notes = (self.account.items[happening.item].presenter,)
             shown = replace(base, kicker=kicker, title=title, notes=notes)
             return replace(shown, kind="item", label=f"{kicker}: {title}")
-        vote = self.account.votes.get(one.vote)
-        return self._vote(one.name, vote, base) if vote else None
+        vote = self.account.votes.get(happening.vote)
+        return self._vote(happening.name, vote, base) if vote else None
 
     def _vote(self, event: str, vote: VoteRecord, base: Moment) -> Moment | None:
+        """Return the moment for a vote's opening, annulment or result; None for other events."""
         base = replace(base, title=vote.title, detail=vote.title)
         if event == "VoteOpened":
             label, clip = self.word("archive.vote_opened"), f"{Subject.VOTE}-{vote.id}.mp3"
@@ -124,6 +133,7 @@ class Timeline:
         return replace(shown, notes=(*shown.notes, *box))
 
     def _result(self, vote: VoteRecord, base: Moment) -> Moment:
+        """Add a vote's verdict, counts and notes to a moment."""
         if not (vote.result and vote.tally and vote.frozen):
             lines = vote_lines(
                 self.account, self.wording, vote, DraftLine(key="", text="", events=())
@@ -146,6 +156,7 @@ class Timeline:
     def _figures(
         self, vote: VoteRecord, tally: TallyRecord, frozen: FrozenRecord
     ) -> tuple[str, ...]:
+        """Return the notes on how many votes were needed, and who did not vote."""
         got = {
             "count": tally.in_favour,
             "share": format_percent(share(tally.in_favour, frozen.total)),
@@ -186,6 +197,7 @@ class Timeline:
         )
 
     def _closed_doors(self, sitting: SittingRecord) -> Iterator[Moment]:
+        """Yield a moment for each time that a sitting went into private, or came out of it."""
         closed, opened = self.word("archive.doors_closed"), self.word("archive.doors_opened")
         last = self.account.export.head.number  # so that it follows the sitting's opening
         for stretch in sitting.private:
@@ -197,4 +209,5 @@ class Timeline:
 
 
 def _time(moment: str) -> int:
+    """Convert an ISO timestamp to milliseconds."""
     return round(datetime.fromisoformat(moment).timestamp() * 1000)

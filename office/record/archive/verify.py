@@ -29,21 +29,23 @@ COUNCIL = ({"rules": {"quorum": "two_thirds"}},)
 
 
 class Misfit(Exception):
-    """Something does not fit; the text says what."""
+    """A check has failed. The text says which."""
 
 
 def require(holds: object, otherwise: str = RULES) -> None:
+    """Raise Misfit with the text `otherwise` unless a condition holds."""
     if not holds:
         raise Misfit(otherwise)
 
 
 def needed(rule: Any, base: int) -> int:
+    """Return how many votes a rule requires out of `base`."""
     whole, rest = divmod(rule["numerator"] * base, rule["denominator"])
     return int(whole if rule["at_least"] and not rest else whole + 1)
 
 
 class Vote:
-    """One vote, counted again. A method with a capital takes the event of that name."""
+    """One vote, counted again. A method with a capital letter checks the event of that name."""
 
     def __init__(self, prepared: Any, counts: Any, bodies: Any = COUNCIL) -> None:
         self.bodies = bodies
@@ -121,13 +123,13 @@ class Vote:
         self.tracked = len(set(e["trackers"])) == len(self.pressed)
 
     def VoteCounted(self, e: Any) -> None:
-        box, told = self.counts["box"], Counter({key: e[key] for key in CHOICES.values()})
+        box, stated = self.counts["box"], Counter({key: e[key] for key in CHOICES.values()})
         papers = (bytes.fromhex(key) + choice.encode().ljust(16, b"\0") for key, choice in box)
         self.opened(
-            e, b"box:" + b"".join(papers), +told == Counter(CHOICES[entry] for _, entry in box)
+            e, b"box:" + b"".join(papers), +stated == Counter(CHOICES[entry] for _, entry in box)
         )
-        require(min(told.values()) >= 0 and sum(told.values()) == len(self.pressed), BOX)
-        self.counted(told, "secret")
+        require(min(stated.values()) >= 0 and sum(stated.values()) == len(self.pressed), BOX)
+        self.counted(stated, "secret")
 
     def ResultDeclared(self, e: Any) -> None:
         result = Counter(self.pressed.values()) if self.form == "named" else self.tally
@@ -138,6 +140,7 @@ class Vote:
         self.declared(e, (e["in_favour"], e["passed"]) == (result["in_favour"], passed))
 
     def wins_tie(self, result: Any) -> bool:
+        """Return whether the vote is tied, and the body's head carries it with a casting vote."""
         if len(self.bodies) != 1 or not self.bodies[0]["rules"].get("casting_vote"):
             return False
         simple = 2 * self.rule["numerator"] == self.rule["denominator"]
@@ -148,12 +151,12 @@ class Vote:
     def SheetsCounted(self, e: Any) -> None:
         box = self.counts["lines"]
         lines = (struct.pack(">h", n) + bytes.fromhex(key) + mark.encode() for n, key, mark in box)
-        told = Counter({(-1, ""): e["invalid"]})
+        stated = Counter({(-1, ""): e["invalid"]})
         for n, line in enumerate(e["lines"]):
-            told.update({(n, mark): many for mark, many in line["counts"].items()})
-            told[n, ""] = line.get("invalid", 0)
+            stated.update({(n, mark): many for mark, many in line["counts"].items()})
+            stated[n, ""] = line.get("invalid", 0)
         self.opened(
-            e, b"lines:" + b"".join(lines), +told == Counter((n, entry) for n, _, entry in box)
+            e, b"lines:" + b"".join(lines), +stated == Counter((n, entry) for n, _, entry in box)
         )
         self.sheets({**e, "returned": len(self.pressed), "issued": len(self.roll)}, "secret")
 
@@ -175,11 +178,13 @@ class Vote:
         self.declared(e, outcomes == e["outcomes"])
 
     def opened(self, e: Any, box: bytes, same: bool) -> None:
+        """Check an opened box against its proof. `same` says that it matches the stated counts."""
         proven = self.tracked if self.verifiable else same and sha256(box).hexdigest() == e["proof"]
         self.unboxed = not (proven or self.verifiable or self.counts["box"] or self.counts["lines"])
         require((proven or self.unboxed) and self.stage == "closed", BOX)
 
     def sheets(self, tally: Any, form: str) -> None:
+        """Check that the counts of a ballot on persons add up, and take them as the tally."""
         sums = [sum(entry["counts"].values()) + entry.get("invalid", 0) for entry in tally["lines"]]
         require(sums == [tally["valid"]] * len(self.sheet["lines"]))
         require(tally["valid"] + tally["invalid"] == tally["returned"] <= tally["issued"])
@@ -187,21 +192,24 @@ class Vote:
         self.counted(tally, form)
 
     def counted(self, tally: Any, *forms: str) -> None:
+        """Take a tally, which must be the first, of a vote that has one of these forms."""
         require(self.form in forms and self.tally is None and self.stage in ("open", "closed"))
         self.tally, self.stage = tally, "closed"
 
     def declared(self, e: Any, same: bool) -> None:
+        """Check a declared result. `same` says that the recount gave the same outcome."""
         require(same and self.stage == "closed", RESULT)
         require((e["base"], e["needed"]) == (self.base, needed(self.rule, self.base)), RESULT)
         self.stage, self.recounted = "declared", not self.verifiable
 
     def follows(self, against: int, step: str) -> str:
+        """Return the consequence of so many votes of low or no confidence."""
         bases = {"total": self.total, "returned": self.tally["returned"]}
         met = [0 < against >= needed(rule, bases[rule["base"]]) for rule in self.limits]
         return "dismissal" if met[-1] else f"may_resign_else_{step}" if met[0] else "none"
 
     def standing(self, votes: list[int], line: int) -> str:
-        """Say how a candidate ends: the most votes take a post's seats, a tie may go by age."""
+        """Return a candidate's outcome. The most votes take the seats; a tie may go by age."""
         lines, own = self.sheet["lines"], self.sheet["lines"][line]
         if votes[line] < needed(self.rule, self.base):
             return "not_reached"
@@ -217,7 +225,7 @@ class Vote:
 
 
 class Journal:
-    """Takes the rows of journal.jsonl in order."""
+    """Checks the rows of journal.jsonl, in order."""
 
     def __init__(self, counts: Any, bodies: Any = COUNCIL) -> None:
         self.counts, self.digests, self.at = counts, ["00" * 32], 0
@@ -227,6 +235,7 @@ class Journal:
         self.bodies = list(bodies)  # as stated, unless the journal shows its plan
 
     def take(self, row: Any) -> None:
+        """Check that a row follows the one before it, and then check its event."""
         number, name, shown = len(self.digests), row["name"], "body" in row
         sealed = bytes.fromhex(row["salt" if shown else "sealed"])
         require(len(sealed) == (16 if shown else 32) and row["at"] >= self.at, CHAIN)
@@ -242,6 +251,7 @@ class Journal:
         self.digests.append(row["digest"])
 
     def happen(self, name: str, event: Any) -> None:
+        """Pass an event to its vote, or note the bodies or the vote that it introduces."""
         require(event["is"] == name and name[0].isupper(), UNREADABLE)
         if name == "SessionPlanned":
             host = event["plan"].get("host")
@@ -253,7 +263,10 @@ class Journal:
 
 
 def read_journal(folder: Path, heads: list[str]) -> Journal:
-    """Raise Misfit at the first event that does not fit, or if one of `heads` is no digest."""
+    """Check a folder's journal and return it.
+
+    Raise Misfit at the first event that fails, or if one of `heads` is the digest of no event.
+    """
     try:
         counts = json.loads((folder / "counts.json").read_bytes())
         journal = Journal(counts["votes"], counts.get("bodies", COUNCIL))
@@ -273,6 +286,7 @@ def read_journal(folder: Path, heads: list[str]) -> Journal:
 
 
 def hashes(folder: Path) -> dict[str, str]:
+    """Return the SHA-256 of each file by its path, except files that systems leave behind."""
     result = {}
     for file in sorted(path for path in folder.rglob("*") if path.is_file()):
         digest = sha256()
@@ -285,6 +299,7 @@ def hashes(folder: Path) -> dict[str, str]:
 
 
 def wrong_files(folder: Path) -> list[str]:
+    """Return a message for each file that differs from SHA256SUMS."""
     try:
         lines = (folder / "SHA256SUMS").read_text(encoding="utf-8").splitlines()
         listed, result = {line[66:]: line[:64] for line in lines}, hashes(folder)
@@ -294,6 +309,7 @@ def wrong_files(folder: Path) -> list[str]:
 
 
 def report(journal: Journal, heads: list[str]) -> str:
+    """Return the text that is printed for an intact archive."""
     results, named = ("ResultDeclared", "SheetDeclared"), journal.read + journal.withheld
     read = sum(vote.recounted for vote in journal.votes.values())
     lines = [f"Nguyên vẹn / intact: {len(journal.digests) - 1} sự kiện / events"]

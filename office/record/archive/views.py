@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from sqlalchemy import select
 
@@ -13,11 +13,12 @@ from hub.meeting.people import Role
 from hub.meeting.votes.votes import UNDECIDED
 from office.documents.dossiers.bundle.storage import stored_bundles
 from office.documents.tables import paper_items
+from office.kit.database.records import fetch_all
 from office.kit.files.content import send_file, storage_key
 from office.kit.jobs import enqueue
 from office.kit.jobs.display import describe
 from office.kit.jobs.queue import latest_job
-from office.kit.jobs.tables import ACTIVE, State, jobs
+from office.kit.jobs.tables import ACTIVE, State, StoredJob, jobs
 from office.kit.rendering import render
 from office.outgoing import operations
 from office.outgoing.tables import outgoing
@@ -26,7 +27,7 @@ from office.record.archive.jobs import PACK, PackArgs, pack_args, page_of, zip_n
 from office.session.access import get_session
 
 if TYPE_CHECKING:
-    from sqlalchemy import Connection, Row
+    from sqlalchemy import Connection
     from starlette.responses import Response
 
     from hub.web.requests import PageRequest
@@ -36,6 +37,7 @@ WHOLE_FOR = frozenset({Role.SECRETARY, Role.PRESIDING})
 
 
 def index(request: PageRequest) -> Response:
+    """Show what the archive would hold, and the user's latest jobs that make it."""
     context = get_session(request)
     with request.site.office.connect() as connection:
         issued = _issued(connection, context)
@@ -44,7 +46,7 @@ def index(request: PageRequest) -> Response:
     shown = [
         job
         for part, job in latest.items()
-        if job and (job.state != State.DONE or _is_kept(request, context, part))
+        if job and (job.state != State.DONE or _is_stored(request, context, part))
     ]
     job_summaries = [describe(request, job) for job in shown]
     current = (
@@ -68,6 +70,7 @@ def index(request: PageRequest) -> Response:
 
 
 def make(request: PageRequest) -> Response:
+    """Queue the making of an archive, unless the user's last one is still being made."""
     context = get_session(request)
     part = _allowed(context, Part.WHOLE if "whole" in request.form else Part.OPEN)
     if any(vote.stage in UNDECIDED for vote in context.meeting.votes.values()):
@@ -82,10 +85,10 @@ def make(request: PageRequest) -> Response:
 
 
 def file(request: PageRequest) -> Response:
-    """Send the ZIP once that is on record. Without one, lead to where it is made."""
+    """Send the ZIP and write that to the audit log. If there is none, go to the archive's page."""
     context = get_session(request)
     part = _allowed(context, request.path["part"])
-    if not _is_kept(request, context, part):
+    if not _is_stored(request, context, part):
         return request.redirect(page_of(context.number))
     with request.site.office.connect() as connection:
         job = latest_job(connection, PACK[part], session=context.number)
@@ -111,6 +114,7 @@ def current_version(request: PageRequest, context: SessionContext) -> str:
 
 
 def _issued(connection: Connection, context: SessionContext) -> list[str]:
+    """Return the subjects of a session's issued papers."""
     query = select(outgoing.c.subject).filter_by(
         session=context.number, state=operations.State.ISSUED
     )
@@ -118,15 +122,17 @@ def _issued(connection: Connection, context: SessionContext) -> list[str]:
 
 
 def _archive_version(context: SessionContext, issued: list[str]) -> list[int]:
-    """Return what outdates a ZIP when it changes: the last event, and how many papers are out."""
+    """Return the last event's number and the count of issued papers. A change outdates a ZIP."""
     return [context.meeting.number, len(issued)]
 
 
 def _parts(context: SessionContext) -> tuple[Part, ...]:
+    """Return the parts of the record that the user may archive."""
     return tuple(Part) if context.roles & WHOLE_FOR else (Part.OPEN,)
 
 
 def _allowed(context: SessionContext, part: str) -> Part:
+    """Return the named part, or refuse if the user may not archive it."""
     if part not in _parts(context):
         raise UserError("archive.whole_not_allowed") if part == Part.WHOLE else NotFound()
     return Part(part)
@@ -134,12 +140,14 @@ def _allowed(context: SessionContext, part: str) -> Part:
 
 def _latest(
     connection: Connection, request: PageRequest, context: SessionContext, part: Part
-) -> Row[Any] | None:
+) -> StoredJob | None:
+    """Return the user's latest job that packs this part of the session, if any."""
     query = select(jobs).filter_by(kind=PACK[part].name, owner=request.session.person)
-    recent = connection.execute(query.order_by(jobs.c.id.desc()).limit(20)).all()
-    return next((row for row in recent if pack_args(row).session == context.number), None)
+    recent = fetch_all(connection, StoredJob, query.order_by(jobs.c.id.desc()).limit(20))
+    return next((job for job in recent if pack_args(job).session == context.number), None)
 
 
-def _is_kept(request: PageRequest, context: SessionContext, part: Part) -> bool:
+def _is_stored(request: PageRequest, context: SessionContext, part: Part) -> bool:
+    """Return whether the store has a current ZIP of this part."""
     name = zip_name(request.site.office, context.number, part)
     return storage_key(name) in stored_bundles(request.site.auth.settings)

@@ -13,7 +13,7 @@ from office.outgoing.tables import outgoing
 from office.record.loader import account_in
 from office.record.minutes import submission as minutes
 from office.record.minutes.queries import minutes_of
-from office.record.minutes.rules import mark_of_all
+from office.record.minutes.rules import fingerprint_minutes
 from office.record.resolutions import submission as resolutions
 from office.record.resolutions.store import row_of, store_text
 from office.record.resolutions.sync import follow
@@ -43,7 +43,7 @@ def issue_all(data: Path) -> None:
         with papers.change() as tx:
             draft = [Piece(str(key), block) for key, block in enumerate(DRAFT)]
             store_text(tx.connection, row_of(tx.connection, 1, "nq").id, draft=draft)
-            seen = mark_of_all(minutes_of(tx.connection, account, "vi").entries)
+            seen = fingerprint_minutes(minutes_of(tx.connection, account, "vi").entries)
             chosen = {"seen": seen, "recipients": "Lưu: VT", "signers": {}}
             enqueue(tx.connection, minutes.SUBMIT, {"session": 1, **chosen}, owner="S1")
         # One after the other: a submitted resolution changes the minutes.
