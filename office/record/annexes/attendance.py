@@ -7,91 +7,101 @@ from typing import TYPE_CHECKING
 from hub.meeting.kinds import AttendanceKind
 from office.official.document import Paragraph, Style, Table
 from office.record.account import substitutes_at
-from office.record.annexes.contents import Section, Subject, number_rows, when
+from office.record.annexes.contents import AnnexContents, Section, format_time, number_rows
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
 
     from hub.record.shapes import AttendanceRecord, SittingRecord
-    from office.record.annexes.contents import Row, Telling
+    from office.record.annexes.contents import AnnexContext, TableRow
 
     Entries = dict[str, AttendanceRecord | None]
 
 UNKNOWN = "unknown"
 
 
-def attendance(told: Telling) -> Subject | None:
-    export = told.account.export
+def attendance(context: AnnexContext) -> AnnexContents | None:
+    """Return the annex on attendance, or None before the first sitting."""
+    export = context.account.export
     sittings = [sitting for sitting in export.sittings if sitting.opened_at]
     sittings.sort(key=lambda sitting: sitting.opened_at or "")
     if not sittings:
         return None
-    entries = [_entries(told, sitting) for sitting in sittings]
-    listed = {person for own in entries for person in own}
-    people = told.by_name(listed & told.account.delegates)
-    people += told.by_name(listed - told.account.delegates)
+    entries = [_entries(context, sitting) for sitting in sittings]
+    listed = {person for of_sitting in entries for person in of_sitting}
+    people = context.by_name(listed & context.account.delegates)
+    people += context.by_name(listed - context.account.delegates)
     opened = number_rows(
-        (sitting.title, when(sitting.opened_at), sitting.present, sitting.total)
+        (sitting.title, format_time(sitting.opened_at), sitting.present, sitting.total)
         for sitting in sittings
     )
-    figures = told.table("number sitting began present total", opened, (12, 70, 37, 23, 23))
+    figures = context.table("number sitting began present total", opened, (12, 70, 37, 23, 23))
     sections = (
-        Section(told.say("annexes.by_sitting"), (figures,)),
+        Section(context.translate("annexes.by_sitting"), (figures,)),
         Section(
-            told.say("annexes.by_delegate"), (_legend(told), _list(told, people, sittings, entries))
+            context.translate("annexes.by_delegate"),
+            (_legend(context), _delegate_table(context, people, sittings, entries)),
         ),
     )
     rows = (
-        _row(told, sitting, person, own.get(person))
-        for sitting, own in zip(sittings, entries, strict=True)
+        _row(context, sitting, person, of_sitting.get(person))
+        for sitting, of_sitting in zip(sittings, entries, strict=True)
         for person in people
-        if person in own
+        if person in of_sitting
     )
-    data = told.data("diem-danh", "attendance", "sitting name group attended at reason", rows)
-    title = told.say("annexes.attendance")
-    return Subject("attendance", "diem-danh", title, sections, (data,), (figures,))
+    data = context.data("diem-danh", "attendance", "sitting name group attended at reason", rows)
+    title = context.translate("annexes.attendance")
+    return AnnexContents("attendance", "diem-danh", title, sections, (data,), (figures,))
 
 
-def _legend(told: Telling) -> Paragraph:
+def _legend(context: AnnexContext) -> Paragraph:
+    """Return the paragraph that explains the signs in the table of delegates."""
+    t = context.translate
     meanings = (
-        f"{told.say(f'annexes.sign_{kind}')}: {told.say(f'annexes.attends_{kind}').lower()}"
+        f"{t(f'annexes.sign_{kind}')}: {t(f'annexes.attends_{kind}').lower()}"
         for kind in (*AttendanceKind, UNKNOWN)
     )
-    return Paragraph(told.say("annexes.legend", signs="; ".join(meanings)), Style.BASIS)
+    return Paragraph(t("annexes.legend", signs="; ".join(meanings)), Style.BASIS)
 
 
-def _entries(told: Telling, sitting: SittingRecord) -> Entries:
+def _entries(context: AnnexContext, sitting: SittingRecord) -> Entries:
     """Return how each delegate of that sitting attended, and each substitute who came."""
     recorded = {entry.person: entry for entry in sitting.attendance}
-    people = told.account.rolls[sitting.id].delegates | substitutes_at(sitting)
+    people = context.account.rolls[sitting.id].delegates | substitutes_at(sitting)
     return {person: recorded.get(person) for person in people}
 
 
-def _list(
-    told: Telling, people: list[str], sittings: list[SittingRecord], entries: list[Entries]
+def _delegate_table(
+    context: AnnexContext, people: list[str], sittings: list[SittingRecord], entries: list[Entries]
 ) -> Table:
+    """Return the table with a row for each person and a sign for each sitting."""
     rows = []
     for number, person in enumerate(people, 1):
         signs = (
-            told.say(f"annexes.sign_{_kind(own[person])}") if person in own else ""
-            for own in entries
+            context.translate(f"annexes.sign_{_kind(of_sitting[person])}")
+            if person in of_sitting
+            else ""
+            for of_sitting in entries
         )
         remarks = dict.fromkeys(
             remark
-            for sitting, own in zip(sittings, entries, strict=True)
-            for remark in _remarks(told, sitting, person, own.get(person))
+            for sitting, of_sitting in zip(sittings, entries, strict=True)
+            for remark in _remarks(context, sitting, person, of_sitting.get(person))
         )
-        rows.append((str(number), told.name(person), *signs, "; ".join(remarks)))
+        rows.append((str(number), context.name(person), *signs, "; ".join(remarks)))
     places = map(str, range(1, len(entries) + 1))
-    heads = (*told.heads("number name"), *places, *told.heads("reason"))
+    heads = (*context.heads("number name"), *places, *context.heads("reason"))
     return Table(heads, tuple(rows), (12, 52, *[10] * len(entries), 45))
 
 
-def _row(told: Telling, sitting: SittingRecord, person: str, entry: AttendanceRecord | None) -> Row:
-    kind = told.say(f"annexes.attends_{_kind(entry)}")
-    at = when(entry.at) if entry else ""
-    remarks = "; ".join(_remarks(told, sitting, person, entry))
-    return (sitting.title, told.name(person), told.group(person), kind, at, remarks)
+def _row(
+    context: AnnexContext, sitting: SittingRecord, person: str, entry: AttendanceRecord | None
+) -> TableRow:
+    """Return the spreadsheet's row for one person at one sitting."""
+    kind = context.translate(f"annexes.attends_{_kind(entry)}")
+    at = format_time(entry.at) if entry else ""
+    remarks = "; ".join(_remarks(context, sitting, person, entry))
+    return (sitting.title, context.name(person), context.group(person), kind, at, remarks)
 
 
 def _kind(entry: AttendanceRecord | None) -> str:
@@ -99,12 +109,13 @@ def _kind(entry: AttendanceRecord | None) -> str:
 
 
 def _remarks(
-    told: Telling, sitting: SittingRecord, person: str, entry: AttendanceRecord | None
+    context: AnnexContext, sitting: SittingRecord, person: str, entry: AttendanceRecord | None
 ) -> Iterator[str]:
-    if entry and (whom := told.account.represented_by(person, sitting.id)):
-        yield told.say("annexes.stands_in", whom=whom)
+    """Yield whom a person stood in for, their reason, and any change of their mandate."""
+    if entry and (whom := context.account.represented_by(person, sitting.id)):
+        yield context.translate("annexes.stands_in", whom=whom)
     if entry and entry.reason:
         yield entry.reason
-    for change in told.account.rolls[sitting.id].changes:
+    for change in context.account.rolls[sitting.id].changes:
         if change.person == person:
-            yield told.say(f"annexes.mandate_{change.kind}")
+            yield context.translate(f"annexes.mandate_{change.kind}")

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from msgspec import Struct
 from msgspec.structs import replace
@@ -18,25 +18,32 @@ from office.official.files import place_of
 from office.outgoing.operations import State, active_edition, give_back
 from office.outgoing.recipients import addressees
 from office.outgoing.series import EXTRACT
-from office.outgoing.tables import outgoing
+from office.outgoing.store import list_papers
+from office.outgoing.tables import OutgoingPaper, outgoing
 from office.paperwork.corrections import replacement_note
 from office.paperwork.secrecy import erase_papers
 from office.paperwork.signers import choose_signers
 from office.paperwork.store import load_editions
 from office.paperwork.submitting import submit_typeset, typesetting
-from office.record.annexes.extracts import SUBJECT, extract_of, places_of, source_of, subject_of
+from office.record.annexes.extracts import (
+    SUBJECT,
+    extract_of,
+    load_issued_minutes,
+    places_of,
+    subject_of,
+)
 from office.record.loader import account_in
 from office.record.minutes.files import final_lines
 
 if TYPE_CHECKING:
     from collections.abc import Collection
 
-    from sqlalchemy import ColumnElement, Connection, Row
+    from sqlalchemy import ColumnElement, Connection
 
     from office.kit.changes import Change
     from office.official.document import Official
     from office.record.account import Account, Decision
-    from office.record.annexes.extracts import Source
+    from office.record.annexes.extracts import IssuedMinutes
 
 
 class SubmitArgs(Struct, frozen=True):
@@ -48,14 +55,16 @@ class SubmitArgs(Struct, frozen=True):
 
 
 def of_session(session: int, item: str = "") -> ColumnElement[bool]:
+    """Return the condition that a paper is an extract of a session, or of one of its items."""
     start = f"{SUBJECT}{session}:{item and f'{item}:'}"
     return outgoing.c.subject.startswith(start, autoescape=True)
 
 
-def papers_of(connection: Connection, account: Account, source: Source) -> dict[Decision, Row[Any]]:
+def papers_of(
+    connection: Connection, account: Account, source: IssuedMinutes
+) -> dict[Decision, OutgoingPaper]:
     """Return the last paper of each extract from the minutes as they stand."""
-    query = select(outgoing).where(of_session(account.session)).order_by(outgoing.c.id)
-    last = {row.subject: row for row in connection.execute(query)}
+    last = {paper.subject: paper for paper in list_papers(connection, of_session(account.session))}
     named = {
         decision: subject_of(source, decision) for decision in account.decisions if source.paper
     }
@@ -63,7 +72,7 @@ def papers_of(connection: Connection, account: Account, source: Source) -> dict[
 
 
 def take_back(tx: Change, session: int) -> None:
-    """Return those on their way, because the minutes that they quote have changed."""
+    """Send back a session's unissued extracts, because the minutes that they quote changed."""
     waiting = outgoing.c.state.in_((State.SIGNING, State.SIGNED))
     query = select(outgoing.c.id).where(of_session(session), waiting)
     for paper in tx.connection.scalars(query).all():
@@ -71,6 +80,7 @@ def take_back(tx: Change, session: int) -> None:
 
 
 def forget(tx: Change, session: int, items: Collection[str]) -> None:
+    """Erase the extracts of items that were marked as state secrets."""
     for item in items:
         query = select(outgoing.c.subject).where(of_session(session, item))
         if subjects := set(tx.connection.scalars(query)):
@@ -78,9 +88,10 @@ def forget(tx: Change, session: int, items: Collection[str]) -> None:
 
 
 def _submit_all(job: Job[SubmitArgs]) -> Outcome:
+    """Make and submit each extract that the job names."""
     session = job.args.session
     with job.office.connect() as connection:
-        source = source_of(connection, session)
+        source = load_issued_minutes(connection, session)
     if source.paper is None:
         raise UserError("annexes.not_issued")
     account = account_in(job.settings, job.office, session)
@@ -96,9 +107,13 @@ def _submit_all(job: Job[SubmitArgs]) -> Outcome:
 
 
 def _completed(
-    job: Job[SubmitArgs], account: Account, source: Source, decision: Decision, paper: Official
+    job: Job[SubmitArgs],
+    account: Account,
+    source: IssuedMinutes,
+    decision: Decision,
+    paper: Official,
 ) -> Official:
-    """Add the chosen signer and recipients, and name the numbered extract that it replaces."""
+    """Return an extract with its chosen signer and recipients, and a note on any it replaces."""
     places = places_of(account, source, paper.language)
     signers = choose_signers(places, {"secretary": job.args.secretary})
     if not signers[0].person:
@@ -120,8 +135,13 @@ def _completed(
 
 
 def _submit(
-    job: Job[SubmitArgs], account: Account, source: Source, decision: Decision, paper: Official
+    job: Job[SubmitArgs],
+    account: Account,
+    source: IssuedMinutes,
+    decision: Decision,
+    paper: Official,
 ) -> None:
+    """Typeset an extract and submit it, unless that is done. Refuse if the minutes changed."""
     number, item = source.paper and source.paper.notation, account.items[decision.item]
     title = text(paper.language, "annexes.extract_name", number=number, title=item.title)
     subject, session = subject_of(source, decision), account.session
@@ -131,7 +151,7 @@ def _submit(
     ):
         job.require_lease(tx.connection)
         refuse_paper_item(tx, session, decision.item)
-        now = source_of(tx.connection, session)
+        now = load_issued_minutes(tx.connection, session)
         if now.paper is None or subject_of(now, decision) != subject:
             raise UserError("changed_meanwhile")
         if not active_edition(tx.connection, subject):

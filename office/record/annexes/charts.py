@@ -22,6 +22,7 @@ LABELS, BAR = 560, 730
 
 
 def png_of(drawing: Drawing) -> bytes:
+    """Draw a seat plan or a chart, and return it as PNG."""
     picture = _plan(drawing) if isinstance(drawing, Seats) else _chart(drawing)
     picture.save(result := io.BytesIO(), "PNG", compress_level=3)
     return result.getvalue()
@@ -33,6 +34,7 @@ def font(size: int) -> ImageFont.FreeTypeFont:
 
 
 def _cut(words: str, size: int, room: float) -> str:
+    """Shorten a text with an ellipsis until it fits into `room` pixels."""
     words = printable(" ".join(words.split())[:120], "official")
     while len(words) > 1 and font(size).getlength(words) > room:
         words = words[:-2] + "…"
@@ -79,6 +81,7 @@ def _hall(
 
 
 def _mark(pen: ImageDraw.ImageDraw, x: float, y: float, radius: float, mark: Mark) -> None:
+    """Draw the symbol for a mark, centred on a point."""
     box, stroke = (x - radius, y - radius, x + radius, y + radius), max(1, round(radius / 6))
     if mark is Mark.EMPTY:
         pen.circle((x, y), radius / 3, GREY)

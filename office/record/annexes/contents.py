@@ -17,7 +17,7 @@ if TYPE_CHECKING:
 
     from office.record.account import Account
 
-Row = tuple[str | int, ...]
+TableRow = tuple[str | int, ...]
 
 
 class Mark(StrEnum):
@@ -32,7 +32,7 @@ class Mark(StrEnum):
 
 
 class Seats(Struct, frozen=True):
-    """The hall's plan with a mark on each seat: x, y, label, mark."""
+    """The hall's seat plan. Each seat is its x, y, label and mark."""
 
     name: str
     description: str
@@ -41,7 +41,7 @@ class Seats(Struct, frozen=True):
 
 
 class Chart(Struct, frozen=True):
-    """Bars: label, value, and the value in words."""
+    """A bar chart. Each bar is its label, its value, and the value in words."""
 
     name: str
     description: str
@@ -53,60 +53,67 @@ Content = Paragraph | Table | Drawing
 
 
 class Section(Struct, frozen=True):
-    """`brief` stands on paper in place of contents that would only repeat themselves."""
+    """A part of an annex. On paper, `brief` replaces contents that repeat an earlier part."""
 
     title: str
     contents: tuple[Content, ...]
     brief: tuple[Content, ...] = ()
 
 
-class Data(Struct, frozen=True):
-    """A table for a spreadsheet; `name` is that of its files."""
+class Spreadsheet(Struct, frozen=True):
+    """A table that is offered as a spreadsheet. `name` is that of its files."""
 
     name: str
     title: str
     heads: tuple[str, ...]
-    rows: tuple[Row, ...]
+    rows: tuple[TableRow, ...]
 
 
-class Subject(Struct, frozen=True):
+class AnnexContents(Struct, frozen=True):
     """One annex. `press` holds only what the public may see; its last table may be cut short."""
 
     key: str
     name: str  # of its files
     title: str
     sections: tuple[Section, ...]
-    data: tuple[Data, ...]
+    data: tuple[Spreadsheet, ...]
     press: tuple[Content, ...]
 
 
-class Telling:
-    """An account in one language."""
+class AnnexContext:
+    """An account and a language, with the helpers that all annexes use."""
 
     def __init__(self, account: Account, language: str) -> None:
         self.account, self.language = account, language
         self._groups = {group.id: group.name for group in account.export.groups}
 
-    def say(self, key: str, /, **values: object) -> str:
+    def translate(self, key: str, /, **values: object) -> str:
         return text(self.language, key, **values)
 
     def heads(self, names: str) -> tuple[str, ...]:
-        return tuple(self.say(f"annexes.head_{name}") for name in names.split())
+        """Return column headings for names that are separated by spaces."""
+        return tuple(self.translate(f"annexes.head_{name}") for name in names.split())
 
-    def table(self, heads: str, rows: Iterable[Row], widths: Sequence[float] = ()) -> Table:
+    def table(self, heads: str, rows: Iterable[TableRow], widths: Sequence[float] = ()) -> Table:
+        """Return a table for paper. `heads` is as for `heads`, and `widths` are relative."""
         written = tuple(tuple(map(str, row)) for row in rows)
         return Table(self.heads(heads), written, tuple(widths))
 
-    def data(self, name: str, key: str, heads: str, rows: Iterable[Row]) -> Data:
-        return Data(name, self.say(f"annexes.table_{key}"), self.heads(heads), tuple(rows))
+    def data(self, name: str, key: str, heads: str, rows: Iterable[TableRow]) -> Spreadsheet:
+        """Return a spreadsheet with the file name `name`, and the title for `key`."""
+        return Spreadsheet(
+            name, self.translate(f"annexes.table_{key}"), self.heads(heads), tuple(rows)
+        )
 
     def name(self, person: str) -> str:
         return self.account.distinct_name(person)
 
     def by_name(self, people: Iterable[str]) -> list[str]:
+        """Sort people's ids by their names."""
         return sorted(people, key=lambda person: (sort_key(self.account.name_of(person)), person))
 
     def group(self, person: str) -> str:
+        """Return the name of a person's delegate group, or nothing."""
         known = self.account.people.get(person)
         return self._groups.get(known.group or "", "") if known else ""
 
@@ -115,12 +122,15 @@ class Telling:
         result: dict[str, list[str]] = {name: [] for name in (*self._groups.values(), "")}
         for person in people:
             result[self.group(person)].append(person)
-        return {name or self.say("annexes.no_group"): own for name, own in result.items() if own}
+        return {
+            name or self.translate("annexes.no_group"): own for name, own in result.items() if own
+        }
 
 
-def when(moment: str | None) -> str:
+def format_time(moment: str | None) -> str:
     return f"{to_local_time(moment):%H:%M %d/%m/%Y}" if moment else ""
 
 
-def number_rows(rows: Iterable[Row]) -> list[Row]:
+def number_rows(rows: Iterable[TableRow]) -> list[TableRow]:
+    """Put a running number before each row."""
     return [(number, *row) for number, row in enumerate(rows, 1)]

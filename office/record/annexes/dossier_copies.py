@@ -1,4 +1,4 @@
-"""Returns each signed and numbered extract to the dossier of its item."""
+"""Files each signed and numbered extract in the dossier of its item."""
 
 from __future__ import annotations
 
@@ -11,12 +11,14 @@ from hub.catalogue import text
 from office.documents.access import select_versions
 from office.documents.filing import file_issued, issue_when_ready
 from office.documents.pipeline.erasure import HUB
-from office.documents.tables import documents, renditions
+from office.documents.tables import VersionDetails, documents, renditions
 from office.kit.changes import change
+from office.kit.database.records import fetch_first
 from office.kit.jobs import Job, JobKind, enqueue
 from office.kit.jobs.args import PaperArgs
 from office.outgoing import operations as outgoing_operations
-from office.outgoing.tables import outgoing
+from office.outgoing.store import find_paper
+from office.outgoing.tables import OutgoingPaper, outgoing
 from office.record.annexes.certification import take_back
 from office.record.annexes.extracts import SUBJECT, decision_in
 from office.record.annexes.tables import extracts
@@ -27,7 +29,9 @@ if TYPE_CHECKING:
 _MINUTES = re.compile(r"minutes:(\d+)(:correction:\d+)?")
 
 
-def on_issue(tx: Change, paper: Row[Any]) -> None:
+def on_issue(tx: Change, row: Row[Any]) -> None:
+    """Queue the filing of an issued extract. Issued minutes send back the unissued extracts."""
+    paper = OutgoingPaper.from_row(row)
     if match := _MINUTES.fullmatch(paper.subject):
         take_back(tx, int(match[1]))
     elif paper.subject.startswith(SUBJECT):
@@ -38,30 +42,28 @@ def _file(job: Job[PaperArgs]) -> None:
     """File the signed PDF; once it has its pages, issue it to the dossier's readers."""
     with change(job.office, HUB, job.now) as tx:
         job.require_lease(tx.connection)
-        query = select(outgoing).filter_by(
-            id=job.args.paper, state=outgoing_operations.State.ISSUED
-        )
-        paper = tx.connection.execute(query).first()
+        is_issued = outgoing.c.state == outgoing_operations.State.ISSUED
+        paper = find_paper(tx.connection, job.args.paper, is_issued)
         if paper is None or not paper.pdf:  # annulled, or forgotten as a secret
             return
         filed = (documents.c.id == _document(tx, paper)) & (renditions.c.source == paper.pdf)
-        version = tx.connection.execute(select_versions(filed)).first()
+        version = fetch_first(tx.connection, VersionDetails, select_versions(filed))
         issue_when_ready(tx, version, FILE_EXTRACTS, job.args)
 
 
-def _document(tx: Change, paper: Row[Any]) -> int:
-    """Return the extract's document, with a version for this paper."""
+def _document(tx: Change, paper: OutgoingPaper) -> int:
+    """File a paper as a version of its extract's document if it is not yet, and return that."""
     item, vote = decision_in(paper.subject)
-    own = {"session": paper.session, "item": item, "vote": vote}
-    existing = tx.connection.execute(select(extracts).filter_by(**own)).first()
+    identity = {"session": paper.session, "item": item, "vote": vote}
+    existing = tx.connection.execute(select(extracts).filter_by(**identity)).first()
     if existing and existing.digest == paper.pdf:
         return int(existing.document)
     filed = select(documents.c.id).filter_by(id=existing.document if existing else None)
     document = tx.connection.scalar(filed)
     reason = text("vi", "annexes.extract_newer")
     document, _ = file_issued(tx, paper, document, reason, session=paper.session, item=item)
-    tx.connection.execute(extracts.delete().filter_by(**own))
-    tx.connection.execute(extracts.insert().values(document=document, digest=paper.pdf, **own))
+    tx.connection.execute(extracts.delete().filter_by(**identity))
+    tx.connection.execute(extracts.insert().values(document=document, digest=paper.pdf, **identity))
     return document
 
 

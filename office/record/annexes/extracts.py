@@ -3,16 +3,17 @@
 from __future__ import annotations
 
 from itertools import groupby
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import TYPE_CHECKING, NamedTuple
 
 from msgspec.structs import replace
-from sqlalchemy import Row, select
+from sqlalchemy import select
 
 from hub.catalogue import text
 from office.official.document import Paragraph, Signer, Style
 from office.official.texts import dated
 from office.outgoing.operations import State
-from office.outgoing.tables import outgoing, signers
+from office.outgoing.store import list_papers
+from office.outgoing.tables import OutgoingPaper, outgoing, signers
 from office.paperwork.signers import Places, choose_signers, extract_signers
 from office.record.annexes.files import sheet_of
 from office.record.drafting.lines import as_clause
@@ -31,33 +32,35 @@ GAP = Paragraph("[…]")
 SUBJECT = "extract:"
 
 
-class Source(NamedTuple):
-    """The issued minutes, if there are any, with their corrections and who signed them."""
+class IssuedMinutes(NamedTuple):
+    """The issued minutes, if there are any, with their corrections' numbers and their signers."""
 
-    paper: Row[Any] | None = None
+    paper: OutgoingPaper | None = None
     corrections: tuple[str, ...] = ()
     signers: tuple[Signer, ...] = ()
 
 
-def source_of(connection: Connection, session: int) -> Source:
+def load_issued_minutes(connection: Connection, session: int) -> IssuedMinutes:
     subject = f"minutes:{session}"
-    issued = select(outgoing).filter_by(session=session, state=State.ISSUED).order_by(outgoing.c.id)
-    papers = connection.execute(issued).all()
+    papers = list_papers(
+        connection, outgoing.c.session == session, outgoing.c.state == State.ISSUED
+    )
     paper = next((row for row in papers if row.subject == subject), None)
     if paper is None:
-        return Source()
+        return IssuedMinutes()
     later = (row for row in papers if row.id > paper.id)
     corrections = (
         row.notation for row in later if row.subject.startswith(f"{subject}:correction:")
     )
     query = select(*signers.c["field", "capacity", "name", "person"]).filter_by(outgoing=paper.id)
     signed = (Signer(*row) for row in connection.execute(query.order_by(signers.c.id)))
-    return Source(paper, tuple(corrections), tuple(signed))
+    return IssuedMinutes(paper, tuple(corrections), tuple(signed))
 
 
-def subject_of(source: Source, decision: Decision) -> str:
-    """Name an extract as an outgoing paper. Corrected minutes need another one."""
-    paper: Any = source.paper
+def subject_of(source: IssuedMinutes, decision: Decision) -> str:
+    """Return the subject of an extract's outgoing paper. It changes with each correction."""
+    paper = source.paper
+    assert paper is not None, "only issued minutes have true extracts"
     edition = "+".join((str(paper.id), *source.corrections))
     return f"{SUBJECT}{paper.session}:{decision.item}:{decision.vote}:{edition}"
 
@@ -73,9 +76,13 @@ def file_name(account: Account, decision: Decision) -> str:
 
 
 def extract_of(
-    account: Account, decision: Decision, lines: Sequence[DraftLine], source: Source, language: str
+    account: Account,
+    decision: Decision,
+    lines: Sequence[DraftLine],
+    source: IssuedMinutes,
+    language: str,
 ) -> Official:
-    """Return the extract; `lines` are the minutes with the changes made by hand."""
+    """Return the extract of a decision. `lines` are the minutes with their manual edits."""
     blocks = (_opening(account, decision, source, language), *_quoted(account, decision, lines))
     if any(line.key == f"list:{decision.vote}" for line in lines):
         listed = text(language, "annexes.extract_listed", place=account.places[decision.item])
@@ -85,7 +92,7 @@ def extract_of(
     if source.paper is None:
         marks = text(language, "minutes.mark_draft"), paper.mark
         return replace(paper, mark=" · ".join(filter(None, marks)))
-    named = {"number": source.paper.notation, "day": dated(source.paper.day, language)}
+    named = _number_and_day(source.paper, language)
     title = text(language, "annexes.extract_title", session=paper.title, **named)
     if names := "; ".join(
         f"{signer.capacity.capitalize()}: {signer.name}" for signer in source.signers
@@ -94,16 +101,25 @@ def extract_of(
     return replace(paper, kind=text(language, "annexes.extract_true"), title=title, blocks=blocks)
 
 
-def places_of(account: Account, source: Source, language: str) -> Places:
+def places_of(account: Account, source: IssuedMinutes, language: str) -> Places:
+    """Return the people who may sign an extract, by signature field."""
     return extract_signers(account.export, {signer.person for signer in source.signers}, language)
 
 
-def _opening(account: Account, decision: Decision, source: Source, language: str) -> Paragraph:
+def _number_and_day(minutes: OutgoingPaper, language: str) -> dict[str, str]:
+    assert minutes.day is not None, "issued minutes have their day"
+    return {"number": minutes.notation, "day": dated(minutes.day, language)}
+
+
+def _opening(
+    account: Account, decision: Decision, source: IssuedMinutes, language: str
+) -> Paragraph:
+    """Return the paragraph that says from which minutes, and on which item, the extract is."""
     title = as_clause(account.items[decision.item].title)
     item = {"place": account.places[decision.item], "title": title}
     if source.paper is None:
         return Paragraph(text(language, "annexes.extract_from_draft", **item), Style.BASIS)
-    named = {"number": source.paper.notation, "day": dated(source.paper.day, language)}
+    named = _number_and_day(source.paper, language)
     words = text(language, "annexes.extract_from", **named, **item)
     if numbers := ", ".join(source.corrections):
         words += " " + text(language, "annexes.extract_corrected", numbers=numbers)
@@ -113,7 +129,10 @@ def _opening(account: Account, decision: Decision, source: Source, language: str
 def _quoted(
     account: Account, decision: Decision, lines: Sequence[DraftLine]
 ) -> Iterator[Paragraph]:
-    """The line that lists what else a vote decided stays out: it belongs to other dossiers."""
+    """Yield the minutes' lines on a decision and its sittings, with a gap mark between runs.
+
+    The line that lists what else a vote decided is left out: it belongs to other dossiers.
+    """
     steps = [happening for happening in account.happenings if decision.vote == happening.vote]
     held = {step.sitting for step in steps if step.name == "VoteOpened"}
     held |= {
@@ -129,8 +148,8 @@ def _quoted(
     numbered = f"sheet:{decision.vote}:", f"halt:{decision.vote}:"
 
     def belongs(line: DraftLine) -> bool:
-        own = line.item == decision.item and not line.key.startswith("list:")
-        return own or line.key in keys or line.key.startswith(numbered)
+        is_of_item = line.item == decision.item and not line.key.startswith("list:")
+        return is_of_item or line.key in keys or line.key.startswith(numbered)
 
     written = (line for line in lines if line.text)
     for place, (quoted, run) in enumerate(groupby(written, belongs)):

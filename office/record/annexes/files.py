@@ -1,4 +1,7 @@
-"""The annexes as parts of the minutes and as files. Whatever draws or writes is for a child."""
+"""Makes the annexes as parts of the minutes and as files.
+
+Whatever draws or typesets is meant to run in a child process.
+"""
 
 from __future__ import annotations
 
@@ -14,7 +17,7 @@ from office.official.files import official_pdf
 from office.record.account import Part, to_local_time
 from office.record.annexes.attendance import attendance
 from office.record.annexes.ballot_counts import counting
-from office.record.annexes.contents import Telling
+from office.record.annexes.contents import AnnexContext
 from office.record.annexes.questioning import questioning
 from office.record.annexes.speeches import speaking
 from office.record.annexes.votes import votes
@@ -24,16 +27,16 @@ if TYPE_CHECKING:
 
     from office.official.document import Block
     from office.record.account import Account
-    from office.record.annexes.contents import Content, Data, Drawing, Subject
+    from office.record.annexes.contents import AnnexContents, Content, Drawing, Spreadsheet
 
 PRESS = "-bao-chi"
 PRESS_ROWS = 40  # more never fit on a page
 
 
-def subjects_of(account: Account, language: str) -> list[Subject]:
-    """Return the annexes that have something to tell."""
-    told = Telling(account, language)
-    result = (make(told) for make in (attendance, votes, counting, questioning, speaking))
+def subjects_of(account: Account, language: str) -> list[AnnexContents]:
+    """Return the contents of each annex that is not empty."""
+    context = AnnexContext(account, language)
+    result = (make(context) for make in (attendance, votes, counting, questioning, speaking))
     return [subject for subject in result if subject]
 
 
@@ -51,7 +54,7 @@ def annex_files(account: Account, language: str) -> Iterator[tuple[str, bytes]]:
 
 
 def makers_of(account: Account, language: str) -> dict[str, partial[bytes]]:
-    """Return by the name of each file what makes it; it can be handed to `make_file`."""
+    """Return a function that makes each file, by its name. It can be passed to `make_file`."""
     export, makers = account.export, dict[str, partial[bytes]]()
     note = " · ".join(filter(None, (export.session.name, export.mark)))
     for subject in subjects_of(account, language):
@@ -80,6 +83,7 @@ def sheet_of(account: Account, language: str, kind: str, blocks: Iterable[Block]
 
 
 def render_drawing(drawing: Drawing) -> bytes:
+    """Return a drawing as PNG. The imaging library is only imported when it is needed."""
     from office.record.annexes.charts import png_of
 
     return png_of(drawing)
@@ -91,7 +95,8 @@ def _block(content: Content) -> Block:
     return Picture(render_drawing(content), content.description)
 
 
-def _blocks(subject: Subject) -> tuple[Block, ...]:
+def _blocks(subject: AnnexContents) -> tuple[Block, ...]:
+    """Return an annex as it is printed: each section's heading and contents."""
     return tuple(
         _block(content)
         for section in subject.sections
@@ -102,11 +107,13 @@ def _blocks(subject: Subject) -> tuple[Block, ...]:
     )
 
 
-def _whole(paper: Official, subject: Subject) -> bytes:
+def _whole(paper: Official, subject: AnnexContents) -> bytes:
+    """Return a whole annex as PDF."""
     return official_pdf(replace(paper, blocks=_blocks(subject)))
 
 
 def _press(paper: Official, contents: tuple[Content, ...]) -> bytes:
+    """Return the page for the press as PDF, with its tables shortened until it fits."""
     from office.official.pdf.paper import as_pdf
 
     blocks = tuple(map(_block, contents))
@@ -115,7 +122,7 @@ def _press(paper: Official, contents: tuple[Content, ...]) -> bytes:
 
 
 def _cut(blocks: tuple[Block, ...], rows: int, language: str) -> tuple[Block, ...]:
-    """Return the blocks with no more than so many rows in a table, and say what is left out."""
+    """Shorten each table to so many rows, and add a note on how many are left out."""
     cut: list[Block] = []
     for block in blocks:
         if isinstance(block, Table) and len(block.rows) > rows:
@@ -126,13 +133,13 @@ def _cut(blocks: tuple[Block, ...], rows: int, language: str) -> tuple[Block, ..
     return tuple(cut)
 
 
-def _xlsx(data: Data, note: str) -> bytes:
+def _xlsx(data: Spreadsheet, note: str) -> bytes:
     from office.kit.export import Export, as_xlsx
 
     return as_xlsx(Export(data.title, note, data.heads, data.rows))
 
 
-def _csv(data: Data, mark: str) -> bytes:
+def _csv(data: Spreadsheet, mark: str) -> bytes:
     from hub.record.question_tables import as_csv
 
     rows = (data.heads, *data.rows, *([(mark,)] if mark else ()))

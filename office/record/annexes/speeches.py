@@ -6,11 +6,11 @@ from collections import defaultdict
 from typing import TYPE_CHECKING, NamedTuple
 
 from office.kit.formats import format_duration
-from office.record.annexes.contents import Chart, Section, Subject, number_rows
+from office.record.annexes.contents import AnnexContents, Chart, Section, number_rows
 
 if TYPE_CHECKING:
     from office.official.document import Table
-    from office.record.annexes.contents import Telling
+    from office.record.annexes.contents import AnnexContext
 
 BARS = 20
 
@@ -21,59 +21,63 @@ class SpeakingTime(NamedTuple):
     seconds: int
 
 
-def speaking(told: Telling) -> Subject | None:
+def speaking(context: AnnexContext) -> AnnexContents | None:
+    """Return the annex on speaking times, or None if no speech has ended."""
     speeches: dict[str, list[int]] = defaultdict(list)
-    for speech in told.account.export.speeches:
+    for speech in context.account.export.speeches:
         if speech.spoken_ms is not None:
             speeches[speech.person].append(round(speech.spoken_ms / 1000))
     if not speeches:
         return None
-    people = _summed({told.name(person): own for person, own in speeches.items()})
+    people = _summed({context.name(person): lengths for person, lengths in speeches.items()})
     delegates = (
         person.id
-        for person in told.account.export.people
-        if person.id in told.account.delegates and person.id in speeches
+        for person in context.account.export.people
+        if person.id in context.account.delegates and person.id in speeches
     )
-    members = told.groups(delegates).items()
-    groups = _summed({name: [s for value in own for s in speeches[value]] for name, own in members})
+    members = context.groups(delegates).items()
+    groups = _summed(
+        {name: [length for person in ids for length in speeches[person]] for name, ids in members}
+    )
     sections, data = [], []
     for key, head, name, sums in (
         ("speakers", "name", "phat-bieu-theo-nguoi", people),
         ("speaking_groups", "group", "phat-bieu-theo-to", groups),
     ):
         if sums:
-            data.append(told.data(name, key, f"number {head} turns seconds", number_rows(sums)))
-            contents = (_chart(told, name, sums[:BARS]), _table(told, head, sums))
+            data.append(context.data(name, key, f"number {head} turns seconds", number_rows(sums)))
+            contents = (_chart(context, name, sums[:BARS]), _table(context, head, sums))
             sections.append(Section(data[-1].title, contents))
-    press = (_chart(told, "", people[: BARS // 2]), _table(told, "name", people))
-    title = told.say("annexes.speaking")
-    return Subject("speaking", "phat-bieu", title, tuple(sections), tuple(data), press)
+    press = (_chart(context, "", people[: BARS // 2]), _table(context, "name", people))
+    title = context.translate("annexes.speaking")
+    return AnnexContents("speaking", "phat-bieu", title, tuple(sections), tuple(data), press)
 
 
 def _summed(lengths: dict[str, list[int]]) -> list[SpeakingTime]:
-    sums = (SpeakingTime(name, len(own), sum(own)) for name, own in lengths.items())
+    """Return each name's number of speeches and total seconds, the longest first."""
+    sums = (SpeakingTime(name, len(seconds), sum(seconds)) for name, seconds in lengths.items())
     return sorted(sums, key=lambda speaking_time: -speaking_time.seconds)
 
 
-def _chart(told: Telling, name: str, sums: list[SpeakingTime]) -> Chart:
+def _chart(context: AnnexContext, name: str, sums: list[SpeakingTime]) -> Chart:
     bars = tuple(
         (
             speaking_time.name,
             speaking_time.seconds,
-            format_duration(told.language, speaking_time.seconds),
+            format_duration(context.language, speaking_time.seconds),
         )
         for speaking_time in sums
     )
-    return Chart(name, told.say("annexes.chart_of", count=len(bars)), bars)
+    return Chart(name, context.translate("annexes.chart_of", count=len(bars)), bars)
 
 
-def _table(told: Telling, head: str, sums: list[SpeakingTime]) -> Table:
+def _table(context: AnnexContext, head: str, sums: list[SpeakingTime]) -> Table:
     rows = number_rows(
         (
             speaking_time.name,
             speaking_time.turns,
-            format_duration(told.language, speaking_time.seconds),
+            format_duration(context.language, speaking_time.seconds),
         )
         for speaking_time in sums
     )
-    return told.table(f"number {head} turns length", rows, (12, 90, 23, 40))
+    return context.table(f"number {head} turns length", rows, (12, 90, 23, 40))

@@ -18,14 +18,15 @@ from office.kit.rendering import render
 from office.kit.roles import RECORD_KEEPERS, RECORD_READERS
 from office.official.files import official_docx, official_pdf
 from office.outgoing.operations import STANDING
+from office.outgoing.tables import OutgoingPaper
 from office.record.annexes.certification import SUBMIT, SubmitArgs, of_session, papers_of
 from office.record.annexes.contents import Chart, Seats
 from office.record.annexes.extracts import (
     SUBJECT,
     extract_of,
     file_name,
+    load_issued_minutes,
     places_of,
-    source_of,
     subject_of,
 )
 from office.record.annexes.files import PRESS, makers_of, render_drawing, subjects_of
@@ -49,6 +50,7 @@ WRITERS = {"pdf": official_pdf, "docx": official_docx}
 
 
 def index(request: PageRequest) -> Response:
+    """Show a session's annexes, and the state of each decision's extract."""
     context = get_session(request)
     account = account_for(request, context.number)
     return render(
@@ -60,22 +62,28 @@ def index(request: PageRequest) -> Response:
         issuing=load_chosen(request, of_session(context.number)),
         press=PRESS,
         file_name=file_name,
-        **_of_extracts(request, context, account),
+        **_extract_values(request, context, account),
     )
 
 
-def paper_page(request: PageRequest, paper: Row[Any]) -> str | None:
-    reads = request.user.roles_in(paper.session) & RECORD_READERS
-    return chosen_path(paper) if reads and paper.subject.startswith(SUBJECT) else None
+def paper_page(request: PageRequest, row: Row[Any]) -> str | None:
+    """Return this page's address for an extract, if the user may read the session's record."""
+    paper = OutgoingPaper.from_row(row)
+    may_read = request.user.roles_in(paper.session) & RECORD_READERS
+    return chosen_path(paper) if may_read and paper.subject.startswith(SUBJECT) else None
 
 
-def _of_extracts(request: PageRequest, context: SessionContext, account: Account) -> dict[str, Any]:
-    """`due` holds the subjects of those that the visitor may submit."""
+def _extract_values(
+    request: PageRequest, context: SessionContext, account: Account
+) -> dict[str, Any]:
+    """Return the template's values for extracts. `due` has those that the user may submit."""
     filed = select(*extracts.c["item", "vote"]).filter_by(session=context.number)
     with request.site.office.connect() as connection:
-        source = source_of(connection, context.number)
-        there = connection.execute(filed.join(documents, documents.c.id == extracts.c.document))
-        dossiers = {(item, vote): item_path(context.number, item) for item, vote in there}
+        source = load_issued_minutes(connection, context.number)
+        filed_rows = connection.execute(
+            filed.join(documents, documents.c.id == extracts.c.document)
+        )
+        dossiers = {(item, vote): item_path(context.number, item) for item, vote in filed_rows}
         papers, jobs = (
             papers_of(connection, account, source),
             recent_jobs(connection, request, [SUBMIT], session=context.number),
@@ -89,7 +97,7 @@ def _of_extracts(request: PageRequest, context: SessionContext, account: Account
 
 
 def certify(request: PageRequest) -> Response:
-    """Queue the ticked extracts; the job checks each again."""
+    """Queue the submission of the ticked extracts. The job checks each again."""
     context, subjects = get_session(request), list(request.form_lists.get("extract", ()))
     if not context.roles & RECORD_KEEPERS:
         raise UserError("doors.not_allowed")
@@ -105,6 +113,7 @@ def certify(request: PageRequest) -> Response:
 
 
 def file(request: PageRequest) -> Response:
+    """Send an annex as PDF or spreadsheet."""
     name = request.path["file"]
     account = account_for(request, get_session(request).number)
     if make := makers_of(account, request.user.language).get(name):
@@ -113,6 +122,7 @@ def file(request: PageRequest) -> Response:
 
 
 def picture(request: PageRequest) -> Response:
+    """Send a seat plan or chart as PNG."""
     name = request.path["file"]
     subjects = subjects_of(account_for(request, get_session(request).number), request.user.language)
     for entry in (
@@ -127,6 +137,7 @@ def picture(request: PageRequest) -> Response:
 
 
 def extract(request: PageRequest) -> Response:
+    """Send the unsigned extract of a decision as PDF or DOCX."""
     session, settings = get_session(request).number, request.site.auth.settings
     account = account_for(request, session)
     name, _, kind = request.path["file"].rpartition(".")
@@ -136,7 +147,7 @@ def extract(request: PageRequest) -> Response:
     if decision is None or kind not in WRITERS:
         raise NotFound
     with request.site.office.connect() as connection:
-        source = source_of(connection, session)
+        source = load_issued_minutes(connection, session)
     lines = final_lines(settings, request.site.office, session, account)
     paper = extract_of(account, decision, lines, source, settings.language)
     return download(request, make_file(WRITERS[kind], paper), request.path["file"])

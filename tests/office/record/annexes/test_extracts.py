@@ -3,7 +3,7 @@
 from msgspec.structs import replace
 
 from office.record.account import Decision
-from office.record.annexes.extracts import Source, extract_of
+from office.record.annexes.extracts import IssuedMinutes, extract_of
 from office.record.drafting import draft
 from tests.office.record.accounts import account_of
 from tests.office.record.test_drafting import discussing, spoken
@@ -17,7 +17,7 @@ def test_a_draft_adopted_on_a_list_gets_the_vote_in_the_final_words_without_the_
     decision = Decision("3", vote, passed=True)
     account = replace(account_of(record), voted_items={vote: ("3", "4")})
     lines = [replace(one, text=f"{one.key} sửa tay") for one in draft(account)]
-    said = {one.text for one in extract_of(account, decision, lines, Source(), "vi").blocks}
+    said = {one.text for one in extract_of(account, decision, lines, IssuedMinutes(), "vi").blocks}
     others = {one.text for one in lines if one.speech == speech or one.key == f"list:{vote}"}
     assert len(others) == 2
     assert not said & others
