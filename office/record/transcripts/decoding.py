@@ -34,6 +34,8 @@ OPENING = "Sau đây là nội dung."
 
 
 class Decoder:
+    """Transcribes sound with a loaded Whisper model."""
+
     def __init__(self, whisper: Any, *, timestamps: bool) -> None:
         self._whisper = whisper
         self._timestamps = timestamps
@@ -57,7 +59,10 @@ class Decoder:
             yield heard
 
     def _prompt(self, hints: Sequence[str]) -> str:
-        """End with a whole sentence, or the model would go on with the list."""
+        """Return a prompt with as many hints as fit.
+
+        It ends with a whole sentence, or the model would go on with the list.
+        """
         prompt = OPENING
         for count in range(1, len(hints) + 1):
             # "<|" would begin one of the model's control tokens.
@@ -70,6 +75,7 @@ class Decoder:
     def _decode(
         self, samples: Samples, spans: list[Span], prompt: str, beams: int
     ) -> dict[Span, list[Heard]]:
+        """Transcribe these spans as one window, and return the words of each."""
         parts = [clarify(samples[start:end]) for start, end in spans]
         sound, extractor = np.concatenate(parts), self._whisper.feature_extractor
         encoded = self._whisper.encode(pad_or_trim(extractor(sound)))
@@ -79,6 +85,7 @@ class Decoder:
         return _on_recording(without_inventions(words, prompt), spans, starts)
 
     def _generate(self, encoded: Any, prompt: str, beams: int, seconds: float) -> list[int]:
+        """Return the text tokens that the model writes for an encoded window."""
         previous = self._tokenizer.encode(f" {prompt}") if prompt else []
         start = self._whisper.get_prompt(
             self._tokenizer, previous, without_timestamps=not self._timestamps
@@ -95,7 +102,10 @@ class Decoder:
         return [token for token in result.sequences_ids[0] if token < self._tokenizer.eot]
 
     def _align(self, encoded: Any, tokens: list[int], frames: int) -> list[Heard]:
-        """Time the words. Their probability is that of all their tokens, without punctuation."""
+        """Join tokens into timed words.
+
+        A word's probability is that of all its tokens, without punctuation.
+        """
         [result] = self._whisper.model.align(
             encoded, self._tokenizer.sot_sequence, [tokens], frames
         )
@@ -103,11 +113,13 @@ class Decoder:
         probabilities = result.text_token_probs
         pieces: list[tuple[str, list[int]]] = []
         at = 0
-        for text, own in zip(*self._tokenizer.split_tokens_on_unicode(tokens), strict=True):
+        for text, piece_tokens in zip(
+            *self._tokenizer.split_tokens_on_unicode(tokens), strict=True
+        ):
             before, places = pieces.pop() if pieces and not text.startswith(" ") else ("", [])
-            spoken = range(at, at + len(own)) if any(map(str.isalnum, text)) else ()
+            spoken = range(at, at + len(piece_tokens)) if any(map(str.isalnum, text)) else ()
             pieces.append((before + text, [*places, *spoken]))
-            at += len(own)
+            at += len(piece_tokens)
         return [
             Heard(
                 text.strip().replace("\ufffd", ""),
@@ -121,6 +133,7 @@ class Decoder:
 
 
 def _windows(spans: list[Span]) -> list[list[Span]]:
+    """Group consecutive spans into windows of at most `WINDOW` seconds."""
     windows: list[list[Span]] = []
     for span in spans:
         if not windows or sum(other.seconds for other in windows[-1]) + span.seconds > WINDOW:
@@ -132,7 +145,10 @@ def _windows(spans: list[Span]) -> list[list[Span]]:
 def _on_recording(
     words: list[Heard], spans: list[Span], starts: list[float]
 ) -> dict[Span, list[Heard]]:
-    """Move words from the window's clock, on which the spans have `starts`, to the recording's."""
+    """Return the words by span, timed on the recording's clock instead of the window's.
+
+    `starts` says where each span begins in the window.
+    """
     result: dict[Span, list[Heard]] = {span: [] for span in spans}
     for word in words:
         # A word's start includes the pause before it, so its end tells where it belongs.

@@ -19,14 +19,17 @@ OVERWRITE = JobKind("transcripts.overwrite", lambda job: overwrite_deleted(job.o
 
 
 def follow_mark(connection: Connection, id: object) -> None:
-    """Take in that a mark was set or taken back."""
+    """Erase the transcripts of an item that was marked secret. `id` is the mark's.
+
+    If the mark was taken back, let the job look again at all speeches that it has withheld.
+    """
     mark = connection.execute(select(paper_items).filter_by(id=id)).first()
-    if mark is None:  # the machine looks again at all that it has passed over
+    if mark is None:
         connection.execute(transcripts.delete().filter_by(origin=Origin.WITHHELD))
         return
     rows = connection.execute(select(*transcripts.c["id", "under"]).filter_by(session=mark.session))
-    doomed = [row.id for row in rows if mark.item in row.under]
-    for entry in doomed:
-        remove(connection, entry)
-    if doomed:
+    secret = [row.id for row in rows if mark.item in row.under]
+    for transcript_id in secret:
+        remove(connection, transcript_id)
+    if secret:
         enqueue(connection, OVERWRITE)

@@ -40,9 +40,12 @@ def hints_for(account: Account, speech: str, places: Iterable[str]) -> list[str]
 def rank_hints(
     speaker: str, title: str, home: str, people: list[str], places: list[str]
 ) -> list[str]:
-    """Put the places that the title or the speaker's `home` names before the others."""
+    """Return the hints in order: speaker, nearby places, topic, terms, people, other places.
+
+    A place is nearby if the title or the speaker's `home` names it.
+    """
     context = fold(f"{title} {home}")
-    own = [place for place in places if fold(place.partition(" ")[2]) in context]
+    nearby = [place for place in places if fold(place.partition(" ")[2]) in context]
     topic = " ".join(title.split()[:TITLE_WORDS])
-    ranked = (speaker, *own[:OWN_PLACES], topic, *TERMS, *people, *places)
+    ranked = (speaker, *nearby[:OWN_PLACES], topic, *TERMS, *people, *places)
     return list(dict.fromkeys(filter(None, ranked)))

@@ -30,6 +30,7 @@ FASTEST_WORD = 0.1  # seconds
 
 
 def without_inventions(words: list[Heard], prompt: str) -> list[Heard]:
+    """Return the words without subtitle phrases, repeated loops and echoes of the prompt."""
     plain = [_plain(word.text) for word in words]
     text = "".join(f"{word} " for word in plain)
     spans = [match.span() for match in _SUBTITLE.finditer(text)]
@@ -41,9 +42,10 @@ def without_inventions(words: list[Heard], prompt: str) -> list[Heard]:
 
 
 def _echoes(words: list[Heard], plain: list[str], prompt: str) -> Iterator[int]:
-    """An echo is improbable without the prompt. So is a mumbled title, which must stay.
+    """Yield the positions of words that only repeat the prompt.
 
-    Unlike that title, an echo takes too little time, or runs on from one hint into the next.
+    An echo is improbable without the prompt. So is a mumbled title, which must stay. Unlike that
+    title, an echo takes too little time, or runs on from one hint into the next.
     """
     matcher = SequenceMatcher(None, plain, [_plain(w) for w in prompt.split()], autojunk=False)
     for first, source, size in matcher.get_matching_blocks():
@@ -56,4 +58,5 @@ def _echoes(words: list[Heard], plain: list[str], prompt: str) -> Iterator[int]:
 
 
 def _plain(word: str) -> str:
+    """Return a word without accents and punctuation; `_` if nothing is left."""
     return re.sub(r"\W", "", fold(word)) or "_"

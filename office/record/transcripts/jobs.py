@@ -1,4 +1,4 @@
-"""The job that finds new clips by itself and has them written down."""
+"""The periodic job that finds new clips of speeches and transcribes them."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ from office.record.recordings.storage import Shelf
 from office.record.transcripts import storage
 from office.record.transcripts.hints import hints_for
 from office.record.transcripts.model import lack
-from office.record.transcripts.process import PATIENCE, SLOWEST, Listener, listener
+from office.record.transcripts.process import PATIENCE, SLOWEST, RecogniserProcess, listener
 from office.record.transcripts.queries import Word, clip_name
 from office.record.transcripts.rules import in_passages, split
 from office.record.transcripts.speeches import Speech, speeches_of
@@ -41,6 +41,8 @@ log = logging.getLogger(__name__)
 
 
 class Clip(NamedTuple):
+    """The audio file of one speech, with the hints for recognising it."""
+
     session: int
     speech: str
     file: Path
@@ -48,8 +50,10 @@ class Clip(NamedTuple):
     hints: tuple[str, ...] = ()
 
 
-def unwritten(connection: Connection, settings: Settings, session: int | None = None) -> list[Clip]:
-    """Return the finished clips that have no row, the latest session's first."""
+def untranscribed_clips(
+    connection: Connection, settings: Settings, session: int | None = None
+) -> list[Clip]:
+    """Return the finished clips that have no transcript row, the latest session's first."""
     rows = select(*transcripts.c["session", "speech"])
     known = {
         tuple(row)
@@ -63,12 +67,15 @@ def unwritten(connection: Connection, settings: Settings, session: int | None = 
     return sorted(clips, key=lambda clip: (-clip.session, parse_id(clip.speech)))
 
 
-def write_down(job: Job) -> None:
-    """Each clip is kept when it is done, so a job that is stopped loses only the one at hand."""
+def transcribe_clips(job: Job) -> None:
+    """Transcribe all waiting clips, if a speech model is installed.
+
+    Each is stored when it is done, so a job that is stopped loses only the one at hand.
+    """
     if not model_folder(job.settings, "speech") or lack(job.settings):
         return
     with job.office.connect() as connection:
-        clips = unwritten(connection, job.settings)
+        clips = untranscribed_clips(connection, job.settings)
     work = list(_allowed(job, clips))
     done = 0
     while done < len(work) and (folder := model_folder(job.settings, "speech")):
@@ -76,18 +83,22 @@ def write_down(job: Job) -> None:
         with listener(job.settings) as child:
             alive = True
             while alive and done < len(work) and folder == model_folder(job.settings, "speech"):
-                alive = _write(job, child, *work[done], (done, len(work)))
+                alive = _transcribe(job, child, *work[done], (done, len(work)))
                 done += 1
                 _share_slot(job)
 
 
 def _share_slot(job: Job) -> None:
-    """Unlike `give_way`, this ignores the council's own jobs: the model is slow to load again."""
+    """End this run and queue another, if the worker's slot is wanted.
+
+    Unlike `give_way`, this ignores the council's own jobs: the model is slow to load again.
+    """
     if job.slot_is_wanted():
         run_again(job, 0)
 
 
 def _allowed(job: Job, clips: list[Clip]) -> Iterator[tuple[Clip, Speech]]:
+    """Yield the clips that may be transcribed, each with its speech. Withhold the others."""
     with job.office.connect() as connection:
         places = commune_names(connection).values()
     for session in dict.fromkeys(clip.session for clip in clips):
@@ -98,27 +109,29 @@ def _allowed(job: Job, clips: list[Clip]) -> Iterator[tuple[Clip, Speech]]:
         except UserError as refused:
             log.warning("session %d is not written down: %s", session, refused.reason)
             continue
-        own = [clip for clip in clips if clip.session == session]
-        _pass_over(job, [clip for clip in own if clip.speech not in speeches])
-        for clip in own:
+        session_clips = [clip for clip in clips if clip.session == session]
+        _withhold(job, [clip for clip in session_clips if clip.speech not in speeches])
+        for clip in session_clips:
             if clip.speech in speeches:
                 hints = tuple(hints_for(account, clip.speech, places))
                 yield clip._replace(hints=hints), speeches[clip.speech]
 
 
-def _pass_over(job: Job, clips: list[Clip]) -> None:
-    """Note which clips are not to be heard, or their journal would be replayed every minute."""
+def _withhold(job: Job, clips: list[Clip]) -> None:
+    """Store a withheld row for each clip, or its journal would be replayed every minute."""
     blank = {"under": [], "speaker": "", "day": date.min, "hour": "", "clip": "", "revision": 0}
     with write(job.office) as connection:
         for clip in clips:
-            if storage.row_of(connection, clip.session, clip.speech) is None:
+            if storage.find_transcript(connection, clip.session, clip.speech) is None:
                 new = transcripts.insert().values(session=clip.session, speech=clip.speech, **blank)
                 connection.execute(new.values(origin=Origin.WITHHELD))
 
 
-def _write(job: Job, child: Listener, clip: Clip, speech: Speech, far: tuple[int, int]) -> bool:
-    """Write one clip down; False if it was the end of the child."""
-    job.progress(*far)
+def _transcribe(
+    job: Job, child: RecogniserProcess, clip: Clip, speech: Speech, progress: tuple[int, int]
+) -> bool:
+    """Transcribe and store one clip. Return False if the child process failed and has exited."""
+    job.progress(*progress)
     with job.office.connect() as connection:
         if storage.is_secret(connection, speech):
             return True
@@ -128,7 +141,7 @@ def _write(job: Job, child: Listener, clip: Clip, speech: Speech, far: tuple[int
             clip.file, PATIENCE + SLOWEST * clip.made.length / SECOND, clip.hints
         ):
             words += [Word(t, w.start, w.end, w.unsure) for w in some for t in split(w.text)]
-            job.progress(*far)
+            job.progress(*progress)
     except Retry:  # ended from outside, as when the machine shuts down
         raise
     except UserError:
@@ -138,4 +151,4 @@ def _write(job: Job, child: Listener, clip: Clip, speech: Speech, far: tuple[int
     return origin is Origin.MACHINE
 
 
-WRITE_DOWN = JobKind("transcripts.write_down", write_down, every=timedelta(minutes=1))
+WRITE_DOWN = JobKind("transcripts.write_down", transcribe_clips, every=timedelta(minutes=1))

@@ -1,4 +1,4 @@
-"""The speech model: whether there is one, and, in a child process, what it hears."""
+"""The speech model: whether one is installed, and how a child process runs it."""
 
 from __future__ import annotations
 
@@ -45,7 +45,7 @@ class Heard(Struct, frozen=True):
 
 
 def lack(settings: Settings) -> str:
-    """Return what is missing for recognition, as the end of a key; nothing if all is there."""
+    """Return what recognition lacks, as the end of a catalogue key; nothing if all is there."""
     if processor_is_too_old():
         return "processor"
     if not (folder := model_folder(settings, "speech")):
@@ -56,7 +56,10 @@ def lack(settings: Settings) -> str:
 
 
 def uses_timestamps(folder: str) -> bool:
-    """Any Whisper model can decode without timestamps; a fine-tuned one may fail with them."""
+    """Return whether the model in a folder should decode with timestamps.
+
+    Any Whisper model can decode without them; a fine-tuned one may fail with them.
+    """
     manifest = read_manifest(Path(folder))
     choice = choices_for("speech").get(manifest.name) if manifest else None
     return bool(choice and choice.timestamps)
@@ -70,12 +73,15 @@ def child_command(module: str, settings: Settings) -> list[str]:
 def child_environment() -> dict[str, str]:
     """Return an environment that finds our modules and the graphics card, without settings."""
     # onnxruntime reports to its maker while it is imported, before a call could stop it.
-    own = {"HF_HUB_OFFLINE": "1", "ORT_DISABLE_TELEMETRY": "1", "OPENBLAS_NUM_THREADS": "1"}
-    return python_environment("CUDA_", "COVERAGE_") | _KEEP_MEMORY | own
+    offline = {"HF_HUB_OFFLINE": "1", "ORT_DISABLE_TELEMETRY": "1", "OPENBLAS_NUM_THREADS": "1"}
+    return python_environment("CUDA_", "COVERAGE_") | _KEEP_MEMORY | offline
 
 
 class Model:
-    """Takes over its process: it lowers the priority, forbids the network and may exit."""
+    """A loaded speech model.
+
+    It takes over its process: it lowers the priority, forbids the network and may exit.
+    """
 
     def __init__(self, folder: str, device: str) -> None:
         lower_priority()
@@ -83,7 +89,9 @@ class Model:
         try:
             from office.record.transcripts.decoding import Decoder
 
-            self._decoder = Decoder(_loaded(folder, device), timestamps=uses_timestamps(folder))
+            self._decoder = Decoder(
+                _load_whisper(folder, device), timestamps=uses_timestamps(folder)
+            )
         except Exception as failure:  # the libraries raise all kinds
             sys.stderr.write(f"the speech model can't be loaded: {failure}\n")
             sys.exit(NO_MODEL)
@@ -95,7 +103,8 @@ class Model:
         return self._decoder.hear(samples, hints, live=live)
 
 
-def _loaded(folder: str, device: str) -> Any:
+def _load_whisper(folder: str, device: str) -> Any:
+    """Load a Whisper model from a folder, and run it once to prove that it works."""
     import numpy as np
     import onnxruntime
     from faster_whisper import WhisperModel
@@ -114,5 +123,6 @@ def _loaded(folder: str, device: str) -> Any:
 
 
 def _stay_offline(event: str, _arguments: tuple[object, ...]) -> None:
+    """Refuse every use of the network. This is an audit hook."""
     if event in _REACHING_OUT:
         raise PermissionError("speech recognition uses no network")

@@ -1,8 +1,8 @@
-"""What a secretary does to a text: type it, correct it, confirm it, or have it heard again."""
+"""What a secretary does to a transcript: type, correct or confirm it, or have it made again."""
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from sqlalchemy import select
 
@@ -19,19 +19,22 @@ from office.record.transcripts.rules import (
     spread,
     text_of,
 )
-from office.record.transcripts.tables import Origin, replacements
+from office.record.transcripts.tables import Origin, Transcript, replacements
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
 
-    from sqlalchemy import Connection, Row
+    from sqlalchemy import Connection
 
     from hub.web.requests import PageRequest
     from office.record.transcripts.speeches import Speech
 
 
 def retyped(form: Mapping[str, str]) -> dict[int, str]:
-    """Return the passages that differ from what the form showed. The others may be outdated."""
+    """Return the passages that the user changed in the form, by id.
+
+    The others are ignored, because they may be outdated.
+    """
     typed = {parse_id(key[5:]): text for key, text in form.items() if key.startswith("text-")}
     return {
         id: text
@@ -40,75 +43,85 @@ def retyped(form: Mapping[str, str]) -> dict[int, str]:
     }
 
 
-def apply(request: PageRequest, speech: Speech, seconds: float) -> list[tuple[str, str]]:
-    """Do what the form asks, all or nothing. Sent twice, it changes nothing more.
+def save_form(request: PageRequest, speech: Speech, seconds: float) -> list[tuple[str, str]]:
+    """Save the form's typed text or corrections, all or nothing. Sending it twice is harmless.
 
     Return the text of each corrected passage, before and after.
     """
     with write(request.site.office) as connection:
-        row = storage.row_of(connection, speech.session, speech.id)
+        transcript = storage.find_transcript(connection, speech.session, speech.id)
         if "whole" in request.form:
-            _type(connection, request, speech, row, seconds)
+            _save_typed(connection, request, speech, transcript, seconds)
             return []
-        if row is None:
+        if transcript is None:
             raise UserError("transcripts.changed_meanwhile")
-        return _correct(connection, request, row)
+        return _correct(connection, request, transcript)
 
 
-def forget(request: PageRequest, speech: Speech) -> None:
-    """Drop a text that nobody has worked on, so that the machine hears its clip again."""
+def discard(request: PageRequest, speech: Speech) -> None:
+    """Delete a transcript that nobody has worked on, so that its clip is transcribed again."""
     with write(request.site.office) as connection:
-        if row := storage.row_of(connection, speech.session, speech.id):
-            if not is_untouched(connection, row):
+        if transcript := storage.find_transcript(connection, speech.session, speech.id):
+            if not is_untouched(connection, transcript):
                 raise UserError("transcripts.changed_meanwhile")
-            storage.remove(connection, row.id)
+            storage.remove(connection, transcript.id)
 
 
-def is_untouched(connection: Connection, row: Row[Any]) -> bool:
-    replaced = connection.scalar(select(replacements.c.id).filter_by(transcript=row.id).limit(1))
-    return row.corrected_by is None and row.confirmed_by is None and replaced is None
+def is_untouched(connection: Connection, transcript: Transcript) -> bool:
+    """Return whether nobody has corrected or confirmed a transcript, or replaced a word in it."""
+    replaced = connection.scalar(
+        select(replacements.c.id).filter_by(transcript=transcript.id).limit(1)
+    )
+    return transcript.corrected_by is None and transcript.confirmed_by is None and replaced is None
 
 
-def _type(
+def _save_typed(
     connection: Connection,
     request: PageRequest,
     speech: Speech,
-    row: Row[Any] | None,
+    transcript: Transcript | None,
     seconds: float,
 ) -> None:
-    """No machine wrote what a person types, so it is confirmed at once."""
+    """Store a transcript that a person typed whole. It is confirmed at once."""
     words = spread(split(request.form["whole"]), 0, seconds)
     if not words:
         raise UserError("transcripts.nothing_typed")
-    if there := storage.passages_of(connection, row):
-        if " ".join(map(text_of, there.values())) == text_of(words):
+    if stored := storage.passages_of(connection, transcript):
+        if " ".join(map(text_of, stored.values())) == text_of(words):
             return
         raise UserError("transcripts.changed_meanwhile")
-    if row:
-        storage.remove(connection, row.id)
+    if transcript:
+        storage.remove(connection, transcript.id)
     if (id := storage.add(connection, speech, Origin.HAND, in_passages(words))) is None:
         raise UserError("transcripts.not_written")
     storage.touch(connection, id, confirmed_by=request.session.person, confirmed_at=request.now)
 
 
-def _correct(connection: Connection, request: PageRequest, row: Row[Any]) -> list[tuple[str, str]]:
-    """Two people may correct different passages; only what one has seen whole is confirmed."""
-    there, person = storage.passages_of(connection, row), request.session.person
+def _correct(
+    connection: Connection, request: PageRequest, transcript: Transcript
+) -> list[tuple[str, str]]:
+    """Save the changed passages, and confirm the transcript if the form asks for that.
+
+    Two people may correct different passages, but only a revision that was seen can be confirmed.
+    """
+    stored, person = storage.passages_of(connection, transcript), request.session.person
     changed = {
         id: typed
         for id, typed in retyped(request.form).items()
-        if " ".join(split(typed)) != text_of(there.get(id, ()))
+        if " ".join(split(typed)) != text_of(stored.get(id, ()))
     }
-    confirms = request.form.get("act") == "confirm" and row.confirmed_by is None
-    if confirms and request.form.get("seen") != fingerprint_of((row.id, row.revision)):
+    confirms = request.form.get("act") == "confirm" and transcript.confirmed_by is None
+    if confirms and request.form.get("seen") != fingerprint_of(
+        (transcript.id, transcript.revision)
+    ):
         raise UserError("transcripts.changed_meanwhile")
     for id, raw_value in changed.items():
-        if id not in there or fingerprint_of(text_of(there[id])) != request.form.get(f"was-{id}"):
+        if id not in stored or fingerprint_of(text_of(stored[id])) != request.form.get(f"was-{id}"):
             raise UserError("transcripts.changed_meanwhile")
-        corrected = apply_correction(there[id], raw_value)
-        storage.rewrite(connection, id, clear_doubts(there[id], corrected))
+        corrected = apply_correction(stored[id], raw_value)
+        storage.rewrite(connection, id, clear_doubts(stored[id], corrected))
     if changed:
-        storage.touch(connection, row.id, corrected_by=person)
-    if confirms or (changed and row.confirmed_by):
-        storage.touch(connection, row.id, confirmed_by=person, confirmed_at=request.now)
-    return [(text_of(there[id]), " ".join(split(typed))) for id, typed in changed.items()]
+        storage.touch(connection, transcript.id, corrected_by=person)
+    if confirms or (changed and transcript.confirmed_by):
+        storage.touch(connection, transcript.id, confirmed_by=person, confirmed_at=request.now)
+    return [(text_of(stored[id]), " ".join(split(typed))) for id, typed in changed.items()]

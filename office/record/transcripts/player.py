@@ -1,4 +1,4 @@
-"""What there is to hear and see of one speech."""
+"""Finds the audio and video of one speech, for the player beside its transcript."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from office.record.recordings.rules import film_of
 from office.record.recordings.secrecy import open_shelf
 from office.record.transcripts.queries import clip_name
 from office.record.transcripts.search import path_of
-from office.record.transcripts.storage import row_of
+from office.record.transcripts.storage import find_transcript
 from office.record.transcripts.tables import Origin
 
 if TYPE_CHECKING:
@@ -23,6 +23,8 @@ if TYPE_CHECKING:
 
 
 class Player(NamedTuple):
+    """The addresses of a speech's audio and film, and its waveform as an SVG path and box."""
+
     sound: str
     seconds: float
     digest: str
@@ -33,26 +35,31 @@ class Player(NamedTuple):
 
 
 def player_of(request: PageRequest, context: SessionContext, speech: Speech) -> Player | None:
+    """Return what the player needs for a speech, or None if it has no clip that may be played."""
     if voice := demo_sound(request, speech):
         url = f"{path_of(speech.session)}/{speech.id}/sound"
         return Player(url, voice.seconds, voice.file.stem, outline="", box="", film="", film_from=0)
     shelf = open_shelf(request, context, speech.sitting)
     name = clip_name(speech.id)
-    result = shelf.clip(name)
-    if result is None or shelf.file(f"{name}.mp3") is None:
+    made = shelf.clip(name)
+    if made is None or shelf.file(f"{name}.mp3") is None:
         return None
     path = SittingContext(context, context.meeting.sittings[speech.sitting], shelf).path
     film, second = _film(shelf, name)
-    drawn = waveform(result.peaks), f"0 0 {len(result.peaks)} {2 * HALF_HEIGHT}"
-    sound = f"{path}/{name}.mp3", result.length / SECOND, result.wish
+    drawn = waveform(made.peaks), f"0 0 {len(made.peaks)} {2 * HALF_HEIGHT}"
+    sound = f"{path}/{name}.mp3", made.length / SECOND, made.wish
     return Player(*sound, *drawn, film and f"{path}/{film}", second)
 
 
 def demo_sound(request: PageRequest, speech: Speech) -> DemoSound | None:
-    """Return the synthetic voice that reads a made-up text."""
+    """Return the synthetic voice that reads a demonstration's speech, or None for any other."""
     with request.site.office.connect() as connection:
-        row = row_of(connection, speech.session, speech.id)
-    return demo_hooks().speech_sound(row.clip) if row and row.origin == Origin.MADE_UP else None
+        transcript = find_transcript(connection, speech.session, speech.id)
+    return (
+        demo_hooks().speech_sound(transcript.clip)
+        if transcript and transcript.origin == Origin.MADE_UP
+        else None
+    )
 
 
 def _film(shelf: Shelf, name: str) -> tuple[str, float]:

@@ -21,12 +21,12 @@ if TYPE_CHECKING:
 
     from hub.settings import Settings
 
-PATIENCE = 480.0  # for the model, or for a sentence: less than a job may be silent
-SLOWEST = 30  # times as long as the clip
+PATIENCE = 480.0  # seconds for loading, or for a sentence; less than a job may be silent
+SLOWEST = 30  # transcribing may take this many times as long as the clip
 
 
-class Listener:
-    """A child with its model loaded. After an error it has exited."""
+class RecogniserProcess:
+    """A child process with its model loaded. After an error it has exited."""
 
     def __init__(self, child: Child) -> None:
         self._child = child
@@ -41,6 +41,7 @@ class Listener:
             yield words
 
     def answer(self, seconds: float) -> list[Word] | None:
+        """Wait for the child's next line, and return its words; None at the end of a clip."""
         with job_time_limit(self._child, seconds):
             if not (line := self._child.stdout.readline()).endswith(b"\n"):
                 self._child.process.wait()
@@ -51,9 +52,10 @@ class Listener:
 
 
 @contextmanager
-def listener(settings: Settings) -> Iterator[Listener]:
+def listener(settings: Settings) -> Iterator[RecogniserProcess]:
+    """Start the child process, and yield it once its model is loaded."""
     with start_child(child_command(recogniser.__name__, settings), child_environment()) as child:
-        client = Listener(child)
+        client = RecogniserProcess(child)
         client.answer(PATIENCE)  # the first answer says that the model is loaded
         yield client
         child.process.communicate(timeout=PATIENCE)

@@ -56,6 +56,7 @@ def clip_name(speech: str) -> str:
 
 
 def _in_order(session: int, column: Column[Any]) -> Select[Any, Any, Any]:
+    """Select speech, confirmer and one column of each passage of a session, in spoken order."""
     wanted = select(transcripts.c.speech, transcripts.c.confirmed_by, column)
     joined = wanted.join_from(transcripts, passages).where(transcripts.c.session == session)
     return joined.order_by(passages.c.id)

@@ -1,4 +1,7 @@
-"""The child that hears clips: a file's name and hints in, its words out in pieces, then `null`."""
+"""The child process that transcribes clips.
+
+It reads a file's name and hints on each line, and writes the words in pieces, then `null`.
+"""
 
 import sys
 
@@ -10,6 +13,7 @@ SURE = 0.5  # below this probability a word is dotted
 
 
 def main(folder: str, device: str) -> None:
+    """Load the model, write `null` to say so, and transcribe each clip that is asked for."""
     model = Model(folder, device)
     from faster_whisper import decode_audio
 

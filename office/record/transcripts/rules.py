@@ -34,7 +34,7 @@ def split(raw_value: str, most: int = MOST_IN_SPEECH) -> list[str]:
 
 
 def in_passages(words: Iterable[Word]) -> list[list[Word]]:
-    """Break where a sentence ends or the speaker pauses."""
+    """Group words into passages, which break where a sentence ends or the speaker pauses."""
     passages: list[list[Word]] = []
     for word in words:
         if not passages or _ends(passages[-1], word):
@@ -44,6 +44,7 @@ def in_passages(words: Iterable[Word]) -> list[list[Word]]:
 
 
 def _ends(passage: list[Word], following: Word) -> bool:
+    """Return whether a passage should end before the following word."""
     last = passage[-1]
     rests = last.text.endswith((".", "?", "!")) or following.start - last.end >= PAUSE
     return len(passage) >= (SHORTEST if rests else LONGEST)
@@ -82,7 +83,7 @@ def clear_doubts(before: Sequence[Word], after: Sequence[Word]) -> list[Word]:
 
 
 def _time(words: Sequence[Word], first: int, after: int) -> tuple[float, float]:
-    """Return the time of some words; of none, the gap in which they would stand."""
+    """Return the start and end of the words `first:after`, or of the gap there if it is empty."""
     if first < after:
         return words[first].start, words[after - 1].end
     start = words[first - 1].end if first else words[0].start
@@ -90,7 +91,10 @@ def _time(words: Sequence[Word], first: int, after: int) -> tuple[float, float]:
 
 
 def runs(words: Iterable[Word], *, doubting: bool) -> list[tuple[str, list[Word]]]:
-    """Return neighbours that look alike: `hand`, `unsure` or plain."""
+    """Group neighbouring words that are shown alike: `hand`, `unsure` or plain.
+
+    Uncertain words are only marked if `doubting`.
+    """
 
     def look(word: Word) -> str:
         return "hand" if word.by_hand else "unsure" if word.unsure and doubting else ""

@@ -42,6 +42,9 @@ def check_sample(settings: Settings, folder: Path, progress: Progress) -> None:
 
 
 def resembles_sample(heard: str) -> bool:
-    """Lost and added syllables both count. Case, punctuation and diacritics do not."""
+    """Return whether a transcript is close enough to the sample's text.
+
+    Lost and added syllables both count. Case, punctuation and diacritics do not.
+    """
     expected, found = (re.findall(r"\w+", fold(text)) for text in (TEXT, heard))
     return SequenceMatcher(None, expected, found).ratio() >= MIN_SIMILARITY

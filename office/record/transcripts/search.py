@@ -1,4 +1,4 @@
-"""Spoken words in the office's search, and those that wait on "Việc hôm nay"."""
+"""Finds spoken words for the office's search, and lists unconfirmed transcripts on Today."""
 
 from __future__ import annotations
 
@@ -11,6 +11,7 @@ from hub.catalogue import text
 from hub.meeting.base import SECOND
 from hub.web.users import known_outlines
 from office.documents.tables import paper_items
+from office.kit.database.records import fetch_all
 from office.kit.roles import RECORD_KEEPERS, RECORD_READERS
 from office.kit.search.index import MAX_HITS, ROW_INDEX, filter_by_terms
 from office.kit.search.sources import Hit, OwnSearch, joined
@@ -18,13 +19,11 @@ from office.kit.search.tables import search_terms
 from office.kit.today import Todo
 from office.record.recordings.rules import clock
 from office.record.transcripts.erasure import follow_mark
-from office.record.transcripts.tables import Origin, passages, transcripts
+from office.record.transcripts.tables import Origin, Transcript, passages, transcripts
 from office.session.access import roles_by_session
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
-
-    from sqlalchemy import Row
 
     from hub.web.requests import PageRequest
     from office.kit.search.rules import Query
@@ -32,21 +31,33 @@ if TYPE_CHECKING:
 HAS_TEXT = exists().where(passages.c.transcript == transcripts.c.id)
 
 
+class _FoundPassage(Transcript, frozen=True):
+    """A passage that matches a search, with its transcript."""
+
+    text: str
+    words: list[dict[str, Any]]
+
+
 def path_of(session: int) -> str:
     return f"/office/sessions/{session}/transcripts"
 
 
-def transcript_status(row: Row[Any]) -> str:
-    """Return how far a text can be trusted, as the end of a key."""
-    return "confirmed" if row.confirmed_by and row.origin == Origin.MACHINE else str(row.origin)
+def transcript_status(transcript: Transcript) -> str:
+    """Return how far a transcript can be trusted, as the end of a catalogue key."""
+    return (
+        "confirmed"
+        if transcript.confirmed_by and transcript.origin == Origin.MACHINE
+        else transcript.origin
+    )
 
 
 def find(request: PageRequest, query: Query) -> tuple[list[Hit], bool]:
+    """Return the matching passages that the user may read, and whether there may be more."""
     roles = roles_by_session(request, known_outlines(request.site, request.user))
     sessions = [number for number, held in roles.items() if held & RECORD_READERS]
     if not sessions:
         return [], False
-    rows = (
+    select_passages = (
         select(transcripts, *passages.c["text", "words"])
         .select_from(search_terms)
         .join(passages, passages.c.id == search_terms.c.row_id)
@@ -54,20 +65,26 @@ def find(request: PageRequest, query: Query) -> tuple[list[Hit], bool]:
         .where(search_terms.c.table_name == passages.name, transcripts.c.session.in_(sessions))
     )
     with request.site.office.connect() as connection:
-        narrowed = filter_by_terms(connection, rows.limit(MAX_HITS), query, query.words, ROW_INDEX)
-        result = connection.execute(narrowed).all()
-    return [_hit(request.user.language, row) for row in result], len(result) == MAX_HITS
+        narrowed = filter_by_terms(
+            connection, select_passages.limit(MAX_HITS), query, query.words, ROW_INDEX
+        )
+        found = fetch_all(connection, _FoundPassage, narrowed)
+    return [_hit(request.user.language, passage) for passage in found], len(found) == MAX_HITS
 
 
-def _hit(language: str, row: Row[Any]) -> Hit:
-    start = row.words[0]["start"]
-    minute = text(language, "transcripts.minute", hour=row.hour, at=clock(round(start * SECOND)))
-    place = joined(minute, text(language, f"transcripts.is_{transcript_status(row)}"))
-    path = f"{path_of(row.session)}/{row.speech}?at={start}"
-    return Hit(row.speaker, path, row.text, place, row.day)
+def _hit(language: str, passage: _FoundPassage) -> Hit:
+    """Return a search result that leads to the second at which a passage begins."""
+    start = passage.words[0]["start"]
+    minute = text(
+        language, "transcripts.minute", hour=passage.hour, at=clock(round(start * SECOND))
+    )
+    place = joined(minute, text(language, f"transcripts.is_{transcript_status(passage)}"))
+    path = f"{path_of(passage.session)}/{passage.speech}?at={start}"
+    return Hit(passage.speaker, path, passage.text, place, passage.day)
 
 
 def today(request: PageRequest) -> Iterator[Todo]:
+    """Yield a to-do if the last session has transcripts that nobody has confirmed."""
     session = request.site.sessions.schedule().last_held()
     if session is None or not request.user.roles_in(session) & RECORD_KEEPERS:
         return

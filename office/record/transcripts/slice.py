@@ -14,7 +14,7 @@ SLICE = Slice(
     pages=[
         Page(PATH, RECORD_READERS, get=redirect_to(f"{SESSION}/recordings")),
         Page(f"{PATH}/progress", RECORD_READERS, get=views.progress),
-        Page(f"{PATH}/{{speech}}", RECORD_READERS, get=views.one),
+        Page(f"{PATH}/{{speech}}", RECORD_READERS, get=views.show_speech),
         Page(f"{PATH}/{{speech}}/sound", RECORD_READERS, get=views.sound),
         Page(
             f"{PATH}/replace",

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 from msgspec import Struct
 
 from office.record.account import to_local_time
-from office.record.drafting.floor import who
+from office.record.drafting.floor import describe_speaker
 from office.record.drafting.lines import Wording
 
 if TYPE_CHECKING:
@@ -17,6 +17,8 @@ if TYPE_CHECKING:
 
 
 class Speech(Struct, frozen=True, kw_only=True):
+    """A finished speech that may have a transcript."""
+
     session: int
     id: str
     sitting: str
@@ -30,20 +32,22 @@ class Speech(Struct, frozen=True, kw_only=True):
 
 
 def speeches_of(account: Account) -> dict[str, Speech]:
-    """Return the finished speeches of an open account, in their order."""
-    # A council's settings may let its exports tell of closed sittings. Their words stay unwritten.
-    closed = [
+    """Return the finished speeches of an open account by id, in their order."""
+    # A council's settings may let its exports include closed sittings. Those get no transcript.
+    closed_periods = [
         (to_local_time(stretch.since), to_local_time(stretch.until) if stretch.until else None)
         for sitting in account.export.sittings
         for stretch in sitting.private
     ]
-    return {
-        speech.id: speech
-        for speech in (
-            _speech(account, speech) for speech in account.export.speeches if speech.ended_at
+
+    def began_in_private(speech: Speech) -> bool:
+        return any(
+            since <= speech.began and (until is None or speech.began < until)
+            for since, until in closed_periods
         )
-        if not any(a <= speech.began and (b is None or speech.began < b) for a, b in closed)
-    }
+
+    finished = (_speech(account, record) for record in account.export.speeches if record.ended_at)
+    return {speech.id: speech for speech in finished if not began_in_private(speech)}
 
 
 def _speech(account: Account, record: SpeechRecord) -> Speech:
@@ -53,8 +57,10 @@ def _speech(account: Account, record: SpeechRecord) -> Speech:
         id=record.id,
         sitting=happening.sitting,
         item=record.item or "",
-        under=tuple(sorted({*_under(account, record.item), *_under(account, happening.item)})),
-        speaker=who(account, Wording(), record.person),
+        under=tuple(
+            sorted({*_with_parents(account, record.item), *_with_parents(account, happening.item)})
+        ),
+        speaker=describe_speaker(account, Wording(), record.person),
         kind=record.kind,
         room=record.room,
         began=to_local_time(record.started_at),
@@ -62,8 +68,9 @@ def _speech(account: Account, record: SpeechRecord) -> Speech:
     )
 
 
-def _under(account: Account, item: str | None) -> tuple[str, ...]:
+def _with_parents(account: Account, item: str | None) -> tuple[str, ...]:
+    """Return an item's id, followed by those of the items above it."""
     if not item:
         return ()
     known = account.items.get(item)
-    return (item, *_under(account, known.parent if known else None))
+    return (item, *_with_parents(account, known.parent if known else None))

@@ -46,7 +46,10 @@ class Vocabulary:
                     self._index[_sound(syllable)].append((place, syllables))
 
     def correct(self, words: list[Heard]) -> list[Heard]:
-        """Replace a word only if all fitting phrases agree, and mark it as uncertain."""
+        """Return the words with near misses of known phrases corrected, and marked as uncertain.
+
+        A word is replaced only if all fitting phrases agree on it.
+        """
         sounds = [_sound(word.text) for word in words]
         candidates = {
             (at - place, phrase)
@@ -68,13 +71,14 @@ class Vocabulary:
 
 
 def _fits(words: list[Heard], phrase: tuple[str, ...]) -> bool:
-    """Whether at most half of the syllables differ, all of them doubtful and alike in sound."""
+    """Return whether at most half of the syllables differ, all doubtful and alike in sound."""
     pairs = [(w, _sound(w.text), _sound(known)) for w, known in zip(words, phrase, strict=True)]
     slips = [word.probability < CERTAIN and _alike(a, b) for word, a, b in pairs if a != b]
     return all(slips) and 2 * len(slips) <= len(phrase)
 
 
 def _alike(heard: Sound, known: Sound) -> bool:
+    """Return whether two syllables sound alike, at least in some regions."""
     return all(
         a == b or any({a, b} <= group for group in groups)
         for a, b, groups in zip(heard, known, _ALIKE, strict=False)  # any tone may be misheard
@@ -82,6 +86,7 @@ def _alike(heard: Sound, known: Sound) -> bool:
 
 
 def _sound(word: str) -> Sound:
+    """Split a syllable into its onset, vowel, coda and tone."""
     letters = unicodedata.normalize("NFD", word.strip(string.punctuation).lower())
     toneless = to_nfc(_TONE.sub("", letters))
     parts = _PARTS.fullmatch(toneless)

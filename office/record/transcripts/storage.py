@@ -1,46 +1,55 @@
-"""Reads and writes the text of one speech. Whoever writes holds the office's write lock."""
+"""Reads and writes the transcript of one speech. A writer must hold the office's write lock."""
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from msgspec import convert, to_builtins
 from sqlalchemy import select
 
 from office.documents.tables import paper_items
+from office.kit.database.records import fetch_all, fetch_first
 from office.kit.search.index import store_terms
 from office.kit.search.rules import terms_of
 from office.record.transcripts.queries import Word
 from office.record.transcripts.rules import text_of
-from office.record.transcripts.tables import Origin, passages, replacements, transcripts
+from office.record.transcripts.tables import Origin, Transcript, passages, replacements, transcripts
 
 if TYPE_CHECKING:
     from collections.abc import Iterable
 
-    from sqlalchemy import Connection, Row
+    from sqlalchemy import Connection
 
     from office.record.transcripts.speeches import Speech
 
 
-def row_of(connection: Connection, session: int, speech: str) -> Row[Any] | None:
-    return connection.execute(select(transcripts).filter_by(session=session, speech=speech)).first()
+def find_transcript(connection: Connection, session: int, speech: str) -> Transcript | None:
+    query = select(transcripts).filter_by(session=session, speech=speech)
+    return fetch_first(connection, Transcript, query)
 
 
-def rows_of(connection: Connection, session: int, speeches: Iterable[str]) -> list[Row[Any]]:
+def list_transcripts(
+    connection: Connection, session: int, speeches: Iterable[str]
+) -> list[Transcript]:
+    """Return the transcripts of those of these speeches that have one, the oldest first."""
     query = select(transcripts).filter_by(session=session).order_by(transcripts.c.id)
-    return list(connection.execute(query.where(transcripts.c.speech.in_(list(speeches)))))
+    return fetch_all(connection, Transcript, query.where(transcripts.c.speech.in_(list(speeches))))
 
 
-def passages_of(connection: Connection, row: Row[Any] | None) -> dict[int, list[Word]]:
-    """Return a text's passages in their order, by their ids."""
-    if row is None:
+def passages_of(connection: Connection, transcript: Transcript | None) -> dict[int, list[Word]]:
+    """Return the words of a transcript's passages in their order, by the passages' ids."""
+    if transcript is None:
         return {}
-    query = select(*passages.c["id", "words"]).filter_by(transcript=row.id).order_by(passages.c.id)
+    query = (
+        select(*passages.c["id", "words"])
+        .filter_by(transcript=transcript.id)
+        .order_by(passages.c.id)
+    )
     return {id: convert(words, list[Word]) for id, words in connection.execute(query)}
 
 
 def is_secret(connection: Connection, speech: Speech) -> bool:
-    """Say whether its item was marked since the account was read."""
+    """Return whether a speech's item has been marked secret since the account was read."""
     marks = select(paper_items.c.id).filter_by(session=speech.session)
     return connection.scalar(marks.where(paper_items.c.item.in_(speech.under))) is not None
 
@@ -52,8 +61,11 @@ def add(
     text: Iterable[list[Word]],
     clip: str = "",
 ) -> int | None:
-    """Keep a first text and return its id; None if the speech has a row or is a secret by now."""
-    if row_of(connection, speech.session, speech.id) or is_secret(connection, speech):
+    """Store a speech's first transcript and return its id.
+
+    Return None if the speech has one already, or has become a secret.
+    """
+    if find_transcript(connection, speech.session, speech.id) or is_secret(connection, speech):
         return None
     new = transcripts.insert().values(
         session=speech.session, speech=speech.id, under=speech.under, speaker=speech.speaker,
@@ -67,19 +79,20 @@ def add(
 
 
 def rewrite(connection: Connection, passage: int, words: list[Word]) -> None:
-    """Replace a passage's words; without any it is deleted."""
+    """Replace a passage's words, or delete the passage if there are none."""
     action = passages.update().values(_columns(words)) if words else passages.delete()
     connection.execute(action.filter_by(id=passage))
     _index(connection, passage, words)
 
 
 def touch(connection: Connection, id: int, **values: object) -> None:
-    """Begin a new revision of a text."""
-    own = transcripts.update().filter_by(id=id)
-    connection.execute(own.values(revision=transcripts.c.revision + 1, **values))
+    """Raise a transcript's revision, and set these columns."""
+    update = transcripts.update().filter_by(id=id)
+    connection.execute(update.values(revision=transcripts.c.revision + 1, **values))
 
 
 def remove(connection: Connection, id: int) -> None:
+    """Delete a transcript with its passages, search terms and replacements."""
     for passage in connection.scalars(select(passages.c.id).filter_by(transcript=id)).all():
         rewrite(connection, passage, [])
     connection.execute(replacements.delete().filter_by(transcript=id))
@@ -91,5 +104,8 @@ def _columns(words: list[Word]) -> dict[str, object]:
 
 
 def _index(connection: Connection, passage: int, words: list[Word]) -> None:
-    """The speaker is no term: a search for a name would bring all that they ever said."""
+    """Store a passage's search terms.
+
+    The speaker is no term: a search for a name would bring all that they ever said.
+    """
     store_terms(connection, passages, passage, terms_of("", text_of(words)) if words else None)

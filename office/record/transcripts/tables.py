@@ -1,6 +1,8 @@
 """The words of speeches. No table is logged, so that a state secret can be erased."""
 
+from datetime import date
 from enum import StrEnum, auto
+from typing import Any
 
 from sqlalchemy import (
     JSON,
@@ -15,6 +17,7 @@ from sqlalchemy import (
 )
 
 from db.tables import office
+from office.kit.database.records import Record
 
 
 class Origin(StrEnum):
@@ -47,6 +50,27 @@ transcripts = Table(
     sqlite_autoincrement=True,
 )
 
+
+class Transcript(Record, frozen=True):
+    """The text of one speech, without its passages."""
+
+    stored_in = transcripts
+
+    id: int
+    session: int
+    speech: str
+    under: list[str]
+    speaker: str
+    day: date
+    hour: str
+    origin: str
+    clip: str
+    revision: int
+    corrected_by: str | None
+    confirmed_by: str | None
+    confirmed_at: int | None
+
+
 passages = Table(
     "transcript_passage",
     office,
@@ -73,3 +97,20 @@ replacements = Table(
     Column("confirmed_at", BigInteger),
     sqlite_autoincrement=True,
 )
+
+
+class ReplacedPlace(Record, frozen=True):
+    """One place that a session-wide correction changed."""
+
+    stored_in = replacements
+
+    id: int
+    batch: str
+    person: str
+    at: int
+    transcript: int
+    position: int
+    old_words: list[dict[str, Any]]
+    new_words: list[dict[str, Any]]
+    confirmed_by: str | None
+    confirmed_at: int | None

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import TYPE_CHECKING, NamedTuple
 from urllib.parse import urlencode
 
 from sqlalchemy import select
@@ -11,6 +11,7 @@ from starlette.responses import FileResponse
 from hub.clock import localtime
 from hub.errors import UserError
 from hub.meeting.base import SECOND
+from office.kit.database.records import fetch_all
 from office.kit.formats import parse_id
 from office.kit.jobs.tables import State, jobs
 from office.kit.rendering import render
@@ -19,18 +20,18 @@ from office.record.loader import account_for
 from office.record.recordings.queries import deleted_on
 from office.record.recordings.rules import clock
 from office.record.transcripts import operations, storage
-from office.record.transcripts.jobs import WRITE_DOWN, unwritten
+from office.record.transcripts.jobs import WRITE_DOWN, untranscribed_clips
 from office.record.transcripts.model import lack
 from office.record.transcripts.player import demo_sound, player_of
 from office.record.transcripts.replacing.offers import offers_query, read_offers
 from office.record.transcripts.rules import runs, text_of
 from office.record.transcripts.search import HAS_TEXT, path_of, transcript_status
 from office.record.transcripts.speeches import Speech, speeches_of
-from office.record.transcripts.tables import Origin, transcripts
+from office.record.transcripts.tables import Origin, Transcript, transcripts
 from office.session.access import SessionContext, get_session
 
 if TYPE_CHECKING:
-    from sqlalchemy import Connection, Row
+    from sqlalchemy import Connection
     from starlette.responses import Response
 
     from hub.web.requests import PageRequest
@@ -38,12 +39,18 @@ if TYPE_CHECKING:
     from office.record.transcripts.queries import Word
 
 
+class ListedTranscript(Transcript, frozen=True):
+    """A transcript, and whether it has any passage."""
+
+    has_text: bool
+
+
 class TranscriptOverview(NamedTuple):
     """What the playback page shows of a session's transcripts."""
 
     speeches: list[Speech]
     item_titles: dict[str, str]
-    rows: dict[str, Row[Any]]
+    rows: dict[str, ListedTranscript]
     written: int
     unchecked: list[Speech]
     machine: dict[str, object]
@@ -51,6 +58,7 @@ class TranscriptOverview(NamedTuple):
 
 
 def load_overview(request: PageRequest, context: SessionContext) -> TranscriptOverview:
+    """Load a session's speeches with the state of their transcripts."""
     speeches, titles, error = [], {}, None
     try:
         account = account_for(request, context.number)
@@ -59,33 +67,39 @@ def load_overview(request: PageRequest, context: SessionContext) -> TranscriptOv
     except UserError as refusal:  # recordings stay playable when the journal cannot be verified
         error = refusal
     with request.site.office.connect() as connection:
-        rows, machine = _texts(connection, context), _machine(connection, request, context)
+        rows, machine = (
+            _list_transcripts(connection, context),
+            _recognition_state(connection, request, context),
+        )
     written = [speech for speech in speeches if speech.id in rows and rows[speech.id].has_text]
     unchecked = [speech for speech in written if rows[speech.id].confirmed_by is None]
     return TranscriptOverview(speeches, titles, rows, len(written), unchecked, machine, error)
 
 
 def progress(request: PageRequest) -> Response:
-    """Tell the list how far the machine is, without replaying the journal."""
+    """Render how far the transcribing is, without replaying the journal."""
     context = get_session(request)
     with request.site.office.connect() as connection:
-        machine = _machine(connection, request, context)
+        machine = _recognition_state(connection, request, context)
     return render_page(request, "transcripts/progress.html", context, machine=machine)
 
 
-def one(request: PageRequest) -> Response:
+def show_speech(request: PageRequest) -> Response:
     return _speech_page(request, *_get_speech(request))
 
 
 def save(request: PageRequest) -> Response:
+    """Save a speech's form, and return to its page with offers to repeat the corrections."""
     context, account, speech = _get_speech(request)
     player, path = player_of(request, context, speech), path_of(context.number)
     edits = []
     try:
         if request.form.get("act") == "again":
-            operations.forget(request, speech)
+            operations.discard(request, speech)
         else:
-            edits = operations.apply(request, speech, player.seconds if player else speech.seconds)
+            edits = operations.save_form(
+                request, speech, player.seconds if player else speech.seconds
+            )
     except UserError as error:
         return _speech_page(request, context, account, speech, error)
     query = {
@@ -104,6 +118,7 @@ def sound(request: PageRequest) -> Response:
 
 
 def _get_speech(request: PageRequest) -> tuple[SessionContext, Account, Speech]:
+    """Return the session, account and speech of the address. Refuse one that may have no text."""
     context = get_session(request)
     account = account_for(request, context.number)
     if (speech := speeches_of(account).get(request.path["speech"])) is None:
@@ -118,15 +133,19 @@ def _speech_page(
     speech: Speech,
     error: UserError | None = None,
 ) -> Response:
+    """Render a transcript beside its clip."""
     with request.site.office.connect() as connection:
-        row = storage.row_of(connection, context.number, speech.id)
-        text, rows = storage.passages_of(connection, row), _texts(connection, context)
-        machine = _machine(connection, request, context)
+        transcript = storage.find_transcript(connection, context.number, speech.id)
+        text, rows = (
+            storage.passages_of(connection, transcript),
+            _list_transcripts(connection, context),
+        )
+        machine = _recognition_state(connection, request, context)
         deleted = deleted_on(connection, context.number, speech.sitting)
-        untouched = row is not None and operations.is_untouched(connection, row)
+        untouched = transcript is not None and operations.is_untouched(connection, transcript)
     at = _start_second(request, text)
     begun = [id for id, words in text.items() if words[0].start <= at]
-    confirmed = bool(text and row and row.confirmed_by)
+    confirmed = bool(text and transcript and transcript.confirmed_by)
     waiting = {key for key, entry in rows.items() if entry.has_text and not entry.confirmed_by}
     others = [key for key in speeches_of(account) if key in waiting - {speech.id}]
     return render_page(
@@ -138,7 +157,7 @@ def _speech_page(
         account=account,
         deleted_on=deleted,
         speech=speech,
-        row=row,
+        row=transcript,
         confirmed=confirmed,
         machine=machine,
         passages={id: runs(words, doubting=not confirmed) for id, words in text.items()},
@@ -169,6 +188,7 @@ def render_page(
     status: int = 200,
     **values: object,
 ) -> Response:
+    """Render a template with the values that all pages of transcripts share."""
     return render(
         request,
         template,
@@ -184,18 +204,22 @@ def render_page(
     )
 
 
-def _texts(connection: Connection, context: SessionContext) -> dict[str, Row[Any]]:
+def _list_transcripts(
+    connection: Connection, context: SessionContext
+) -> dict[str, ListedTranscript]:
+    """Return a session's transcripts by speech, without the withheld ones."""
     query = select(transcripts, HAS_TEXT.label("has_text")).filter_by(session=context.number)
-    told = query.where(transcripts.c.origin != Origin.WITHHELD)
-    return {row.speech: row for row in connection.execute(told)}
+    query = query.where(transcripts.c.origin != Origin.WITHHELD)
+    listed = fetch_all(connection, ListedTranscript, query)
+    return {transcript.speech: transcript for transcript in listed}
 
 
-def _machine(
+def _recognition_state(
     connection: Connection, request: PageRequest, context: SessionContext
 ) -> dict[str, object]:
-    """Return what keeps the machine from writing, and the clips that wait for it."""
+    """Return what keeps speech recognition from running, and the speeches that wait for it."""
     settings = request.site.auth.settings
-    waiting = {clip.speech for clip in unwritten(connection, settings, context.number)}
+    waiting = {clip.speech for clip in untranscribed_clips(connection, settings, context.number)}
     state = connection.scalar(select(jobs.c.state).filter_by(periodic=WRITE_DOWN.name))
     broken = waiting and state in (State.REFUSED, State.GIVEN_UP)
     lacks = lack(settings) or ("working" if broken else "")
@@ -203,7 +227,7 @@ def _machine(
 
 
 def parse_second(raw_value: str) -> float:
-    """Return a place in a clip, or its start for anything else."""
+    """Return a typed second within a clip, or 0 for anything else."""
     try:
         return round(float(raw_value), 2) if 0 <= float(raw_value) < 86_400 else 0.0
     except ValueError:

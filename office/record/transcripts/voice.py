@@ -73,14 +73,15 @@ def clarify(samples: Samples) -> Samples:
 
 
 def level(samples: Samples) -> Samples:
-    """Return the sound at a standard loudness."""
+    """Return the sound scaled to a standard loudness."""
     return samples * np.float32(LEVEL / max(float(samples.std()), LEVEL / MAX_GAIN))
 
 
 def _probabilities(samples: Samples) -> Samples:
-    """Detect in short, overlapping blocks.
+    """Return for each frame how probable it is that somebody speaks.
 
-    Over a whole recording the detector adapts to a clear voice, and then misses a duller one.
+    It detects in short, overlapping blocks. Over a whole recording the detector adapts to a clear
+    voice, and then misses a duller one.
     """
     result = np.zeros(len(samples) // FRAME, np.float32)
     for first in range(0, len(result), BLOCK // 3):

@@ -2,24 +2,25 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import TYPE_CHECKING, NamedTuple
 
 from msgspec import convert, to_builtins
 from msgspec.structs import replace
 from sqlalchemy import select
 
 from hub.errors import UserError
+from office.kit.database.records import fetch_all
 from office.record.transcripts import storage
 from office.record.transcripts.queries import Word
 from office.record.transcripts.replacing.queries import SessionText, by_speech
 from office.record.transcripts.replacing.rules import SpeechWords
 from office.record.transcripts.rules import apply_correction
-from office.record.transcripts.tables import replacements
+from office.record.transcripts.tables import ReplacedPlace, Transcript, replacements
 
 if TYPE_CHECKING:
     from collections.abc import Collection
 
-    from sqlalchemy import Connection, Row
+    from sqlalchemy import Connection
 
     from office.record.transcripts.replacing.queries import Place
     from office.record.transcripts.replacing.rules import Correction
@@ -47,14 +48,15 @@ def replace_places(
     if len(places) != len(chosen):
         raise UserError("transcripts.places_changed")
     grouped = by_speech(places)
-    for row in storage.rows_of(connection, batch.session, grouped):
-        _replace_in_speech(connection, batch, row, grouped[row.speech], now)
+    for transcript in storage.list_transcripts(connection, batch.session, grouped):
+        _replace_in_speech(connection, batch, transcript, grouped[transcript.speech], now)
 
 
 def _replace_in_speech(
-    connection: Connection, batch: Batch, row: Row[Any], places: list[Place], now: int
+    connection: Connection, batch: Batch, transcript: Transcript, places: list[Place], now: int
 ) -> None:
-    text = SpeechWords(storage.passages_of(connection, row))
+    """Replace the phrase at these places of one transcript, and record each for undoing."""
+    text = SpeechWords(storage.passages_of(connection, transcript))
     records = []
     for start, end, phrase in (place.match for place in reversed(places)):
         old = text.words[start:end]
@@ -65,35 +67,47 @@ def _replace_in_speech(
         batch=batch.key,
         person=batch.person,
         at=now,
-        transcript=row.id,
-        confirmed_by=row.confirmed_by,
-        confirmed_at=row.confirmed_at,
+        transcript=transcript.id,
+        confirmed_by=transcript.confirmed_by,
+        confirmed_at=transcript.confirmed_at,
     )
     connection.execute(insert, to_builtins(records[::-1]))
     # As with a single correction, whoever changes a confirmed text answers for it.
-    confirmation = {"confirmed_by": batch.person, "confirmed_at": now} if row.confirmed_by else {}
-    _save(connection, row, text, **confirmation)
+    confirmation = (
+        {"confirmed_by": batch.person, "confirmed_at": now} if transcript.confirmed_by else {}
+    )
+    _save(connection, transcript, text, **confirmation)
 
 
 def undo_replacement(connection: Connection, batch: Batch) -> tuple[int, int]:
-    """Return how many places were restored, and how many were edited or confirmed since."""
-    own = select(replacements).filter_by(batch=batch.key, person=batch.person)
-    records: dict[int, list[Row[Any]]] = {}
-    for record in connection.execute(own.order_by(replacements.c.position)):
+    """Undo a batch of replacements.
+
+    Return how many places were restored, and how many stay because they were edited or confirmed
+    since.
+    """
+    query = select(replacements).filter_by(batch=batch.key, person=batch.person)
+    records: dict[int, list[ReplacedPlace]] = {}
+    for record in fetch_all(connection, ReplacedPlace, query.order_by(replacements.c.position)):
         records.setdefault(record.transcript, []).append(record)
-    allowed = storage.rows_of(connection, batch.session, batch.speeches)
-    rows = [row for row in allowed if row.id in records]
-    if not rows:
+    allowed = storage.list_transcripts(connection, batch.session, batch.speeches)
+    transcripts = [transcript for transcript in allowed if transcript.id in records]
+    if not transcripts:
         raise UserError("transcripts.nothing_to_undo")
-    restored = sum(_undo_in_speech(connection, row, records[row.id]) for row in rows)
-    return restored, sum(len(records[row.id]) for row in rows) - restored
+    restored = sum(
+        _undo_in_speech(connection, transcript, records[transcript.id])
+        for transcript in transcripts
+    )
+    return restored, sum(len(records[transcript.id]) for transcript in transcripts) - restored
 
 
-def _undo_in_speech(connection: Connection, row: Row[Any], records: list[Row[Any]]) -> int:
+def _undo_in_speech(
+    connection: Connection, transcript: Transcript, records: list[ReplacedPlace]
+) -> int:
+    """Restore the places of one transcript that are unchanged since, and return their count."""
     first = records[0]
-    if row.confirmed_at not in (None, first.at):
+    if transcript.confirmed_at not in (None, first.at):
         return 0
-    text, restored = SpeechWords(storage.passages_of(connection, row)), []
+    text, restored = SpeechWords(storage.passages_of(connection, transcript)), []
     for record in records:
         new = convert(record.new_words, list[Word])
         if (start := text.locate(new, record.position)) is not None:
@@ -102,12 +116,19 @@ def _undo_in_speech(connection: Connection, row: Row[Any], records: list[Row[Any
     if restored:
         connection.execute(replacements.delete().where(replacements.c.id.in_(restored)))
         _save(
-            connection, row, text, confirmed_by=first.confirmed_by, confirmed_at=first.confirmed_at
+            connection,
+            transcript,
+            text,
+            confirmed_by=first.confirmed_by,
+            confirmed_at=first.confirmed_at,
         )
     return len(restored)
 
 
-def _save(connection: Connection, row: Row[Any], text: SpeechWords, **values: object) -> None:
+def _save(
+    connection: Connection, transcript: Transcript, text: SpeechWords, **values: object
+) -> None:
+    """Store the changed passages as a new revision, and set these columns of the transcript."""
     for passage, words in text.changed_passages().items():
         storage.rewrite(connection, passage, words)
-    storage.touch(connection, row.id, **values)
+    storage.touch(connection, transcript.id, **values)

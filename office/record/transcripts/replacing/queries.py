@@ -31,6 +31,8 @@ MAX_CHANGES, MAX_OFFERS, MAX_LISTED = 12, 6, 20
 
 
 class Place(NamedTuple):
+    """One occurrence of a phrase in a speech, with the words around it."""
+
     key: str  # changes with anything that the preview shows of the place
     speech: str
     confirmed: bool
@@ -41,6 +43,8 @@ class Place(NamedTuple):
 
 
 class Replacement(NamedTuple):
+    """A batch that was applied, with its number of places and the first as an example."""
+
     batch: str
     at: int
     places: int
@@ -56,10 +60,11 @@ class SessionText:
         self._confirmed = {id for id, text in texts.items() if text.confirmed}
 
     def count(self, correction: Correction) -> int:
+        """Return how many places a correction would change."""
         return sum(1 for words in self._words.values() for _ in find_matches(words, correction))
 
     def needs_accents(self, correction: Correction) -> bool:
-        """Say whether a phrase was typed without accents and is found nowhere like that."""
+        """Return whether a phrase was typed without accents and is found nowhere like that."""
         return correction.old.strip(PUNCTUATION).isascii() and not self.count(correction)
 
     def places(self, correction: Correction) -> list[Place]:
@@ -72,6 +77,7 @@ class SessionText:
         return places
 
     def _in_context(self, speech: str, matches: Iterable[Match]) -> Iterator[Place]:
+        """Yield each match with the words around it, and a key that identifies it."""
         words, confirmed = self._words[speech], speech in self._confirmed
         contexts = {
             match: (
@@ -128,8 +134,10 @@ def recent_replacements(
 
 
 def _phrase(stored_words: object) -> str:
+    """Return the text of stored words, without the punctuation around it."""
     return text_of(convert(stored_words, list[Word])).strip(PUNCTUATION)
 
 
 def by_speech(places: Iterable[Place]) -> dict[str, list[Place]]:
-    return {speech: list(own) for speech, own in groupby(places, lambda place: place.speech)}
+    """Group places by speech. Those of one speech must be consecutive."""
+    return {speech: list(group) for speech, group in groupby(places, lambda place: place.speech)}

@@ -34,6 +34,7 @@ class Match(NamedTuple):
 
 
 def parse_correction(raw_old: str, raw_new: str) -> Correction:
+    """Return two typed phrases as a correction, or refuse an empty or overlong one."""
     correction = Correction(" ".join(split(raw_old)), " ".join(split(raw_new)))
     if not all(_is_phrase(side) for side in correction):
         raise UserError("transcripts.bad_phrase", words=MAX_WORDS, characters=MAX_CHARACTERS)
@@ -63,7 +64,10 @@ def find_matches(
 def _find_phrase(
     words: Sequence[str], phrase: Sequence[str], *, ignore_accents: bool = False
 ) -> Iterator[int]:
-    """Punctuation counts inside a phrase, so that it never runs into the next clause."""
+    """Yield where a phrase begins, without overlaps.
+
+    Punctuation inside the phrase must match, so that it never runs into the next clause.
+    """
     key = _unaccented if ignore_accents else _spelling
     keys, wanted, end = list(map(key, words)), list(map(key, phrase)), 0
     for start in [index for index, first in enumerate(keys) if first == wanted[0]]:
@@ -96,6 +100,7 @@ def _inner(words: Sequence[str]) -> list[str]:
 
 
 def _bare(words: Sequence[str]) -> str:
+    """Join words, without the punctuation around the whole."""
     return " ".join(words).strip(PUNCTUATION + " ")
 
 
@@ -104,6 +109,7 @@ def _starts_sentence(words: Sequence[str], index: int) -> bool:
 
 
 def _fit(found: Sequence[str], correction: Correction, *, starts_sentence: bool) -> str:
+    """Return a correction's new phrase with the capitals and punctuation of the words found."""
     text = _fit_case(_bare(found), _bare([correction.old]), _bare([correction.new]))
     if starts_sentence and _bare(found)[0].isupper():
         text = text[0].upper() + text[1:]
@@ -131,6 +137,7 @@ def _fit_case(found: str, old: str, new: str) -> str:
 
 
 def _copy_case(source: str, word: str) -> str:
+    """Return a word capitalised as `source` is."""
     if source.isupper() and len(source) > 1:
         return word.upper()
     return word.capitalize() if source[0].isupper() else word
@@ -171,12 +178,13 @@ class SpeechWords:
         self._original = passages
 
     def replace(self, start: int, end: int, new: list[Word]) -> None:
+        """Put new words in place of `start:end`. They join the passages of the old ones."""
         ids = self._passage_ids[start:end]
         self._passage_ids[start:end] = (ids + ids[-1:] * len(new))[: len(new)]
         self.words[start:end] = new
 
     def locate(self, words: list[Word], near: int) -> int | None:
-        """Return where exactly these words stand, with their times."""
+        """Return the position nearest to `near` of exactly these words and times, or None."""
         if self.words[near : near + len(words)] == words:
             return near
         starts = (index for index, word in enumerate(self.words) if word == words[0])
@@ -184,6 +192,7 @@ class SpeechWords:
         return min(found, key=lambda start: abs(start - near), default=None)
 
     def changed_passages(self) -> dict[int, list[Word]]:
+        """Return the words of each passage that has changed, by its id."""
         passages: dict[int, list[Word]] = {id: [] for id in self._original}
         for id, word in zip(self._passage_ids, self.words, strict=True):
             passages[id].append(word)

@@ -29,6 +29,7 @@ MAX_PLACES = 500  # in one preview
 
 
 def preview(request: PageRequest, error: UserError | None = None) -> Response:
+    """Show the places that a correction would change, and the user's recent replacements."""
     context, fields = get_session(request), request.form or request.query
     speeches = speeches_of(account_for(request, context.number))
     old, new, correction = fields.get("old", ""), fields.get("new", ""), None
@@ -66,6 +67,7 @@ def preview(request: PageRequest, error: UserError | None = None) -> Response:
 
 
 def submit(request: PageRequest) -> Response:
+    """Apply a correction at the ticked places, or show a new preview if it was retyped."""
     try:
         correction = parse_correction(request.form.get("old", ""), request.form.get("new", ""))
         if not _approves(request, correction):
@@ -89,7 +91,7 @@ def undo(request: PageRequest) -> Response:
 
 
 def _approves(request: PageRequest, correction: Correction) -> bool:
-    """A phrase that was retyped after the preview gets a new preview first."""
+    """Return whether the form asks to apply the very correction that was previewed."""
     form = request.form
     return form.get("act") == "replace" and form.get("seen") == fingerprint_of(correction)
 
@@ -100,7 +102,10 @@ def _batch(request: PageRequest, key: str) -> Batch:
 
 
 def _chosen(request: PageRequest) -> set[str]:
-    """Confirmed places have a field of their own, which "tick all" does not reach."""
+    """Return the keys of the ticked places.
+
+    Confirmed places have a field of their own, which "tick all" does not reach.
+    """
     return {*request.form_lists.get("place", ()), *request.form_lists.get("confirmed_place", ())}
 
 
@@ -112,5 +117,6 @@ def _origin(request: PageRequest) -> dict[str, object]:
 
 
 def _redirect(request: PageRequest, **query: object) -> Response:
+    """Redirect to the preview with these parameters, keeping where the user came from."""
     path = path_of(get_session(request).number)
     return request.redirect(f"{path}/replace?{urlencode(query | _origin(request))}")

@@ -25,7 +25,7 @@ from office.kit.changes import change
 from office.record.account import Part
 from office.record.drafting.lines import SpeechText
 from office.record.loader import account_in
-from office.record.transcripts.jobs import unwritten
+from office.record.transcripts.jobs import untranscribed_clips
 from office.record.transcripts.model import RATE, lack
 from office.record.transcripts.process import listener
 from office.record.transcripts.queries import clip_of, words_in
@@ -93,9 +93,9 @@ def test_closed_and_secret_speeches_are_passed_over(office: Secretariat, model: 
         work(office, model)
         assert said(office) == {}
         with change(engine, THE_HUB, 2) as tx:
-            assert unwritten(tx.connection, settings) == []
+            assert untranscribed_clips(tx.connection, settings) == []
             tx.delete(paper_items, mark)
-            assert secret in {one.speech for one in unwritten(tx.connection, settings)}
+            assert secret in {one.speech for one in untranscribed_clips(tx.connection, settings)}
 
 
 @pytest.mark.slow
