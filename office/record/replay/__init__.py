@@ -1,1 +1,1 @@
-"""Looking back: any past moment of a session on any of its screens, from the journal alone."""
+"""Shows any past moment of a session on any of its screens, from the journal alone."""

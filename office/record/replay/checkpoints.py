@@ -1,4 +1,4 @@
-"""A journal wound up in memory, so that any moment is a few events away from a checkpoint."""
+"""A journal replayed in memory, so that any moment is a few events away from a checkpoint."""
 
 from __future__ import annotations
 
@@ -19,8 +19,8 @@ STRIDE = 50
 MOST_CHECKPOINTS = 200
 
 
-class Reel:
-    """Every event of a session so far; `end` is the meeting after the last."""
+class ReplayedJournal:
+    """Every event of a session so far. `end` is the meeting after the last."""
 
     def __init__(self) -> None:
         self.head = journal.Head(0, journal.GENESIS)
@@ -30,8 +30,8 @@ class Reel:
         self._stride = STRIDE
         self._events: list[tuple[Event, Stamp]] = []
 
-    def wind(self, rows: Iterable[journal.Row]) -> None:
-        """Take in the rows that follow; raise Misfit at one that does not."""
+    def extend(self, rows: Iterable[journal.Row]) -> None:
+        """Replay the rows that follow. Raise VerificationError at one that does not fit."""
         for row in rows:
             check_place(row, self.end, self.head)
             step = step_of(row, self.end, self.head)
@@ -42,6 +42,7 @@ class Reel:
                 self._keep_checkpoint()
 
     def _keep_checkpoint(self) -> None:
+        """Keep the current meeting. If there are too many checkpoints, drop every other one."""
         self.checkpoints.append(self.end)
         if len(self.checkpoints) > MOST_CHECKPOINTS:
             self.checkpoints, self._stride = self.checkpoints[::2], self._stride * 2
@@ -58,10 +59,13 @@ class Reel:
         return self._events[number - 1][1].at
 
     def hour_of(self, number: int) -> int:
-        """Return what o'clock it was, with the corrections of the clock that were made since."""
+        """Return the wall-clock time of an event, with the clock's later corrections applied."""
         return self.end.hours.of(self.at_of(number))
 
     def number_at(self, hour: int) -> int:
-        """Return the last event up to this hour, or 0; a corrected clock may have run back."""
+        """Return the number of the last event up to this wall-clock time, or 0.
+
+        It searches from the end, because a corrected clock may have run back.
+        """
         numbers = range(self.head.number, 0, -1)
         return next((number for number in numbers if self.hour_of(number) <= hour), 0)

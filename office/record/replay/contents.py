@@ -1,4 +1,4 @@
-"""A journal's table of contents, noted while it is read. It knows nothing of who may see what."""
+"""An index of a journal's events, items and speeches. It knows nothing of who may see what."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ if TYPE_CHECKING:
 
 
 class Entry(NamedTuple):
-    """An event; `room` is empty if it concerns all rooms."""
+    """An event in the index. `room` is empty if it concerns all rooms."""
 
     number: int
     name: str
@@ -37,7 +37,7 @@ class Stretch(NamedTuple):
 
 
 class Contents:
-    """Sees every event of a journal, in order."""
+    """Builds the index from a journal's events, in order."""
 
     def __init__(self) -> None:
         self.entries: list[Entry] = []
@@ -46,6 +46,7 @@ class Contents:
         self._lasting: dict[tuple[str, str], tuple[str, int]] = {}
 
     def see(self, step: Step) -> None:
+        """Take in the next event."""
         entry = _entry(step)
         self.entries.append(entry)
         if entry.item and not WORDY.isdisjoint(step.event.__struct_fields__):
@@ -56,17 +57,20 @@ class Contents:
             self._see_rooms(step)
 
     def _see_items(self, step: Step) -> None:
+        """Remember the words of each item that the event changed."""
         for key, item in step.after.items.items():
             if step.before.items.get(key) is not item:
                 self.words[key].update((item.title, item.resolution, item.reason))
 
     def _see_rooms(self, step: Step) -> None:
+        """Follow which item and speech are under way in each room."""
         for room in step.after.rooms.values():
             begun = Stretch(room.id, room.item or "", step.stamp.number)
             self._follow("item", room.item, begun)
             self._follow("speech", room.speech.id if room.speech else None, begun)
 
     def _follow(self, kind: str, now: str | None, begun: Stretch) -> None:
+        """End a room's stretch of this kind and start `begun`, if the id `now` is new."""
         stretches = self.stretches[kind]
         was, place = self._lasting.get((kind, begun.room), (None, 0))
         if was == now:
@@ -80,18 +84,18 @@ class Contents:
 
 
 def _entry(step: Step) -> Entry:
-    event, told = step.event, happening_of(step)
-    vote = step.after.votes.get(told.vote)
+    event, happening = step.event, happening_of(step)
+    vote = step.after.votes.get(happening.vote)
     person = getattr(event, "person", "")
     # Where somebody checks in says nothing of whose business it is.
     room = "" if hasattr(event, "sitting") else getattr(event, "room", "")
     return Entry(
-        number=told.number,
-        name=told.name,
+        number=happening.number,
+        name=happening.name,
         subject=type(event).__module__.split(".")[2],
         room=vote.room if vote else room,
         person=person if isinstance(person, str) else "",
-        item=told.item,
-        vote=told.vote,
-        sitting=told.sitting,
+        item=happening.item,
+        vote=happening.vote,
+        sitting=happening.sitting,
     )

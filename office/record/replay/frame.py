@@ -1,4 +1,4 @@
-"""A live screen's own bundle in a frame. It holds no word of the sitting; the page hands those in.
+"""Serves a live screen's own bundle in a frame. The page around it passes in all content.
 
 This is the only page that may be framed, and only by us. In return the browser lets it reach
 nothing but the presented pages: no socket, no form, no worker, no camera.
@@ -32,6 +32,7 @@ NO_DEVICES = "camera=(), microphone=(), geolocation=(), payment=(), usb=(), disp
 
 
 def frame(request: PageRequest) -> Response:
+    """Serve the empty screen, with a policy that forbids it nearly all connections."""
     context = get_session(request)
     screen, path = screen_of(request, context), f"{context.path}/replay"
     html = render_to_string(
@@ -46,9 +47,9 @@ def frame(request: PageRequest) -> Response:
         office_file=static_url,
     )
     # A path needs its origin spelled out, and a policy cannot spell an IPv6 address.
-    ours = sorted(
+    origins = sorted(
         value for value in request.site.auth.settings.allowed_origins.all if "[" not in value
     )
-    policy = POLICY.format(presented=" ".join(f"{value}{path}/presented/" for value in ours))
+    policy = POLICY.format(presented=" ".join(f"{value}{path}/presented/" for value in origins))
     headers = {"content-security-policy": policy, "permissions-policy": NO_DEVICES}
     return HTMLResponse(html, headers=headers)

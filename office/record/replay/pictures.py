@@ -1,4 +1,4 @@
-"""What one screen was sent at a past moment: the hub's own views, as far as a visitor may see."""
+"""Rebuilds what one screen was sent at a past moment, as far as the visitor may see it."""
 
 from __future__ import annotations
 
@@ -12,65 +12,73 @@ from hub.meeting.base import HALL
 from hub.meeting.sitting.discussion import discussing_in
 from hub.meeting.viewer_roles import viewer_for
 from hub.meeting.viewers import ViewerKind
-from office.record.replay.privacy import Discretion
-from office.record.replay.shapes import Picture, Screen
+from office.record.replay.privacy import PrivacyFilter
+from office.record.replay.shapes import Screen, ScreenSnapshot
 
 if TYPE_CHECKING:
     from hub.meeting.state.meeting import Meeting
     from office.record.replay.shapes import ReplayQuery
-    from office.record.replay.visibility import Sight
+    from office.record.replay.visibility import Visibility
 
 
-def room_of(then: Meeting, sought: ReplayQuery) -> str:
-    """Return where the screen stood; a tablet follows its delegate into their group's room."""
-    if sought.screen is not Screen.TABLET:
-        return sought.room if sought.room in then.rooms else HALL
-    return (sought.person in then.people and discussing_in(then, sought.person)) or HALL
+def room_of(then: Meeting, query: ReplayQuery) -> str:
+    """Return the room of the wanted screen. A tablet follows its delegate into their group."""
+    if query.screen is not Screen.TABLET:
+        return query.room if query.room in then.rooms else HALL
+    return (query.person in then.people and discussing_in(then, query.person)) or HALL
 
 
-def picture_of(sight: Sight, then: Meeting, sought: ReplayQuery, at: int) -> Picture:
-    """Return the screen after an event, its clock standing at `at`."""
-    person, viewer = _in_front(then, sought, room := room_of(then, sought))
+def picture_of(
+    visibility: Visibility, then: Meeting, query: ReplayQuery, at: int
+) -> ScreenSnapshot:
+    """Return a screen's frames for the meeting `then`, with its clock at `at`.
+
+    If the visitor may not see the screen, return only the reason.
+    """
+    person, viewer = _user_of_screen(then, query, room := room_of(then, query))
     if viewer is None:
-        return Picture(withheld="no_tablet")
-    if sought.screen is not Screen.TABLET and room != sought.room:
-        return Picture(withheld="no_room")
-    look = views.ViewContext(then, room, viewer)
-    if sight.veiled(then.number) and not look.hidden:
-        return Picture(withheld="closed")
-    if look.place.item in sight.secrets.items and not look.hidden:
-        return Picture(withheld="secret")
-    meeting = sight.secrets.unnamed(then if look.hidden else sight.known(then))
+        return ScreenSnapshot(withheld="no_tablet")
+    if query.screen is not Screen.TABLET and room != query.room:
+        return ScreenSnapshot(withheld="no_room")
+    view = views.ViewContext(then, room, viewer)
+    if visibility.is_closed_at(then.number) and not view.hidden:
+        return ScreenSnapshot(withheld="closed")
+    if view.place.item in visibility.secrets.items and not view.hidden:
+        return ScreenSnapshot(withheld="secret")
+    meeting = visibility.secrets.redact_items(then if view.hidden else visibility.known(then))
     parts = _parts(views.ViewContext(meeting, room, viewer), person)
-    discretion = Discretion(then, sight.reel.end, sight.visitor)
-    discretion.keep(parts)
-    parts = sight.secrets.sifted(parts)
-    welcome = wire.Welcome("", sought.screen, person, viewer, room, at, latest=True)
-    return Picture(
+    privacy_filter = PrivacyFilter(then, visibility.replay.end, visibility.visitor)
+    privacy_filter.apply(parts)
+    parts = visibility.secrets.redact_parts(parts)
+    welcome = wire.Welcome("", query.screen, person, viewer, room, at, latest=True)
+    return ScreenSnapshot(
         frames=msgspec.json.encode([welcome, wire.Snapshot(then.number, parts)]).decode(),
-        omitted=tuple(sorted(discretion.omitted)),
+        omitted=tuple(sorted(privacy_filter.omitted)),
         presented=parts.get("presentation", {}).get("version", 0),
         page=parts.get("presentation", {}).get("page", 0),
         sitting=then.sitting or "",
-        clips=_clips(look),
+        clips=_clips(view),
     )
 
 
-def _in_front(then: Meeting, sought: ReplayQuery, room: str) -> tuple[str, ViewerKind | None]:
-    match sought.screen:
+def _user_of_screen(then: Meeting, query: ReplayQuery, room: str) -> tuple[str, ViewerKind | None]:
+    """Return who used the wanted screen, and their viewer kind; None if they had no tablet."""
+    match query.screen:
         case Screen.HALL:
             return "", ViewerKind.HALL
         case Screen.DESK:
             return then.rooms[room].presiding or "", ViewerKind.DESK
-    roles = then.roles_of(sought.person, room)
-    return sought.person, viewer_for(Screen.TABLET, roles, then, sought.person)
+    roles = then.roles_of(query.person, room)
+    return query.person, viewer_for(Screen.TABLET, roles, then, query.person)
 
 
-def _parts(look: views.ViewContext, person: str) -> dict[str, Any]:
-    parts = {name: views.part_json(name, look) for name in views.parts_for(look.viewer)}
-    return parts | {"own": views.own_json(look.meeting, person, look.room, look.viewer)}
+def _parts(view: views.ViewContext, person: str) -> dict[str, Any]:
+    """Return all parts of the state that a screen receives, as JSON values."""
+    parts = {name: views.part_json(name, view) for name in views.parts_for(view.viewer)}
+    return parts | {"own": views.own_json(view.meeting, person, view.room, view.viewer)}
 
 
-def _clips(look: views.ViewContext) -> tuple[str, ...]:
-    speech, vote = look.place.speech, look.place.vote
+def _clips(view: views.ViewContext) -> tuple[str, ...]:
+    """Return the names of the clips of the speech and the vote that are under way."""
+    speech, vote = view.place.speech, view.place.vote
     return (*([f"speech-{speech.id}"] if speech else ()), *([f"vote-{vote}"] if vote else ()))

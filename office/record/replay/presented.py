@@ -2,36 +2,47 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any
-
-from sqlalchemy import select
+from typing import TYPE_CHECKING
 
 from office.documents.access import findable, reader_of, select_versions, version_for
 from office.documents.page_responses import described_page, picture_of
-from office.documents.tables import documents, pages, versions
+from office.documents.queries import find_page
+from office.documents.tables import (
+    RenditionPage,
+    VersionDetails,
+    VersionWithOutline,
+    documents,
+    versions,
+)
+from office.kit.database.records import fetch_first
 from office.kit.formats import parse_id
 from office.kit.shortcuts import or_404
 from office.session.access import get_session
 
 if TYPE_CHECKING:
-    from sqlalchemy import ColumnElement, Row
+    from sqlalchemy import ColumnElement
     from starlette.responses import Response
 
     from hub.web.requests import PageRequest
     from office.session.access import SessionContext
 
 
-def if_readable(request: PageRequest, context: SessionContext, version: int) -> Row[Any] | None:
+def find_readable_version(
+    request: PageRequest, context: SessionContext, version: int
+) -> VersionDetails | None:
+    """Return a version of one of the session's documents, if the user may read it."""
     with request.site.office.connect() as connection:
         wanted = select_versions(_readable(request, context) & (versions.c.id == version))
-        return connection.execute(wanted).first()
+        return fetch_first(connection, VersionDetails, wanted)
 
 
 def picture(request: PageRequest) -> Response:
+    """Send the picture of a presented page."""
     return picture_of(request, _page(request)[1].picture)
 
 
 def words(request: PageRequest) -> Response:
+    """Send the description of a presented page, with its words."""
     return described_page(request, *_page(request))
 
 
@@ -39,10 +50,10 @@ def _readable(request: PageRequest, context: SessionContext) -> ColumnElement[bo
     return findable(reader_of(request)) & (documents.c.session == context.number)
 
 
-def _page(request: PageRequest) -> tuple[Row[Any], Row[Any]]:
+def _page(request: PageRequest) -> tuple[VersionWithOutline, RenditionPage]:
+    """Return the version and page that the address names, or raise NotFound."""
     readable, number = _readable(request, get_session(request)), parse_id(request.path["page"])
     with request.site.office.connect() as connection:
         version = version_for(connection, request.path["version"], readable)
-        query = select(pages).filter_by(rendition=version.rendition, number=number)
-        page = connection.execute(query).first()
+        page = find_page(connection, version.rendition, number)
     return version, or_404(page)

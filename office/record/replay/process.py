@@ -1,4 +1,4 @@
-"""Replays in a child process, which keeps its last reels until it has been idle for a minute.
+"""Replays journals in a child process, which caches the last ones until it idles for a minute.
 
 In the hub, replaying would hold the interpreter's lock against the hall's sockets.
 """
@@ -16,7 +16,7 @@ from hub.errors import UserError
 from hub.meeting.media.clips import Span
 from hub.record.replay import VerificationError
 from office.kit.processes import apart, make_file
-from office.record.replay.checkpoints import Reel
+from office.record.replay.checkpoints import ReplayedJournal
 from office.record.replay.seek import moment_on
 from office.record.replay.shapes import Moment
 
@@ -26,79 +26,81 @@ if TYPE_CHECKING:
     from hub.web.requests import PageRequest
     from office.record.replay.shapes import ReplayQuery
 
-MOST_REELS = 2
+MAX_CACHED = 2
 UNENDED = 2**62
 
 
-class Journal(NamedTuple):
+class JournalLocation(NamedTuple):
     data: Path
     database: str
     session: int
 
 
-def moment_for(request: PageRequest, session: int, sought: ReplayQuery) -> Moment:
-    """Return a moment for a page, which has found out what its visitor is in that session."""
+def moment_for(request: PageRequest, session: int, query: ReplayQuery) -> Moment:
+    """Return a past moment for a page. The caller has put the visitor's roles in the query."""
     return apart(
-        Moment, _moment, _journal(request, session), request.site.sessions.head(session), sought
+        Moment, _moment, _journal(request, session), request.site.sessions.head(session), query
     )
 
 
-def _moment(where: Journal, head: str, sought: ReplayQuery) -> Moment:
-    return moment_on(reel_of(where, head), sought)
+def _moment(location: JournalLocation, head: str, query: ReplayQuery) -> Moment:
+    return moment_on(load_replay(location, head), query)
 
 
 def times_of_items(
     request: PageRequest, session: int, items: frozenset[str]
 ) -> dict[str, list[Span]]:
     """Return when any of these items was under way, by room, on the journal's clock."""
-    answer = _known_times(_journal(request, session), request.site.sessions.head(session), items)
+    answer = _cached_times(_journal(request, session), request.site.sessions.head(session), items)
     return msgspec.json.decode(answer, type=dict[str, list[Span]])
 
 
 @lru_cache(maxsize=8)  # a player asks for a file in many parts
-def _known_times(where: Journal, head: str, items: frozenset[str]) -> bytes:
-    return make_file(_times, where, head, items)
+def _cached_times(location: JournalLocation, head: str, items: frozenset[str]) -> bytes:
+    """Run `_times` in a child process, and cache its answer."""
+    return make_file(_times, location, head, items)
 
 
-def _times(where: Journal, head: str, items: frozenset[str]) -> bytes:
-    reel, times = reel_of(where, head), dict[str, list[Span]]()
-    for stretch in reel.contents.stretches["item"]:
+def _times(location: JournalLocation, head: str, items: frozenset[str]) -> bytes:
+    """Return, as JSON, the spans during which these items were under way in each room."""
+    replay, times = load_replay(location, head), dict[str, list[Span]]()
+    for stretch in replay.contents.stretches["item"]:
         if stretch.item in items:
-            ended = reel.at_of(stretch.last) if stretch.last else UNENDED
-            times.setdefault(stretch.room, []).append(Span(reel.at_of(stretch.first), ended))
+            ended = replay.at_of(stretch.last) if stretch.last else UNENDED
+            times.setdefault(stretch.room, []).append(Span(replay.at_of(stretch.first), ended))
     return msgspec.json.encode(times)
 
 
-def _journal(request: PageRequest, session: int) -> Journal:
+def _journal(request: PageRequest, session: int) -> JournalLocation:
     settings = request.site.auth.settings
-    return Journal(settings.data_dir, settings.database_url, session)
+    return JournalLocation(settings.data_dir, settings.database_url, session)
 
 
-def reel_of(where: Journal, head: str) -> Reel:
-    """Return the journal up to its head at least; only what is new is read."""
-    reel = _cached_reel(where)
-    if reel.head.digest.hex() == head:
-        return reel
-    rows = _rows(where, after=max(0, reel.head.number - 1))
-    if reel.head.number and (not rows or rows.pop(0).digest != reel.head.digest):
-        _cached_reel.cache_clear()  # a backup was restored meanwhile
-        reel, rows = _cached_reel(where), _rows(where, after=0)
+def load_replay(location: JournalLocation, head: str) -> ReplayedJournal:
+    """Return the journal replayed at least up to this head. Only new events are read."""
+    replay = _cached_replay(location)
+    if replay.head.digest.hex() == head:
+        return replay
+    rows = _rows(location, after=max(0, replay.head.number - 1))
+    if replay.head.number and (not rows or rows.pop(0).digest != replay.head.digest):
+        _cached_replay.cache_clear()  # a backup was restored meanwhile
+        replay, rows = _cached_replay(location), _rows(location, after=0)
     try:
-        reel.wind(rows)
-    except VerificationError as misfit:
-        raise UserError("record.unfit", number=misfit.number) from misfit
-    return reel
+        replay.extend(rows)
+    except VerificationError as error:
+        raise UserError("record.unfit", number=error.number) from error
+    return replay
 
 
-def _rows(where: Journal, after: int) -> list[journal.Row]:
-    engine = read_only_engine(where.data, where.database)
+def _rows(location: JournalLocation, after: int) -> list[journal.Row]:
+    engine = read_only_engine(location.data, location.database)
     try:
         with engine.connect() as connection:
-            return list(journal.read(connection, where.session, after))
+            return list(journal.read(connection, location.session, after))
     finally:
         engine.dispose()
 
 
-@lru_cache(maxsize=MOST_REELS)
-def _cached_reel(_: Journal) -> Reel:
-    return Reel()
+@lru_cache(maxsize=MAX_CACHED)
+def _cached_replay(_: JournalLocation) -> ReplayedJournal:
+    return ReplayedJournal()

@@ -20,23 +20,23 @@ MOST_TICKS = 7
 MARGIN = 3  # per cent at both ends, where an hour's figures would be cut off
 
 
-class Drawing:
-    """What the templates ask about one moment."""
+class MomentFormatter:
+    """Formats one moment's links, times and scrubber positions for the templates."""
 
-    def __init__(self, moment: Moment, sought: ReplayQuery, path: str, language: str) -> None:
-        self._moment, self._sought, self._language = moment, sought, language
+    def __init__(self, moment: Moment, query: ReplayQuery, path: str, language: str) -> None:
+        self._moment, self._query, self._language = moment, query, language
         self._shown = moment.scrubber.shown
         self.path = path
 
     def link(self, **changes: object) -> str:
         """Return the address of this screen at another moment, or of another at this one."""
-        sought, moment = self._sought, self._moment
+        query, moment = self._query, self._moment
         when = {"at": self.iso(moment.hour)} if moment.by_hour else {"event": moment.number}
-        where = {"screen": sought.screen, "room": sought.room, "person": sought.person}
-        query = {**({} if "event" in changes else when), **where, **changes}
-        del query["room" if query["screen"] == Screen.TABLET else "person"]
-        said = {key: value for key, value in query.items() if value not in ("", HALL)}
-        return f"{self.path}?{urlencode(said, safe=':')}"
+        where = {"screen": query.screen, "room": query.room, "person": query.person}
+        values = {**({} if "event" in changes else when), **where, **changes}
+        del values["room" if values["screen"] == Screen.TABLET else "person"]
+        parameters = {key: value for key, value in values.items() if value not in ("", HALL)}
+        return f"{self.path}?{urlencode(parameters, safe=':')}"
 
     def clock(self, hour: int, form: str = "%H:%M:%S") -> str:
         return f"{localtime(hour):{form}}"
@@ -48,13 +48,13 @@ class Drawing:
         return format_weekday(self._language, localtime(hour).date(), 0)
 
     def label(self, line: EventRow) -> str:
-        """Return an event's own name, or that of its subject."""
+        """Return the name of a listed event, or else that of its subject."""
         subject, name = line.kind.split()
         key = key_of_event(name, f"replay.of_{subject}", "replay.of_sitting")
         return text(self._language, key, count=line.count)
 
     def current(self) -> int:
-        """Return the line that the moment belongs to."""
+        """Return the number of the listed event to which the moment belongs."""
         lines = self._moment.lines
         begun = (line.number for line in lines if line.number - line.count < self._moment.number)
         return max(begun, default=0)
@@ -65,9 +65,11 @@ class Drawing:
         return round(100 * min(1, max(0, share)), 2)
 
     def width(self, block: Block) -> float:
+        """Return a block's width on the scrubber, in per cent."""
         return round(max(0.15, self.x(block.until) - self.x(block.since)), 2)
 
     def ticks(self) -> list[int]:
+        """Return the round times that are labelled on the scrubber."""
         since, until = self._shown.since, self._shown.until
         steps = (minutes * 60 * SECOND for minutes in TICK_MINUTES)
         step = next((value for value in steps if until - since <= value * MOST_TICKS), None)

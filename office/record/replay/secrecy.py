@@ -25,7 +25,7 @@ _TOKEN = re.compile(r"[a-z0-9_./-]*|[A-Z]+[0-9]+")
 
 
 def words_in(value: object, name: str = "") -> Iterator[str]:
-    """Yield what people wrote in a plain JSON value."""
+    """Yield the texts that people wrote, at any depth of a JSON value."""
     if isinstance(value, dict):
         for key, inner in value.items():
             yield from words_in(inner, key)
@@ -46,19 +46,19 @@ class Secrets:
             entry.vote for entry in contents.entries if entry.vote and entry.item in items
         }
         written = {text for item in items for text in contents.words.get(item, ())}
-        self._words = (written | set(self._of_questioning(end))) - {""}
+        self._words = (written | set(self._question_texts(end))) - {""}
         self._quotes = [text for text in self._words if len(text) >= SHORTEST_QUOTE]
 
-    def _of_questioning(self, end: Meeting) -> Iterator[str]:
-        """Questions are handed in long before their item begins."""
+    def _question_texts(self, end: Meeting) -> Iterator[str]:
+        """Yield the texts of questions on secret items, which are handed in in advance."""
         groups = {key for key, group in end.questioning.groups.items() if group.item in self.items}
         yield from (end.questioning.groups[key].title for key in groups)
         for question in end.questioning.questions.values():
             if question.item in self.items or question.group in groups:
                 yield from (question.topic, question.text)
 
-    def unnamed(self, meeting: Meeting) -> Meeting:
-        """Return the meeting in which these items keep only their place and progress."""
+    def redact_items(self, meeting: Meeting) -> Meeting:
+        """Return the meeting in which the secret items keep only their place and progress."""
         blank: dict[str, Any] = {"title": STRUCK, "presenter": "", "resolution": "", "reason": ""}
         secret = {
             key: replace(meeting.items[key], **blank) for key in self.items & {*meeting.items}
@@ -66,32 +66,35 @@ class Secrets:
         return replace(meeting, items=meeting.items | secret) if secret else meeting
 
     def text(self, text: str) -> str:
+        """Return a text, or `STRUCK` if it is or quotes something written under a secret item."""
         return (
             STRUCK if text in self._words or any(quote in text for quote in self._quotes) else text
         )
 
-    def sifted(self, parts: dict[str, Any]) -> dict[str, Any]:
-        """Return a screen's parts; one that is a secret's as a whole is empty."""
+    def redact_parts(self, parts: dict[str, Any]) -> dict[str, Any]:
+        """Return a screen's parts without secrets. A part that is wholly secret becomes empty."""
         if not self.items:
             return parts
-        kept = self._sifted(parts)
+        kept = self._redact(parts)
         return {name: kept.get(name, {}) for name in parts}
 
-    def _sifted(self, value: Any, name: str = "") -> Any:
+    def _redact(self, value: Any, name: str = "") -> Any:
+        """Return a JSON value without its secret objects and texts. `name` is its key."""
         if isinstance(value, dict):
-            gone = {key for key, inner in value.items() if self._belongs(inner)}
+            gone = {key for key, inner in value.items() if self._is_secret(inner)}
             gone |= self.votes if name == "past" else set()  # one's own ballots, by vote
             kept = {
-                key: self._sifted(entry, key) for key, entry in value.items() if key not in gone
+                key: self._redact(entry, key) for key, entry in value.items() if key not in gone
             }
-            return _in_order(kept, value)
+            return _prune_orders(kept, value)
         if isinstance(value, list | tuple):
-            return [self._sifted(entry, name) for entry in value if not self._belongs(entry)]
+            return [self._redact(entry, name) for entry in value if not self._is_secret(entry)]
         # Ids and the protocol's own words stay, whatever somebody has typed as a reason.
         is_prose = isinstance(value, str) and (name in TEXTS or not _TOKEN.fullmatch(value))
         return self.text(value) if is_prose else value
 
-    def _belongs(self, value: object) -> bool:
+    def _is_secret(self, value: object) -> bool:
+        """Return whether a JSON object belongs to a secret item or to a vote on one."""
         if not isinstance(value, dict):
             return False
         if "vote" in value and value.keys() & {"changes", "manifest"}:  # one's ballot, or a box
@@ -100,13 +103,13 @@ class Secrets:
         return is_vote or ("id" in value and str(value.get("item")) in self.items)
 
 
-def _in_order(kept: dict[str, Any], whole: dict[str, Any]) -> dict[str, Any]:
+def _prune_orders(kept: dict[str, Any], whole: dict[str, Any]) -> dict[str, Any]:
     """Take the ids of what was dropped out of the order that stands beside its collection."""
     gone = {
         key
-        for name, shelf in kept.items()
-        if isinstance(shelf, dict)
-        for key in whole[name].keys() - shelf.keys()
+        for name, collection in kept.items()
+        if isinstance(collection, dict)
+        for key in whole[name].keys() - collection.keys()
     }
     orders = (name for name in kept if name.endswith("order") and isinstance(kept[name], list))
     return kept | {name: [key for key in kept[name] if key not in gone] for name in orders}

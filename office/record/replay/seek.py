@@ -1,4 +1,4 @@
-"""Finds the moment that is sought on a reel, and tells all that the page shows of it."""
+"""Finds the wanted moment in a replayed journal, and gathers all that the page shows of it."""
 
 from __future__ import annotations
 
@@ -12,61 +12,68 @@ from hub.meeting.base import SECOND
 from hub.meeting.conditions import business_room
 from office.record.replay.pictures import picture_of, room_of
 from office.record.replay.shapes import Moment
-from office.record.replay.time_parser import hour_typed
+from office.record.replay.time_parser import parse_typed_time
 from office.record.replay.timeline import Timeline, sittings_of
-from office.record.replay.visibility import Sight
+from office.record.replay.visibility import Visibility
 
 if TYPE_CHECKING:
-    from office.record.replay.checkpoints import Reel
+    from office.record.replay.checkpoints import ReplayedJournal
     from office.record.replay.shapes import ReplayQuery
 
 
-def moment_on(reel: Reel, sought: ReplayQuery) -> Moment:
-    """Return the moment; without an event or a time it is the last declared result."""
-    sight = Sight(reel, sought)
-    number, hour = _place(sight, sought)
-    then, at = reel.meeting_at(number), reel.at_of(number) + hour - reel.hour_of(number)
-    room = business_room(then, room_of(then, sought))
-    timeline = Timeline(sight, room)
+def moment_on(replay: ReplayedJournal, query: ReplayQuery) -> Moment:
+    """Return the wanted moment. Without an event or a time it is the last declared result."""
+    visibility = Visibility(replay, query)
+    number, hour = _locate(visibility, query)
+    then, at = replay.meeting_at(number), replay.at_of(number) + hour - replay.hour_of(number)
+    room = business_room(then, room_of(then, query))
+    timeline = Timeline(visibility, room)
     return Moment(
         number=number,
-        last=reel.head.number,
+        last=replay.head.number,
         at=at,
         hour=hour,
-        by_hour=reel.number_at(_end_of_second(hour)) == number,
+        by_hour=replay.number_at(_end_of_second(hour)) == number,
         room=room,
-        picture=picture_of(sight, then, sought, at),
+        picture=picture_of(visibility, then, query, at),
         lines=timeline.lines(number),
         steps=timeline.steps(number),
         scrubber=timeline.scrubber(hour),
     )
 
 
-def _place(sight: Sight, sought: ReplayQuery) -> tuple[int, int]:
-    reel, number = sight.reel, sought.event
-    if number is None and sought.typed:
-        days = _day(reel, sought), localtime(sought.today).date()
-        return _at_hour(reel, hour_typed(sought.typed, sittings_of(sight), *days), sought)
+def _locate(visibility: Visibility, query: ReplayQuery) -> tuple[int, int]:
+    """Return the number of the wanted event, and the wall-clock time to show."""
+    replay, number = visibility.replay, query.event
+    if number is None and query.typed:
+        days = _day(replay, query), localtime(query.today).date()
+        return _at_hour(
+            replay, parse_typed_time(query.typed, sittings_of(visibility), *days), query
+        )
     if number is None:
-        number = Timeline(sight, sought.room).last_result() or reel.head.number
-    if not 1 <= number <= reel.head.number:
-        raise UserError("replay.no_event", last=reel.head.number)
-    return number, reel.hour_of(number)
+        number = Timeline(visibility, query.room).last_result() or replay.head.number
+    if not 1 <= number <= replay.head.number:
+        raise UserError("replay.no_event", last=replay.head.number)
+    return number, replay.hour_of(number)
 
 
-def _at_hour(reel: Reel, hour: int, sought: ReplayQuery) -> tuple[int, int]:
-    number = reel.number_at(_end_of_second(hour))
+def _at_hour(replay: ReplayedJournal, hour: int, query: ReplayQuery) -> tuple[int, int]:
+    """Return the last event up to a time, and the time to show. Refuse one outside the session."""
+    number = replay.number_at(_end_of_second(hour))
     if not number:
-        raise UserError("replay.too_early", first=f"{localtime(reel.hour_of(1)):%H:%M:%S %d/%m/%Y}")
-    if hour > max(sought.today, reel.hour_of(reel.head.number)):
+        raise UserError(
+            "replay.too_early", first=f"{localtime(replay.hour_of(1)):%H:%M:%S %d/%m/%Y}"
+        )
+    if hour > max(query.today, replay.hour_of(replay.head.number)):
         raise UserError("replay.not_yet")
-    return number, max(hour, reel.hour_of(number))
+    return number, max(hour, replay.hour_of(number))
 
 
-def _day(reel: Reel, sought: ReplayQuery) -> date:
+def _day(replay: ReplayedJournal, query: ReplayQuery) -> date:
+    """Return the day that the query names, or else that of the last event."""
     with suppress(ValueError):
-        return date.fromisoformat(sought.day)
-    return localtime(reel.hour_of(reel.head.number)).date()
+        return date.fromisoformat(query.day)
+    return localtime(replay.hour_of(replay.head.number)).date()
 
 
 def _end_of_second(hour: int) -> int:

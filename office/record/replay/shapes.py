@@ -1,4 +1,7 @@
-"""What a page asks about the past, and what it is told. Hours are µs since 1970, as clocks read."""
+"""What a page asks about the past, and the answer.
+
+An `hour` is a wall-clock time in microseconds since 1970.
+"""
 
 from __future__ import annotations
 
@@ -18,19 +21,19 @@ class Screen(StrEnum):
 
 
 class Visitor(Struct, frozen=True):
-    """Who looks back, with their roles in that session today."""
+    """The user of the replay page, with their roles in that session today."""
 
     person: str
     roles: frozenset[Role]
 
     @property
     def at_desk(self) -> bool:
-        """Whether they have the desk's eyes; anybody else gets no more than the open hall."""
+        """Whether they may see what the desk saw. Anybody else sees only the open hall."""
         return bool(self.roles & RECORD_READERS)
 
 
 class ReplayQuery(Struct, frozen=True, kw_only=True):
-    """A screen at an event, or at a typed time that may leave its day to `day`."""
+    """The wanted screen and moment: an event, or a typed time whose day defaults to `day`."""
 
     visitor: Visitor
     secret: frozenset[str] = frozenset()
@@ -44,7 +47,7 @@ class ReplayQuery(Struct, frozen=True, kw_only=True):
 
 
 class EventRow(Struct, frozen=True):
-    """An event as the list tells it; `count` of the same kind in a row end with it."""
+    """A row of the event list. It stands for `count` like events, and names the last."""
 
     number: int
     hour: int
@@ -73,7 +76,7 @@ class Scrubber(Struct, frozen=True, kw_only=True):
     votes: tuple[Block, ...]
 
 
-class Picture(Struct, frozen=True, kw_only=True):
+class ScreenSnapshot(Struct, frozen=True, kw_only=True):
     """A screen's frames as JSON, or why it is `withheld`; `omitted` names what they lack."""
 
     frames: str = ""
@@ -86,7 +89,10 @@ class Picture(Struct, frozen=True, kw_only=True):
 
 
 class Moment(Struct, frozen=True, kw_only=True):
-    """One moment. `at` is the journal's time; `by_hour` says that its second names it exactly."""
+    """One past moment as the page shows it.
+
+    `at` is the journal's time. `by_hour` says that its wall-clock second identifies it.
+    """
 
     number: int
     last: int
@@ -94,7 +100,7 @@ class Moment(Struct, frozen=True, kw_only=True):
     hour: int
     by_hour: bool
     room: str
-    picture: Picture
+    picture: ScreenSnapshot
     lines: tuple[EventRow, ...]
     steps: dict[str, int]  # where each key leads; 0 is nowhere
     scrubber: Scrubber

@@ -1,4 +1,4 @@
-"""Registers looking back."""
+"""Registers the replay of past moments."""
 
 from hub.meeting.people import Role
 from hub.web.requests import PageRequest
@@ -8,26 +8,24 @@ from office.kit.slice import SESSION, Area, Entry, Page, Period, Slice
 from office.record.replay import frame, presented, views
 
 PATH = f"{SESSION}/replay"
-LOOKERS = RECORD_READERS | {
-    Role.TECHNICIAN,
-    Role.ADMINISTRATOR,
-}  # these two get the open hall alone
+# Technicians and administrators see only the open hall.
+VIEWERS = RECORD_READERS | {Role.TECHNICIAN, Role.ADMINISTRATOR}
 PRESENTED = f"{PATH}/presented/{{version}}/{{page}}"
 
 
 def _needs_own_entry(request: PageRequest) -> bool:
-    """Within a session, those who may open its playback page get here from there."""
+    """Return whether the menu shows the replay. Users of the playback page get here from there."""
     session = shown_session(request)
     return not (session and request.user.may(RECORD_READERS, session))
 
 
 SLICE = Slice(
     pages=[
-        Page(PATH, LOOKERS, get=views.index),
-        Page(f"{PATH}/step", LOOKERS, get=views.step),
-        Page(f"{PATH}/screen", LOOKERS, get=frame.frame),
-        Page(PRESENTED, LOOKERS, get=presented.picture),
-        Page(f"{PRESENTED}/words", LOOKERS, get=presented.words),
+        Page(PATH, VIEWERS, get=views.index),
+        Page(f"{PATH}/step", VIEWERS, get=views.step),
+        Page(f"{PATH}/screen", VIEWERS, get=frame.frame),
+        Page(PRESENTED, VIEWERS, get=presented.picture),
+        Page(f"{PRESENTED}/words", VIEWERS, get=presented.words),
     ],
     entries=[
         Entry(

@@ -36,8 +36,11 @@ _DAYS_AGO = {
 }
 
 
-def hour_typed(raw_value: str, sittings: Sequence[Block], shown: date, today: date) -> int:
-    """Return the hour that is meant. Without a day, a sitting at that time wins over `shown`."""
+def parse_typed_time(raw_value: str, sittings: Sequence[Block], shown: date, today: date) -> int:
+    """Return the wall-clock time that typed text means, or raise UserError.
+
+    If it names no day, a day with a sitting at that time wins over `shown`.
+    """
     raw_value = unicodedata.normalize("NFC", raw_value).strip()[:LONGEST]
     with suppress(ValueError):
         if "T" in raw_value:  # as links write it
@@ -62,6 +65,7 @@ def hour_typed(raw_value: str, sittings: Sequence[Block], shown: date, today: da
 
 
 def _when(raw_value: str, today: date) -> When:
+    """Read the hours and the day in typed text, including days such as "hôm qua"."""
     when = extract_times(_BARE.sub(r"\1:\2", re.sub(r"\s*:\s*", ":", raw_value)))
     ago = next((days for text, days in _DAYS_AGO.items() if re.search(text, raw_value, re.I)), None)
     if when.day or ago is None:
@@ -89,6 +93,7 @@ def _with_slash(raw_value: str, sat: Sequence[date]) -> str:
 
 
 def _days(when: When, sittings: Sequence[Block], shown: date) -> list[date]:
+    """Return the days that may be meant, the likeliest first."""
     days = [shown, *(localtime(block.since).date() for block in sittings)]
     if when.day is None:
         return days
@@ -97,12 +102,14 @@ def _days(when: When, sittings: Sequence[Block], shown: date) -> list[date]:
 
 
 def _clock(when: When, raw_value: str) -> time:
-    said, seconds = when.hours[0], _SECONDS.search(raw_value)
-    later = NOON if when.part in ("chiều", "tối") and said.hour < NOON else 0
-    return time(said.hour + later, said.minute, int(seconds[1]) if seconds else 0)
+    """Return the typed time of day on a 24-hour clock."""
+    typed, seconds = when.hours[0], _SECONDS.search(raw_value)
+    later = NOON if when.part in ("chiều", "tối") and typed.hour < NOON else 0
+    return time(typed.hour + later, typed.minute, int(seconds[1]) if seconds else 0)
 
 
 def _start_of(day: date, part: str, sittings: Sequence[Block]) -> int:
+    """Return when a day's first sitting began; its first after noon if `part` says so."""
     earliest = time(NOON if part in ("chiều", "tối") else 0)
     for block in sittings:
         begins = localtime(block.since)

@@ -18,9 +18,9 @@ from office.documents.tables import paper_items
 from office.kit.formats import parse_id
 from office.kit.rendering import render, templates
 from office.record.recordings.secrecy import open_shelf
-from office.record.replay.presented import if_readable
+from office.record.replay.presented import find_readable_version
 from office.record.replay.process import moment_for
-from office.record.replay.scrubber import Drawing
+from office.record.replay.scrubber import MomentFormatter
 from office.record.replay.shapes import ReplayQuery, Screen, Visitor
 from office.session.access import get_session
 
@@ -36,19 +36,19 @@ WITH_FRAME = f"{POLICY.format(socket='')}; frame-src 'self'"
 
 
 def index(request: PageRequest) -> Response:
-    """Show a moment. A time that is none leaves the visitor where they were, and says why."""
+    """Show a moment. After an invalid time, stay at the previous moment and say why."""
     context = get_session(request)
     named = request.query.get("screen") in (Screen.DESK, Screen.TABLET)
     if named and not _visitor(request, context).at_desk:  # a colleague's link
-        query = urlencode({**request.query, "screen": Screen.HALL, "instead": "1"})
-        return request.redirect(f"{context.path}/replay?{query}")
-    sought, error = _sought(request, context), None
+        parameters = urlencode({**request.query, "screen": Screen.HALL, "instead": "1"})
+        return request.redirect(f"{context.path}/replay?{parameters}")
+    query, error = _read_query(request, context), None
     try:
-        moment = moment_for(request, context.number, sought)
+        moment = moment_for(request, context.number, query)
     except UserError as refused:
         if not refused.reason.startswith("replay."):
             raise
-        before = replace(sought, typed="", event=_event_before(request, context))
+        before = replace(query, typed="", event=_event_before(request, context))
         moment, error = moment_for(request, context.number, before), refused
     page = render(
         request,
@@ -56,7 +56,7 @@ def index(request: PageRequest) -> Response:
         refusal=error,
         instead="instead" in request.query,
         delegates=_delegates(context),
-        **_values(request, context, sought, moment),
+        **_values(request, context, query, moment),
     )
     page.headers["content-security-policy"] = WITH_FRAME
     return page
@@ -65,8 +65,8 @@ def index(request: PageRequest) -> Response:
 def step(request: PageRequest) -> Response:
     """Answer the page's script with what differs from moment to moment."""
     context = get_session(request)
-    sought = _sought(request, context)
-    values = _values(request, context, sought, moment_for(request, context.number, sought))
+    query = _read_query(request, context)
+    values = _values(request, context, query, moment_for(request, context.number, query))
     return HTMLResponse(
         render_to_string(templates(), "replay/step.html", request.site, request.user, **values)
     )
@@ -85,26 +85,29 @@ def _visitor(request: PageRequest, context: SessionContext) -> Visitor:
     return Visitor(request.session.person, context.roles)
 
 
-def _sought(request: PageRequest, context: SessionContext) -> ReplayQuery:
-    query, meeting = request.query, context.meeting
+def _read_query(request: PageRequest, context: SessionContext) -> ReplayQuery:
+    """Return the screen and moment that the address asks for."""
+    parameters, meeting = request.query, context.meeting
     with request.site.office.connect() as connection:
         secret = select(paper_items.c.item).filter_by(session=context.number)
         items = frozenset(connection.scalars(secret))
     first = next((person.id for person in _delegates(context)), "")
+    asked_event = parameters.get("event")
     return ReplayQuery(
         visitor=_visitor(request, context),
         secret=items,
         screen=screen_of(request, context),
-        room=query["room"] if query.get("room") in meeting.rooms else HALL,
-        person=query["person"] if query.get("person") in meeting.people else first,
-        event=parse_id(query["event"]) if query.get("event") else _unless_typed(request, context),
-        typed=query.get("at", "").strip(),
-        day=query.get("day", ""),
+        room=parameters["room"] if parameters.get("room") in meeting.rooms else HALL,
+        person=parameters["person"] if parameters.get("person") in meeting.people else first,
+        event=parse_id(asked_event) if asked_event else _unless_typed(request, context),
+        typed=parameters.get("at", "").strip(),
+        day=parameters.get("day", ""),
         today=request.site.sessions.hour(context.number),
     )
 
 
 def _unless_typed(request: PageRequest, context: SessionContext) -> int | None:
+    """Return the event at which the form was sent, or None if a time was typed."""
     return None if request.query.get("at", "").strip() else _event_before(request, context)
 
 
@@ -118,21 +121,22 @@ def _delegates(context: SessionContext) -> list[Person]:
 
 
 def _values(
-    request: PageRequest, context: SessionContext, sought: ReplayQuery, moment: Moment
+    request: PageRequest, context: SessionContext, query: ReplayQuery, moment: Moment
 ) -> dict[str, Any]:
+    """Return the template values that the page and each of its steps share."""
     presented = moment.picture.presented
     return {
         "held": context,
-        "sought": sought,
+        "sought": query,
         "m": moment,
-        "draw": Drawing(moment, sought, f"{context.path}/replay", request.user.language),
-        "document": if_readable(request, context, presented) if presented else None,
-        "recording": _recording(request, context, moment) if sought.visitor.at_desk else "",
+        "draw": MomentFormatter(moment, query, f"{context.path}/replay", request.user.language),
+        "document": find_readable_version(request, context, presented) if presented else None,
+        "recording": _recording(request, context, moment) if query.visitor.at_desk else "",
     }
 
 
 def _recording(request: PageRequest, context: SessionContext, moment: Moment) -> str:
-    """Return the address of the clip that holds the moment, at that second, or of its sitting's."""
+    """Return the address of the moment in its clip, or else that of the sitting's recordings."""
     sitting = moment.picture.sitting
     if not sitting or not (shelf := open_shelf(request, context, sitting)).is_there:
         return ""

@@ -1,4 +1,4 @@
-"""One visitor's sight of a session's past: which events they may know of, and in which words."""
+"""Decides which past events one visitor may know of, and under which titles."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from office.record.replay.secrecy import Secrets
 
 if TYPE_CHECKING:
     from hub.meeting.state.meeting import Meeting
-    from office.record.replay.checkpoints import Reel
+    from office.record.replay.checkpoints import ReplayedJournal
     from office.record.replay.contents import Entry
     from office.record.replay.shapes import ReplayQuery
 
@@ -23,32 +23,33 @@ IN_PLAIN_VIEW = (
 )
 
 
-class Sight:
-    """`end` is the session as the visitor may know it today."""
+class Visibility:
+    """What one visitor may know of a session. `end` is its state today, reduced to that."""
 
-    def __init__(self, reel: Reel, sought: ReplayQuery) -> None:
-        self.reel, self.visitor = reel, sought.visitor
-        secret = with_children(reel.end, sought.secret)
-        self.secrets = Secrets(secret, reel.end, reel.contents)
-        self._veils = () if self.visitor.at_desk else reel.end.privacy.veils
-        self.end = self.secrets.unnamed(self.known(reel.end))
+    def __init__(self, replay: ReplayedJournal, query: ReplayQuery) -> None:
+        self.replay, self.visitor = replay, query.visitor
+        secret = with_children(replay.end, query.secret)
+        self.secrets = Secrets(secret, replay.end, replay.contents)
+        self._veils = () if self.visitor.at_desk else replay.end.privacy.veils
+        self.end = self.secrets.redact_items(self.known(replay.end))
 
     def known(self, meeting: Meeting) -> Meeting:
-        """Return a meeting without the closed times that the visitor has no part in."""
+        """Return a meeting without its closed periods, unless the visitor may see those."""
         return without_any_closed_period(meeting) if self._veils else meeting
 
-    def veiled(self, number: int) -> bool:
+    def is_closed_at(self, number: int) -> bool:
+        """Return whether an event lies in a closed period that the visitor may not see."""
         return any(veil.covers(number) for veil in self._veils)
 
-    def tells(self, entry: Entry) -> bool:
-        """Say whether an event may be listed."""
+    def may_list(self, entry: Entry) -> bool:
+        """Return whether the visitor may see an event in the list."""
         if entry.name in OF_THE_SITTING:
             return True
         secret = entry.item in self.secrets.items or entry.vote in self.secrets.votes
         if secret and entry.name not in OF_ITEMS:
             return False
         return self.visitor.at_desk or (
-            entry.name in IN_PLAIN_VIEW and not self.veiled(entry.number)
+            entry.name in IN_PLAIN_VIEW and not self.is_closed_at(entry.number)
         )
 
     def item_title(self, item: str) -> str:
@@ -60,4 +61,5 @@ class Sight:
         return self.secrets.text(known.title) if known else ""
 
     def place_of(self, item: str) -> str:
+        """Return an item's number in the agenda, or nothing."""
         return str(self.end.agenda.index(item) + 1) if item in self.end.agenda else ""

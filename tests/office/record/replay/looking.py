@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Any
 
 from db.journal import Row
 from hub.meeting.people import Role
-from office.record.replay.checkpoints import Reel
+from office.record.replay.checkpoints import ReplayedJournal
 from office.record.replay.seek import moment_on
 from office.record.replay.shapes import Moment, ReplayQuery, Visitor
 from tests.hub.golden.journals import lines_of
@@ -23,10 +23,10 @@ AS_CLERK = Visitor(CLERK, frozenset({Role.CLERK}))
 AS_ADMINISTRATOR = Visitor(ADMIN, frozenset({Role.ADMINISTRATOR}))
 
 
-def stored(path: Path) -> Reel:
+def stored(path: Path) -> ReplayedJournal:
     """Return a golden journal, wound up."""
-    reel = Reel()
-    reel.wind(
+    reel = ReplayedJournal()
+    reel.extend(
         Row(*one[:5], one[5].encode(), *map(bytes.fromhex, one[6:])) for one in lines_of(path)
     )
     return reel
@@ -34,8 +34,8 @@ def stored(path: Path) -> Reel:
 
 class Past:
     def __init__(self, record: Recorded) -> None:
-        self.reel = Reel()
-        self.reel.wind(record.rows)
+        self.reel = ReplayedJournal()
+        self.reel.extend(record.rows)
         self.last = self.reel.head.number
 
     def moment(self, event: int | str | None = None, **more: Any) -> Moment:

@@ -16,10 +16,10 @@ from hub.meeting.sitting.rooms import AddRoom
 from hub.meeting.sitting.sittings import CloseSitting
 from hub.meeting.speaking.floor import GiveFloorTo
 from office.record.replay import checkpoints
-from office.record.replay.scrubber import Drawing
+from office.record.replay.scrubber import MomentFormatter
 from office.record.replay.seek import moment_on
 from office.record.replay.shapes import ReplayQuery, Screen
-from office.record.replay.time_parser import hour_typed
+from office.record.replay.time_parser import parse_typed_time
 from tests.hub.golden.journals import FOLDER, lines_of, steps
 from tests.hub.meeting.sentences import CHAIR, CLERK, START
 from tests.hub.record.records import Recorded
@@ -103,7 +103,7 @@ def test_a_time_that_is_none_is_refused_with_its_cause(past: Past, typed: str, w
     ],
 )
 def test_yesterday_is_counted_from_today(typed: str, meant: str) -> None:
-    hour = hour_typed(typed, (), shown=date(2026, 11, 29), today=date(2026, 12, 2))
+    hour = parse_typed_time(typed, (), shown=date(2026, 11, 29), today=date(2026, 12, 2))
     assert f"{localtime(hour):%d/%m %H:%M}" == meant
 
 
@@ -128,7 +128,9 @@ def test_a_row_of_ballots_is_one_step_and_the_last_result_comes_first(past: Past
 
 def test_every_link_leads_back_to_its_moment(past: Past) -> None:
     for number in range(1, past.last + 1):
-        link = Drawing(past.moment(number), ReplayQuery(visitor=AS_SECRETARY), "", "vi").link()
+        link = MomentFormatter(
+            past.moment(number), ReplayQuery(visitor=AS_SECRETARY), "", "vi"
+        ).link()
         kind, _, value = link[1:].partition("=")
         assert (int(value) if kind == "event" else past.moment(typed=value).number) == number
 
@@ -156,7 +158,7 @@ def test_every_stored_journal_is_looked_back_at_with_few_checkpoints(
                 visitor=visitor, screen=screen, person="A5", event=meeting.number, secret=secret
             )
             moment = moment_on(wound, sought)
-            assert all(map(Drawing(moment, sought, "", "vi").label, moment.lines))
+            assert all(map(MomentFormatter(moment, sought, "", "vi").label, moment.lines))
 
 
 def test_a_sitting_that_was_closed_days_later_ends_with_its_business() -> None:

@@ -32,7 +32,7 @@ from hub.meeting.votes.vote_results import DeclareResult
 from hub.meeting.votes.vote_start import OpenVote, PrepareVote
 from office.documents.tables import paper_items
 from office.record.recordings.storage import Shelf
-from office.record.replay.process import Journal, reel_of
+from office.record.replay.process import JournalLocation, load_replay
 from tests.hub.meeting.sentences import (
     ADMIN,
     CHAIR,
@@ -190,16 +190,16 @@ def record_speech(office: Secretariat, speech: str, at: int) -> str:
 
 def test_a_kept_reel_follows_its_journal_and_refuses_a_changed_one(office: Secretariat) -> None:
     office.hub.prepare(None, *OPENED)
-    where = Journal(office.hub.data, "", 1)
-    kept = reel_of(where, "")
-    assert reel_of(where, "") is reel_of(where, kept.head.digest.hex()) is kept
+    where = JournalLocation(office.hub.data, "", 1)
+    kept = load_replay(where, "")
+    assert load_replay(where, "") is load_replay(where, kept.head.digest.hex()) is kept
     with write(office.hub.engine) as connection:
         triggers = "SELECT name FROM sqlite_master WHERE type = 'trigger'"
         for name in connection.exec_driver_sql(triggers).scalars().all():
             connection.exec_driver_sql(f"DROP TRIGGER {name}")
         connection.exec_driver_sql("DELETE FROM event WHERE number = 5")
-    assert reel_of(where, "").head.number == 4
+    assert load_replay(where, "").head.number == 4
     with write(office.hub.engine) as connection:
         connection.exec_driver_sql("DELETE FROM event WHERE number IN (2, 4)")
     with pytest.raises(UserError, match=r"record\.unfit"):
-        reel_of(where, "")
+        load_replay(where, "")
