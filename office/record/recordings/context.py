@@ -17,5 +17,5 @@ class SittingContext(NamedTuple):
 
     @property
     def path(self) -> str:
-        """Where its pages are."""
+        """The address of the sitting's playback page."""
         return f"{self.held.path}/recordings/{quote(self.sitting.id, safe='')}"

@@ -76,9 +76,11 @@ def recordings_of(
     today: date,
 ) -> Iterator[Recording]:
     """Yield the recordings of these meetings, with their last days under a period of `days`."""
-    warned = {(it.session, it.sitting): it.delete_on for it in connection.execute(select(warnings))}
+    warned = {
+        (row.session, row.sitting): row.delete_on for row in connection.execute(select(warnings))
+    }
     for number, meeting in meetings.items():
-        hold = _hold_of(connection, number, meeting)
+        hold = _keep_reason(connection, number, meeting)
         for sitting in meeting.sittings.values():
             folder = Shelf.of(settings, number, sitting.id).folder
             if not folder.is_dir():
@@ -98,8 +100,11 @@ def recordings_of(
             )
 
 
-def _hold_of(connection: Connection, number: int, meeting: Meeting) -> Hold | None:
-    if any(it.stage not in (Stage.PLANNED, Stage.CLOSED) for it in meeting.sittings.values()):
+def _keep_reason(connection: Connection, number: int, meeting: Meeting) -> Hold | None:
+    """Return why a meeting's recordings are exempt from deletion, or None if they are not."""
+    if any(
+        sitting.stage not in (Stage.PLANNED, Stage.CLOSED) for sitting in meeting.sittings.values()
+    ):
         return Hold.RUNNING
     keep = connection.scalar(select(choices.c.keep).filter_by(session=number))
     if keep is not None:
@@ -111,8 +116,8 @@ def _has_final_minutes(connection: Connection, session: int) -> bool:
     """Return whether a meeting's minutes are issued, and no correction waits for signatures."""
     subjects = f"minutes:{session}", f"proceedings:{session}:minutes"  # a council's, and a body's
     editions = (outgoing.c.subject.startswith(f"{subject}:") for subject in subjects)
-    own = select(outgoing.c.state).where(or_(outgoing.c.subject.in_(subjects), *editions))
-    return set(connection.scalars(own.where(outgoing.c.state.in_(STANDING)))) == {State.ISSUED}
+    query = select(outgoing.c.state).where(or_(outgoing.c.subject.in_(subjects), *editions))
+    return set(connection.scalars(query.where(outgoing.c.state.in_(STANDING)))) == {State.ISSUED}
 
 
 def set_period(tx: Change, days: int | None) -> int:
@@ -129,7 +134,10 @@ def set_period(tx: Change, days: int | None) -> int:
 
 
 def choose(tx: Change, session: int, keep: bool | None) -> None:
-    """Keep a meeting's recordings, let them go without minutes, or with None do neither."""
+    """Save an exception for a meeting's recordings, or remove it with None.
+
+    True keeps them beyond the period. False lets them be deleted without issued minutes.
+    """
     id = tx.connection.scalar(select(choices.c.id).filter_by(session=session))
     if id and keep is None:
         tx.delete(choices, id)
@@ -142,6 +150,7 @@ def choose(tx: Change, session: int, keep: bool | None) -> None:
 
 
 def _expire(job: Job) -> None:
+    """Warn of the recordings whose period ends soon, and delete those whose period is over."""
     _empty_trash(job)  # of a run that was interrupted
     with job.office.connect() as connection:
         if not retention_days(connection):
@@ -162,11 +171,12 @@ def _expire(job: Job) -> None:
 def _warn_or_discard(
     connection: Connection, settings: Settings, recording: Recording, today: date
 ) -> None:
-    own = {"session": recording.session, "sitting": recording.folder.name}
-    connection.execute(warnings.delete().filter_by(**own))
+    """Store the warning for a recording that is soon due, and move it to the trash once it is."""
+    identity = {"session": recording.session, "sitting": recording.folder.name}
+    connection.execute(warnings.delete().filter_by(**identity))
     if recording.delete_on is None or recording.delete_on > today + WARNING:
         return
-    connection.execute(warnings.insert().values(**own, delete_on=recording.delete_on))
+    connection.execute(warnings.insert().values(**identity, delete_on=recording.delete_on))
     if recording.delete_on <= today and not Shelf(recording.folder).is_being_cut:
         trash = settings.recordings_dir / TRASH / str(recording.session)
         trash.parent.mkdir(mode=0o700, exist_ok=True)
@@ -177,11 +187,11 @@ def _warn_or_discard(
 def _empty_trash(job: Job) -> None:
     """Delete each discarded recording, and log it unless an interrupted run has done so."""
     for folder in sorted((job.settings.recordings_dir / TRASH).glob("*/*/")):
-        own = {"session": int(folder.parent.name), "sitting": folder.name}
+        identity = {"session": int(folder.parent.name), "sitting": folder.name}
         with change(job.office, ActingUser(HUB_ACTOR, ""), job.now) as tx:
-            was_warned = tx.connection.execute(warnings.delete().filter_by(**own)).rowcount
-            if was_warned or not tx.connection.scalar(select(deletions.c.id).filter_by(**own)):
-                tx.insert(deletions, **own, day=localtime(job.now).date())
+            was_warned = tx.connection.execute(warnings.delete().filter_by(**identity)).rowcount
+            if was_warned or not tx.connection.scalar(select(deletions.c.id).filter_by(**identity)):
+                tx.insert(deletions, **identity, day=localtime(job.now).date())
         shutil.rmtree(folder)
 
 

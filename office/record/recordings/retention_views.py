@@ -47,6 +47,7 @@ class PeriodForm(Form):
 
 
 def page(request: PageRequest) -> Response:
+    """Show the retention period, and when each meeting's recordings will be deleted."""
     with request.site.office.connect() as connection:
         days, form = retention_days(connection), _form(request, connection)
         chosen = {row.session: row.keep for row in connection.execute(select(choices))}
@@ -57,7 +58,7 @@ def page(request: PageRequest) -> Response:
         form,
         "recordings/retention.html",
         days=days,
-        meetings=[(number, list(own)) for number, own in by_meeting],
+        meetings=[(number, list(recordings)) for number, recordings in by_meeting],
         names=distinct_names(outlines),
         chosen=chosen,
         warning_days=retention.WARNING.days,
@@ -73,7 +74,11 @@ def save_period(request: PageRequest) -> Response:
     new = form.data["days"]
     if new and (old is None or new < old) and "confirmed" not in request.form:
         soon = request.today + retention.WARNING
-        due = [it for it in _recordings(request, new) if it.delete_on and it.delete_on <= soon]
+        due = [
+            recording
+            for recording in _recordings(request, new)
+            if recording.delete_on and recording.delete_on <= soon
+        ]
         values = {"days": new, "count": len(due), "soon": soon, "shown": form.mark(form.days)}
         return render(request, "recordings/confirm.html", **values)
     saved = save_form(
@@ -97,12 +102,17 @@ def choose(request: PageRequest) -> Response:
 
 
 def today(request: PageRequest) -> Iterator[Todo]:
+    """Yield a to-do if any recordings are about to be deleted."""
     if not may_see(request.site, request.user, PATH):
         return
     folder = request.site.auth.settings.recordings_dir
     with request.site.office.connect() as connection:
         warned = connection.execute(select(warnings)).all()
-    if days := [it.delete_on for it in warned if (folder / str(it.session) / it.sitting).is_dir()]:
+    if days := [
+        warning.delete_on
+        for warning in warned
+        if (folder / str(warning.session) / warning.sitting).is_dir()
+    ]:
         yield Todo(
             title=text(request.user.language, "recordings.todo", count=len(days)),
             path=PATH,

@@ -1,8 +1,8 @@
-"""Which speeches and votes of a sitting there are to hear, from when to when, and in whose voice.
+"""Works out the clips of a sitting: which speeches and votes, when, and from whose audio.
 
-A speaker has the floor from being called until being thanked; what others say in between, breaks
-and whatever the council has sat on in private are left out. A vote begins a little before it is
-opened and ends a little after its result. What was taken back by the desk has not been.
+A speaker has the floor from being called until being thanked. What others say in between, breaks
+and closed periods are left out. A vote begins a little before it is opened and ends a little after
+its result. A speech that the desk took back gets no clip.
 """
 
 from __future__ import annotations
@@ -39,7 +39,7 @@ NAME_LETTERS = 80
 
 
 class Turn(Struct):
-    """A speech while its journal is read: who, where, in whose voice, and when so far."""
+    """A speech while its journal is read: who, where, from whose audio, and its spans so far."""
 
     speech: Speech
     room: str
@@ -50,7 +50,7 @@ class Turn(Struct):
 
 
 class AudioTimeline:
-    """Sees every event of a journal, in order, and keeps when what was heard of one sitting."""
+    """Collects from a journal's events when one sitting was public, and who spoke when."""
 
     def __init__(self, sitting: str) -> None:
         self.sitting = sitting
@@ -59,7 +59,7 @@ class AudioTimeline:
         self._since: int | None = None
 
     def see(self, step: Step) -> None:
-        """Keep what an event has changed."""
+        """Take in the next event."""
         at, after = step.stamp.at, step.after
         public = sits_in_public(after, self.sitting)
         self._see_sitting(public=public, at=at)
@@ -78,6 +78,7 @@ class AudioTimeline:
             self._see_undone(step.before, after)
 
     def _see_sitting(self, *, public: bool, at: int) -> None:
+        """Begin or end a span during which the sitting is public."""
         if public and self._since is None:
             self._since = at
         elif not public and self._since is not None:
@@ -85,29 +86,32 @@ class AudioTimeline:
             self._since = None
 
     def _see_undone(self, before: Meeting, after: Meeting) -> None:
+        """Drop the speeches that the desk has taken back."""
         for key in _under_way(before) - _under_way(after):
             self.turns.pop(key, None)
 
 
 def sits_in_public(meeting: Meeting, sitting: str) -> bool:
-    """Say whether a sitting is open to everybody just now."""
+    """Return whether a sitting is under way and open to the public."""
     now = meeting.sittings.get(sitting)
     return now is not None and now.stage is Stage.OPEN and not now.closed
 
 
 def _speaking(meeting: Meeting) -> Iterator[tuple[str, tuple[Speech, str]]]:
+    """Yield the id of each speech that has the floor, with the speech and its room."""
     for room in meeting.rooms.values():
         if room.speech:
             yield room.speech.id, (room.speech, room.id)
 
 
 def _under_way(meeting: Meeting) -> set[str]:
+    """Return the ids of the speeches that have the floor or are interrupted."""
     rooms = meeting.rooms.values()
     return {speech.id for room in rooms for speech in (room.speech, room.interrupted) if speech}
 
 
 def voices_of(meeting: Meeting, speech: Speech, room: str) -> tuple[str, ...]:
-    """Return in whose sound a speech is heard: the speaker's device, else a room's."""
+    """Return the audio sources that may hold a speech: the speaker's device, then a room's."""
     parties = (
         party_of(meeting, speech.person),
         Party(person=speech.person),
@@ -126,11 +130,11 @@ def _turn(meeting: Meeting, speech: Speech, room: str) -> Turn:
     )
 
 
-# What is to be made of it.
+# The plan for cutting the clips.
 
 
 def plan_of(meeting: Meeting, number: int, heard: AudioTimeline) -> Plan:
-    """Return all there is to make of a sitting, once it is over."""
+    """Return the plan of all clips to cut from a sitting that is over."""
     sitting, hours = meeting.sittings[heard.sitting], meeting.hours
     spans = tuple(span for span in heard.spans if span.length)
     speeches = (_speech(meeting, turn) for turn in heard.turns.values())
@@ -163,6 +167,7 @@ def public_plan(plan: Plan, public: Meeting) -> Plan:
 
 
 def _speech(meeting: Meeting, turn: Turn) -> Wanted:
+    """Return the clip to cut for a speech."""
     person = told_apart(meeting)[turn.speech.person]
     item = meeting.items.get(turn.item or "")
     return Wanted(
@@ -182,7 +187,7 @@ def _speech(meeting: Meeting, turn: Turn) -> Wanted:
 
 
 def _vote(meeting: Meeting, vote: Vote, heard: tuple[Span, ...]) -> Wanted:
-    """Return a vote's moment; no stretch of it where the council was not open to everybody."""
+    """Return the clip to cut for a vote, without any time in which the sitting was not public."""
     ends = [at for at in (vote.closed_at, vote.declared_at, vote.annulled_at) if at is not None]
     spans: tuple[Span, ...] = ()
     if vote.opened_at is not None and ends:
@@ -202,6 +207,7 @@ def _vote(meeting: Meeting, vote: Vote, heard: tuple[Span, ...]) -> Wanted:
 
 
 def _within(moment: Span, heard: Iterable[Span]) -> Iterator[Span]:
+    """Yield the parts of these spans that lie within `moment`."""
     for span in heard:
         began, ended = max(moment.began, span.began), min(moment.ended, span.ended)
         if began < ended:
@@ -209,7 +215,10 @@ def _within(moment: Span, heard: Iterable[Span]) -> Iterator[Span]:
 
 
 def _apart(meeting: Meeting, heard: AudioTimeline) -> dict[str, tuple[Span, ...]]:
-    """Return who was not heard in the hall when: groups' rooms, and who spoke in one."""
+    """Return when each audio source was not heard in the hall.
+
+    These are the groups' rooms, and the people who spoke in one.
+    """
     apart: dict[str, list[Span]] = {}
     for room in meeting.rooms.values():
         if business_room(meeting, room.id) != HALL:
@@ -225,6 +234,8 @@ def _apart(meeting: Meeting, heard: AudioTimeline) -> dict[str, tuple[Span, ...]
 
 
 class OnItem(Protocol):
+    """A row of the page that belongs to an agenda item."""
+
     @property
     def item(self) -> str: ...
     @property
@@ -235,7 +246,7 @@ RowT = TypeVar("RowT", bound=OnItem)
 
 
 def by_item(rows: Iterable[RowT]) -> list[tuple[str, list[RowT]]]:
-    """Return the rows under the items they belong to, as they followed each other."""
+    """Group consecutive rows of the same item, each group with the item's title."""
     groups = (list(group) for _, group in groupby(rows, lambda row: row.item))
     return [(group[0].item_title, group) for group in groups]
 
@@ -257,6 +268,7 @@ def film_of(progress: Progress | None, wanted: Wanted) -> tuple[Film, float] | N
 
 
 def _shared(film: Film, wanted: Wanted) -> list[Span]:
+    """Return the parts of a clip that a film covers."""
     return list(_within(Span(film.began, film.began + film.length), wanted.spans))
 
 
@@ -265,10 +277,10 @@ def _length(spans: Iterable[Span]) -> int:
 
 
 def file_name(wanted: Wanted, plan: Plan, kind: str) -> str:
-    """Return the name under which somebody keeps a clip: when, who and about what."""
+    """Return the file name for a downloaded clip: when, who and about what."""
     when = f"{localtime(plan.hours.of(wanted.began)):%Y-%m-%d %Hh%M}"
-    said = (wanted.speaker, wanted.title or wanted.item_title or plan.sitting_title)
-    about = " - ".join(part[:NAME_LETTERS].strip() for part in said if part)
+    parts = (wanted.speaker, wanted.title or wanted.item_title or plan.sitting_title)
+    about = " - ".join(part[:NAME_LETTERS].strip() for part in parts if part)
     plain = "".join(" " if letter in '\\/:*?"<>|\n\r\t' else letter for letter in about)
     return f"{when} {' '.join(plain.split())}.{kind}"
 

@@ -1,4 +1,4 @@
-"""Keeps back every file in which an item that is a state secret today can be heard or seen."""
+"""Withholds every recorded file in which an item that is now a state secret is heard or seen."""
 
 from __future__ import annotations
 
@@ -22,7 +22,10 @@ if TYPE_CHECKING:
 
 
 def open_shelf(request: PageRequest, context: SessionContext, sitting: str) -> Shelf:
-    """Return a sitting's shelf as pages may show it. Nothing is erased: a mark may be wrong."""
+    """Return a sitting's recording, limited to the files that pages may show.
+
+    Nothing is erased, because an item may have been marked secret by mistake.
+    """
     shelf = Shelf.of(request.site.auth.settings, context.number, sitting)
     if not shelf.is_there:
         return shelf
@@ -32,12 +35,16 @@ def open_shelf(request: PageRequest, context: SessionContext, sitting: str) -> S
         marks = connection.scalars(select(paper_items.c.item).filter_by(session=context.number))
         secret = with_children(context.meeting, frozenset(marks))
     return (
-        without(shelf, secret, times_of_items(request, context.number, secret)) if secret else shelf
+        without_items(shelf, secret, times_of_items(request, context.number, secret))
+        if secret
+        else shelf
     )
 
 
-def without(shelf: Shelf, secret: frozenset[str], times: Mapping[str, Sequence[Span]]) -> Shelf:
-    """Return the shelf without these items, which were under way in each room at these times.
+def without_items(
+    shelf: Shelf, secret: frozenset[str], times: Mapping[str, Sequence[Span]]
+) -> Shelf:
+    """Return the recording without these items, which were under way in each room at these times.
 
     Times count as well as items: the chair speaks without a clip, and a vote's clip runs on into
     whatever follows it.

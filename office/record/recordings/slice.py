@@ -12,7 +12,7 @@ SLICE = Slice(
     pages=[
         Page(f"{SESSION}/recordings", RECORD_READERS, get=views.index),
         Page(f"{SESSION}/recordings/{{sitting}}", RECORD_READERS, get=views.index),
-        Page(f"{SESSION}/recordings/{{sitting}}/progress", RECORD_READERS, get=views.how_far),
+        Page(f"{SESSION}/recordings/{{sitting}}/progress", RECORD_READERS, get=views.show_progress),
         Page(f"{SESSION}/recordings/{{sitting}}/make", RECORD_KEEPERS, post=views.make),
         Page(f"{SESSION}/recordings/{{sitting}}/{{file}}", RECORD_READERS, get=views.file),
         Page(PATH, ORGANIZERS, retention_views.page, retention_views.choose),

@@ -1,4 +1,4 @@
-"""What lies on the disk of a recorded sitting, as far as it has been made."""
+"""Reads the folder of a recorded sitting, with the clips that have been cut so far."""
 
 from __future__ import annotations
 
@@ -39,7 +39,7 @@ class Shelf(Struct, frozen=True):
 
     @classmethod
     def of(cls, settings: Settings, meeting: int, sitting: str) -> Shelf:
-        """Return where a sitting's recording lies, if there is one."""
+        """Return the folder of a sitting's recording, which need not exist."""
         return cls(settings.recordings_dir / str(meeting) / folder_name(sitting))
 
     @property
@@ -49,7 +49,7 @@ class Shelf(Struct, frozen=True):
 
     @property
     def asked(self) -> bool:
-        """Whether somebody has asked for it to be made, and it has not begun."""
+        """Whether the cutting of its clips was requested and has not begun."""
         return (self.folder / MADE / ASKED).exists()
 
     @property
@@ -59,8 +59,8 @@ class Shelf(Struct, frozen=True):
         return self.asked or (progress is not None and not progress.over)
 
     def plan(self) -> Plan | None:
-        """Return what is made of it, once that has begun."""
-        plan = read(self.folder / MADE / PLAN, Plan)
+        """Return the plan of its clips that may be shown, once the cutting has begun."""
+        plan = read_json(self.folder / MADE / PLAN, Plan)
         if plan and self.public:
             plan = public_plan(plan, self.public)
         if plan is None or self.only is None:
@@ -68,8 +68,8 @@ class Shelf(Struct, frozen=True):
         return replace(plan, wanted=tuple(entry for entry in plan.wanted if self._shows(entry.id)))
 
     def progress(self) -> Progress | None:
-        """Return how far that is."""
-        progress = read(self.folder / MADE / PROGRESS, Progress)
+        """Return how far the cutting is, without the films that may not be shown."""
+        progress = read_json(self.folder / MADE / PROGRESS, Progress)
         if progress is None or self.only is None:
             return progress
         films = tuple(film for film in progress.films if self._shows(film.file))
@@ -77,8 +77,8 @@ class Shelf(Struct, frozen=True):
         return replace(progress, films=films, problems=problems)
 
     def clip(self, name: str) -> Made | None:
-        """Return what is known of one clip."""
-        return read(self.folder / MADE / f"{name}.json", Made)
+        """Return the length, waveform and problems of a clip that has been cut."""
+        return read_json(self.folder / MADE / f"{name}.json", Made)
 
     def file(self, name: str) -> Path | None:
         """Return a file that may be handed out, if it is there."""
@@ -86,6 +86,7 @@ class Shelf(Struct, frozen=True):
         return file if FILE.fullmatch(name) and self._shows(name) and file.is_file() else None
 
     def _shows(self, name: str) -> bool:
+        """Return whether a file or clip may be shown: it is of no closed vote or secret item."""
         stem = name.partition(".")[0]
         subject, _, key = stem.partition("-")
         if self.public and subject == Subject.VOTE and key not in self.public.votes:
@@ -93,13 +94,13 @@ class Shelf(Struct, frozen=True):
         return self.only is None or stem in self.only
 
     def request_clips(self) -> None:
-        """Ask the hub on this machine to make it, again if need be."""
+        """Ask the hub on this machine to cut the clips, again if need be."""
         (self.folder / MADE).mkdir(mode=0o700, exist_ok=True)
         (self.folder / MADE / ASKED).touch(mode=0o600)
 
 
-def read(file: Path, kind: type[Kind]) -> Kind | None:
-    """Return what was written down, if it was and can be read."""
+def read_json(file: Path, kind: type[Kind]) -> Kind | None:
+    """Decode a JSON file, or return None if it is missing or invalid."""
     try:
         return msgspec.json.decode(file.read_bytes(), type=kind)
     except (OSError, msgspec.MsgspecError):

@@ -85,7 +85,7 @@ def index(request: PageRequest) -> Response:
     context = SittingContext(session, sitting, open_shelf(request, session, chosen))
     plan, progress = context.shelf.plan(), context.shelf.progress()
     wanted = plan.wanted if plan else ()
-    lines = _lines(context, wanted, progress)
+    lines = _clip_rows(context, wanted, progress)
     playing = lines.get(request.query.get("play", ""))
     return render(
         request,
@@ -146,10 +146,10 @@ def _rows(
     return sorted(rows, key=lambda row: row.began)
 
 
-def _lines(
+def _clip_rows(
     context: SittingContext, wanted: tuple[Wanted, ...], progress: Progress | None
 ) -> dict[str, ClipRow]:
-    """Return the clips with what there is of them, by their names."""
+    """Return each planned clip with its audio and film, by name."""
     hours = context.held.meeting.hours
     return {
         entry.id: ClipRow(
@@ -163,6 +163,7 @@ def _lines(
 
 
 def _sums(wanted: tuple[Wanted, ...]) -> dict[str, str]:
+    """Return how many speeches and votes have clips, and the speeches' total length."""
     speeches = [entry for entry in wanted if entry.subject is Subject.SPEECH]
     return {
         "speeches": str(len(speeches)),
@@ -172,15 +173,15 @@ def _sums(wanted: tuple[Wanted, ...]) -> dict[str, str]:
 
 
 def _describe_progress(request: PageRequest, progress: Progress | None) -> str:
-    """Return in words how far the making is."""
+    """Return in words how far the cutting is."""
     if progress is None:
         return text(request.user.language, "office.recordings_waiting")
     key = f"office.recordings_step_{progress.step}"
     return text(request.user.language, key, done=progress.done, total=progress.total)
 
 
-def how_far(request: PageRequest) -> Response:
-    """Tell the page how far the making is; it asks every few seconds."""
+def show_progress(request: PageRequest) -> Response:
+    """Return as JSON how far the cutting is. The page asks every few seconds."""
     context = _get_sitting(request)
     progress = context.shelf.progress()
     payload = {
@@ -202,17 +203,17 @@ def make(request: PageRequest) -> Response:
 
 
 def file(request: PageRequest) -> Response:
-    """Hand out sound or picture, any part of it; what is kept outside the house is noted."""
+    """Send an audio or video file, or a range of it. A download is written to the audit log."""
     context = _get_sitting(request)
     name = request.path["file"]
-    lies, plan = context.shelf.file(name), context.shelf.plan()
+    path, plan = context.shelf.file(name), context.shelf.plan()
     if day := _deleted_on(request, context):
         raise UserError("recordings.deleted", day=format_value(day))
-    if lies is None or plan is None:
+    if path is None or plan is None:
         raise NotFound
-    kept = None
+    download_name = None
     if "download" in request.query:
-        kept = _kept_as(plan, name)
+        download_name = _download_name(plan, name)
         with write(request.site.auth.engine) as connection:
             subject = f"session-{context.held.number}"
             record_audit(
@@ -221,10 +222,12 @@ def file(request: PageRequest) -> Response:
                 request.acting_user,
                 subject,
                 request.now,
-                recording=kept,
+                recording=download_name,
             )
     media_type = TYPES[name.rpartition(".")[2]]
-    return download(request, lies, kept or name, inline=kept is None, media_type=media_type)
+    return download(
+        request, path, download_name or name, inline=download_name is None, media_type=media_type
+    )
 
 
 def _deleted_on(request: PageRequest, context: SittingContext) -> date | None:
@@ -235,7 +238,8 @@ def _deleted_on(request: PageRequest, context: SittingContext) -> date | None:
         return deleted_on(connection, context.held.number, context.sitting.id)
 
 
-def _kept_as(plan: Plan, name: str) -> str:
+def _download_name(plan: Plan, name: str) -> str:
+    """Return the name under which a file is saved."""
     clip, _, kind = name.rpartition(".")
     wanted = next((entry for entry in plan.wanted if entry.id == clip), None)
     return file_name(wanted, plan, kind) if wanted else f"{plan.day} {name}"
