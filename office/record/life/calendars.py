@@ -27,26 +27,33 @@ class Calendar(NamedTuple):
 
     @classmethod
     def as_issued(cls, act: IssuedResolution, dates: Iterable[Relation]) -> Calendar:
+        """Return the calendar that an act gives itself, before any later act changes it."""
         return cls(act.effective, act.expires or date.max, act.period_end or date.max, (*dates,))
 
-    def day_of(self, subject: Redating) -> date:
+    def day_of(self, change: Redating) -> date:
         """Return the first or last day that a redating would replace."""
-        usual = self.first if subject.kind == STARTS else self.last
-        if subject.places:
-            return own_days(self.dates, subject.kind, usual, subject.places[0], None)[0]
-        same = (it for it in self.dates if (it.kind, it.part) == (subject.kind, subject.part))
-        return next((it.day or it.until or usual for it in same), usual)
+        usual = self.first if change.kind == STARTS else self.last
+        if change.places:
+            return own_days(self.dates, change.kind, usual, change.places[0], None)[0]
+        same = (
+            part_date
+            for part_date in self.dates
+            if (part_date.kind, part_date.part) == (change.kind, change.part)
+        )
+        return next((part_date.day or part_date.until or usual for part_date in same), usual)
 
-    def with_day(self, subject: Redating, day: date) -> Calendar:
+    def with_day(self, change: Redating, day: date) -> Calendar:
         """Return the calendar with another day. A part with no end of its own has the act's."""
-        if not subject.part:
-            return self._replace(first=day) if subject.kind == STARTS else self._replace(last=day)
-        dates = [rest for it in self.dates if (rest := _without(it, subject))]
-        own = Relation(0, "", subject.kind, Reference(""), part=subject.part, places=subject.places)
-        if subject.kind == STARTS:
-            dates.append(replace(own, day=day))
+        if not change.part:
+            return self._replace(first=day) if change.kind == STARTS else self._replace(last=day)
+        dates = [rest for part_date in self.dates if (rest := _without(part_date, change))]
+        new_date = Relation(
+            0, "", change.kind, Reference(""), part=change.part, places=change.places
+        )
+        if change.kind == STARTS:
+            dates.append(replace(new_date, day=day))
         elif day < date.max:
-            dates.append(replace(own, until=day))
+            dates.append(replace(new_date, until=day))
         return self._replace(dates=tuple(dates))
 
 
@@ -57,7 +64,7 @@ class Bounds(NamedTuple):
     longest: Calendar
 
     def after(self, change: Redating, since: date, *, is_certain: bool) -> Bounds:
-        """Return the bounds after a redating that acts from `since`.
+        """Return the bounds after a change of date that acts from `since`.
 
         Unless it `is_certain`, the old day stays possible.
         """
@@ -92,11 +99,11 @@ class Bounds(NamedTuple):
         return self.after(change, since, is_certain=False).after(unknown, since, is_certain=False)
 
 
-def _without(own_date: Relation, subject: Redating) -> Relation | None:
-    """Return what is left of a part's own date when the subject gets another."""
-    if own_date.kind != subject.kind:
+def _without(own_date: Relation, change: Redating) -> Relation | None:
+    """Return what is left of a part's own date when `change` gives some of its places another."""
+    if own_date.kind != change.kind:
         return own_date
-    if not (own_date.places and subject.places):
-        return None if own_date.part == subject.part else own_date
-    places = tuple(it for it in own_date.places if it not in subject.places)
+    if not (own_date.places and change.places):
+        return None if own_date.part == change.part else own_date
+    places = tuple(place for place in own_date.places if place not in change.places)
     return replace(own_date, places=places) if places else None

@@ -50,19 +50,22 @@ def locate_divisions(connection: Connection, relations: Iterable[Relation]) -> l
     """Add its articles to each relation that ends chapters or sections of a stored text."""
     outline = cache(partial(_load_outline, connection))
     return [
-        _located(it, outline(it.to.key))
-        if it.to and it.kind in (*REPEALS, SUSPENDS) and _NAMED.search(it.part)
-        else it
-        for it in relations
+        _with_articles(relation, outline(relation.to.key))
+        if relation.to and relation.kind in (*REPEALS, SUSPENDS) and _NAMED.search(relation.part)
+        else relation
+        for relation in relations
     ]
 
 
-def _located(relation: Relation, outline: Sequence[_Article]) -> Relation:
-    """Leave a relation as it is, on every article, unless all that it names is found."""
-    articles = [it for it in outline if bool(it.annex) == relation.in_annex]
+def _with_articles(relation: Relation, outline: Sequence[_Article]) -> Relation:
+    """Return a relation with the articles of the chapters and sections that it names.
+
+    Unless all of them are found, it is returned unchanged and so concerns every article.
+    """
+    articles = [entry for entry in outline if bool(entry.annex) == relation.in_annex]
     items = _NEXT_ITEM.split(_ATTACHED.sub("", relation.part))
     found = [_articles_in(item, articles) for item in items if not _PLACES.fullmatch(item)]
-    is_unique = len({it.number for it in articles}) == len(articles)
+    is_unique = len({entry.number for entry in articles}) == len(articles)
     if not (found and all(found) and is_unique):
         return relation
     places = (*relation.places, *(Place(number) for numbers in found for number in numbers))
@@ -70,42 +73,56 @@ def _located(relation: Relation, outline: Sequence[_Article]) -> Relation:
 
 
 def _articles_in(item: str, articles: Sequence[_Article]) -> list[str]:
-    """Return nothing if a division is missing, or if several chapters have such a section."""
+    """Return the numbers of the articles in the chapters or sections that a phrase names.
+
+    Return nothing if one is missing, or if several chapters have such a section.
+    """
     if not (match := _ITEM.fullmatch(item)):
         return []
     level = match["unit"].lower() == "mục"
     if match["chapter"]:
-        articles = [it for it in articles if level and it.heading[0] == _value(match["chapter"])]
+        articles = [
+            entry
+            for entry in articles
+            if level and entry.heading[0] == _parse_number(match["chapter"])
+        ]
     found = []
     for number in _numbers(match["numbers"]):
-        inside = [it for it in articles if it.heading[level] == number]
-        if len({it.heading[0] for it in inside}) != 1:
+        inside = [entry for entry in articles if entry.heading[level] == number]
+        if len({entry.heading[0] for entry in inside}) != 1:
             return []
-        found += [it.number for it in inside]
+        found += [entry.number for entry in inside]
     return found
 
 
 def _numbers(words: str) -> list[int]:
+    """Return the numbers in a list such as `I, III đến V`, with its ranges filled in."""
     numbers: list[int] = []
     for before, number in re.findall(rf"(.*?)\b({_NUMBER})", words):
-        last, through = _value(number), re.search("đến|[-–]", before)
+        last, through = _parse_number(number), re.search("đến|[-–]", before)
         numbers += range(numbers[-1] + 1, min(last, 200)) if through and numbers else ()
         numbers.append(last)
     return numbers
 
 
-def _value(number: str) -> int:
+def _parse_number(number: str) -> int:
     """Read an Arabic or Roman number. Any other word is -1."""
     if number.isdecimal():
         return int(number[:9])
     if not set(number) <= set(_ROMAN):
         return -1
     values = [_ROMAN[letter] for letter in number]
-    return sum(-it if it < then else it for it, then in zip(values, [*values[1:], 0], strict=True))
+    return sum(
+        -value if value < following else value
+        for value, following in zip(values, [*values[1:], 0], strict=True)
+    )
 
 
 def _load_outline(connection: Connection, act: str) -> list[_Article]:
-    """Return nothing if a chapter's number repeats, as it does when each part counts anew."""
+    """Return an act's articles, each with its chapter and section.
+
+    Return nothing if a chapter's number repeats, as it does when each part counts anew.
+    """
     between = case((passages.c.article == "", passages.c.text), else_="")
     query = select(passages.c.section, passages.c.annex, passages.c.article, between)
     articles: dict[int, _Article] = {}
@@ -115,12 +132,14 @@ def _load_outline(connection: Connection, act: str) -> list[_Article]:
         if annex != last_annex:
             chapter, section, last_annex = 0, 0, annex
         for heading in filter(None, map(_HEADING.match, text.splitlines())):
-            unit, number = heading[1].lower(), _value(heading[2])
+            unit, number = heading[1].lower(), _parse_number(heading[2])
             if unit == "mục":
                 section = number
             else:
                 chapter, section = number if unit == "chương" else 0, 0
         if article:
             articles[position] = _Article(article, annex, (chapter, section))
-    runs = [key for key, _ in groupby((it.annex, it.heading[0]) for it in articles.values())]
+    runs = [
+        key for key, _ in groupby((entry.annex, entry.heading[0]) for entry in articles.values())
+    ]
     return list(articles.values()) if len(runs) == len(set(runs)) else []

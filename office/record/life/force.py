@@ -6,6 +6,7 @@ import re
 from collections import defaultdict
 from datetime import date, timedelta
 from enum import IntEnum
+from itertools import chain
 from typing import TYPE_CHECKING, NamedTuple
 
 from msgspec import Struct
@@ -100,7 +101,7 @@ class History:
 
 
 class Lapse(NamedTuple):
-    """Another act that does not apply. `cause` is None if it ended by itself."""
+    """Another act that no longer applies. `cause` is None if it ended by itself."""
 
     key: str
     number: str
@@ -109,7 +110,7 @@ class Lapse(NamedTuple):
 
 
 class Force(Struct, frozen=True):
-    """One of `STATUSES`, with its reasons."""
+    """The force of an act or provision on a day: one of `STATUSES`, with its reasons."""
 
     status: str
     changes: tuple[Relation, ...] = ()  # what other acts have done to it, the latest first
@@ -127,10 +128,10 @@ class Force(Struct, frozen=True):
         if self.dates_doubted or self.status not in (*IN_FORCE, "suspended"):
             return []
         # Only the latest new dates hold, and only the limits of what gives the status describe it.
-        new_dates = next((it.new_dates for it in self.changes if it.new_dates), [])
-        causes = (it for it in self.changes if self.status in _EFFECTS[it.kind])
-        each = [limits_of(it.until, it.area) for it in causes]
-        limits = [limit for own in each for limit in own] if all(each) else []
+        new_dates = next((change.new_dates for change in self.changes if change.new_dates), [])
+        causes = (change for change in self.changes if self.status in _EFFECTS[change.kind])
+        per_change = [limits_of(change.until, change.area) for change in causes]
+        limits = list(chain.from_iterable(per_change)) if all(per_change) else []
         return list(dict.fromkeys([*limits, *new_dates]))
 
 
@@ -149,13 +150,15 @@ def force_of(
     `without` has the numbers of acts whose changes to this one are left out.
     """
     annex = annex if annex or place.article else None
-    inquiry = _Inquiry(history)
-    force = inquiry.force(
-        key, day, place, annex, lambda it: bool(it.by and it.by.notation in without)
-    )
+    calculator = _ForceCalculator(history)
+
+    def is_left_out(relation: Relation) -> bool:
+        return bool(relation.by and relation.by.notation in without)
+
+    force = calculator.force(key, day, place, annex, is_left_out)
     if not force.changes or force.status in OUTDATED:
         return force
-    undone = {lapse.key: lapse for lapse in inquiry.undone(force.changes, place, day)}
+    undone = {lapse.key: lapse for lapse in calculator.undone(force.changes, place, day)}
     return replace(force, undone=tuple(undone.values()))
 
 
@@ -163,7 +166,7 @@ def days_of(history: History, act: IssuedResolution, day: date) -> tuple[date, d
     """Return an act's first and last day as they stand on a day. A doubtful last day is None."""
     if act.key not in history.redated:
         return act.effective, act.expires
-    shortest, longest = _Inquiry(history).bounds(act, day)
+    shortest, longest = _ForceCalculator(history).bounds(act, day)
     first = shortest.first if shortest.first == longest.first else act.effective
     return first, shortest.last if shortest.last == longest.last != date.max else None
 
@@ -175,7 +178,7 @@ def effect_of(relation: Relation, place: Place = WHOLE, annex: int | None = None
 
 
 class _Truth(IntEnum):
-    """Ordered so that `min` is "and" and `max` is "or"."""
+    """A three-valued answer, ordered so that `min` is "and" and `max` is "or"."""
 
     NO = -1
     MAYBE = 0
@@ -188,14 +191,17 @@ class _Truth(IntEnum):
 class _Amendment(NamedTuple):
     """A provision that amends another act, and what has become of the amended text."""
 
-    own: Place
+    acting_place: Place
     lapses: tuple[Lapse, ...]
     doubts: tuple[Relation, ...]
     dates_doubted: bool
 
 
-class _Inquiry:
-    """Answers one question. A step that leads back to itself gets a provisional answer."""
+class _ForceCalculator:
+    """Works out the answer to one question about force, and caches its steps.
+
+    A step that leads back to itself gets a provisional answer.
+    """
 
     def __init__(self, history: History) -> None:
         self._history = history
@@ -213,6 +219,7 @@ class _Inquiry:
         annex: int | None,
         skip: Callable[[Relation], bool] | None = None,
     ) -> Force:
+        """Return the force of a place on a day, without the relations that `skip` picks."""
         history = self._history
         act = history.acts.get(key)
         bounds = self.bounds(act, day) if act else None
@@ -230,18 +237,25 @@ class _Inquiry:
                 statuses.append(effect)
             elif acts is not _Truth.NO:
                 doubts.append(relation)
-        places = [own for it in (*changes, *doubts, *dates) for own in it.places]
+        places = [named for reason in (*changes, *doubts, *dates) for named in reason.places]
         lapsed, amendments = self._lapsed(act, day, place, annex) if act else ("in_force", [])
         doubts += [doubt for amendment in amendments for doubt in amendment.doubts]
-        dates_doubted |= any(it.dates_doubted and not it.lapses for it in amendments)
+        dates_doubted |= any(
+            amendment.dates_doubted and not amendment.lapses for amendment in amendments
+        )
+        certainty = "uncertain" if doubts or dates_doubted else "in_force"
+        lapses = [lapse for amendment in amendments for lapse in amendment.lapses]
+        amending_places = [
+            amendment.acting_place for amendment in amendments if amendment.acting_place.article
+        ]
         return Force(
-            _strongest([*statuses, lapsed, "uncertain" if doubts or dates_doubted else "in_force"]),
-            tuple(sorted(changes, key=lambda relation: relation.since, reverse=True)),
-            tuple({id(doubt): doubt for doubt in doubts}.values()),
-            dates,
-            tuple({id(it.cause or it.key): it for one in amendments for it in one.lapses}.values()),
-            starts,
-            (*places, *(it.own for it in amendments if it.own.article)),
+            status=_strongest([*statuses, lapsed, certainty]),
+            changes=tuple(sorted(changes, key=lambda relation: relation.since, reverse=True)),
+            doubts=tuple({id(doubt): doubt for doubt in doubts}.values()),
+            dates=dates,
+            lapses=tuple({id(lapse.cause or lapse.key): lapse for lapse in lapses}.values()),
+            starts=starts,
+            places=(*places, *amending_places),
             dates_doubted=dates_doubted,
         )
 
@@ -253,13 +267,14 @@ class _Inquiry:
         bounds = self._bounds[act.key, day] = Bounds(issued, issued)
         changing = self._history.redated.get(act.key, []) if self._depth <= MAX_DEPTH else []
         self._depth += 1
-        for relation in sorted(changing, key=lambda it: (it.since, it.id)):
+        for relation in sorted(changing, key=lambda other: (other.since, other.id)):
             bounds = self._redate(bounds, relation, day)
         self._depth -= 1
         self._bounds[act.key, day] = bounds
         return bounds
 
     def _redate(self, bounds: Bounds, relation: Relation, day: date) -> Bounds:
+        """Return the bounds after the changes of date that one relation has made by a day."""
         is_settled = not (relation.proposed or relation.ambiguous or relation.area)
         for change in relation.redatings:
             if (acts := self._acts(relation, change.at, day)) is _Truth.NO:
@@ -267,9 +282,10 @@ class _Inquiry:
             # An amendment stays done, but few who repeal an extension mean it to last.
             later = {
                 other.kind
-                for own in relation.acting_places(change.at)
+                for acting_place in relation.acting_places(change.at)
                 for other in self._history.upon.get(relation.source, ())
-                if other.reach(own, 0) and self._acts(other, own, day) is not _Truth.NO
+                if other.reach(acting_place, 0)
+                and self._acts(other, acting_place, day) is not _Truth.NO
             }
             if AMENDS in later:
                 bounds = bounds.in_doubt(change, relation.since)
@@ -279,12 +295,15 @@ class _Inquiry:
         return bounds
 
     def _acts(self, relation: Relation, place: Place, day: date) -> _Truth:
-        """Return whether a relation has done to a place what it says."""
+        """Return whether a relation has taken effect on a place by a day, and still holds."""
         if relation.until and relation.until < day:
             return _Truth.NO
         answers = {
-            max(self._acts_from(it, own, day) for own in relation.acting_places(place))
-            for it in self._as_redated(relation, day)
+            max(
+                self._acts_from(version, acting_place, day)
+                for acting_place in relation.acting_places(place)
+            )
+            for version in self._as_redated(relation, day)
         }
         return answers.pop() if len(answers) == 1 else _Truth.MAYBE
 
@@ -296,56 +315,65 @@ class _Inquiry:
             versions = [
                 replace(
                     relation,
-                    by=replace(relation.by, effective=it.first, expires=it.last),
-                    source_dates=it.dates,
+                    by=replace(relation.by, effective=calendar.first, expires=calendar.last),
+                    source_dates=calendar.dates,
                 )
-                for it in self.bounds(relation.by, day)
+                for calendar in self.bounds(relation.by, day)
             ]
             self._redated.setdefault((id(relation), day), versions)
         return self._redated[id(relation), day]
 
-    def _acts_from(self, relation: Relation, own: Place, day: date) -> _Truth:
-        days = [relation.day] if relation.day else relation.start_days(own)
+    def _acts_from(self, relation: Relation, acting_place: Place, day: date) -> _Truth:
+        """Return whether a relation acts on a day through one provision of its own act."""
+        days = [relation.day] if relation.day else relation.start_days(acting_place)
         if day < min(days):
             return _Truth.NO
-        question = id(relation), own, day
+        question = id(relation), acting_place, day
         if question in self._acted or self._depth > MAX_DEPTH:
             return self._acted.get(question, _Truth.MAYBE)
         self._acted[question] = _Truth.MAYBE
         self._depth += 1
         if relation.kind == SUSPENDS:  # it lasts only while its own provision applies
-            is_over = _last_day(relation, own) < day
-            acts = _Truth.NO if is_over else self._stopped(relation, own, day).negated()
+            is_over = _last_day(relation, acting_place) < day
+            acts = _Truth.NO if is_over else self._stopped(relation, acting_place, day).negated()
         else:
-            acts = self._took_effect(relation, own, min(days), day)
+            acts = self._took_effect(relation, acting_place, min(days), day)
         self._depth -= 1
         self._acted[question] = min(acts, _Truth.YES if day >= max(days) else _Truth.MAYBE)
         return self._acted[question]
 
-    def _took_effect(self, relation: Relation, own: Place, since: date, day: date) -> _Truth:
-        """Return whether its provision applied on any day. What was done then stays done."""
-        start = min(relation.start_days(own))
-        if _last_day(relation, own) < start:
+    def _took_effect(
+        self, relation: Relation, acting_place: Place, since: date, day: date
+    ) -> _Truth:
+        """Return whether the provision that makes a relation applied on any day from `since`.
+
+        What it did then stays done.
+        """
+        start = min(relation.start_days(acting_place))
+        if _last_day(relation, acting_place) < start:
             return _Truth.NO
-        if (stopped := self._stopped(relation, own, since)) is _Truth.NO:
+        if (stopped := self._stopped(relation, acting_place, since)) is _Truth.NO:
             return _Truth.YES
-        if self._stopped(relation, own, since, REPEALS) is _Truth.YES:
+        if self._stopped(relation, acting_place, since, REPEALS) is _Truth.YES:
             # It was in force, but was repealed before the day that it names: a lawyer must say.
-            applied = start < since and self._stopped(relation, own, start) is not _Truth.YES
+            applied = (
+                start < since and self._stopped(relation, acting_place, start) is not _Truth.YES
+            )
             return _Truth.MAYBE if applied else _Truth.NO
-        last = min(day, _last_day(relation, own))
-        later = (it for it in self._turning_days(relation.source) if since < it <= last)
-        return min([stopped, *(self._stopped(relation, own, it) for it in later)]).negated()
+        last = min(day, _last_day(relation, acting_place))
+        later_days = (then for then in self._turning_days(relation.source) if since < then <= last)
+        stopped_later = [self._stopped(relation, acting_place, then) for then in later_days]
+        return min([stopped, *stopped_later]).negated()
 
     def _stopped(
-        self, relation: Relation, own: Place, day: date, kinds: Collection[str] = _STOPPING
+        self, relation: Relation, acting_place: Place, day: date, kinds: Collection[str] = _STOPPING
     ) -> _Truth:
         """Return whether the provision that makes a relation is repealed or suspended."""
         stops = (
-            self._acts(other, own, day)
+            self._acts(other, acting_place, day)
             for other in self._history.upon.get(relation.source, ())
             if other.kind in kinds and not (other.proposed or other.ambiguous)
-            if other.reach(own, 0) is Reach.ALL
+            if other.reach(acting_place, 0) is Reach.ALL
         )
         return max(stops, default=_Truth.NO)
 
@@ -354,13 +382,13 @@ class _Inquiry:
         days, seen, waiting = set(), {key}, [key]
         while waiting:
             for relation in self._history.upon.get(waiting.pop(), ()):
-                ends = [it.until for it in (relation, *relation.source_dates)]
+                ends = [dated.until for dated in (relation, *relation.source_dates)]
                 ends.append(relation.by.expires if relation.by else None)
-                ends += [it.day for it in relation.redatings]
+                ends += [dated.day for dated in relation.redatings]
                 days |= {end + timedelta(days=1) for end in ends if end and end < date.max}
                 days |= {relation.day or relation.since, *relation.start_days(WHOLE)}
-                days |= {it.day for it in relation.source_dates if it.day}
-                days |= {it.day for it in relation.redatings if it.day}
+                days |= {dated.day for dated in relation.source_dates if dated.day}
+                days |= {dated.day for dated in relation.redatings if dated.day}
                 waiting += {relation.source} - seen
                 seen.add(relation.source)
         return days
@@ -374,52 +402,73 @@ class _Inquiry:
         only_amends = bool(_AMENDING_TITLE.match(act.title))
         if only_amends and all(amendment.lapses for amendment in every):
             return "lapsed", every
-        here = [it for it in every if it.own == WHOLE or (not annex and overlaps(it.own, place))]
-        affected = [it for it in here if it.lapses or it.doubts or it.dates_doubted]
-        if only_amends and all(it.lapses or it.dates_doubted for it in every):
+        here = [
+            amendment
+            for amendment in every
+            if amendment.acting_place == WHOLE
+            or (not annex and overlaps(amendment.acting_place, place))
+        ]
+        affected = [
+            amendment
+            for amendment in here
+            if amendment.lapses or amendment.doubts or amendment.dates_doubted
+        ]
+        if only_amends and all(amendment.lapses or amendment.dates_doubted for amendment in every):
             affected = every  # all of it may have lapsed
         lapsed = [amendment for amendment in here if amendment.lapses]
         if not lapsed:
             return "in_force", affected
-        is_known = all(it.own.article for it in here)
-        is_all = only_amends or any(contains(it.own, place) for it in here)
+        is_known = all(amendment.acting_place.article for amendment in here)
+        is_all = only_amends or any(contains(amendment.acting_place, place) for amendment in here)
         wholly = lapsed == here and is_known and is_all
         return "lapsed" if wholly else "partly_lapsed", affected
 
     def _amendments_by(self, key: str, day: date) -> list[_Amendment]:
+        """Return all amendments that an act makes, and cache them."""
         if key not in self._amended and self._depth <= MAX_DEPTH:
             self._amended[key] = []
             self._depth += 1
             made = self._history.amendments.get(key, ())
-            self._amended[key] = [it for relation in made for it in self._amendments(relation, day)]
+            self._amended[key] = [
+                amendment for relation in made for amendment in self._amendments(relation, day)
+            ]
             self._depth -= 1
         return self._amended.get(key, [])
 
     def _amendments(self, relation: Relation, day: date) -> Iterator[_Amendment]:
+        """Yield each provision by which a relation amends, with the fate of the amended text."""
         key, annex = relation.meant[0], int(relation.in_annex) if relation.places else None
 
         def is_overruled(other: Relation) -> bool:
-            """Say whether a change is the amending act's own, or an earlier repeal of a part."""
+            """Return whether a change is the amending act's own, or an earlier partial repeal."""
             was_removed = other.part and other.kind in REPEALS and other.since < relation.since
             return bool(was_removed) or other.source == relation.source
 
         for place in relation.places or (WHOLE,):
             force = self.force(key, day, place, annex, is_overruled)
-            doubts = tuple(it for it in force.doubts if effect_of(it, place) in _NOT_APPLIED)
+            doubts = tuple(
+                doubt for doubt in force.doubts if effect_of(doubt, place) in _NOT_APPLIED
+            )
             lapse = _lapse(key, relation.label, force, place)
             lapses = force.lapses if force.status == "lapsed" else (lapse,)
-            for own in relation.acting_places(place):
-                is_early = force.status == "not_yet" and min(relation.start_days(own)) <= day
+            for acting_place in relation.acting_places(place):
+                is_early = (
+                    force.status == "not_yet" and min(relation.start_days(acting_place)) <= day
+                )
                 has_lapsed = is_early or force.status in _NOT_APPLIED
-                yield _Amendment(own, lapses if has_lapsed else (), doubts, force.dates_doubted)
+                yield _Amendment(
+                    acting_place, lapses if has_lapsed else (), doubts, force.dates_doubted
+                )
 
     def undone(self, changes: Iterable[Relation], place: Place, day: date) -> Iterator[Lapse]:
         """Yield the amending acts whose provisions about a place have stopped applying."""
         for relation in (change for change in changes if change.kind == AMENDS):
-            for own in relation.acting_places(place):
-                force = self.force(relation.source, day, own, 0 if own.article else None)
+            for acting_place in relation.acting_places(place):
+                force = self.force(
+                    relation.source, day, acting_place, 0 if acting_place.article else None
+                )
                 if relation.by and force.status in (*ENDED, "suspended"):
-                    yield _lapse(relation.source, relation.by.notation, force, own)
+                    yield _lapse(relation.source, relation.by.notation, force, acting_place)
                     break
 
 
@@ -435,7 +484,10 @@ class _Standing(NamedTuple):
 def _own_standing(
     act: IssuedResolution | None, bounds: Bounds | None, day: date, place: Place, annex: int | None
 ) -> _Standing:
-    """Keep only what holds in both the shortest and the longest life. The rest is uncertain."""
+    """Return what an act's own state and dates say of a place on a day.
+
+    Only what holds in both its shortest and its longest life counts. The rest is uncertain.
+    """
     if act is None or bounds is None:
         return _Standing(["uncertain"])
     short = long = _by_calendar(bounds.shortest, day, place, annex)
@@ -446,17 +498,18 @@ def _own_standing(
     if act.checked and act.doubted:
         statuses.append("uncertain")  # the words in question may qualify its own days
     else:
-        statuses += [it for it in short.statuses if it in long.statuses]
+        statuses += [status for status in short.statuses if status in long.statuses]
     if not act.checked:
         statuses.append("unchecked")
-    dates = tuple(it for it in short.dates if it in long.dates)
+    dates = tuple(part_date for part_date in short.dates if part_date in long.dates)
     return _Standing(
         statuses, short.starts if short.starts == long.starts else None, dates, is_doubted
     )
 
 
 def _by_calendar(calendar: Calendar, day: date, place: Place, annex: int | None) -> _Standing:
-    dates = tuple(it for it in calendar.dates if it.reach(place, annex))
+    """Return whether a place is not yet or no longer in force on a day, by one calendar."""
+    dates = tuple(part_date for part_date in calendar.dates if part_date.reach(place, annex))
     first = own_days(dates, STARTS, calendar.first, place, annex)
     last = own_days(dates, ENDS, calendar.last, place, annex)
     statuses = []
@@ -470,15 +523,17 @@ def _by_calendar(calendar: Calendar, day: date, place: Place, annex: int | None)
 
 
 def _lapse(key: str, number: str, force: Force, place: Place) -> Lapse:
-    causes = (it for it in force.changes if effect_of(it, place) == force.status)
+    """Describe an act that no longer applies, with the relation that caused that."""
+    causes = (change for change in force.changes if effect_of(change, place) == force.status)
     return Lapse(key, number, force.status, next(causes, None))
 
 
-def _last_day(relation: Relation, own: Place) -> date:
+def _last_day(relation: Relation, acting_place: Place) -> date:
     """Return the last day that the acting act gives to one of its own provisions."""
     usual = (relation.by and relation.by.expires) or date.max
-    return own_days(relation.source_dates, ENDS, usual, own, 0)[0]
+    return own_days(relation.source_dates, ENDS, usual, acting_place, 0)[0]
 
 
 def _strongest(statuses: Iterable[str]) -> str:
+    """Return the status that overrules the others."""
     return max(statuses, key=_RANKS.__getitem__)

@@ -30,6 +30,7 @@ def territory_of(issuer: str) -> str:
 
 @lru_cache(maxsize=4096)
 def territory_key(issuer: str) -> str:
+    """Return the issuer's territory in one spelling, for comparison."""
     return issuer_key(territory_of(issuer))
 
 
@@ -44,6 +45,9 @@ def is_district(issuer: str, day: date) -> bool:
 
 
 def former_territory(issuer: str, day: date) -> str:
-    """An act from before the mergers applies within the old borders: Law 64/2025, Art. 54(2)."""
+    """Return the territory of an act from before the mergers, or nothing if it is unchanged.
+
+    Such an act applies within the old borders: Law 64/2025, Art. 54(2).
+    """
     unchanged = _NOT_MERGED.fullmatch(territory_key(issuer)) and not is_district(issuer, day)
     return territory_of(issuer) if date.min < day < MERGED_ON and not unchanged else ""

@@ -30,15 +30,17 @@ class Reference(Struct, frozen=True):
 
 @lru_cache(maxsize=4096)
 def law_name(title: str) -> str:
+    """Return a law's title in one spelling, without the word "Luật" and its year."""
     return re.sub(r"^(bo )?luat |( nam)? \d{4}$", "", normalize_text(title))
 
 
 def best_matches(
     reference: Reference, acts: Iterable[IssuedResolution], citing: str | None, council: str
 ) -> list[IssuedResolution]:
-    """Narrow down acts with the cited number. If several remain, a person must choose.
+    """Return those acts with the cited number that fit the citation best.
 
-    `citing` is the issuer of the citing act, and `council` the name of this council.
+    If several remain, a person must choose. `citing` is the issuer of the citing act, and `council`
+    the name of this council.
     """
     found = [act for act in acts if not across_merger(reference.day, act.day)]
     same_day = [act for act in found if act.day == reference.day]
@@ -70,5 +72,8 @@ def absent_key(reference: Reference, citing: str | None, council: str) -> str:
 
 
 def across_merger(cited: date | None, issued: date) -> bool:
-    """A merged unit may have kept its name, and begun its numbers again."""
+    """Return whether the mergers of 2025 lie between a cited day and an act's day.
+
+    A merged unit may have kept its name, and begun its numbers again.
+    """
     return cited is not None and issued != date.min and (cited < MERGED_ON) != (issued < MERGED_ON)

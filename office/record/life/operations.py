@@ -39,7 +39,10 @@ def stored_issuer(connection: Connection, name: str | None) -> str | None:
 
 
 def keep(tx: Change, effects: Effects, life: Life | None, typed: Mapping[str, Any]) -> str:
-    """Return its key. A proposal that gets the number of a recorded one becomes a part of it."""
+    """Save a typed act or proposal, and return its key. `life` is None for a new one.
+
+    A proposal that gets the number of a session's resolution is merged into that resolution.
+    """
     typed = {"issuer": life.issued.issuer if life and life.issued else "", **typed}
     has_text = bool(life and life.issued and life.issued.file_name)
     numbered = typed["notation"] and typed["day"]
@@ -60,7 +63,10 @@ def keep(tx: Change, effects: Effects, life: Life | None, typed: Mapping[str, An
 
 
 def update_act(tx: Change, id: int, facts: Mapping[str, Any]) -> None:
-    """A relation read from a text keeps the number that it cites, so it leaves a renumbered act."""
+    """Update an entered act's columns.
+
+    If its number changes, relations that were read from a text and cite the old number leave it.
+    """
     if "notation" in facts:
         outdated = select(links.c.id).where(
             links.c.target == entered_key(id),
@@ -91,20 +97,24 @@ def _same_number(
 
 
 def hand_over(tx: Change, life: Life, key: str) -> None:
-    """What the other has already stays as it is there."""
+    """Move a proposal's stages and relations to the act with this key, and delete the proposal.
+
+    What that act has already stays as it is.
+    """
     for table, names in (
         (stages, ("stage",)),
         (links, ("notation", "year", "kind", "issuer", "part")),
     ):
         rows = select(table.c.id, *table.c[names])
-        there = {entry[1:] for entry in tx.connection.execute(rows.filter_by(resolution=key))}
+        existing = {entry[1:] for entry in tx.connection.execute(rows.filter_by(resolution=key))}
         for row in tx.connection.execute(rows.filter_by(resolution=life.key)).all():
-            if row[1:] not in there:
+            if row[1:] not in existing:
                 tx.update(table, row.id, resolution=key)
     remove(tx, life)
 
 
 def remove(tx: Change, life: Life) -> None:
+    """Delete an entered act with its stages and relations. Its drafts keep its title."""
     own_links = select(links.c.id).filter_by(resolution=life.key)
     tx.connection.execute(link_passages.delete().where(link_passages.c.id.in_(own_links)))
     for table in (stages, links):
@@ -116,11 +126,12 @@ def remove(tx: Change, life: Life) -> None:
 
 
 def mark(tx: Change, key: str, stage: str, day: date, paper: str) -> None:
-    own = {"resolution": key, "stage": stage}
-    if known := tx.connection.scalar(select(stages.c.id).filter_by(**own)):
+    """Save the day and paper of one stage of a resolution."""
+    identity = {"resolution": key, "stage": stage}
+    if known := tx.connection.scalar(select(stages.c.id).filter_by(**identity)):
         tx.update(stages, known, day=day, paper=paper)
     else:
-        tx.insert(stages, **own, day=day, paper=paper)
+        tx.insert(stages, **identity, day=day, paper=paper)
 
 
 def relate(
@@ -160,13 +171,13 @@ def date_part(tx: Change, life: Life, typed: Mapping[str, Any], link: int = 0) -
     """Give a part of an act its own first or last day, or correct the row `link` to that."""
     values = {**typed, "notation": "", "year": 0, "issuer": "", "title": "", "target": ""}
     values |= {"issued_on": None, "state": LinkState.CONFIRMED}
-    own = select(links.c.id).filter_by(resolution=life.key, state=LinkState.CONFIRMED)
-    same = own.filter_by(kind=typed["kind"], part=typed["part"]).where(links.c.id != link)
+    confirmed = select(links.c.id).filter_by(resolution=life.key, state=LinkState.CONFIRMED)
+    same = confirmed.filter_by(kind=typed["kind"], part=typed["part"]).where(links.c.id != link)
     if tx.connection.scalar(same.limit(1)):
         raise UserError("life.related_already")
     if link:
         tx.update(links, link, **values)
-    elif len(tx.connection.scalars(own).all()) >= MOST_LINKS:
+    elif len(tx.connection.scalars(confirmed).all()) >= MOST_LINKS:
         raise UserError("resolutions.too_many", most=MOST_LINKS)
     else:
         tx.insert(links, resolution=life.key, **values)
@@ -175,9 +186,13 @@ def date_part(tx: Change, life: Life, typed: Mapping[str, Any], link: int = 0) -
 def _checked_target(
     connection: Connection, effects: Effects, life: Life, to: Reference
 ) -> IssuedResolution | None:
-    own = life.issued
+    """Return the one act that a typed citation means, or None.
+
+    Raise UserError if that is the citing act itself, or was issued after it.
+    """
+    citing = life.issued
     candidates = ActIndex.load(connection, [to]).candidates(to)
-    found = best_matches(to, candidates, own.issuer if own else "", effects.council)
+    found = best_matches(to, candidates, citing.issuer if citing else "", effects.council)
     other = found[0] if len(found) == 1 else None
     if other and other.key == life.key:
         raise UserError("resolutions.relates_to_itself")
@@ -185,6 +200,6 @@ def _checked_target(
     former, relations = former_names(connection), effects.made_by(life.key)
     is_known = other and any(former.get(relation.name) == other.key for relation in relations)
     dated = other.day if other else date(to.year, 1, 1)
-    if own and UNDATED < own.day < dated and not is_known:
+    if citing and UNDATED < citing.day < dated and not is_known:
         raise UserError("life.other_is_later", number=to.notation)
     return other

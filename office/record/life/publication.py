@@ -29,7 +29,10 @@ _PASSED = re.compile(ENACTED.pattern + r"\D*?(\d\d?) tháng (\d\d?) năm (\d{4})
 
 
 def adopted_on(locked: Mapping[str, Any] | None) -> date | None:
-    """The enacting clause has the day of the vote, so no journal needs to be read."""
+    """Return the day of adoption from a submitted resolution's enacting clause, if it has one.
+
+    `locked` is the stored `Official`. This saves reading the journal.
+    """
     for block in reversed((locked or {}).get("blocks", ())):
         if match := _PASSED.search(block.get("text", "")):
             with suppress(ValueError):  # somebody may have edited the clause
@@ -38,7 +41,10 @@ def adopted_on(locked: Mapping[str, Any] | None) -> date | None:
 
 
 def publication_due(connection: Connection, deadlines: Deadlines, life: Life) -> Due | None:
-    """Count from the issue if that was before the upgrade or the law, or no adoption is known."""
+    """Return by when a resolution must be published, counted from its adoption.
+
+    Count from its issue if that was before the upgrade or the law, or if no adoption is known.
+    """
     issued = life.issued.day if life.issued else None
     if issued and (issued <= deadlines.upgraded_on or str(issued) < PROVINCE_MODEL.since):
         return deadlines.before_upgrade().due(LIMIT, issued)

@@ -1,4 +1,4 @@
-"""The resolutions that have a life here: those of the record, and those that were entered."""
+"""Loads the resolutions whose stages are tracked: those of sessions, and those entered."""
 
 from __future__ import annotations
 
@@ -31,7 +31,10 @@ ON_ITS_WAY = outgoing.c.state.in_(STANDING) & ~resolutions.c.closed & (texts.c.b
 
 
 class Life(Struct, frozen=True):
-    """`subject` is empty for an entered one, and `issued` is None for a draft or proposal."""
+    """A resolution or other act whose stages and relations are tracked.
+
+    `subject` is empty for an entered one, and `issued` is None for a draft or proposal.
+    """
 
     key: str
     id: int
@@ -51,7 +54,10 @@ class Life(Struct, frozen=True):
 def lives_of(
     connection: Connection, effects: Effects, keys: Collection[str] | None = None
 ) -> list[Life]:
-    """Return drafts, and then the others from the latest. `keys` are those of `effects`."""
+    """Return the drafts, and then the issued acts from the latest.
+
+    `keys` must be those with which `effects` was loaded. Without them, return the council's own.
+    """
     which, recorded = (TYPED, true()) if keys is None else key_conditions(keys)
     rows = select(*resolutions.c["id", "session", "item"], texts.c.title, outgoing.c.title)
     shown = rows.select_from(KEPT).where(NUMBERED | ON_ITS_WAY, recorded)
@@ -68,12 +74,12 @@ def lives_of(
         for entry in results
         if keys is None or entry[0] in keys
     ]
-    return sorted(lives, key=lambda life: (life.issued.day if life.issued else date.max, life.id))[
-        ::-1
-    ]
+    lives.sort(key=lambda life: (life.issued.day if life.issued else date.max, life.id))
+    return lives[::-1]
 
 
 def life_of(connection: Connection, effects: Effects, key: str) -> Life:
+    """Return the act with this key, or raise NotFound."""
     if not (lives := lives_of(connection, effects, [key])):
         raise NotFound
     return lives[0]

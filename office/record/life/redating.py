@@ -41,6 +41,7 @@ class DateProvision(Struct, frozen=True, omit_defaults=True):
 
     @property
     def subject(self) -> tuple[str, object]:
+        """What the provision dates: the first or last day, and of which places or part."""
         return self.kind, self.places or self.part
 
 
@@ -68,51 +69,78 @@ def add_redatings(connection: Connection, relations: Sequence[Relation]) -> list
     """Add to each amendment, and each repeal or suspension of a part, the days that it changes."""
     upon: dict[str, list[Relation]] = defaultdict(list)
     dates: dict[str, list[Relation]] = defaultdict(list)
-    for it in relations:
-        if it.kind in OWN_DATES:
-            dates[it.source].append(it)
-        elif it.to and it.by and (it.kind == AMENDS or (it.part and it.kind in _STOPS)):
-            upon[it.to.key].append(it)
-    readings = _load(connection, {*upon, *(it.source for own in upon.values() for it in own)})
+    for relation in relations:
+        may_change_dates = relation.kind == AMENDS or (relation.part and relation.kind in _STOPS)
+        if relation.kind in OWN_DATES:
+            dates[relation.source].append(relation)
+        elif relation.to and relation.by and may_change_dates:
+            upon[relation.to.key].append(relation)
+    readings = _load_readings(
+        connection, {*upon, *(relation.source for acting in upon.values() for relation in acting)}
+    )
     found = {}
-    for key, own in upon.items():
-        provisions = [it for it in readings[key].provisions if _is_registered(it, dates[key])]
-        for relation in sorted(own, key=lambda it: it.since):
+    for key, acting in upon.items():
+        provisions = [
+            provision
+            for provision in readings[key].provisions
+            if _is_registered(provision, dates[key])
+        ]
+        for relation in sorted(acting, key=lambda relation: relation.since):
             rewordings = _rewordings(relation, readings[relation.source])
             read = dict.fromkeys(_redatings(relation, rewordings, provisions))
             found[id(relation)] = _as_typed(relation, tuple(read))
-            provisions += [it for one in rewordings for it in one.dates]
-    return [replace(it, redatings=found[id(it)]) if found.get(id(it)) else it for it in relations]
+            provisions += [provision for rewording in rewordings for provision in rewording.dates]
+    return [
+        replace(relation, redatings=found[id(relation)]) if found.get(id(relation)) else relation
+        for relation in relations
+    ]
 
 
-def _load(connection: Connection, keys: set[str]) -> dict[str, DateReading]:
+def _load_readings(connection: Connection, keys: set[str]) -> dict[str, DateReading]:
+    """Return what the library has read in these acts; an empty reading for any other key."""
     query = select(date_provisions).where(at_least(date_provisions.c.act, keys))
     rows = connection.execute(query) if keys else ()
-    return defaultdict(DateReading, {act: convert(it, DateReading) for act, it in rows})
+    return defaultdict(DateReading, {act: convert(reading, DateReading) for act, reading in rows})
 
 
 def _is_registered(provision: DateProvision, dates: Sequence[Relation]) -> bool:
-    """Say whether a part has such a date, for a clerk may have rejected it."""
+    """Return whether the register has a provision's date. A clerk may have rejected a part's."""
     return not provision.part or any(
-        it.kind == provision.kind
-        and (it.part == provision.part or set(it.places) & set(provision.places))
-        for it in dates
+        part_date.kind == provision.kind
+        and (part_date.part == provision.part or set(part_date.places) & set(provision.places))
+        for part_date in dates
     )
 
 
 def _rewordings(relation: Relation, reading: DateReading) -> list[Rewording]:
-    """Return the new words at the relation's places. What the text does not give is unread."""
-    own = [it for it in reading.rewordings if relation.kind == AMENDS and _names(it, relation)]
+    """Return the new words at the relation's places.
+
+    A place for which the text gives none gets a rewording that is not `is_read`.
+    """
+    relevant = [
+        rewording
+        for rewording in reading.rewordings
+        if relation.kind == AMENDS and _is_about(rewording, relation)
+    ]
     if relation.places:
-        own = [it for it in own if any(overlaps(it.place, place) for place in relation.places)]
-        unread = (at for at in relation.places if not any(overlaps(it.place, at) for it in own))
-        return [*own, *map(Rewording, unread)]
+        relevant = [
+            rewording
+            for rewording in relevant
+            if any(overlaps(rewording.place, place) for place in relation.places)
+        ]
+        unread = (
+            at
+            for at in relation.places
+            if not any(overlaps(rewording.place, at) for rewording in relevant)
+        )
+        return [*relevant, *map(Rewording, unread)]
     if relation.part:
-        return [*own, Rewording(WHOLE)] if ABOUT_TIME.search(relation.part) else own
-    return own or [Rewording(WHOLE)] * reading.has_text
+        return [*relevant, Rewording(WHOLE)] if ABOUT_TIME.search(relation.part) else relevant
+    return relevant or [Rewording(WHOLE)] * reading.has_text
 
 
-def _names(rewording: Rewording, relation: Relation) -> bool:
+def _is_about(rewording: Rewording, relation: Relation) -> bool:
+    """Return whether a rewording names the act that a relation cites."""
     if rewording.number and relation.cited.notation:
         return rewording.number == relation.cited.notation
     return bool(rewording.law) and rewording.law == law_name(relation.cited.title)
@@ -121,35 +149,44 @@ def _names(rewording: Rewording, relation: Relation) -> bool:
 def _redatings(
     relation: Relation, rewordings: Sequence[Rewording], provisions: Sequence[DateProvision]
 ) -> Iterator[Redating]:
-    for rewording in (it for it in rewordings if not it.is_harmless):
+    """Yield the first and last days that these rewordings change, or may change."""
+    for rewording in (rewording for rewording in rewordings if not rewording.is_harmless):
         at = rewording.place
         if rewording.is_unclear:
             yield from (Redating(at, kind) for kind in OWN_DATES)
         if at == WHOLE:
             yield from _unlocated(relation, provisions)
             continue
-        here = [it for it in provisions if _stands_at(it, at, relation)]
-        elsewhere = {it.subject for it in provisions if it not in here}
+        here = [provision for provision in provisions if _stands_at(provision, at, relation)]
+        elsewhere = {provision.subject for provision in provisions if provision not in here}
         for new in rewording.dates:
             is_clear = new.subject not in elsewhere
             yield Redating(at, new.kind, new.part, new.places, new.day, is_clear=is_clear)
-        given = {it.subject for it in rewording.dates}
-        for old in (it for it in here if it.subject not in given):
+        given = {provision.subject for provision in rewording.dates}
+        for old in (provision for provision in here if provision.subject not in given):
             yield from _taken_away(relation, rewording, old)
         if relation.kind == AMENDS and not rewording.is_read:
-            dated = (it for it in provisions if any(overlaps(at, own) for own in it.places))
-            yield from (Redating(at, it.kind, it.part, it.places) for it in dated)
+            dated = (
+                provision
+                for provision in provisions
+                if any(overlaps(at, dated_place) for dated_place in provision.places)
+            )
+            yield from (
+                Redating(at, provision.kind, provision.part, provision.places)
+                for provision in dated
+            )
 
 
 def _unlocated(relation: Relation, provisions: Sequence[DateProvision]) -> Iterator[Redating]:
-    """An amendment that names no place may have moved any last day."""
+    """Yield every last day as unknown: an amendment that names no place may have moved any."""
     if relation.to and (relation.to.expires or relation.to.period_end):
         yield Redating(WHOLE, ENDS)
-    parts = (it for it in provisions if it.kind == ENDS and it.part)
-    yield from (Redating(WHOLE, ENDS, it.part, it.places) for it in parts)
+    parts = (provision for provision in provisions if provision.kind == ENDS and provision.part)
+    yield from (Redating(WHOLE, ENDS, provision.part, provision.places) for provision in parts)
 
 
 def _stands_at(provision: DateProvision, place: Place, relation: Relation) -> bool:
+    """Return whether a date provision stands at a place that a relation changes."""
     is_there = bool(provision.place.article) and overlaps(provision.place, place)
     return is_there and bool(provision.annex) == relation.in_annex
 
@@ -158,7 +195,7 @@ def _taken_away(relation: Relation, rewording: Rewording, old: DateProvision) ->
     """Yield what becomes of a day whose provision is repealed, or no longer gives it."""
     at, is_stopped = rewording.place, relation.kind in _STOPS
     goes_too = old.places and all(
-        any(contains(place, own) for place in relation.places) for own in old.places
+        any(contains(place, dated_place) for place in relation.places) for dated_place in old.places
     )
     if is_stopped and goes_too:
         return
@@ -177,8 +214,14 @@ def _as_typed(relation: Relation, read: tuple[Redating, ...]) -> tuple[Redating,
     """
     if relation.redates in ("", KEEPS_DATES):
         return () if relation.redates else read
-    subjects = {(it.part, it.places) for it in read if it.kind == relation.redates}
+    subjects = {
+        (redating.part, redating.places) for redating in read if redating.kind == relation.redates
+    }
     part, places = subjects.pop() if len(subjects) == 1 else ("", ())
     typed = Redating(WHOLE, relation.redates, part, places, relation.new_day or date.max)
-    others = (it for it in read if it.day and (it.kind, it.part) != (typed.kind, typed.part))
+    others = (
+        redating
+        for redating in read
+        if redating.day and (redating.kind, redating.part) != (typed.kind, typed.part)
+    )
     return (*others, replace(typed, is_typed=True))

@@ -59,7 +59,10 @@ class Limit(NamedTuple):
 
 
 class Relation(Struct, frozen=True):
-    """`by` and `to` are None while the one is not issued, or the other is not identified."""
+    """What one act does to another, or a date that it gives to one of its own parts.
+
+    `by` is None while the acting one is not issued, and `to` while the other is not identified.
+    """
 
     id: int
     source: str  # the key of the one that acts
@@ -87,6 +90,7 @@ class Relation(Struct, frozen=True):
 
     @property
     def name(self) -> Name:
+        """The number and year of the cited act."""
         return self.cited.notation, self.cited.year
 
     @property
@@ -96,10 +100,13 @@ class Relation(Struct, frozen=True):
     @property
     def since(self) -> date:
         """The first day on which it can act."""
-        return self.day or min(min(self.start_days(own)) for own in self.acting_places(WHOLE))
+        return self.day or min(
+            min(self.start_days(acting_place)) for acting_place in self.acting_places(WHOLE)
+        )
 
     @property
     def dated(self) -> bool:
+        """Whether the day from which it acts is known."""
         return self.since != UNDATED
 
     @property
@@ -109,8 +116,9 @@ class Relation(Struct, frozen=True):
 
     @property
     def new_dates(self) -> list[Limit]:
+        """The first and last days that it clearly gives to the other act."""
         limits = []
-        for change in (it for it in self.redatings if it.is_clear):
+        for change in (redating for redating in self.redatings if redating.is_clear):
             part = f" ({change.part})" if change.part else ""
             if change.day == date.max:
                 limits.append(Limit("life.limit_endless", part))
@@ -138,6 +146,7 @@ class Relation(Struct, frozen=True):
         return min(self._reach_of_part(place, annex), Reach.SOME if self.area else Reach.ALL)
 
     def _reach_of_part(self, place: Place, annex: int | None) -> Reach:
+        """Return how much of a place it concerns, counting named chapters and annexes."""
         if not self.part:
             return Reach.ALL
         if self.located:  # an inserted Điều 5a is not in the text, but may be in Điều 5's chapter
@@ -148,36 +157,42 @@ class Relation(Struct, frozen=True):
         return max(self._reach_of_places(place, annex), Reach.SOME if may_hold else Reach.NONE)
 
     def _reach_of_places(self, place: Place, annex: int | None) -> Reach:
+        """Return how much of a place its articles, clauses and points cover."""
         is_located = self.places or self.in_annex  # a part named by its subject may be anywhere
         if is_located and annex is not None and self.in_annex != bool(annex):
             return Reach.NONE
-        if any(contains(own, place) for own in self.places):
+        if any(contains(named, place) for named in self.places):
             return Reach.ALL
-        if not self.places or any(contains(place, own) for own in self.places):
+        if not self.places or any(contains(place, named) for named in self.places):
             return Reach.SOME
         return Reach.NONE
 
     def acting_places(self, place: Place) -> list[Place]:
         """Return the provisions of `by` that act on a place; the whole act if they are unknown."""
-        return [own for own, changed in self.origins if overlaps(changed, place)] or [WHOLE]
+        return [
+            acting_place for acting_place, changed in self.origins if overlaps(changed, place)
+        ] or [WHOLE]
 
-    def start_days(self, own: Place) -> list[date]:
+    def start_days(self, acting_place: Place) -> list[date]:
         """Return the days on which a provision of `by`, or parts of it, take effect."""
-        dates = self.source_dates if own.article else ()
-        return own_days(dates, STARTS, self.by.effective if self.by else date.max, own, 0)
+        dates = self.source_dates if acting_place.article else ()
+        return own_days(dates, STARTS, self.by.effective if self.by else date.max, acting_place, 0)
 
 
 def limits_of(until: date | None, area: str) -> list[Limit]:
+    """Return the limits for a last day and an area, each if it is given."""
     limits = [Limit("life.limit_until", f"{until:%d/%m/%Y}")] if until else []
     return [*limits, Limit("life.limit_area", area)] if area else limits
 
 
 def contains(outer: Place, inner: Place) -> bool:
+    """Return whether `inner` is `outer` or lies within it."""
     return all(number in ("", other) for number, other in zip(outer, inner, strict=True))
 
 
-def overlaps(one: Place, other: Place) -> bool:
-    return contains(one, other) or contains(other, one)
+def overlaps(first: Place, other: Place) -> bool:
+    """Return whether either place contains the other."""
+    return contains(first, other) or contains(other, first)
 
 
 def own_days(
@@ -194,6 +209,8 @@ def own_days(
         if reach is Reach.SOME:
             inside.append(day)
         elif reach is Reach.ALL:
-            depth = max((own.level for own in relation.places if contains(own, place)), default=0)
+            depth = max(
+                (named.level for named in relation.places if contains(named, place)), default=0
+            )
             level, usual = max((level, usual), (depth, day))
     return [usual, *inside]

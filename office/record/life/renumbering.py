@@ -25,6 +25,7 @@ if TYPE_CHECKING:
 
 @cached_sql
 def _annulled() -> Select[*tuple[Any, ...]]:
+    """Select the number and day of each annulled edition of a session's resolution."""
     return (
         select(resolutions.c.id, *outgoing.c["notation", "day"])
         .join_from(resolutions, outgoing, outgoing.c.subject == "resolution:" + KEY)
@@ -34,6 +35,7 @@ def _annulled() -> Select[*tuple[Any, ...]]:
 
 @cached_sql
 def _corrected() -> Select[str]:
+    """Select the earlier states of typed resolutions from the change log."""
     corrected = select(changed_rows.c.before).filter_by(table_name=entered.name)
     typed = select(cast(entered.c.id, Text)).where(TYPED)
     corrected = corrected.where(changed_rows.c.row_id.in_(typed))

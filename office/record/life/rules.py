@@ -1,4 +1,4 @@
-"""The stages of a resolution's life, and the key by which one is known in all of them."""
+"""The stages of a resolution's life, the rules for their days, and the keys of acts."""
 
 from collections.abc import Iterable, Mapping
 from datetime import date
@@ -35,6 +35,8 @@ class DraftState(StrEnum):
 
 
 class Stage(StrEnum):
+    """A step in a resolution's life, in the usual order."""
+
     PROPOSED = auto()
     DRAFTED = auto()
     APPRAISED = auto()
@@ -64,7 +66,7 @@ AHEAD = (S.IN_FORCE, S.EXPIRED)  # these may be entered before their day
 
 
 def entered_key(id: int) -> str:
-    """A resolution of the record has its bare id as its key."""
+    """Return the key of an entered act. A session's resolution has its bare id as its key."""
     return f"n{id}"
 
 
@@ -79,7 +81,10 @@ def encode_origins(origins: Iterable[tuple[tuple[str, str, str], tuple[str, str,
 
 
 def enterable(*, numbered: bool, kept: bool) -> list[Stage]:
-    """Issue comes with the number, and following with the first task."""
+    """Return the stages that a clerk may enter. `kept` means a resolution of a session.
+
+    `ISSUED` comes with the number and `FOLLOWED` with the first task, so neither is entered.
+    """
     if not numbered:
         return [stage for stage in BEFORE_ISSUE if not (kept and stage in UNADOPTED)]
     return [stage for stage in STAGES if stage not in (*UNADOPTED, S.ISSUED, S.FOLLOWED)]
@@ -92,7 +97,7 @@ def latest_stage(days: Mapping[Stage, date], today: date) -> Stage | None:
 
 
 def objection(stage: Stage, day: date, days: Mapping[Stage, date], today: date) -> str:
-    """Return why a stage cannot have this day, as the end of a key; nothing if it can."""
+    """Return why a stage cannot have this day, as the end of a catalogue key; else nothing."""
     issued = days.get(S.ISSUED, day)
     if day > today and stage not in AHEAD:
         return "future"
@@ -107,7 +112,7 @@ def objection(stage: Stage, day: date, days: Mapping[Stage, date], today: date) 
 
 
 def clash(stage: Stage, day: date, days: Mapping[Stage, date]) -> Stage | None:
-    """Return a stage that would stand on the wrong side of this day."""
+    """Return another stage whose day would be out of order with this one, if there is any."""
     for other, known in days.items():
         if (_precedes(other, stage) and known > day) or (_precedes(stage, other) and day > known):
             return other
@@ -115,10 +120,12 @@ def clash(stage: Stage, day: date, days: Mapping[Stage, date]) -> Stage | None:
 
 
 def _precedes(first: Stage, then: Stage) -> bool:
-    """Between proposal and vote, papers go back and forth in any order."""
+    """Return whether one stage must come before another.
+
+    Between proposal and vote, papers go back and forth in any order.
+    """
     if first is S.ISSUED:
         return then in AFTER_ISSUE
-    in_line = first in BEFORE_ISSUE and STAGES.index(first) < STAGES.index(then) <= len(
-        BEFORE_ISSUE
-    )
+    is_later = STAGES.index(first) < STAGES.index(then) <= len(BEFORE_ISSUE)
+    in_line = first in BEFORE_ISSUE and is_later
     return in_line and (first is S.PROPOSED or then in (S.PASSED, S.CERTIFIED, S.ISSUED))

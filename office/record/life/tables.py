@@ -1,4 +1,7 @@
-"""What the record of a session does not know of a resolution. `resolution` holds a key."""
+"""Entered acts, and the stages, drafts and relations of all acts.
+
+A column named `resolution` holds an act's key: see `entered_key`.
+"""
 
 from sqlalchemy import (
     JSON,
