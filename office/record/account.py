@@ -1,4 +1,7 @@
-"""What the record of a session may tell. Minutes, annexes and resolutions read nothing else."""
+"""A session's verified record, reduced to what its readers may know.
+
+Minutes, annexes and resolutions are made from this `Account` and from nothing else.
+"""
 
 from __future__ import annotations
 
@@ -32,14 +35,20 @@ Counted = Paragraph | Table  # of the counting committee's record
 
 
 class Part(StrEnum):
-    """How much is told. State secrets are in neither part: their record is kept on paper."""
+    """Which part of the record an account holds.
+
+    State secrets are in neither part: their record is kept on paper.
+    """
 
     OPEN = auto()  # without what happened behind closed doors
     WHOLE = auto()
 
 
 class Happening(Struct, frozen=True, array_like=True):
-    """One event of the journal, ballots apart. `item` is its own, or the one under way."""
+    """An event of the journal other than a ballot.
+
+    `item` is the item that the event names, or else the one that was under way.
+    """
 
     number: int
     at: str
@@ -51,7 +60,7 @@ class Happening(Struct, frozen=True, array_like=True):
 
 
 class Decision(Struct, frozen=True):
-    """The result that stands on an item's draft as a whole."""
+    """The valid result of the vote on an item's draft as a whole."""
 
     item: str
     vote: str
@@ -59,7 +68,7 @@ class Decision(Struct, frozen=True):
 
 
 class MandateChange(Struct, frozen=True):
-    """A mandate changed after the session had opened, which left `total` delegates."""
+    """A change of mandate after the session opened. `total` counts the delegates after it."""
 
     number: int
     person: str
@@ -68,7 +77,7 @@ class MandateChange(Struct, frozen=True):
 
 
 class Roll(Struct, frozen=True, kw_only=True):
-    """Who was a delegate at any time of one sitting, and the changes since the sitting before."""
+    """Everybody who was a delegate during one sitting, and the changes since the sitting before."""
 
     delegates: frozenset[str] = frozenset()
     substitutes: dict[str, str] = {}  # whom each stood in for
@@ -78,6 +87,8 @@ class Roll(Struct, frozen=True, kw_only=True):
 
 
 class AmendmentRecord(Struct, frozen=True, kw_only=True):
+    """An amendment that was proposed to a draft, with its outcome."""
+
     id: str
     item: str
     place: str
@@ -97,7 +108,7 @@ class IssueRecord(Struct, frozen=True):
 
 
 class Nominee(Struct, frozen=True, kw_only=True):
-    """A candidate on an adopted list. `how` is None if the nomination itself may not be told."""
+    """A candidate on an adopted list. `how` is None if the nomination may not be disclosed."""
 
     id: str
     name: str
@@ -108,7 +119,10 @@ class Nominee(Struct, frozen=True, kw_only=True):
 
 
 class SheetWords(Struct, frozen=True, kw_only=True):
-    """How the counting record words a ballot on persons. Only a declared one has outcomes."""
+    """The wording of a ballot on persons in the counting record.
+
+    Only a declared ballot has outcomes.
+    """
 
     title: str
     people: tuple[str, ...] = ()
@@ -117,7 +131,7 @@ class SheetWords(Struct, frozen=True, kw_only=True):
 
 
 class SummaryRecord(Struct, frozen=True, kw_only=True):
-    """What a group's discussion came to."""
+    """The summary of a group's discussion."""
 
     number: int
     room: str  # its name
@@ -127,7 +141,10 @@ class SummaryRecord(Struct, frozen=True, kw_only=True):
 
 
 class Account(Struct, frozen=True, kw_only=True, dict=True):
-    """A proven session. The id of a speech, vote, question or promise is its event's number."""
+    """A session whose journal has been verified.
+
+    The id of a speech, vote, question or promise is the number of the event that began it.
+    """
 
     session: int
     part: Part
@@ -172,7 +189,7 @@ class Account(Struct, frozen=True, kw_only=True, dict=True):
 
     @cached_property
     def drafts(self) -> dict[str, str]:
-        """For each item, the vote that stands on its draft."""
+        """The id of the vote that decided each item's draft, by item."""
         return {decision.item: decision.vote for decision in self.decisions}
 
     @cached_property
@@ -181,12 +198,13 @@ class Account(Struct, frozen=True, kw_only=True, dict=True):
 
     @cached_property
     def delegates(self) -> frozenset[str]:
-        """Those in office now, and those who were at any sitting."""
+        """Everybody who is a delegate now, or was one at any sitting."""
         serving = frozenset(person.id for person in self.export.people if person.mandate)
         return serving.union(*(roll.delegates for roll in self.rolls.values()))
 
     @cached_property
     def had_suspensions(self) -> bool:
+        """Whether any delegate was suspended during the session."""
         kinds = {change.kind for roll in self.rolls.values() for change in roll.changes}
         return "suspended" in kinds or any(roll.suspended for roll in self.rolls.values())
 
@@ -212,17 +230,21 @@ class Account(Struct, frozen=True, kw_only=True, dict=True):
         return steps
 
     def represented_by(self, person: str, sitting: str) -> str:
-        """Return the name of whom a substitute stood in for. It may have been entered later."""
+        """Return the name of the person whom a substitute stood in for at a sitting.
+
+        If the sitting's roll names nobody, use what was entered later.
+        """
         during = self.rolls[sitting].substitutes.get(person)
         known = self.people.get(person)
         return self.distinct_name(during or (known.represents if known else None))
 
     def name_of(self, person: str | None) -> str:
-        result = self.people.get(person or "")
-        return result.name if result else person or ""
+        """Return a person's name. Text that is no known id is returned as it is."""
+        known = self.people.get(person or "")
+        return known.name if known else person or ""
 
     def distinct_name(self, person: str | None) -> str:
-        """Return a name, followed by what tells it from a namesake's."""
+        """Return a person's name, followed by what distinguishes them from a namesake."""
         return with_words(self.name_of(person), self.apart.get(person or ""))
 
     def polite_name(self, person: str | None, language: str = "vi") -> str:
@@ -232,7 +254,7 @@ class Account(Struct, frozen=True, kw_only=True, dict=True):
 
 
 def substitutes_at(sitting: SittingRecord) -> set[str]:
-    """Return who attended for somebody else, even if they left early."""
+    """Return the people who attended a sitting for somebody else, even if they left early."""
     return {
         entry.person
         for entry in sitting.attendance
@@ -242,5 +264,5 @@ def substitutes_at(sitting: SittingRecord) -> set[str]:
 
 
 def to_local_time(moment: str) -> datetime:
-    """Return a moment of an export on the hall's clock."""
+    """Convert an ISO timestamp of an export to the hall's local time."""
     return localtime(round(datetime.fromisoformat(moment).timestamp() * 1_000_000))

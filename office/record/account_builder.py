@@ -1,4 +1,4 @@
-"""Makes an account while a journal is proven, and leaves out what its readers may not know."""
+"""Builds an account while a journal is verified, and leaves out what its readers may not know."""
 
 from __future__ import annotations
 
@@ -48,12 +48,12 @@ if TYPE_CHECKING:
     from hub.record.replay import Step
     from hub.record.shapes import Export
 
-Record = TypeVar("Record")
+RecordT = TypeVar("RecordT")
 
 BALLOTS = frozenset(
     {"BallotCast", "SecretBallotGiven", "ReadyTold", "CredentialEnrolled", "BallotSpoiled"}
 )
-# The doors, the sitting and a failure of the server are seen, whatever is dealt with meanwhile.
+# Events about the sitting itself or a server failure are visible, whatever item is under way.
 OF_THE_SITTING = frozenset(
     {"SittingOpened", "SittingClosed", "SessionClosed", "PrivacyDecided"}
     | {"SittingSuspended", "SittingResumed", "EventsLost", "LossAccepted"}
@@ -62,7 +62,7 @@ OF_ITEMS = frozenset({"ItemStarted", "ItemFinished", "ItemDropped"})
 
 
 class Teller:
-    """Sees every event of a journal, in order."""
+    """Collects a journal's events, in order, and then builds the session's account."""
 
     def __init__(self) -> None:
         self.chronicle = Chronicle()
@@ -74,6 +74,7 @@ class Teller:
         self._outages: dict[int, int] = {}
 
     def see(self, step: Step) -> None:
+        """Take in the next event."""
         self.chronicle.see(step)
         self._rolls.see(step)
         event, number = step.event, step.stamp.number
@@ -95,14 +96,22 @@ class Teller:
     def account(
         self, session: int, proven: VerifiedSession, part: Part, secret: Iterable[str]
     ) -> Account:
-        meeting, kept = proven.meeting, with_children(proven.meeting, frozenset(secret))
+        """Build one part of the account, without the `secret` items and their children."""
+        meeting, secret_items = proven.meeting, with_children(proven.meeting, frozenset(secret))
         reader = Reader(meeting, self.chronicle, public=part is Part.OPEN)
         exported = self._export(proven, reader)
-        happenings = tuple(self._happenings(reader, kept, exported))
-        told = frozenset(happening.number for happening in happenings if happening.item not in kept)
-        result = _only(exported, told, happenings, kept, self._on_items(kept))
-        results, voted_items = results_of(meeting), _voted_items(meeting, result, kept)
-        votes = {vote.id for vote in result.votes}
+        happenings = tuple(self._happenings(reader, secret_items, exported))
+        visible_events = frozenset(
+            happening.number for happening in happenings if happening.item not in secret_items
+        )
+        visible_export = _without_secrets(
+            exported, visible_events, happenings, secret_items, self._events_on(secret_items)
+        )
+        results, voted_items = (
+            results_of(meeting),
+            _voted_items(meeting, visible_export, secret_items),
+        )
+        votes = {vote.id for vote in visible_export.votes}
         conflicts = (
             (replacement.earlier, replacement.later)
             for replacement in results.replacements
@@ -119,12 +128,12 @@ class Teller:
         return Account(
             session=session,
             part=part,
-            export=result,
+            export=visible_export,
             host=meeting.host,
             rolls=self._rolls.rolls,
             suspended=self._rolls.suspended,
             happenings=happenings,
-            decisions=tuple(_decisions(result, voted_items, results)),
+            decisions=tuple(_decisions(visible_export, voted_items, results)),
             voted_items=voted_items,
             descriptions={
                 key: describe(reader.known, vote)
@@ -132,50 +141,51 @@ class Teller:
                 if key in votes
             },
             conflicts=tuple(dict.fromkeys(filter(votes.issuperset, conflicts))),
-            restored=_restored(result, results),
+            restored=_restored(visible_export, results),
             turnovers={
                 key: vote.turnover
                 for key, vote in meeting.votes.items()
-                if key in votes and vote.turnover and vote.turnover.number in told
+                if key in votes and vote.turnover and vote.turnover.number in visible_events
             },
             reopenings={value: reader.reason(acts[value]) for value in reopened if value in acts},
             undone=frozenset(
                 {happening.number for happening in happenings if happening.name in OF_ITEMS}
                 - set(acts)
             ),
-            amendments=tuple(_amendments(reader.known, told)),
-            issues=tuple(_issues(meeting, result)),
+            amendments=tuple(_amendments(reader.known, visible_events)),
+            issues=tuple(_issues(meeting, visible_export)),
             summaries=tuple(
-                summary for summary in self._summaries.values() if summary.number in told
+                summary for summary in self._summaries.values() if summary.number in visible_events
             ),
             chairs=self._chairs,
             handovers={number: event.to for number, event in self._handovers.items()},
             takeovers={
                 number: event.reason
                 for number, event in self._handovers.items()
-                if event.reason and number in told
+                if event.reason and number in visible_events
             },
             outages={
                 number: reader.moment(since)
                 for number, since in self._outages.items()
-                if number in told
+                if number in visible_events
             },
             losses={
-                recorded.number: _told_loss(recorded.loss, kept) for recorded in meeting.losses
+                recorded.number: _without_secret_titles(recorded.loss, secret_items)
+                for recorded in meeting.losses
             },
             unboxed=frozenset(key for key, vote in meeting.votes.items() if vote.box_discarded),
-            nominees=_nominees(meeting, reader.known, votes, told),
+            nominees=_nominees(meeting, reader.known, votes, visible_events),
             elected=elected_posts(meeting, votes),
             unconfirmed=_unconfirmed(meeting, votes),
-            amended=_amended(meeting, votes, told),
-            sheets=sheets_in(reader.known, result),
+            amended=_amended(meeting, votes, visible_events),
+            sheets=sheets_in(reader.known, visible_export),
             chair=meeting.rooms[HALL].presiding or "",
             places={item: place for place, item in enumerate(meeting.agenda, 1)},
-            secret=kept,
+            secret=secret_items,
             notes=tuple(
                 note
                 for note in reader.known.notes.values()
-                if note.item not in kept and reader.sees_item(note.item or None)
+                if note.item not in secret_items and reader.sees_item(note.item or None)
             ),
             link_guests=tuple(
                 guest.name
@@ -190,41 +200,47 @@ class Teller:
                 for id, person in meeting.people.items()
                 if person.constituency
             },
-            counted=counted_in(meeting, result),
+            counted=counted_in(meeting, visible_export),
             has_closed_part=any(sitting.private for sitting in meeting.sittings.values()),
         )
 
     def _export(self, proven: VerifiedSession, reader: Reader) -> Export:
+        """Export the whole session, or only its open part if the reader is the public."""
         whole = export(proven, self.chronicle, public=False)
         if not reader.public:
             return whole
-        return _in_the_open(whole, export(proven, self.chronicle, public=True), reader)
+        return _open_export(whole, export(proven, self.chronicle, public=True), reader)
 
-    def _on_items(self, items: frozenset[str]) -> frozenset[int]:
-        return frozenset(one.number for _, one in self._seen if one.item in items)
+    def _events_on(self, items: frozenset[str]) -> frozenset[int]:
+        return frozenset(happening.number for _, happening in self._seen if happening.item in items)
 
     def _happenings(
         self, reader: Reader, secret: frozenset[str], exported: Export
     ) -> Iterator[Happening]:
+        """Yield the events that the reader may know of, without any item that they may not know.
+
+        Of a secret item, only its start and its end are yielded.
+        """
         # A speech that began in private enters the record when the sitting reopens.
         speeches = {int(speech.id): speech.started_at for speech in exported.speeches}
-        for at, one in self._seen:
-            timed = replace(one, at=speeches.get(one.number) or reader.moment(at))
-            known = reader.may_know(at) or one.number in speeches
-            named = one.item in reader.known.items and reader.sees_item(one.item)
-            if one.name in OF_THE_SITTING:
-                yield timed if named and one.item not in secret else replace(timed, item="")
-            elif known and (one.item not in secret or one.name in OF_ITEMS):
+        for at, happening in self._seen:
+            timed = replace(happening, at=speeches.get(happening.number) or reader.moment(at))
+            known = reader.may_know(at) or happening.number in speeches
+            named = happening.item in reader.known.items and reader.sees_item(happening.item)
+            if happening.name in OF_THE_SITTING:
+                yield timed if named and happening.item not in secret else replace(timed, item="")
+            elif known and (happening.item not in secret or happening.name in OF_ITEMS):
                 yield timed if named else replace(timed, item="")
 
 
 def happening_of(step: Step) -> Happening:
-    """Return an event with the item that it belongs to; its time is known only at the end."""
+    """Return an event with its sitting, item, vote and room. Its time is filled in later."""
     event, after = step.event, step.after
     vote = after.votes.get(getattr(event, "vote", None) or step.stamp.id)
     room = after.rooms.get(getattr(event, "room", None) or HALL)
-    own = getattr(event, "item", None)
-    item = (own if isinstance(own, str) else None) or (vote and vote.item) or (room and room.item)
+    named_item = getattr(event, "item", None)
+    named_item = named_item if isinstance(named_item, str) else None
+    item = named_item or (vote and vote.item) or (room and room.item)
     sitting = getattr(event, "sitting", None)
     sitting = sitting if isinstance(sitting, str) else after.sitting
     name = type(event).__name__
@@ -239,19 +255,20 @@ def happening_of(step: Step) -> Happening:
     )
 
 
-def _told_loss(loss: Loss, secret: frozenset[str]) -> Loss:
-    """Take the titles of votes on secret items out of a loss."""
+def _without_secret_titles(loss: Loss, secret: frozenset[str]) -> Loss:
+    """Return a loss of data without the titles of its votes on secret items."""
     votes = (replace(lost, title="") if lost.item in secret else lost for lost in loss.votes)
     return replace(loss, votes=tuple(votes))
 
 
 def with_children(meeting: Meeting, items: frozenset[str]) -> frozenset[str]:
+    """Return these items together with all items below them in the agenda."""
     more = items | {item.id for item in meeting.items.values() if item.parent in items}
     return items if more == items else with_children(meeting, more)
 
 
-def _in_the_open(whole: Export, public: Export, reader: Reader) -> Export:
-    """Return what the public export tells of, with the names and reasons that minutes need."""
+def _open_export(whole: Export, public: Export, reader: Reader) -> Export:
+    """Return the public export, completed with the names and reasons that minutes need."""
     attendance = {sitting.id: sitting.attendance for sitting in whole.sittings}
     votes, meeting = {vote.id: vote for vote in whole.votes}, reader.known
     heard = {question.id: question for question in public.questions}
@@ -277,16 +294,20 @@ def _in_the_open(whole: Export, public: Export, reader: Reader) -> Export:
     )
 
 
-def _only(
+def _without_secrets(
     result: Export,
-    told: frozenset[int],
+    visible_events: frozenset[int],
     happenings: Iterable[Happening],
     secret: frozenset[str],
     secret_events: frozenset[int],
 ) -> Export:
-    """Leave out what belongs to a secret item. Sums would betray it, so they go."""
+    """Return an export without what belongs to a secret item.
 
-    def kept(records: Iterable[Record]) -> tuple[Record, ...]:
+    Totals such as speaking times would betray such an item, so they are left out too.
+    """
+
+    def kept(records: Iterable[RecordT]) -> tuple[RecordT, ...]:
+        """Return the records that neither belong to a secret item nor began during one."""
         found: Iterable[Any] = records
         return tuple(
             entry
@@ -302,9 +323,9 @@ def _only(
             replace(item, **blank) if item.id in secret else item for item in result.agenda
         ),
         votes=tuple(vote for vote in result.votes if vote.id in held),
-        sealings=tuple(sealing for sealing in result.sealings if sealing.number in told),
+        sealings=tuple(sealing for sealing in result.sealings if sealing.number in visible_events),
         speeches=kept(result.speeches),
-        requests=kept(request for request in result.requests if int(request.id) in told),
+        requests=kept(request for request in result.requests if int(request.id) in visible_events),
         questions=kept(result.questions),
         promises=kept(result.promises),
         issue_groups=tuple(group for group in result.issue_groups if group.item not in secret),
@@ -316,6 +337,7 @@ def _only(
 def _voted_items(
     meeting: Meeting, result: Export, secret: frozenset[str]
 ) -> dict[str, tuple[str, ...]]:
+    """Return the items whose drafts each declared vote was on, without secret ones."""
     items = {item.id for item in result.agenda} - secret
     votes = (meeting.votes[vote.id] for vote in result.votes if vote.result)
     return {
@@ -326,6 +348,7 @@ def _voted_items(
 def _decisions(
     result: Export, voted_items: dict[str, tuple[str, ...]], results: Results
 ) -> Iterator[Decision]:
+    """Yield the valid result for each item whose draft was voted on."""
     for vote in result.votes:
         for item in voted_items.get(vote.id, ()):
             if vote.result and results.drafts.get(item) == vote.id:
@@ -333,6 +356,7 @@ def _decisions(
 
 
 def _restored(result: Export, results: Results) -> dict[str, tuple[str, ...]]:
+    """Return, for each annulled vote, the earlier results that are valid again."""
     restored, earlier = {}, set[str]()
     for vote in result.votes:
         if vote.stage is VoteStage.ANNULLED:
@@ -344,19 +368,20 @@ def _restored(result: Export, results: Results) -> dict[str, tuple[str, ...]]:
 
 
 def _issues(meeting: Meeting, result: Export) -> Iterator[IssueRecord]:
-    told = {entry.id for entry in result.votes}
+    """Yield the declared votes on single issues of drafts."""
+    visible_votes = {entry.id for entry in result.votes}
     for series in meeting.procedure.series.values():
         for part in series.parts.values() if series.kind is SeriesKind.ISSUES else ():
             vote = vote_about(meeting, deciding(series, part))
-            if series.item and vote and vote.id in told and vote.result:
+            if series.item and vote and vote.id in visible_votes and vote.result:
                 yield IssueRecord(series.item, vote.id, part.title, vote.result.passed)
 
 
-def elected_posts(meeting: Meeting, told: Container[str]) -> dict[str, tuple[str, ...]]:
-    """Return the posts to which the `told` ballots elected each person, if the result stands."""
+def elected_posts(meeting: Meeting, votes: Container[str]) -> dict[str, tuple[str, ...]]:
+    """Return the posts to which these ballots elected each person, if the result is valid."""
     posts: dict[str, tuple[str, ...]] = {}
     for vote in meeting.votes.values():
-        stands = vote.id in told and results_of(meeting).counts(vote.id)
+        stands = vote.id in votes and results_of(meeting).counts(vote.id)
         if not (vote.election and vote.sheet_result and stands):
             continue
         for line, outcome in zip(sheet_of(vote).lines, vote.sheet_result.outcomes, strict=True):
@@ -377,9 +402,12 @@ def _unconfirmed(meeting: Meeting, votes: set[str]) -> dict[str, tuple[str, ...]
 
 
 def _nominees(
-    whole: Meeting, known: Meeting, votes: set[str], told: frozenset[int]
+    whole: Meeting, known: Meeting, votes: set[str], visible_events: frozenset[int]
 ) -> dict[str, tuple[Nominee, ...]]:
-    """Leave out a list of which a name may not be told: the rest would pass for all of it."""
+    """Return the candidates of each adopted list, by the vote that adopted it.
+
+    A list is left out if one of its names may not be disclosed: the rest would pass for all of it.
+    """
     lists: dict[str, tuple[Nominee, ...]] = {}
     for election in known.elections.values():
         candidates = whole.elections[election.id].candidates
@@ -393,8 +421,8 @@ def _nominees(
                 name=candidate.name,
                 posts=candidate.posts,
                 post=post.name,
-                how=candidate.how if int(candidate.id) in told else None,
-                by=(candidate.by or post.proposer) if int(candidate.id) in told else "",
+                how=candidate.how if int(candidate.id) in visible_events else None,
+                by=(candidate.by or post.proposer) if int(candidate.id) in visible_events else "",
             )
             for post in election.posts
             for candidate in election.candidates.values()
@@ -403,22 +431,28 @@ def _nominees(
     return lists
 
 
-def _amended(meeting: Meeting, votes: set[str], told: frozenset[int]) -> dict[str, tuple[str, ...]]:
-    """Leave out an amendment unless both its words and its adoption may be told."""
+def _amended(
+    meeting: Meeting, votes: set[str], visible_events: frozenset[int]
+) -> dict[str, tuple[str, ...]]:
+    """Return the adopted amendments in the text of each vote.
+
+    An amendment is left out unless both its words and its adoption may be disclosed.
+    """
     return {
         key: tuple(
             amendment
             for amendment, adopting in adopted_amendments(meeting, vote).items()
-            if adopting.id in votes and int(amendment) in told
+            if adopting.id in votes and int(amendment) in visible_events
         )
         for key, vote in meeting.votes.items()
         if key in votes
     }
 
 
-def _amendments(meeting: Meeting, told: frozenset[int]) -> Iterator[AmendmentRecord]:
+def _amendments(meeting: Meeting, visible_events: frozenset[int]) -> Iterator[AmendmentRecord]:
+    """Yield the amendments whose proposal is among the visible events."""
     for amendment in meeting.procedure.amendments.values():
-        if int(amendment.id) in told:
+        if int(amendment.id) in visible_events:
             vote = vote_about(meeting, of_amendment(amendment))
             person = meeting.people.get(amendment.person or "")
             yield AmendmentRecord(

@@ -1,4 +1,4 @@
-"""The counting committee's records, as printed in the hall but without what a pen fills in."""
+"""The counting committee's records as printed in the hall, without the blanks to fill by hand."""
 
 from __future__ import annotations
 
@@ -24,18 +24,20 @@ if TYPE_CHECKING:
 
 
 def counted_in(meeting: Meeting, export: Export) -> dict[str, dict[str, tuple[Counted, ...]]]:
-    """Return the record of each declared secret ballot that is told, by language and vote."""
+    """Return the counting record of each declared secret ballot, by language and vote."""
     ids = [
         vote.id for vote in export.votes if vote.form in SECRET and vote.stage is VoteStage.DECLARED
     ]
     return {
-        language: {value: tuple(_filled(meeting, meeting.votes[value], language)) for value in ids}
+        language: {
+            value: tuple(_filled_blocks(meeting, meeting.votes[value], language)) for value in ids
+        }
         for language in LANGUAGES
     }
 
 
 def sheets_in(meeting: Meeting, export: Export) -> dict[str, dict[str, SheetWords]]:
-    """Return the record's words for each ballot on persons that is told, by language and vote."""
+    """Return the wording of each ballot on persons in an export, by language and vote."""
     votes = [meeting.votes[vote.id] for vote in export.votes if vote.sheet]
     return {
         language: {vote.id: _sheet_words(meeting, vote, language) for vote in votes}
@@ -57,7 +59,8 @@ def _sheet_words(meeting: Meeting, vote: Vote, language: str) -> SheetWords:
     )
 
 
-def _filled(meeting: Meeting, vote: Vote, language: str) -> Iterator[Counted]:
+def _filled_blocks(meeting: Meeting, vote: Vote, language: str) -> Iterator[Counted]:
+    """Yield a counting record's blocks, without its blank lines and its closing sentence."""
     if vote.sheet:
         blocks = Record(meeting, vote, language, counts=False).blocks()
     else:
@@ -68,5 +71,5 @@ def _filled(meeting: Meeting, vote: Vote, language: str) -> Iterator[Counted]:
 
 
 def _is_blank(paragraph: Paragraph) -> bool:
-    """Return whether this is one of `fact_lines` whose value is left for a pen."""
+    """Return whether this is one of `fact_lines` whose value is to be written by hand."""
     return paragraph.text.startswith("- ") and DOTS in paragraph.text.partition(": ")[2]

@@ -7,7 +7,10 @@ from hub.record.shapes import Export, ItemRecord
 
 
 class ItemState(StrEnum):
-    """Unlike its stage, which only says whether the chair has started or ended the item."""
+    """How far the council got with an item.
+
+    An item's stage only says whether the chair has started or ended it.
+    """
 
     PLANNED = auto()
     UNDER_WAY = auto()
@@ -17,6 +20,7 @@ class ItemState(StrEnum):
 
 
 def item_state(export: Export, item: ItemRecord) -> ItemState:
+    """Work out an item's state from its stage, its vote and its parts."""
     if item.stage is ItemStage.DROPPED:
         return ItemState.DROPPED
     if item.left_open:
@@ -38,5 +42,6 @@ def item_state(export: Export, item: ItemRecord) -> ItemState:
 
 
 def is_over(export: Export) -> bool:
+    """Return whether the session is closed, or all of its sittings are."""
     stages = {sitting.stage for sitting in export.sittings}
     return export.session.stage is Stage.CLOSED or stages == {Stage.CLOSED}

@@ -1,4 +1,4 @@
-"""Reads a session's account: for a job or a command in this process, for a page in a child."""
+"""Loads a session's account: in this process for a job or command, in a child for a page."""
 
 from __future__ import annotations
 
@@ -40,35 +40,39 @@ class ReadOptions(NamedTuple):
 
 
 def account_in(settings: Settings, office: Engine, session: int, part: Part = Part.OPEN) -> Account:
-    """Prove a session in this process, which must not be a hub. Refused if it does not fit."""
-    return _read(_wanted(settings, office, session, part))
+    """Verify a session's journal and return its account. Raise UserError if that fails.
+
+    This takes seconds, so it must not run in a hub's own process.
+    """
+    return _read(_read_options(settings, office, session, part))
 
 
 def strictly_open_account(
     settings: Settings, office: Engine, session: int, without: frozenset[str] = frozenset()
 ) -> Account:
-    """As `account_in`, and without closed times whatever the session's settings say.
+    """Return the open account, without closed periods even if the session's settings allow them.
 
-    The items in `without` are left out as secret ones are.
+    The items in `without` are left out as secret ones are. Like `account_in`, it is not for a hub.
     """
-    wanted = _wanted(settings, office, session, Part.OPEN)
-    return _read(wanted._replace(strict=True, secret=wanted.secret | without))
+    options = _read_options(settings, office, session, Part.OPEN)
+    return _read(options._replace(strict=True, secret=options.secret | without))
 
 
 def account_for(
     request: PageRequest, session: int, part: Part = Part.OPEN, *, strict: bool = False
 ) -> Account:
-    """Return the account for a page, which has checked the visitor's rights itself."""
-    wanted = _wanted(request.site.auth.settings, request.site.office, session, part)
-    return _read_apart(wanted._replace(strict=strict), request.site.sessions.head(session))
+    """Return the account for a page. The caller checks the user's rights."""
+    options = _read_options(request.site.auth.settings, request.site.office, session, part)
+    return _read_in_child(options._replace(strict=strict), request.site.sessions.head(session))
 
 
 def whole_account_since(settings: Settings, office: Engine, session: int, digest: str) -> Account:
     """Return an account that reaches at least to the event with this digest. A hub may call it."""
-    return _read_apart(_wanted(settings, office, session, Part.WHOLE), digest)
+    return _read_in_child(_read_options(settings, office, session, Part.WHOLE), digest)
 
 
-def _wanted(settings: Settings, office: Engine, session: int, part: Part) -> ReadOptions:
+def _read_options(settings: Settings, office: Engine, session: int, part: Part) -> ReadOptions:
+    """Return where a session's record is, and which of its items are secret now."""
     with office.connect() as connection:
         secret = frozenset(
             connection.scalars(select(paper_items.c.item).filter_by(session=session))
@@ -78,37 +82,42 @@ def _wanted(settings: Settings, office: Engine, session: int, part: Part) -> Rea
 
 
 @lru_cache(maxsize=4)
-def _read_apart(wanted: ReadOptions, head: str) -> Account:
-    """Replaying would hold the interpreter's lock against the hall's sockets for seconds."""
-    return apart(Account, _read, wanted)
+def _read_in_child(options: ReadOptions, head: str) -> Account:
+    """Read an account in a child process. `head` only serves as the cache's key.
+
+    In the hub, replaying would hold the interpreter's lock against the hall's sockets for seconds.
+    """
+    return apart(Account, _read, options)
 
 
 def meeting_in(settings: Settings, office: Engine, session: int) -> Meeting:
-    """Return a session's whole state. As `account_in`, this is not for a hub."""
-    return _prove(_wanted(settings, office, session, Part.WHOLE), lambda *_: None).meeting
+    """Return a session's whole state. Like `account_in`, this is not for a hub."""
+    return _verify(_read_options(settings, office, session, Part.WHOLE), lambda *_: None).meeting
 
 
-def _prove(wanted: ReadOptions, see: Callable[..., None]) -> VerifiedSession:
-    place = RecordLocation(read_only_engine(wanted.data, wanted.database), wanted.keys)
+def _verify(options: ReadOptions, see: Callable[..., None]) -> VerifiedSession:
+    """Verify a session's journal, and pass each step to `see`. Raise UserError if that fails."""
+    place = RecordLocation(read_only_engine(options.data, options.database), options.keys)
     try:
-        proven = verify_session(place, wanted.session, see)
-    except VerificationError as misfit:
-        if misfit.what in LEFT_BEHIND:  # a serving hub is burning an annulled vote's ballots
-            raise UserError("record.in_a_moment") from misfit
-        raise UserError("record.unfit", number=misfit.number) from misfit
+        verified = verify_session(place, options.session, see)
+    except VerificationError as error:
+        if error.what in LEFT_BEHIND:  # a serving hub is destroying an annulled vote's ballots
+            raise UserError("record.in_a_moment") from error
+        raise UserError("record.unfit", number=error.number) from error
     except UserError as lacking:  # libsodium; the office's reasons are whole keys
         raise UserError(f"refusals.{lacking.reason}") from lacking
     finally:
         place.engine.dispose()
-    if not proven.head.number:
-        raise UserError("record.no_session", session=wanted.session)
-    return proven
+    if not verified.head.number:
+        raise UserError("record.no_session", session=options.session)
+    return verified
 
 
-def _read(wanted: ReadOptions) -> Account:
-    teller = Teller()
-    proven = _prove(wanted, teller.see)
-    if wanted.strict:
-        closing = replace(proven.meeting.settings, closed_stops_export=True)
-        proven = proven._replace(meeting=replace(proven.meeting, settings=closing))
-    return teller.account(wanted.session, proven, wanted.part, wanted.secret)
+def _read(options: ReadOptions) -> Account:
+    """Verify a session's journal and build its account."""
+    builder = Teller()
+    verified = _verify(options, builder.see)
+    if options.strict:
+        closing = replace(verified.meeting.settings, closed_stops_export=True)
+        verified = verified._replace(meeting=replace(verified.meeting, settings=closing))
+    return builder.account(options.session, verified, options.part, options.secret)

@@ -1,4 +1,4 @@
-"""Follows who is a delegate at each sitting, since a session's last list does not say."""
+"""Tracks who is a delegate at each sitting, which the session's final list does not say."""
 
 from collections.abc import Iterator
 
@@ -13,7 +13,7 @@ from office.record.account import MandateChange, Roll
 
 
 class RollKeeper:
-    """Sees every event of a journal, in order. `rolls` are those of the opened sittings."""
+    """Collects the roll of each opened sitting from a journal's events, in order."""
 
     def __init__(self) -> None:
         self.rolls: dict[str, Roll] = {}
@@ -22,6 +22,7 @@ class RollKeeper:
         self._pending: list[MandateChange] = []  # between sittings, they wait for the next one
 
     def see(self, step: Step) -> None:
+        """Take in the next event."""
         meeting = step.after
         if not (
             meeting.sitting and isinstance(step.event, SittingOpened | PersonAdded | PersonChanged)
@@ -37,7 +38,9 @@ class RollKeeper:
             suspended=self.suspended, suspended_in_total=bool(suspended_in_total(meeting))
         )
         roll = self.rolls.get(meeting.sitting, opening)
-        substitutes = {key: it.represents for key, it in meeting.people.items() if it.represents}
+        substitutes = {
+            key: person.represents for key, person in meeting.people.items() if person.represents
+        }
         self.rolls[meeting.sitting] = replace(
             roll,
             delegates=roll.delegates | serving,
@@ -47,6 +50,7 @@ class RollKeeper:
         self._pending.clear()
 
     def _changes(self, step: Step, serving: frozenset[str]) -> Iterator[MandateChange]:
+        """Yield the mandates that this event began, ended, suspended or reinstated."""
         total = total_delegates(step.after)
         suspended = set(suspended_delegates(step.after))
         for person in (serving ^ self._serving) | suspended.symmetric_difference(self.suspended):

@@ -1,4 +1,4 @@
-"""The lines of verifiable votes: each box, broken sealings, and what became of the keys."""
+"""The lines about verifiable votes: each box, broken sealings, and what became of the keys."""
 
 from __future__ import annotations
 
@@ -29,21 +29,24 @@ WORDS = {
 def box_lines(
     account: Account, wording: Wording, vote: VoteRecord, line: DraftLine
 ) -> Iterator[DraftLine]:
-    """These are no text blocks: an office must not word the notice or an objection away."""
+    """Yield the line that describes a verifiable vote's ballot box.
+
+    It uses no text blocks, so that an office cannot reword the notice or an objection away.
+    """
     if vote.box is None:
         return
-    said = [wording.word("words.unreviewed")]
+    sentences = [wording.word("words.unreviewed")]
     if not (vote.sheet and vote.sheet.issued):  # a counted sheet has a line that says so
-        said.append(wording.word("boxed.papers", issued=vote.box.issued, returned=vote.given))
-    said += [
+        sentences.append(wording.word("boxed.papers", issued=vote.box.issued, returned=vote.given))
+    sentences += [
         f"{what}: {value}." for what, value in facts(vote.box, account.name_of, wording.language)
     ]
-    yield replace(line, key=f"box:{vote.id}", text=" ".join(said))
+    yield replace(line, key=f"box:{vote.id}", text=" ".join(sentences))
 
 
 def lines(account: Account, wording: Wording) -> Iterator[DraftLine]:
-    """Word the sealings; members who do the same one after another share a line."""
-    for (event, _), run in groupby(account.export.sealings, _run):
+    """Yield the lines about sealing the box. Members who wipe their keys in a row share one."""
+    for (event, _), run in groupby(account.export.sealings, _group_key):
         acts = list(run)
         names = (who for action in acts for who in action.detail.get("members", [action.by]))
         fault = acts[0].detail.get("fault")
@@ -58,5 +61,6 @@ def lines(account: Account, wording: Wording) -> Iterator[DraftLine]:
         yield DraftLine(key=f"sealing:{events[0]}", text=text, events=events, item=item)
 
 
-def _run(action: ActRecord) -> tuple[str, int]:
+def _group_key(action: ActRecord) -> tuple[str, int]:
+    """Return a key that is equal only for wipings of keys, which share a line."""
     return action.event, 0 if action.event == "KeyWiped" else action.number

@@ -1,4 +1,4 @@
-"""The lines of the floor: speeches, written opinions, groups' summaries, questions and promises."""
+"""The lines about speeches, written opinions, groups' summaries, questions and promises."""
 
 from __future__ import annotations
 
@@ -23,15 +23,16 @@ NOT_PUT = frozenset({QuestionStage.WITHDRAWN, QuestionStage.REJECTED})
 
 
 def lines(
-    account: Account, wording: Wording, said: Mapping[str, SpeechText]
+    account: Account, wording: Wording, transcripts: Mapping[str, SpeechText]
 ) -> Iterator[DraftLine]:
+    """Yield all lines of the discussion, unordered. `transcripts` has the speeches' words."""
     for speech in account.export.speeches:
         line = _speech(account, wording, speech)
         yield line
         if answered := join_clauses(_answered(account, wording, speech)):
             text = wording.block("answers", questions=answered)
             yield replace(line, key=f"answers:{speech.id}", text=text, speech="")
-        if (words := said.get(speech.id)) and words.text.strip():
+        if (words := transcripts.get(speech.id)) and words.text.strip():
             text = wording.block("said" if words.confirmed else "said_machine", words=words.text)
             yield replace(line, key=f"said:{speech.id}", text=text)
     for question in account.export.questions:
@@ -47,34 +48,38 @@ def lines(
         )
 
 
-def who(account: Account, wording: Wording, person: str) -> str:
-    """Return a delegate with their group, anybody else with their title."""
-    result = account.people[person]
+def describe_speaker(account: Account, wording: Wording, person: str) -> str:
+    """Return a delegate's name with their group, or another person's with their title."""
+    speaker = account.people[person]
     if person not in account.delegates:
         name = account.polite_name(person, wording.language)
         name = name[:1].upper() + name[1:]  # it starts a sentence
-        titled = result.title and result.title != account.apart.get(person)
-        return f"{name} ({result.title})" if titled else name
-    group = next((entry.name for entry in account.export.groups if entry.id == result.group), "")
-    name = wording.word("record.delegate", name=result.name)
+        titled = speaker.title and speaker.title != account.apart.get(person)
+        return f"{name} ({speaker.title})" if titled else name
+    group = next((entry.name for entry in account.export.groups if entry.id == speaker.group), "")
+    name = wording.word("record.delegate", name=speaker.name)
     # "Tổ đại biểu số 1 - các phường …" is known by its first part.
     known_by = dict.fromkeys(filter(None, (group.partition(" - ")[0], account.apart.get(person))))
     return f"{name} ({', '.join(known_by)})" if known_by else name
 
 
 def respondent(name: str, question: QuestionRecord) -> str:
-    """Return who is questioned, with office and body: "Giám đốc" alone names nobody."""
+    """Return the name of who is questioned, with their office and body.
+
+    The office alone, such as "Giám đốc", names nobody.
+    """
     holder = OfficeHolder(person=question.to, office=question.office, body=question.body)
     post = (holder.in_one or f"{holder.office} {holder.body}").strip()
     return f"{name} ({post})" if post else name
 
 
 def _speech(account: Account, wording: Wording, speech: SpeechRecord) -> DraftLine:
+    """Return the line that says who spoke, where, when and for how long."""
     spoken = speech.spoken_ms
     room = next(entry.name for entry in account.export.rooms if entry.id == speech.room)
     text = wording.block(
         "speech" if spoken is not None else "speaking",
-        who=who(account, wording, speech.person),
+        who=describe_speaker(account, wording, speech.person),
         kind=wording.word(f"record.speaks_{speech.kind}"),
         where="" if speech.room == HALL else wording.word("record.in_room", room=room),
         hour=wording.hour(speech.started_at),
@@ -87,7 +92,10 @@ def _speech(account: Account, wording: Wording, speech: SpeechRecord) -> DraftLi
 
 
 def _answered(account: Account, wording: Wording, answer: SpeechRecord) -> Iterator[str]:
-    """Name the questions that a speech answers. One delegate may have asked several."""
+    """Yield a phrase for each question that a speech answers.
+
+    It gives the time and topic, since one delegate may have asked several.
+    """
     for question in account.export.questions:
         if answer.request not in question.answered:
             continue
@@ -102,13 +110,16 @@ def _answered(account: Account, wording: Wording, answer: SpeechRecord) -> Itera
 
 
 def _question(account: Account, wording: Wording, question: QuestionRecord) -> Iterator[DraftLine]:
-    """A question stands below the speech in which it was asked, or where it was handed in."""
+    """Yield the lines for a question and for its written answer.
+
+    They stand below the speech in which it was asked, or where it was handed in.
+    """
     asked = [
         int(speech.id) for speech in account.export.speeches if speech.request in question.asked
     ]
     events = (*asked[:1], int(question.id))
     to = respondent(account.distinct_name(question.to), question)
-    named = {"who": who(account, wording, question.person), "to": to}
+    named = {"who": describe_speaker(account, wording, question.person), "to": to}
     words = question.text.strip() or question.topic.strip()
     block = "question_written" if not asked else "question" if words else "questioned"
     text = wording.block(block, words=sentence(words or "…"), **named)
@@ -128,6 +139,7 @@ def _question(account: Account, wording: Wording, question: QuestionRecord) -> I
 
 
 def _opinions(account: Account, wording: Wording) -> Iterator[DraftLine]:
+    """Yield a line for each opinion that was given in writing."""
     written = {
         happening.at: happening.number
         for happening in account.happenings
@@ -136,7 +148,7 @@ def _opinions(account: Account, wording: Wording) -> Iterator[DraftLine]:
     questions = {question.id for question in account.export.questions}
     for request in account.export.requests:
         if request.opinion and request.opinion_at in written and request.id not in questions:
-            named = who(account, wording, request.person)
+            named = describe_speaker(account, wording, request.person)
             text = wording.block("opinion", who=named, words=sentence(request.opinion))
             events = (written[request.opinion_at],)
             yield DraftLine(
@@ -145,6 +157,7 @@ def _opinions(account: Account, wording: Wording) -> Iterator[DraftLine]:
 
 
 def _promises(account: Account, wording: Wording) -> Iterator[DraftLine]:
+    """Yield a line for each promise that was not withdrawn."""
     for promise in account.export.promises:
         if not promise.withdrawn:
             block, words = "promise_by" if promise.due else "promise", sentence(promise.text)

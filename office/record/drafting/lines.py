@@ -1,4 +1,4 @@
-"""A line of the minutes, and the text blocks that word it."""
+"""A line of the minutes, and the text blocks from which lines are worded."""
 
 from __future__ import annotations
 
@@ -30,7 +30,7 @@ class DraftLine(Struct, frozen=True, kw_only=True):
     item: str = ""
     speech: str = ""
     figures: bool = False  # it states counts from the journal
-    runs: Runs = ()  # these two only come from a hand
+    runs: Runs = ()  # these two only come from a manual edit
     inset: Table | Picture | None = None
 
     @property
@@ -57,37 +57,44 @@ class Wording(Struct, frozen=True):
     changed: Mapping[str, str] = {}
 
     def originals(self) -> dict[str, str]:
+        """Return the standard text of each block, by name."""
         texts = catalogue(self.language).area("record")
         result = ((BLOCK.fullmatch(key), words) for key, words in texts.items())
         return {key[1]: choose_plurals(words, {}) for key, words in result if key}
 
     def block(self, block: str, /, **values: object) -> str:
-        """Fill a block in. It may be the office's own, so only plain names are replaced."""
+        """Return a text block with its placeholders filled in.
+
+        The office may have written it, so only plain names are replaced.
+        """
         worded = self.changed.get(block) or choose_plurals(
             catalogue(self.language)[f"record.block_{block}"], values
         )
         return PLACEHOLDER.sub(lambda match: str(values.get(match[1], match[0])), worded)
 
     def word(self, key: str, /, **values: object) -> str:
+        """Return a text of the catalogue, which the office cannot change."""
         return text(self.language, key, **values)
 
     def hour(self, moment: str) -> str:
+        """Return the time of day of an ISO timestamp, in words."""
         at = to_local_time(moment)
         return self.word("record.hour", hour=f"{at:%H}", minute=f"{at:%M}")
 
     def day(self, moment: str) -> str:
+        """Return the date of an ISO timestamp, in words."""
         at = to_local_time(moment)
         month = f"{at:%m}" if at.month < 3 else at.month  # as the decree asks
         return self.word("record.day", day=f"{at:%d}", month=month, year=at.year)
 
 
 def as_clause(raw_value: str) -> str:
-    """Return somebody's words as part of a sentence of ours."""
+    """Return typed text on one line and without final punctuation, to embed in a sentence."""
     return " ".join(raw_value.split()).rstrip(".;, ")
 
 
 def sentence(raw_value: str) -> str:
-    """Return somebody's words as the end of a sentence."""
+    """Return typed text on one line and with final punctuation."""
     plain = " ".join(raw_value.split())
     return plain if plain.endswith((".", "?", "!", "…")) else f"{as_clause(plain)}."
 

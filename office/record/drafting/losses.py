@@ -1,4 +1,4 @@
-"""The lines that record a loss of data and the chair's decision. No office can word them away."""
+"""The lines that record a loss of data and the chair's decision. No office can reword them."""
 
 from __future__ import annotations
 
@@ -20,14 +20,14 @@ DECLARED = {True: "record.loss_passed", False: "record.loss_failed", None: "reco
 
 def loss_lines(account: Account, wording: Wording) -> Iterator[DraftLine]:
     """Yield a line for each loss and each decision. One during the preparation is left out."""
-    was_told = False
+    is_loss_reported = False
     for happening in account.happenings:
         loss = account.losses.get(happening.number)
         if loss and (happening.sitting or loss.votes):
-            was_told = True
+            is_loss_reported = True
             text = " ".join(_sentences(account, wording, loss, wording.hour(happening.at)))
-        elif happening.name == "LossAccepted" and was_told:
-            was_told = False
+        elif happening.name == "LossAccepted" and is_loss_reported:
+            is_loss_reported = False
             text = wording.word("record.loss_accepted", hour=wording.hour(happening.at))
         else:
             continue
@@ -38,6 +38,7 @@ def loss_lines(account: Account, wording: Wording) -> Iterator[DraftLine]:
 
 
 def _sentences(account: Account, wording: Wording, loss: Loss, hour: str) -> Iterator[str]:
+    """Yield the sentences that describe a loss and its effect on each vote."""
     yield wording.word("record.loss_restored" if loss.restored else "record.loss_gone", hour=hour)
     for lost in loss.votes:
         if lost.title:
@@ -63,6 +64,7 @@ def _sentences(account: Account, wording: Wording, loss: Loss, hour: str) -> Ite
 
 
 def _missing(wording: Wording, loss: Loss, lost: LostVote) -> Iterator[str]:
+    """Yield a phrase for each thing that a vote has lost: its result, annulment or ballots."""
     if lost.stage is VoteStage.DECLARED:
         yield wording.word(DECLARED[lost.passed])
     elif lost.stage is VoteStage.ANNULLED:

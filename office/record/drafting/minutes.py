@@ -26,19 +26,23 @@ STANDARD = Wording()
 
 
 def draft(
-    account: Account, wording: Wording = STANDARD, said: Mapping[str, SpeechText] | None = None
+    account: Account,
+    wording: Wording = STANDARD,
+    transcripts: Mapping[str, SpeechText] | None = None,
 ) -> list[DraftLine]:
-    """Return the minutes as far as the journal goes; `said` are the words of its speeches."""
-    held = [entry for entry in account.export.sittings if entry.opened_at]
-    held.sort(key=lambda entry: entry.opened_at or "")
+    """Return the minutes as far as the journal goes. `transcripts` has the speeches' words."""
+    opened_sittings = [entry for entry in account.export.sittings if entry.opened_at]
+    opened_sittings.sort(key=lambda entry: entry.opened_at or "")
     business = [
-        *floor.lines(account, wording, said or {}),
+        *floor.lines(account, wording, transcripts or {}),
         *boxes.lines(account, wording),
         *votes.lines(account, wording),
         *sittings.interruptions(account, wording),
     ]
-    lines, begun = list(_heading(account, wording, held)), dict[str, bool]()
-    for sitting, draft_lines in zip(held, _by_sitting(account, held, business), strict=True):
+    lines, begun = list(_heading(account, wording, opened_sittings)), dict[str, bool]()
+    for sitting, draft_lines in zip(
+        opened_sittings, _by_sitting(account, opened_sittings, business), strict=True
+    ):
         closed = sittings.events(account, sitting, "Closed")
         later = [
             draft_line
@@ -50,19 +54,22 @@ def draft(
         lines += _business(account, wording, sitting, during, begun)
         lines += sittings.closing(account, wording, sitting)
         lines += sorted(later, key=lambda draft_line: draft_line.events[0])
-    return [*lines, *_ending(account, wording, held)]
+    return [*lines, *_ending(account, wording, opened_sittings)]
 
 
-def _heading(account: Account, wording: Wording, held: list[SittingRecord]) -> Iterator[DraftLine]:
+def _heading(
+    account: Account, wording: Wording, opened_sittings: list[SittingRecord]
+) -> Iterator[DraftLine]:
+    """Yield the first part: when and where the session opened, its presidium and secretaries."""
     session = account.export.session
     yield DraftLine(
         key="part:who", text=wording.block("part_who"), events=PLANNED, style=Style.PART
     )
-    if held and (opened := held[0].opened_at):
+    if opened_sittings and (opened := opened_sittings[0].opened_at):
         when = {"hour": wording.hour(opened), "day": wording.day(opened)}
         text = wording.block("opening", session=session.name, **when)
         yield DraftLine(
-            key="opening", text=text, events=sittings.events(account, held[0], "Opened")
+            key="opening", text=text, events=sittings.events(account, opened_sittings[0], "Opened")
         )
     if session.venue:
         text = wording.block("venue", venue=as_clause(session.venue))
@@ -79,16 +86,16 @@ def _heading(account: Account, wording: Wording, held: list[SittingRecord]) -> I
 def _presidium(account: Account) -> list[PersonRecord]:
     """Return those who presided, in that order, and then the other delegates in the presidium."""
     presided = (*account.chairs.values(), *account.handovers.values())
-    seated = (one for one in account.export.people if Role.PRESIDIUM in one.roles)
-    others = (one.id for one in seated if one.mandate or one.id == account.chair)
+    seated = (person for person in account.export.people if Role.PRESIDIUM in person.roles)
+    others = (person.id for person in seated if person.mandate or person.id == account.chair)
     ids = dict.fromkeys((*presided, *others))
     return [account.people[id] for id in ids if id in account.people]
 
 
 def _with_post(account: Account, wording: Wording, person: PersonRecord, block: str) -> str:
-    """Name a person with their title and the posts to which this session elected them.
+    """Return a person's name with their title and the posts to which this session elected them.
 
-    The part that the line says anyway is left out: "Thư ký kỳ họp".
+    A post that the line names anyway, such as "Thư ký kỳ họp", is left out.
     """
     stated = set(offices_in(person.title)) - {Office.OTHER}
     elected = [post for post in account.elected.get(person.id, ()) if office_of(post) not in stated]
@@ -100,12 +107,12 @@ def _with_post(account: Account, wording: Wording, person: PersonRecord, block: 
 
 
 def _by_sitting(
-    account: Account, held: list[SittingRecord], lines: list[DraftLine]
+    account: Account, opened_sittings: list[SittingRecord], lines: list[DraftLine]
 ) -> list[list[DraftLine]]:
     """Give each line to the sitting that was opened last before it, or else to the first."""
-    starts = [sittings.events(account, sitting, "Opened")[0] for sitting in held]
-    shares: list[list[DraftLine]] = [[] for _ in held]
-    for line in lines if held else ():
+    starts = [sittings.events(account, sitting, "Opened")[0] for sitting in opened_sittings]
+    shares: list[list[DraftLine]] = [[] for _ in opened_sittings]
+    for line in lines if opened_sittings else ():
         shares[max(0, sum(start <= line.events[0] for start in starts) - 1)].append(line)
     return shares
 
@@ -117,9 +124,12 @@ def _business(
     draft_lines: list[DraftLine],
     begun: dict[str, bool],
 ) -> Iterator[DraftLine]:
-    """`begun` holds the items that have a heading so far, and whether each was also taken up."""
+    """Yield a sitting's lines item by item, each item under its heading.
+
+    `begun` holds the items that have a heading so far, and whether each was also taken up.
+    """
     results, earlier = sections(account, sitting.id, draft_lines), set(begun)
-    # Changes by hand are stored under keys without an event, which stay with the first span.
+    # Manual edits are stored under keys without an event, which stay with the first span.
     main: dict[str, Span | DraftLine] = {}
     for item, parts in results:
         for part in parts:
@@ -145,6 +155,7 @@ def _business(
 
 
 def _title(account: Account, wording: Wording, item: ItemRecord, block: str) -> str:
+    """Return an item's heading, which does not name a secret item."""
     title = wording.word("record.secret_item") if item.id in account.secret else item.title
     return wording.block(block, place=account.places[item.id], title=title)
 
@@ -152,7 +163,7 @@ def _title(account: Account, wording: Wording, item: ItemRecord, block: str) -> 
 def _taken_up(
     account: Account, wording: Wording, span: Span, *, main: bool, again: bool
 ) -> Iterator[DraftLine]:
-    """Say when an item was dealt with, and what its kind's block says."""
+    """Yield the lines that say when an item was dealt with, and who presented it."""
     item, first, last = account.items[span.first.item], span.first, span.last
     over = last.name == "ItemFinished" and last is not first
     hours = {"start": wording.hour(first.at), "end": wording.hour(last.at)}
@@ -171,13 +182,16 @@ def _taken_up(
         yield replace(line, key=f"presented:{item.id}", text=text, events=(first.number,))
 
 
-def _ending(account: Account, wording: Wording, held: list[SittingRecord]) -> Iterator[DraftLine]:
+def _ending(
+    account: Account, wording: Wording, opened_sittings: list[SittingRecord]
+) -> Iterator[DraftLine]:
+    """Yield the last part, once the session is over: the items left, the journal and the close."""
     ends = [
         happening
         for happening in account.happenings
         if happening.name in ("SittingClosed", "SessionClosed")
     ]
-    if not (held and ends and is_over(account.export)):
+    if not (opened_sittings and ends and is_over(account.export)):
         return
     last, end = ends[-1], next(entry for entry in reversed(ends) if entry.name == "SittingClosed")
     line = DraftLine(key="part:end", text=wording.block("part_end"), events=(last.number,))
@@ -195,6 +209,7 @@ def _ending(account: Account, wording: Wording, held: list[SittingRecord]) -> It
 
 
 def _not_dealt_with(account: Account) -> Iterable[tuple[ItemRecord, str]]:
+    """Yield each dropped or unfinished item with the name of its text block."""
     for item in account.export.agenda:
         if item.id in account.secret:
             continue

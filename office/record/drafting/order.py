@@ -26,6 +26,7 @@ class Span:
     rooms: set[str]  # where it has not ended
 
     def covers(self, number: int) -> bool:
+        """Return whether the item was under way at the event with this number."""
         return self.start <= number and (bool(self.rooms) or number <= self.last.number)
 
 
@@ -42,7 +43,9 @@ def sections(
         if line.is_decision and not any(entry.covers(line.events[0]) for entry in spans[line.item])
     }
     placed: list[tuple[Position, str, Span | DraftLine]] = [
-        ((entry.start, entry.start, 0), item, entry) for item, own in spans.items() for entry in own
+        ((entry.start, entry.start, 0), item, entry)
+        for item, item_spans in spans.items()
+        for entry in item_spans
     ]
     anchors: dict[str, int] = {}
     for line in lines:
@@ -50,8 +53,8 @@ def sections(
         if number in cuts or not line.item:
             anchors[line.item] = number
             position = number, 0, number
-        elif own := spans[line.item]:
-            span = _nearest(own, number)
+        elif item_spans := spans[line.item]:
+            span = _nearest(item_spans, number)
             passed = (cut for cut in cuts if cut < number and span.covers(cut))
             position = max(passed, default=span.start), span.start, number
         else:
@@ -64,7 +67,10 @@ def sections(
 
 
 def _nearest(spans: list[Span], number: int) -> Span:
-    """What is handed in ahead, such as an amendment, stands where its item is taken up."""
+    """Return the span that covers an event, or else the next span, or else the last.
+
+    So what is handed in ahead, such as an amendment, stands where its item is taken up.
+    """
     during = [span for span in spans if span.covers(number)]
     return (
         during[-1] if during else next((span for span in spans if number < span.start), spans[-1])
@@ -72,7 +78,10 @@ def _nearest(spans: list[Span], number: int) -> Span:
 
 
 def _spans(account: Account, sitting: str, lines: Sequence[DraftLine]) -> dict[str, list[Span]]:
-    """Groups that discuss an item side by side share one span."""
+    """Return the times during which each item was under way in a sitting.
+
+    Groups that discuss an item side by side share one span.
+    """
     spans: dict[str, list[Span]] = defaultdict(list)
     for happening in account.happenings:
         if (
@@ -81,21 +90,23 @@ def _spans(account: Account, sitting: str, lines: Sequence[DraftLine]) -> dict[s
             or happening.number in account.undone
         ):
             continue
-        own = spans[happening.item]
-        rooms = own[-1].rooms if own else set()
+        item_spans = spans[happening.item]
+        rooms = item_spans[-1].rooms if item_spans else set()
         if happening.name == "ItemStarted" and rooms - {happening.room}:
             rooms.add(happening.room)
         elif happening.name == "ItemStarted":
-            own.append(Span(happening, happening, happening.number, {happening.room}))
+            item_spans.append(Span(happening, happening, happening.number, {happening.room}))
         elif happening.name == "ItemFinished" and rooms:
             rooms.discard(happening.room)
-            own[-1].last = happening
+            item_spans[-1].last = happening
         elif happening.name == "ItemFinished":  # it began behind closed doors
-            after = own[-1].last.number if own else 0
-            told = (
+            after = item_spans[-1].last.number if item_spans else 0
+            line_events = (
                 line.events[0]
                 for line in lines
                 if line.item == happening.item and line.events[0] > after
             )
-            own.append(Span(happening, happening, min((happening.number, *told)), set()))
+            item_spans.append(
+                Span(happening, happening, min((happening.number, *line_events)), set())
+            )
     return spans

@@ -1,6 +1,6 @@
 """The lines that say what became of a vote: halted, annulled, replaced or repeated.
 
-These are no text blocks: an office must not word them away.
+They use no text blocks, so that an office cannot reword them away.
 """
 
 from __future__ import annotations
@@ -31,7 +31,8 @@ ENDS = frozenset({"ResultDeclared", "SheetDeclared", "VoteAnnulled", "BoxLost"})
 def repeat_lines(
     account: Account, wording: Wording, vote: VoteRecord, line: DraftLine
 ) -> Iterator[DraftLine]:
-    if earlier := _declared(account, wording, vote.replaces):
+    """Yield the line that says why a vote was repeated, if it was."""
+    if earlier := _declaration_times(account, wording, vote.replaces):
         text = wording.word("record.repeats", when=earlier, reason=_reason(wording, [vote]))
     elif vote.repeat_reason:
         text = wording.word("record.repeated", reason=sentence(vote.repeat_reason))
@@ -43,7 +44,7 @@ def repeat_lines(
 def halt_lines(
     account: Account, wording: Wording, vote: VoteRecord, line: DraftLine
 ) -> Iterator[DraftLine]:
-    """Say what stopped a vote and who took the chair during it, in their order, and who left."""
+    """Yield the lines about a vote's halts, outages and changes of chair, then who left or came."""
     steps = [account.by_number[number] for number in line.events]
     incidents = [
         *_quorum_halts(wording, vote, steps, line),
@@ -70,27 +71,32 @@ def halt_lines(
 def _quorum_halts(
     wording: Wording, vote: VoteRecord, steps: list[Happening], line: DraftLine
 ) -> Iterator[tuple[int, DraftLine]]:
-    told = {step.at: step.number for step in steps if step.name == "QuorumLost"}
+    """Yield a line for each time that a vote lost its quorum, with that event's number."""
+    event_by_time = {step.at: step.number for step in steps if step.name == "QuorumLost"}
     for place, halt in enumerate(vote.halts):
         figures = {"present": halt.present, "needed": halt.needed}
-        said = [wording.word("record.halted", hour=wording.hour(halt.at), **figures)]
+        sentences = [wording.word("record.halted", hour=wording.hour(halt.at), **figures)]
         if halt.remedy:
-            said.append(wording.word(f"record.remedy_{halt.remedy}"))
+            sentences.append(wording.word(f"record.remedy_{halt.remedy}"))
         if halt.continued_at:
-            said.append(wording.word("record.continued", hour=wording.hour(halt.continued_at)))
-        if halt.at in told:
-            yield told[halt.at], replace(line, key=f"halt:{vote.id}:{place}", text=" ".join(said))
+            sentences.append(wording.word("record.continued", hour=wording.hour(halt.continued_at)))
+        if halt.at in event_by_time:
+            yield (
+                event_by_time[halt.at],
+                replace(line, key=f"halt:{vote.id}:{place}", text=" ".join(sentences)),
+            )
 
 
 def _outages(
     account: Account, wording: Wording, steps: list[Happening], line: DraftLine
 ) -> Iterator[tuple[int, DraftLine]]:
+    """Yield a line for each server failure during a vote, with that event's number."""
     for place, step in enumerate(steps):
         if since := account.outages.get(step.number):
-            said = [wording.word("record.interrupted", hour=wording.hour(since))]
+            sentences = [wording.word("record.interrupted", hour=wording.hour(since))]
             if end := next((later for later in steps[place:] if later.name in AFTER_OUTAGE), None):
-                said.append(wording.word(AFTER_OUTAGE[end.name], hour=wording.hour(end.at)))
-            yield step.number, replace(line, key=f"outage:{step.number}", text=" ".join(said))
+                sentences.append(wording.word(AFTER_OUTAGE[end.name], hour=wording.hour(end.at)))
+            yield step.number, replace(line, key=f"outage:{step.number}", text=" ".join(sentences))
 
 
 def handovers_during(account: Account, steps: list[Happening]) -> list[int]:
@@ -99,17 +105,17 @@ def handovers_during(account: Account, steps: list[Happening]) -> list[int]:
     ended = next((step.number for step in steps if step.name in ENDS), None)
     if opened is None or ended is None:
         return []
-    return [number for number in told_handovers(account) if opened < number < ended]
+    return [number for number in visible_handovers(account) if opened < number < ended]
 
 
-def told_handovers(account: Account) -> list[int]:
-    """Return the events of the changes in the chair that the minutes may tell of."""
+def visible_handovers(account: Account) -> list[int]:
+    """Return the events of the changes in the chair, except those during a secret item."""
     steps = filter(None, map(account.by_number.get, account.handovers))
     return [step.number for step in steps if step.item not in account.secret]
 
 
 def handover_line(account: Account, wording: Wording, number: int) -> DraftLine:
-    """Say who presides from an event on, and why if they took the chair over."""
+    """Return the line that says who presides from an event on, and why if they took over."""
     step = account.by_number[number]
     name = account.polite_name(account.handovers[number], wording.language)
     text = wording.block("handed_over", name=name, hour=wording.hour(step.at))
@@ -119,14 +125,14 @@ def handover_line(account: Account, wording: Wording, number: int) -> DraftLine:
 
 
 def with_status(words: str, vote: VoteRecord, language: str) -> str:
-    """Mark the title or outcome of a result that no longer stands."""
+    """Add a note to a vote's title or outcome if its result is no longer valid."""
     if vote.status in (None, ResultStatus.STANDS):
         return words
     return f"{words} ({Wording(language).word(f'record.status_{vote.status}')})"
 
 
 def status_note(account: Account, wording: Wording, vote: VoteRecord) -> str:
-    """Say why a declared result no longer stands, in whole or in part; nothing if it does."""
+    """Return why a declared result is no longer valid, in whole or in part; else nothing."""
     if vote.status is ResultStatus.ANNULLED:
         return wording.word("record.result_annulled", reason=sentence(vote.reason or "…"))
     if vote.status not in (ResultStatus.REPLACED, ResultStatus.PARTLY_REPLACED):
@@ -136,14 +142,17 @@ def status_note(account: Account, wording: Wording, vote: VoteRecord) -> str:
     if not later:  # in a closed sitting
         return text
     titles = join_clauses(f"“{as_clause(entry.title)}”" for entry in later)
-    when, reason = _declared(account, wording, vote.replaced_by), _reason(wording, later)
+    when, reason = _declaration_times(account, wording, vote.replaced_by), _reason(wording, later)
     return f"{text} {wording.word('record.replaced_by', titles=titles, when=when, reason=reason)}"
 
 
 def annulment_lines(
     account: Account, wording: Wording, vote: VoteRecord, line: DraftLine
 ) -> Iterator[DraftLine]:
-    """Record the annulment of a declared result where it happened, which may be a day later."""
+    """Yield the line that records the annulment of a declared result.
+
+    It stands where the annulment happened, which may be a day later.
+    """
     events = tuple(
         event for event in line.events if account.by_number[event].name == "VoteAnnulled"
     )
@@ -154,26 +163,29 @@ def annulment_lines(
         day=wording.day(vote.annulled_at),
         hour=wording.hour(vote.annulled_at),
         title=as_clause(vote.title),
-        when=_declared(account, wording, [vote.id]),
+        when=_declaration_times(account, wording, [vote.id]),
         reason=sentence(vote.reason),
     )
-    if earlier := _declared(account, wording, account.restored.get(vote.id, ())):
+    if earlier := _declaration_times(account, wording, account.restored.get(vote.id, ())):
         text += f" {wording.word('record.stands_again', when=earlier)}"
     yield replace(line, key=f"annulled:{vote.id}", text=text, events=events)
 
 
 def _annulment_key(account: Account, event: int) -> str:
+    """Return the catalogue key for an annulment during a sitting, after it or after the session."""
     before = (
         happening.name for happening in reversed(account.happenings) if happening.number < event
     )
     return next(ANNULLED_AFTER[name] for name in before if name in ANNULLED_AFTER)
 
 
-def _declared(account: Account, wording: Wording, votes: Iterable[str]) -> str:
+def _declaration_times(account: Account, wording: Wording, votes: Iterable[str]) -> str:
+    """Return when these votes were declared, in words."""
     moments = (account.votes[vote].declared_at for vote in votes if vote in account.votes)
     return join_clauses(f"{wording.hour(at)}, {wording.day(at)}" for at in moments if at)
 
 
 def _reason(wording: Wording, repeats: Iterable[VoteRecord]) -> str:
+    """Return the reasons for which these votes were repeated, as a sentence."""
     reasons = join_clauses(as_clause(vote.repeat_reason) for vote in repeats)
     return sentence(reasons or wording.word("record.no_reason"))

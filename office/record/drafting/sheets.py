@@ -23,7 +23,7 @@ if TYPE_CHECKING:
 def list_lines(
     account: Account, wording: Wording, vote: VoteRecord, line: DraftLine
 ) -> Iterator[DraftLine]:
-    """Name the candidates whose list a vote has adopted, and who put each one forward."""
+    """Yield the lines that name the candidates on an adopted list, and who nominated each."""
     nominees = account.nominees.get(vote.id, ())
     if nominees:
         yield replace(line, key=f"candidates:{vote.id}", text=wording.block("candidates"))
@@ -35,6 +35,7 @@ def list_lines(
 
 
 def _nomination(account: Account, wording: Wording, nominee: Nominee) -> str:
+    """Return how a candidate was nominated, in words; nothing if that may not be disclosed."""
     if nominee.how is None or not (nominee.by or nominee.how is Nomination.SELF):
         return ""
     by = as_clause(account.distinct_name(nominee.by))

@@ -12,7 +12,7 @@ from office.official.document import Style
 from office.record.account import Part, substitutes_at, to_local_time
 from office.record.drafting.lines import DraftLine, as_clause, join_clauses, sentence
 from office.record.drafting.losses import loss_lines
-from office.record.drafting.repeats import handover_line, handovers_during, told_handovers
+from office.record.drafting.repeats import handover_line, handovers_during, visible_handovers
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -50,11 +50,14 @@ def undated(title: str, held: date) -> str:
 
 def events(account: Account, sitting: SittingRecord, step: str) -> tuple[int, ...]:
     """Return the events by which a sitting was "Opened" or "Closed"."""
-    own = (happening for happening in account.happenings if happening.sitting == sitting.id)
-    return tuple(entry.number for entry in own if entry.name == f"Sitting{step}")
+    sitting_events = (
+        happening for happening in account.happenings if happening.sitting == sitting.id
+    )
+    return tuple(entry.number for entry in sitting_events if entry.name == f"Sitting{step}")
 
 
 def opening(account: Account, wording: Wording, sitting: SittingRecord) -> Iterator[DraftLine]:
+    """Yield a sitting's first lines: its title, chair, quorum, attendance and closed periods."""
     key, opened, at = sitting.id, events(account, sitting, "Opened"), sitting.opened_at or ""
     name = undated(sitting.title, to_local_time(at).date()) or wording.word("record.sitting")
     title = wording.block("sitting", title=name, day=wording.day(at))
@@ -67,7 +70,9 @@ def opening(account: Account, wording: Wording, sitting: SittingRecord) -> Itera
     text = wording.block(block, present=sitting.present, total=sitting.total, needed=needed)
     yield DraftLine(key=f"quorum:{key}", text=text, events=opened, figures=True)
     if (roll := account.rolls[key]).suspended:
-        names = join_clauses(account.polite_name(it, wording.language) for it in roll.suspended)
+        names = join_clauses(
+            account.polite_name(person, wording.language) for person in roll.suspended
+        )
         word = (
             "record.suspended_counted" if roll.suspended_in_total else "record.suspended_left_out"
         )
@@ -87,10 +92,15 @@ def opening(account: Account, wording: Wording, sitting: SittingRecord) -> Itera
 def _attendance(
     account: Account, wording: Wording, sitting: SittingRecord, opened: tuple[int, ...]
 ) -> Iterator[DraftLine]:
-    """Name everybody who was not simply there; the annex lists all."""
+    """Yield the lines that name everybody who was not simply present. The annex lists all."""
     delegates = [key for key in account.people if key in account.rolls[sitting.id].delegates]
-    own = (happening for happening in account.happenings if happening.sitting == sitting.id)
-    entered = (*opened, *(entry.number for entry in own if entry.name == "AttendanceRecorded"))
+    sitting_events = (
+        happening for happening in account.happenings if happening.sitting == sitting.id
+    )
+    entered = (
+        *opened,
+        *(entry.number for entry in sitting_events if entry.name == "AttendanceRecorded"),
+    )
     substitutes = substitutes_at(sitting)
     counted = [
         attendance
@@ -120,6 +130,7 @@ def _attendance(
 def _attendee(
     account: Account, wording: Wording, sitting: SittingRecord, entry: AttendanceRecord
 ) -> str:
+    """Return a person's name, with whom they stood in for and the reason that was entered."""
     name = account.polite_name(entry.person, wording.language)
     if whom := account.represented_by(entry.person, sitting.id):
         name = wording.word("record.stands_in", name=name, whom=whom)
@@ -129,7 +140,10 @@ def _attendee(
 def _mandate_changes(
     account: Account, wording: Wording, sitting: SittingRecord, opened: tuple[int, ...]
 ) -> Iterator[DraftLine]:
-    """Explain each new total. The time of a change made in private is left out."""
+    """Yield a line for each change of mandate, with the new total of delegates.
+
+    The time of a change that was made in private is left out.
+    """
     for change in account.rolls[sitting.id].changes:
         key = f"record.mandate_{change.kind}"
         text = wording.word(key, name=account.distinct_name(change.person), total=change.total)
@@ -142,7 +156,7 @@ def _mandate_changes(
 
 
 def interruptions(account: Account, wording: Wording) -> Iterator[DraftLine]:
-    """Return losses of data, breaks, reopened items and the changes in the chair outside votes."""
+    """Yield the lines on losses of data, breaks, reopened items and handovers outside votes."""
     yield from loss_lines(account, wording)
     for entry in account.happenings:
         if block := BREAKS.get(entry.name):
@@ -161,12 +175,13 @@ def interruptions(account: Account, wording: Wording) -> Iterator[DraftLine]:
         for vote in account.votes
         for number in handovers_during(account, account.steps_of[vote])
     }
-    for number in told_handovers(account):
+    for number in visible_handovers(account):
         if number not in in_votes:
             yield handover_line(account, wording, number)
 
 
 def closing(account: Account, wording: Wording, sitting: SittingRecord) -> Iterator[DraftLine]:
+    """Yield the line that says when a sitting closed, if it has."""
     if sitting.closed_at:
         text = wording.block("sitting_closed", hour=wording.hour(sitting.closed_at))
         yield DraftLine(

@@ -26,6 +26,7 @@ if TYPE_CHECKING:
 
 
 def lines(account: Account, wording: Wording) -> Iterator[DraftLine]:
+    """Yield the lines of all amendments and votes, unordered."""
     for amendment in account.amendments:
         block = "amendment_withdrawn" if amendment.outcome is Outcome.WITHDRAWN else "amendment"
         place = f" ({as_clause(amendment.place)})" if amendment.place else ""
@@ -35,9 +36,9 @@ def lines(account: Account, wording: Wording) -> Iterator[DraftLine]:
         key = f"amendment:{amendment.id}"
         yield DraftLine(key=key, text=text, events=(int(amendment.id),), item=amendment.item)
     for vote in account.export.votes:
-        own = [entry for entry in account.steps_of[vote.id] if entry.name != "VotePrepared"]
-        opened = next(entry for entry in own if entry.name == "VoteOpened")
-        events = tuple(entry.number for entry in own if entry.number >= opened.number)
+        steps = [entry for entry in account.steps_of[vote.id] if entry.name != "VotePrepared"]
+        opened = next(entry for entry in steps if entry.name == "VoteOpened")
+        events = tuple(entry.number for entry in steps if entry.number >= opened.number)
         line = DraftLine(
             key=f"vote:{vote.id}", text="", events=events, item=opened.item, figures=True
         )
@@ -50,7 +51,10 @@ def lines(account: Account, wording: Wording) -> Iterator[DraftLine]:
 def vote_lines(
     account: Account, wording: Wording, vote: VoteRecord, line: DraftLine
 ) -> Iterator[DraftLine]:
-    """Word one vote. No count stands in the minutes before the chair has declared it."""
+    """Yield the lines of one declared or annulled vote, as copies of `line`.
+
+    No count stands in the minutes before the chair has declared it.
+    """
     title = account.sheets[wording.language][vote.id].title if vote.sheet else vote.title
     named = {
         "title": as_clause(title),
@@ -89,6 +93,7 @@ def vote_lines(
 
 
 def _versions(account: Account, wording: Wording, vote: VoteRecord) -> Iterator[str]:
+    """Yield a phrase for each version of a draft or annex that a vote was on."""
     for text in vote.texts:
         hidden = text.restricted and text.annex  # the minutes go to people who may not know of it
         if text.item in account.items and text.item not in account.secret and not hidden:
@@ -97,6 +102,7 @@ def _versions(account: Account, wording: Wording, vote: VoteRecord) -> Iterator[
 
 
 def _amendments(account: Account, wording: Wording, vote: VoteRecord) -> Iterator[str]:
+    """Yield a phrase for each adopted amendment that the voted text includes."""
     proposed = {amendment.id: amendment for amendment in account.amendments}
     for amendment in (proposed[key] for key in account.amended.get(vote.id, ())):
         place = f" ({as_clause(amendment.place)})" if amendment.place else ""
@@ -107,6 +113,7 @@ def _amendments(account: Account, wording: Wording, vote: VoteRecord) -> Iterato
 def _result(
     account: Account, wording: Wording, vote: VoteRecord, frozen: FrozenRecord, line: DraftLine
 ) -> Iterator[DraftLine]:
+    """Yield the lines with a declared vote's counts and verdict, and the items that it decides."""
     if vote.stage is VoteStage.ANNULLED and (vote.sheet or not vote.tally):
         text = wording.word("record.secret_annulled", hour=wording.hour(vote.declared_at or ""))
         yield replace(line, key=f"result:{vote.id}", text=text)
@@ -142,6 +149,7 @@ def _result(
 
 
 def _counts(wording: Wording, vote: VoteRecord, tally: TallyRecord, frozen: FrozenRecord) -> str:
+    """Return a vote's counts in words. Those beyond the three choices appear only if not zero."""
     shares = {
         "of_total": format_percent(share(tally.in_favour, frozen.total)),
         "of_present": format_percent(share(tally.in_favour, frozen.present)),

@@ -16,6 +16,7 @@ from office.documents.tables import paper_items
 from office.kit.changes import Change
 from office.kit.formats import parse_id
 from office.kit.roles import RECORD_KEEPERS, RECORD_READERS
+from office.kit.subjects import PartKey
 from office.official.document import Signer
 from office.outgoing.series import COUNCIL, MINUTES
 from office.paperwork.drafts import Draft, say
@@ -34,16 +35,20 @@ WORDING = Wording()
 
 
 class Discussion(NamedTuple):
+    """One group's discussion of one item."""
+
     session: int
     room: Room
     item: Item
 
     @property
     def subject(self) -> str:
+        """The subject under which its minutes are kept."""
         return f"{KIND}:{self.session}:{self.room.id}:{self.item.id}"
 
 
 def section(request: PageRequest, subject: str) -> dict[str, object] | None:
+    """Return what the groups' page shows of their minutes, or None if there is nothing to show."""
     session = parse_id(subject.removeprefix("session:"))
     if not request.user.roles_in(session) & RECORD_READERS:
         return None
@@ -55,7 +60,11 @@ def section(request: PageRequest, subject: str) -> dict[str, object] | None:
 
 
 def load(request: PageRequest, key: str) -> Draft | None:
-    session = parse_id(key.partition(":")[0])
+    """Return the draft of a discussion's minutes, or None if the user may not read it.
+
+    `key` is `SESSION:ROOM:ITEM`.
+    """
+    session = PartKey.parse(key).id
     if session not in request.site.sessions.schedule().plenary:
         return None
     roles = request.user.roles_in(session)
@@ -69,7 +78,7 @@ def load(request: PageRequest, key: str) -> Draft | None:
     room = discussion.room
     account = account_for(request, session, strict=True)
     with request.site.office.connect() as connection:
-        said = speech_texts(connection, session)
+        transcripts = speech_texts(connection, session)
     facts = _facts(account, discussion)
     secretary, chair = account.name_of(room.secretary), account.name_of(room.presiding)
     lacks = "" if secretary and chair else "group_minutes.needs_leaders"
@@ -78,7 +87,7 @@ def load(request: PageRequest, key: str) -> Draft | None:
         title=say("group_minutes.paper_title", room=room.name, session=meeting.session.name),
         issuer=COUNCIL,
         facts=facts,
-        text="\n".join(_paragraphs(account, meeting, discussion, said)) if facts else "",
+        text="\n".join(_paragraphs(account, meeting, discussion, transcripts)) if facts else "",
         recipients=tuple(say("group_minutes.paper_recipients").splitlines()),
         # They sign in ink: a group's leaders have no rights on the signing pages.
         cosigners=(Signer("secretary", say("minutes.capacity_secretary"), secretary),),
@@ -94,14 +103,18 @@ def load(request: PageRequest, key: str) -> Draft | None:
 
 
 def made_secret(tx: Change, session: int, items: Collection[str]) -> None:
-    ours = texts.c.subject.startswith(f"{KIND}:{session}:")
-    for subject in tx.connection.scalars(select(texts.c.subject).where(ours)).all():
+    """Withhold the groups' minutes on items that were marked as state secrets."""
+    of_session = texts.c.subject.startswith(f"{KIND}:{session}:")
+    for subject in tx.connection.scalars(select(texts.c.subject).where(of_session)).all():
         if subject.endswith(tuple(f":{item}" for item in items)):
             withhold_paper(tx, subject)
 
 
 def _discussions(request: PageRequest, session: int, meeting: Meeting) -> list[Discussion]:
-    """Leave out secret items, and those whose titles were given in private."""
+    """Return the discussions that groups have ended.
+
+    Secret items are left out, and so are those whose titles were given in private.
+    """
     with request.site.office.connect() as connection:
         marked = connection.scalars(select(paper_items.c.item).filter_by(session=session))
         secret = with_children(meeting, frozenset(marked))
@@ -115,7 +128,10 @@ def _discussions(request: PageRequest, session: int, meeting: Meeting) -> list[D
 
 
 def _facts(account: Account, discussion: Discussion) -> str:
-    """Return nothing for a discussion whose start or end was behind closed doors."""
+    """Return the paragraph that says when a discussion took place and who led it.
+
+    Return nothing if its start or end was in a closed sitting.
+    """
     room, item = discussion.room, discussion.item
     times: dict[str, list[str]] = {"ItemStarted": [], "ItemFinished": []}
     for event in account.happenings:
@@ -135,9 +151,12 @@ def _facts(account: Account, discussion: Discussion) -> str:
 
 
 def _paragraphs(
-    account: Account, meeting: Meeting, discussion: Discussion, said: dict[str, SpeechText]
+    account: Account, meeting: Meeting, discussion: Discussion, transcripts: dict[str, SpeechText]
 ) -> Iterator[str]:
-    """The record knows who was assigned to a group, but not who came."""
+    """Yield the body of the minutes: the group's members, their opinions and the summary.
+
+    The record knows who was assigned to a group, but not who came.
+    """
     room, item = discussion.room.id, discussion.item.id
     members = [person for person, place in groups_places(meeting).items() if place == room]
     names = sorted(map(account.name_of, members), key=sort_key)
@@ -145,10 +164,10 @@ def _paragraphs(
 
     export = account.export
     speeches = [speech.id for speech in export.speeches if speech.room == room]
-    own = {f"{kind}:{speech}" for speech in speeches for kind in ("speech", "said")}
-    own |= {f"opinion:{request.id}" for request in export.requests if request.room == room}
-    lines = [line for line in floor.lines(account, WORDING, said) if line.item == item]
-    spoken = [line.text for line in lines if line.key in own]
+    line_keys = {f"{kind}:{speech}" for speech in speeches for kind in ("speech", "said")}
+    line_keys |= {f"opinion:{request.id}" for request in export.requests if request.room == room}
+    lines = [line for line in floor.lines(account, WORDING, transcripts) if line.item == item]
+    spoken = [line.text for line in lines if line.key in line_keys]
     yield say("group_minutes.paper_opinions")
     yield from spoken or [say("group_minutes.paper_no_speeches")]
 

@@ -95,7 +95,9 @@ def test_no_count_is_told_before_it_is_declared(part: Part) -> None:
 def test_a_speech_has_its_length_its_event_and_its_words_marked() -> None:
     record = discussing()
     speech = spoken(record, "A7")
-    lines = draft(account_of(record), said={speech: SpeechText("Xin hỏi {x}", confirmed=False)})
+    lines = draft(
+        account_of(record), transcripts={speech: SpeechText("Xin hỏi {x}", confirmed=False)}
+    )
     first, words = (line for line in lines if line.speech == speech)
     assert first.text.startswith("Đại biểu Nguyễn Văn A7 (Tổ 7) phát biểu lúc 07 giờ 53 phút")
     assert first.text.endswith("trong 1 phút 52 giây.")

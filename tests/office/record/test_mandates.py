@@ -11,7 +11,7 @@ from hub.meeting.sitting.suspensions import RecordSuspensions
 from office.publishing.sessions import serializers
 from office.publishing.sessions.public import delegate_key
 from office.record.annexes.attendance import attendance
-from office.record.annexes.contents import Telling
+from office.record.annexes.contents import AnnexContext
 from office.record.drafting import draft
 from tests.hub.meeting.sentences import CHAIR, CLERK
 from tests.hub.record.records import Recorded
@@ -40,7 +40,7 @@ def test_each_sitting_has_its_own_delegates():
     assert "unknown:B1" not in lines
     assert lines["unknown:B2"] == "Không điểm danh (1): Hà Duyên."
 
-    table = attendance(Telling(account, "en")).sections[1].contents[1]
+    table = attendance(AnnexContext(account, "en")).sections[1].contents[1]
     rows = {row[1]: (bool(row[2]), bool(row[3]), row[4]) for row in table.rows}
     assert rows["Nguyễn Văn A9"] == (True, False, "Left office during the session")
     assert rows["Hà Duyên"] == (False, True, "Took office during the session")
@@ -81,7 +81,7 @@ def test_the_suspended_are_named_apart_from_the_absent_and_stay_in_office():
     assert "vẫn tính vào tổng số" in lines["suspended:B2"]
     assert "A9" not in lines["unknown:B2"]
 
-    table = attendance(Telling(account, "en")).sections[1].contents[1]
+    table = attendance(AnnexContext(account, "en")).sections[1].contents[1]
     remarks = {row[1]: row[4] for row in table.rows}
     assert remarks["Nguyễn Văn A9"] == "Suspended during the session"
     public = serializers.Telling(account, names=False).session().delegate_by_key[delegate_key("A9")]

@@ -115,7 +115,7 @@ def test_a_look_back_gives_no_address_of_a_state_secrets_record(hub):
     parts = past.parts(past.last)
     secrets = Secrets(frozenset({"2"}), council.meeting, past.reel.contents)
     assert election in json.dumps(parts)
-    assert election not in json.dumps(secrets.sifted(parts))
+    assert election not in json.dumps(secrets.redact_parts(parts))
 
 
 def test_each_event_has_a_name_for_people():
