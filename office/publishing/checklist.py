@@ -9,16 +9,17 @@ from hub.catalogue import text
 from hub.meeting.kinds import Stage
 from hub.web.requests import PageRequest
 from office.kit.hooks import ChecklistItem, Phase
-from office.publishing.editions import State, edition_condition
+from office.publishing.editions import State
 from office.publishing.sessions.jobs import page_of
 from office.publishing.sessions.public import SESSIONS
 from office.publishing.sessions.resolutions import count_unpublished
-from office.publishing.status import IN_ORDER
+from office.publishing.status import find_newest_head
 from office.publishing.tables import acts
 from office.session.access import SessionContext
 
 
 def checklist(request: PageRequest, context: SessionContext) -> Iterator[ChecklistItem]:
+    """Yield the step that says whether a session and its resolutions are published."""
     t = partial(text, request.user.language)
     key = str(context.number)
     released = select(func.max(acts.c.at)).filter_by(kind=SESSIONS, key=key, state=State.PUBLISHED)
@@ -26,19 +27,19 @@ def checklist(request: PageRequest, context: SessionContext) -> Iterator[Checkli
         (sitting.closed_at or 0 for sitting in context.meeting.sittings.values()), default=0
     )
     with request.site.office.connect() as connection:
-        head = connection.execute(IN_ORDER.where(edition_condition(SESSIONS, key))).first()
+        head = find_newest_head(connection, SESSIONS, key)
         released_at = connection.scalar(released) or 0
-        left = count_unpublished(connection, context.number)
+        unpublished = count_unpublished(connection, context.number)
     if head is None or head.state != State.PUBLISHED:
         state = "private"
     elif context.meeting.session.stage is not Stage.CLOSED or released_at < closing:
         state = "early"
     else:
-        state = "partly" if left else "public"
+        state = "partly" if unpublished else "public"
     yield ChecklistItem(
         phase=Phase.PUBLISHING,
         title=t("publishing.session"),
-        detail=t(f"publishing.step_{state}", count=left),
+        detail=t(f"publishing.step_{state}", count=unpublished),
         act=t("publishing.session"),
         path=page_of(key),
         done=state == "public",

@@ -19,13 +19,14 @@ from sqlalchemy import Select, bindparam, exists, func, select
 from db.engine import chunked
 from office.kit.council.cached_sql import cached_sql
 from office.kit.council.profile import current_profile, module_on
+from office.kit.database.records import Record, fetch_all
 from office.outgoing.operations import State as PaperState
 from office.outgoing.tables import outgoing
 from office.publishing.tables import acts, annulled_votes, edition_files, editions
 from office.record.life.tables import entered
 
 if TYPE_CHECKING:
-    from sqlalchemy import ColumnElement, Connection, FromClause, Row
+    from sqlalchemy import ColumnElement, Connection, FromClause
 
     from office.kit.changes import Change
 
@@ -56,7 +57,10 @@ class State(StrEnum):
 
 
 class Draft(Struct, frozen=True, kw_only=True):
-    """What an edition is made of. It is erased if one of its items or renditions becomes secret."""
+    """The content from which an edition is made, with the sources that it rests on.
+
+    The edition is erased if one of its items or renditions becomes secret.
+    """
 
     title: str
     day: date
@@ -70,7 +74,23 @@ class Draft(Struct, frozen=True, kw_only=True):
         return sha256(msgspec.json.encode(self.content)).hexdigest()
 
 
+class EditionHead(Record, frozen=True):
+    """A stored edition without its content, as `HEADS` selects it."""
+
+    id: int
+    kind: str
+    key: str
+    version: int
+    state: str
+    title: str
+    day: date
+    shows_at: int
+    digest: str
+
+
 class Edition(Struct, Generic[Content], frozen=True):
+    """One stored version of a public thing, with its decoded content."""
+
     kind: str
     key: str
     version: int
@@ -102,10 +122,11 @@ def stamp(connection: Connection, now: int) -> str:
 
 @cached_sql
 def _newest_public(kind: str) -> Select[*tuple[Any, ...]]:
+    """Return the query for the newest public version of each thing. It takes `now`."""
     now = bindparam("now", type_=editions.c.shows_at.type)
     same = (_LATER.c.kind == editions.c.kind) & (_LATER.c.key == editions.c.key)
-    outdated = exists().where(same, _LATER.c.version > editions.c.version, _shows(_LATER, now))
-    wanted = HEADS.where(editions.c.kind == kind, _shows(editions, now), ~outdated)
+    outdated = exists().where(same, _LATER.c.version > editions.c.version, _is_public(_LATER, now))
+    wanted = HEADS.where(editions.c.kind == kind, _is_public(editions, now), ~outdated)
     return wanted.order_by(editions.c.day.desc(), editions.c.key.desc())
 
 
@@ -113,8 +134,8 @@ def every(
     connection: Connection, kind: str, now: int, shape: type[Content]
 ) -> list[Edition[Content]]:
     """Return the newest public version of everything of a kind, the latest day first."""
-    rows = connection.execute(_newest_public(kind), {"now": now}).all()
-    return opened(connection, rows, shape)
+    rows = connection.execute(_newest_public(kind), {"now": now})
+    return opened(connection, [EditionHead(*row) for row in rows], shape)
 
 
 def one(
@@ -123,24 +144,27 @@ def one(
     """Return a public version, the newest unless one is named."""
     if not 0 <= version <= LAST_VERSION or not kind_on(kind):
         return None
-    wanted = HEADS.where(edition_condition(kind, key), _shows(editions, now))
+    wanted = HEADS.where(edition_condition(kind, key), _is_public(editions, now))
     wanted = wanted.filter_by(version=version) if version else wanted
-    rows = connection.execute(wanted.order_by(editions.c.version.desc()).limit(1)).all()
-    return next(iter(opened(connection, rows, shape)), None)
+    heads = fetch_all(connection, EditionHead, wanted.order_by(editions.c.version.desc()).limit(1))
+    return next(iter(opened(connection, heads, shape)), None)
 
 
 def versions(connection: Connection, kind: str, key: str, now: int) -> dict[int, int]:
     """Return the public versions, oldest first, each with the moment from which it showed."""
-    wanted = HEADS.where(edition_condition(kind, key), _shows(editions, now)).order_by(
+    wanted = HEADS.where(edition_condition(kind, key), _is_public(editions, now)).order_by(
         editions.c.version
     )
     return {row.version: row.shows_at for row in connection.execute(wanted)}
 
 
 def opened(
-    connection: Connection, heads: Sequence[Row[Any]], shape: type[Content]
+    connection: Connection, heads: Sequence[EditionHead], shape: type[Content]
 ) -> list[Edition[Content]]:
-    """Add the content to rows of `HEADS`. One version of each thing is kept decoded."""
+    """Return the editions of some heads with their decoded content, leaving out erased ones.
+
+    One version of each thing is cached.
+    """
     kept = (_decoded.get((row.kind, row.key, shape)) for row in heads)
     contents = dict(filter(None, kept))
     if len(_decoded) > MOST_DECODED:
@@ -151,9 +175,18 @@ def opened(
             contents[row.digest] = msgspec.json.decode(row.content, type=shape)
             _decoded[row.kind, row.key, shape] = row.digest, contents[row.digest]
     return [
-        Edition(r.kind, r.key, r.version, r.title, r.day, r.shows_at, r.digest, contents[r.digest])
-        for r in heads
-        if r.digest in contents
+        Edition(
+            head.kind,
+            head.key,
+            head.version,
+            head.title,
+            head.day,
+            head.shows_at,
+            head.digest,
+            contents[head.digest],
+        )
+        for head in heads
+        if head.digest in contents
     ]
 
 
@@ -163,10 +196,12 @@ def edition_condition(kind: str, key: str) -> ColumnElement[bool]:
 
 
 def prepared(kind: str, key: str) -> ColumnElement[bool]:
+    """Return the condition for a thing's edition that is prepared but not yet published."""
     return edition_condition(kind, key) & (editions.c.state == State.PREPARED)
 
 
-def _shows(table: FromClause, now: int | ColumnElement[int]) -> ColumnElement[bool]:
+def _is_public(table: FromClause, now: int | ColumnElement[int]) -> ColumnElement[bool]:
+    """Return the condition that an edition is published and its hour has come."""
     return (table.c.state == State.PUBLISHED) & (table.c.shows_at <= now)
 
 
@@ -186,31 +221,32 @@ def publish_all(
     numbers = {}
     public = {"state": State.PUBLISHED, "shows_at": max(shows_at, tx.now)}
     for keys in chunked(drafts):
-        theirs = (editions.c.kind == kind) & editions.c.key.in_(keys)
-        latest, new = {head.key: head for head in _drop_unseen(tx, theirs)}, []
+        of_keys = (editions.c.kind == kind) & editions.c.key.in_(keys)
+        latest, new = {head.key: head for head in _drop_unseen(tx, of_keys)}, []
         for key in keys:
             row = _values(kind, key, drafts[key])
             last = latest.get(key)
             numbers[key] = last.version if last else 0
-            if not (last and last.state == State.PUBLISHED and last.digest == row["digest"]):
+            is_unchanged = last and last.state == State.PUBLISHED and last.digest == row["digest"]
+            if not is_unchanged:
                 numbers[key] += 1
                 new.append(row | public | {"version": numbers[key]})
         _log(tx, _insert(tx.connection, new, drafts))
     return numbers
 
 
-def _drop_unseen(tx: Change, which: ColumnElement[bool]) -> Sequence[Row[Any]]:
+def _drop_unseen(tx: Change, which: ColumnElement[bool]) -> Sequence[EditionHead]:
     """Drop the editions that are prepared or wait for their hour; return the rest, oldest first."""
     query = HEADS.where(which).order_by(editions.c.version)
-    heads = tx.connection.execute(query).all()
+    heads = fetch_all(tx.connection, EditionHead, query)
     if all(head.state != State.PREPARED and head.shows_at <= tx.now for head in heads):
         return heads
     remove(tx.connection, which & (editions.c.state == State.PREPARED))
     _call_off(tx, which)
-    return tx.connection.execute(query).all()
+    return fetch_all(tx.connection, EditionHead, query)
 
 
-def prepare(connection: Connection, kind: str, key: str, draft: Draft) -> Row[Any]:
+def prepare(connection: Connection, kind: str, key: str, draft: Draft) -> EditionHead:
     """Keep a draft that nobody outside sees, in place of an earlier one; return its head."""
     remove(connection, prepared(kind, key))
     row = _values(kind, key, draft) | {"version": 0, "state": State.PREPARED, "shows_at": 0}
@@ -218,6 +254,7 @@ def prepare(connection: Connection, kind: str, key: str, draft: Draft) -> Row[An
 
 
 def _values(kind: str, key: str, draft: Draft) -> dict[str, object]:
+    """Return the column values that store a draft."""
     return {
         "kind": kind,
         "key": key,
@@ -232,12 +269,12 @@ def _values(kind: str, key: str, draft: Draft) -> dict[str, object]:
 
 def _insert(
     connection: Connection, rows: list[dict[str, object]], drafts: Mapping[str, Draft]
-) -> list[Row[Any]]:
+) -> list[EditionHead]:
     """Store editions with their drafts' files, and return their heads."""
     if not rows:
         return []
     inserted = connection.execute(editions.insert().returning(*HEADS.selected_columns), rows)
-    heads = sorted(inserted, key=lambda head: head.id)
+    heads = sorted(map(EditionHead.from_row, inserted), key=lambda head: head.id)
     kept = [
         {"edition": head.id, "file": file}
         for head in heads
@@ -248,21 +285,20 @@ def _insert(
     return heads
 
 
-def release(tx: Change, head: Row[Any], shows_at: int = 0) -> int:
+def release(tx: Change, head: EditionHead, shows_at: int = 0) -> int:
     """Publish what was prepared, in place of a version that still waits for its hour.
 
     The same content as is public already makes no new version.
     """
     condition, itself = edition_condition(head.kind, head.key), editions.c.id == head.id
     call_off(tx, head.kind, head.key)
-    last = tx.connection.execute(HEADS.where(condition).order_by(editions.c.version.desc())).all()[
-        0
-    ]
+    newest_first = HEADS.where(condition).order_by(editions.c.version.desc())
+    last = fetch_all(tx.connection, EditionHead, newest_first)[0]
     if last.state == State.PUBLISHED and last.digest == head.digest:
         remove(tx.connection, itself)
-        return int(last.version)
+        return last.version
     mark(tx, itself, State.PUBLISHED, version=last.version + 1, shows_at=max(shows_at, tx.now))
-    return int(last.version + 1)
+    return last.version + 1
 
 
 def call_off(tx: Change, kind: str, key: str) -> None:
@@ -283,7 +319,7 @@ def withdraw(tx: Change, kind: str, key: str) -> None:
 
 
 def erase(tx: Change, which: ColumnElement[bool]) -> None:
-    """Forget what some editions said. Only the fact stays."""
+    """Blank the content of some editions, and release their files. The rows stay as a trace."""
     remove(tx.connection, which & (editions.c.state == State.PREPARED))
     blank: dict[str, object] = {"title": "", "content": "", "items": [], "renditions": []}
     gone = mark(tx, which & (editions.c.state != State.ERASED), State.ERASED, **blank)
@@ -293,18 +329,18 @@ def erase(tx: Change, which: ColumnElement[bool]) -> None:
 def mark(tx: Change, which: ColumnElement[bool], state: State, **values: object) -> list[int]:
     """Give editions a state, log who did, and return their ids."""
     changed = editions.update().where(which).values(state=state, **values)
-    rows = tx.connection.execute(changed.returning(*HEADS.selected_columns)).all()
-    _log(tx, rows)
-    return [row.id for row in rows]
+    heads = fetch_all(tx.connection, EditionHead, changed.returning(*HEADS.selected_columns))
+    _log(tx, heads)
+    return [head.id for head in heads]
 
 
-def _log(tx: Change, heads: Sequence[Row[Any]]) -> None:
+def _log(tx: Change, heads: Sequence[EditionHead]) -> None:
     """Log who gave editions their present state."""
     by = {"actor": tx.by.actor, "at": tx.now}
     rows = [
-        {"kind": it.kind, "key": it.key, "version": it.version, "digest": it.digest}
-        | {"state": it.state, **by}
-        for it in heads
+        {"kind": head.kind, "key": head.key, "version": head.version, "digest": head.digest}
+        | {"state": head.state, **by}
+        for head in heads
     ]
     tx.insert_all(acts, rows)
 

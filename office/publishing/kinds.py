@@ -42,24 +42,29 @@ class Offer(Struct, frozen=True, kw_only=True):
 
     @property
     def editable_texts(self) -> dict[str, str]:
+        """The free texts that a clerk may edit, each with the key of its label."""
         return free_texts(self.draft.content) if self.draft else {}
 
     @property
     def texts(self) -> dict[str, str]:
+        """All texts that are checked for personal data, each with the key of its label."""
         return {**self.editable_texts, **self.fixed_texts}
 
     @property
     def flagged(self) -> list[str]:
+        """The kinds of personal data that the texts may hold."""
         return flagged_kinds(self.texts)
 
     @property
     def has_outdated_edits(self) -> bool:
-        """A text that has changed at its source would go out without the clerk's edit."""
+        """Whether a text has changed at its source, and would go out without the clerk's edit."""
         sources = set(map(fingerprint_of, free_texts(self.source))) if self.edits else set()
         return bool(sources and self.edits.keys() - sources)
 
 
 class Kind(Struct, frozen=True):
+    """A kind of thing that can be published, such as resolutions, and how it is listed."""
+
     name: str  # as in the store
     label: str  # a key of the words
     offers: Callable[[PageRequest], Iterable[Offer]]
@@ -82,27 +87,31 @@ Thing = TypeVar("Thing", bound=HasPath)
 def make_offers(
     read: Callable[[Connection, PageRequest], Iterable[Thing]], draft_of: Callable[[Thing], Draft]
 ) -> Callable[[PageRequest], list[Offer]]:
-    """Return the `offers` of a kind whose things are each published as they are read."""
+    """Return a kind's `offers` function, which offers each thing that `read` yields.
 
-    def offer(has_path: Thing, edits: Mapping[str, str]) -> Offer:
-        draft = draft_of(apply_edits(has_path, edits))
+    It applies the clerk's edits, and then makes the draft with `draft_of`.
+    """
+
+    def offer(thing: Thing, edits: Mapping[str, str]) -> Offer:
+        draft = draft_of(apply_edits(thing, edits))
         return Offer(
-            key=has_path.key,
+            key=thing.key,
             title=draft.title,
-            path=has_path.path,
+            path=thing.path,
             draft=draft,
-            source=has_path,
+            source=thing,
             edits=edits,
         )
 
     def offers(request: PageRequest) -> list[Offer]:
         with request.site.office.connect() as connection:
             edits = read_edits(connection)
-            return [offer(has_path, edits[has_path.path]) for has_path in read(connection, request)]
+            return [offer(thing, edits[thing.path]) for thing in read(connection, request)]
 
     return offers
 
 
 def kinds() -> dict[str, Kind]:
+    """Return by name the kinds whose module is on, in the overview's order."""
     result = (import_module(module, __package__).KIND for module in MODULES)
     return {kind.name: kind for kind in result if kind_on(kind.name)}

@@ -19,7 +19,10 @@ if TYPE_CHECKING:
 
 
 def today(request: PageRequest) -> Iterator[Panel]:
-    """It is no to-do, because many meetings are meant to stay internal."""
+    """Yield a panel if the next session is not on the portal.
+
+    It is no to-do, because many meetings are meant to stay internal.
+    """
     context = None if request.site.auth.settings.portal == "off" else get_next_session(request)
     if (
         not context

@@ -12,9 +12,8 @@ from hub.meeting.rules.day_count import HALL_ZONE
 from hub.web.requests import PageRequest
 from office.kit.formats import to_iso_datetime
 from office.kit.text import format_timestamp
-from office.publishing import editions
 from office.publishing.kinds import Kind, Offer
-from office.publishing.status import IN_ORDER, PublicationStatus
+from office.publishing.status import PublicationStatus, list_heads
 from office.publishing.tables import acts
 
 PATH = "/office/publishing"
@@ -24,9 +23,7 @@ FURTHEST = 366 * 86_400 * SECOND
 
 def about(connection: Connection, request: PageRequest, kind: Kind, offer: Offer) -> dict[str, Any]:
     """Return what the macros of `publishing/parts.html` need."""
-    heads = connection.execute(
-        IN_ORDER.where(editions.edition_condition(kind.name, offer.key))
-    ).all()
+    heads = list_heads(connection, kind.name, offer.key)
     done = select(acts).filter_by(kind=kind.name, key=offer.key).order_by(acts.c.id.desc())
     return base_context(request) | {
         "kind": kind,
@@ -38,7 +35,10 @@ def about(connection: Connection, request: PageRequest, kind: Kind, offer: Offer
 
 
 def hour_of(request: PageRequest) -> int:
-    """Return the moment that a form names, or now. A slip of the pen must not lift an embargo."""
+    """Return the moment from which a form asks to publish, or now if it names none.
+
+    A half-filled or unlikely time is refused: a typing mistake must not lift an embargo.
+    """
     day, hour = request.form.get("day", "").strip(), request.form.get("hour", "").strip()
     if not day and not hour:
         return request.now
@@ -52,6 +52,7 @@ def hour_of(request: PageRequest) -> int:
 
 
 def base_context(request: PageRequest) -> dict[str, Any]:
+    """Return the values that all of publishing's templates use."""
     return {
         "portal": request.site.auth.settings.portal_url,
         "typed": request.form,

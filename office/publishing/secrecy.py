@@ -1,4 +1,4 @@
-"""Erases every edition that tells of a state secret, in the change that makes it one."""
+"""Erases every edition that holds a state secret, in the change that makes it one."""
 
 from __future__ import annotations
 
@@ -27,15 +27,17 @@ _ERASED = select(renditions.c.id).filter_by(state="erased")
 
 
 def on_made_secret(tx: Change, session: int, items: Collection[str]) -> None:
+    """Erase the editions that rest on agenda items which have become secret."""
     secret = {(session, item) for item in items}
     rows = tx.connection.execute(select(*editions.c["id", "items"]))
-    _erase(tx, [id for id, own in rows if not secret.isdisjoint(map(tuple, own))])
+    _erase(tx, [id for id, sources in rows if not secret.isdisjoint(map(tuple, sources))])
 
 
-def erased(tx: Change) -> None:
+def on_erased(tx: Change) -> None:
+    """Erase the editions that rest on a document whose file was erased."""
     secret = set(tx.connection.scalars(_ERASED))
     rows = tx.connection.execute(select(*editions.c["id", "renditions"]))
-    _erase(tx, [id for id, own in rows if not secret.isdisjoint(own)])
+    _erase(tx, [id for id, sources in rows if not secret.isdisjoint(sources)])
 
 
 def refuse_secrets(connection: Connection, *drafts: Draft) -> None:

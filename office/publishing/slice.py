@@ -23,7 +23,7 @@ TICKS = 5000
 SLICE = Slice(
     pages=[
         Page(PATH, RECORD_KEEPERS, get=views.overview, post=views.publish_chosen, fields=TICKS),
-        Page(ONE, RECORD_KEEPERS, get=views.one, post=views.publish),
+        Page(ONE, RECORD_KEEPERS, get=views.preview, post=views.publish),
         Page(f"{ONE}/withdraw", RECORD_KEEPERS, post=views.withdraw),
         Page(OF_SESSION, RECORD_KEEPERS, get=session.choose, post=session.prepare, fields=TICKS),
         Page(f"{OF_SESSION}/preview", RECORD_KEEPERS, get=session.preview, post=session.publish),
@@ -50,7 +50,7 @@ SLICE = Slice(
     today=lambda request: [*today(request), *notifications.today(request)],
     made_secret=secrecy.on_made_secret,
     changed=publish_replaced,
-    erased=secrecy.erased,
+    erased=secrecy.on_erased,
     checklist=checklist,
     manual="publishing",
 )

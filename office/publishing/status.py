@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
+from office.kit.database.records import fetch_all, fetch_first
 from office.publishing.conclusions.public import CONCLUSIONS
-from office.publishing.editions import HEADS, State
+from office.publishing.editions import HEADS, EditionHead, State, edition_condition
 from office.publishing.kinds import Offer
 from office.publishing.petitions.shapes import PETITIONS
 from office.publishing.promises.shapes import PROMISES
@@ -15,7 +16,7 @@ from office.publishing.tables import editions
 if TYPE_CHECKING:
     from collections.abc import Iterable, Sequence
 
-    from sqlalchemy import Connection, Row
+    from sqlalchemy import Connection
 
 IN_ORDER = HEADS.where(editions.c.state != State.PREPARED).order_by(editions.c.version.desc())
 # Each state with its shape on the page. Those that ask for work come first.
@@ -27,20 +28,31 @@ SHAPES = {
 _FOLLOW_SOURCE = (CONCLUSIONS, PETITIONS, PROMISES, RESOLUTIONS)
 
 
-class PublicationStatus:
-    """An offer with its editions, the newest first."""
+def list_heads(connection: Connection, kind: str, key: str) -> list[EditionHead]:
+    """Return all versions of one thing, the newest first, without one that is only prepared."""
+    return fetch_all(connection, EditionHead, IN_ORDER.where(edition_condition(kind, key)))
 
-    def __init__(self, offer: Offer, heads: Sequence[Row[Any]], now: int) -> None:
+
+def find_newest_head(connection: Connection, kind: str, key: str) -> EditionHead | None:
+    """Return the newest version of one thing, whether it is public, waiting or taken off."""
+    return fetch_first(connection, EditionHead, IN_ORDER.where(edition_condition(kind, key)))
+
+
+class PublicationStatus:
+    """Where one thing stands with the public. `heads` are its editions, the newest first."""
+
+    def __init__(self, offer: Offer, heads: Sequence[EditionHead], now: int) -> None:
         self.offer, self.heads = offer, heads
         published = [head for head in heads if head.state == State.PUBLISHED]
-        self.public = next((row for row in published if row.shows_at <= now), None)
-        self.waiting = next((row for row in published if row.shows_at > now), None)
+        self.public = next((head for head in published if head.shows_at <= now), None)
+        self.waiting = next((head for head in published if head.shows_at > now), None)
         self.state = self._state()
         self.shape = SHAPES[self.state]
         # What waits is changed on its own page, where its hour is filled in.
         self.is_due = offer.draft is not None and self.state != "public" and not self.waiting
 
     def _state(self) -> str:
+        """Return one of `SHAPES`. "orphaned" is public although its source is no longer offered."""
         latest, draft = self.waiting or self.public, self.offer.draft
         if latest is None and self.heads and self.heads[0].kind in _FOLLOW_SOURCE:
             return "withdrawn"  # "erased" would blame a state secret
@@ -56,11 +68,14 @@ class PublicationStatus:
 def publication_statuses(
     connection: Connection, kind: str, offers: Iterable[Offer], now: int
 ) -> list[PublicationStatus]:
-    """Return what is on offer, and what no longer is but is public: it can still be withdrawn."""
-    heads: dict[str, list[Row[Any]]] = {}
+    """Return the status of each offer of a kind.
+
+    What is public but no longer on offer is included, so that it can still be withdrawn.
+    """
+    heads: dict[str, list[EditionHead]] = {}
     known = {offer.key: offer for offer in offers}
-    for row in connection.execute(IN_ORDER.where(editions.c.kind == kind)):
-        heads.setdefault(row.key, []).append(row)
-        if row.state == State.PUBLISHED:
-            known.setdefault(row.key, Offer(key=row.key, title=row.title, path=""))
+    for head in fetch_all(connection, EditionHead, IN_ORDER.where(editions.c.kind == kind)):
+        heads.setdefault(head.key, []).append(head)
+        if head.state == State.PUBLISHED:
+            known.setdefault(head.key, Offer(key=head.key, title=head.title, path=""))
     return [PublicationStatus(offer, heads.get(key, ()), now) for key, offer in known.items()]

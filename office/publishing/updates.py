@@ -1,4 +1,4 @@
-"""Tells the latest about something public in a title and a line, for feeds and digests."""
+"""Describes the latest about something public in a title and a line, for feeds and digests."""
 
 from __future__ import annotations
 
@@ -19,16 +19,19 @@ from office.publishing.promises.public import Verdict
 if TYPE_CHECKING:
     from office.feedback.public import PublicCase
     from office.publishing.meetings.public import Meeting
-    from office.publishing.petitions.public import Petition
-    from office.publishing.promises.public import Promise
-    from office.publishing.resolutions.public import Resolution
+    from office.publishing.petitions.public import PublishedPetition
+    from office.publishing.promises.public import PublishedPromise
+    from office.publishing.resolutions.public import PublishedResolution
     from office.publishing.sessions.public import Delegate
 
 TITLE = 160  # characters
 
 
 class News(Struct, frozen=True):
-    """Another `event` of the same page is another entry, which a reader shows as unread."""
+    """An entry of a feed or a digest.
+
+    Another `event` of the same page is another entry, which a reader shows as unread.
+    """
 
     path: str
     title: str
@@ -37,8 +40,8 @@ class News(Struct, frozen=True):
     event: str = ""
 
 
-def of_resolution(resolution: Resolution, language: str, today: date) -> News:
-    """A resolution is new again when its force changes."""
+def of_resolution(resolution: PublishedResolution, language: str, today: date) -> News:
+    """Return a resolution's entry. It is a new one whenever its force changes."""
     days = text(
         language,
         "feeds.issued",
@@ -54,7 +57,8 @@ def of_resolution(resolution: Resolution, language: str, today: date) -> News:
     return News(resolution.path, resolution.label, summary, at, event)
 
 
-def _changes(resolution: Resolution, today: date) -> list[date]:
+def _changes(resolution: PublishedResolution, today: date) -> list[date]:
+    """Return the past days on which a resolution took effect, expired or was acted on."""
     acted = (
         relation.since
         for relation in resolution.relations
@@ -64,7 +68,8 @@ def _changes(resolution: Resolution, today: date) -> list[date]:
     return [day for day in (resolution.effective, expired, *acted) if day and day <= today]
 
 
-def of_promise(promise: Promise, language: str, today: date) -> News:
+def of_promise(promise: PublishedPromise, language: str, today: date) -> News:
+    """Return a promise's entry. It is a new one when the promise is kept, overdue or broken."""
     judgement = promise.judgement(today)
     event = "due" if promise.due else "made"
     deadline = text(
@@ -87,7 +92,8 @@ def of_promise(promise: Promise, language: str, today: date) -> News:
     return News(promise.path, short(f"{promise.body}: {promise.text}"), summary, at, event)
 
 
-def of_petition(petition: Petition, language: str) -> News:
+def of_petition(petition: PublishedPetition, language: str) -> News:
+    """Return a petition's entry. It is a new one with each answer."""
     day = max([petition.received, *(answer.day for answer in petition.answers if answer.day)])
     last_answer = (short(answer.text) for answer in petition.answers[-1:])
     summary = joined(text(language, "feeds.petition"), *last_answer)
@@ -111,13 +117,16 @@ def of_meeting(meeting: Meeting, language: str) -> News:
     )
 
 
-def attends(who: Delegate, meeting: Meeting) -> bool:
-    """A whole group goes unless the office has named some. The group tells namesakes apart."""
+def attends(delegate: Delegate, meeting: Meeting) -> bool:
+    """Return whether a delegate goes to a meeting.
+
+    A whole group goes unless the office has named some. The group tells namesakes apart.
+    """
     if meeting.delegate:
-        return meeting.delegate == who.key
+        return meeting.delegate == delegate.key
     if not meeting.hosts:
-        return bool(who.group) and meeting.group == who.group
-    return meeting.group in ("", who.group) and _words(who.name) in _words(meeting.hosts)
+        return bool(delegate.group) and meeting.group == delegate.group
+    return meeting.group in ("", delegate.group) and _words(delegate.name) in _words(meeting.hosts)
 
 
 @lru_cache(maxsize=2048)

@@ -53,19 +53,19 @@ def overview(request: PageRequest, error: UserError | None = None) -> Response:
     )  # fmt: skip
 
 
-def _filtered(request: PageRequest, rows: list[PublicationStatus]) -> list[PublicationStatus]:
+def _filtered(request: PageRequest, statuses: list[PublicationStatus]) -> list[PublicationStatus]:
     words = normalize_text(request.query.get("q", ""))
     return [
-        row
-        for row in rows
-        if request.query.get("state", "") in ("", row.state)
-        and (not words or words in normalize_text(row.offer.title))
-        and (not request.query.get("flagged") or row.offer.flagged)
+        status
+        for status in statuses
+        if request.query.get("state", "") in ("", status.state)
+        and (not words or words in normalize_text(status.offer.title))
+        and (not request.query.get("flagged") or status.offer.flagged)
     ]
 
 
 def publish_chosen(request: PageRequest) -> Response:
-    """Free texts are shown in full before they are published."""
+    """Publish what is ticked on the overview. Free texts are first shown in full for review."""
     kind = _listed(request)
     if kind.name == RESOLUTIONS and "acts" in request.form:
         try:
@@ -90,7 +90,7 @@ def publish_chosen(request: PageRequest) -> Response:
 
 
 def _checked_digests(request: PageRequest, name: str) -> dict[str, str]:
-    """Return by key the digest of what the clerk saw."""
+    """Return by key the digest of what the clerk saw, from a field of `digest:key` values."""
     values = (value.partition(":") for value in request.form_lists.get(name, ()))
     return {key: digest for digest, _, key in values}
 
@@ -98,6 +98,7 @@ def _checked_digests(request: PageRequest, name: str) -> dict[str, str]:
 def _review(
     request: PageRequest, kind: Kind, offers: list[Offer], error: UserError | None = None
 ) -> Response:
+    """Show the free texts of some offers, the flagged ones first, for the clerk to confirm."""
     flagged_first = sorted(
         offers, key=lambda offer: not (offer.flagged or offer.has_outdated_edits)
     )
@@ -107,7 +108,8 @@ def _review(
     )  # fmt: skip
 
 
-def one(request: PageRequest, error: UserError | None = None) -> Response:
+def preview(request: PageRequest, error: UserError | None = None) -> Response:
+    """Show one thing's preview, with the buttons that publish and withdraw it."""
     kind, offer = requested_offer(request)
     if offer.page:
         return request.redirect(offer.page)
@@ -121,15 +123,13 @@ def one(request: PageRequest, error: UserError | None = None) -> Response:
 
 def publish(request: PageRequest) -> Response:
     kind, key = _kind(request.path["kind"]), request.path["key"]
-    offers, token = (
-        kind.expand(request, [offer for offer in kind.offers(request) if offer.key == key]),
-        request.form.get("confirmed"),
-    )
+    offers = kind.expand(request, [offer for offer in kind.offers(request) if offer.key == key])
+    token = request.form.get("confirmed")
     confirmed = [offer.key for offer in offers if token == confirmation_token(offer.texts)]
     try:
         _publish(request, kind, offers, {key: request.form.get("seen", "")}, confirmed)
     except UserError as error:
-        return one(request, error)
+        return preview(request, error)
     return request.redirect(ONE.format(kind=kind.name, key=key))
 
 
@@ -140,6 +140,7 @@ def withdraw(request: PageRequest) -> Response:
 
 
 def take_down(request: PageRequest, kind: str, key: str) -> None:
+    """Withdraw a thing, or with `waiting` in the form only the version that waits for its hour."""
     action = editions.call_off if "waiting" in request.form else editions.withdraw
     with change(request.site.office, request.acting_user, request.now) as tx:
         if kind == SESSIONS:
@@ -163,7 +164,11 @@ def _publish(
     seen: Mapping[str, str],
     confirmed: Container[str],
 ) -> None:
-    """Publish all or none of some things, each only as the clerk has seen it."""
+    """Publish all or none of some things, each only as the clerk has seen it.
+
+    `seen` has the digest that was shown, by key. `confirmed` has the keys whose personal data the
+    clerk has accepted.
+    """
     if not seen:
         raise UserError("publishing.none_chosen")
     by_key, at = {offer.key: offer for offer in offers if offer.key in seen}, hour_of(request)
@@ -178,7 +183,7 @@ def _publish(
         drafts[key] = draft
     corrections = Corrections(kind.name, by_key.values(), request.now)
     with request.site.office.connect() as connection:
-        corrections.look(connection)
+        corrections.compare(connection)
     with change(request.site.office, request.acting_user, request.now) as tx:
         refuse_secrets(tx.connection, *drafts.values())
         corrections.withdraw(tx)
@@ -186,6 +191,7 @@ def _publish(
 
 
 def _load_statuses(request: PageRequest, kind: Kind) -> list[PublicationStatus]:
+    """Return the statuses of a kind, without unpublished meetings that are hidden from the user."""
     offers = list(kind.offers(request))
     with request.site.office.connect() as connection:
         statuses = publication_statuses(connection, kind.name, offers, request.now)
@@ -194,6 +200,7 @@ def _load_statuses(request: PageRequest, kind: Kind) -> list[PublicationStatus]:
 
 
 def requested_offer(request: PageRequest) -> tuple[Kind, Offer]:
+    """Return the kind and the offer that the address names, or raise NotFound."""
     kind = _kind(request.path["kind"])
     for publication_status in _load_statuses(request, kind):
         if publication_status.offer.key == request.path["key"]:
@@ -202,6 +209,7 @@ def requested_offer(request: PageRequest) -> tuple[Kind, Offer]:
 
 
 def _listed(request: PageRequest) -> Kind:
+    """Return the kind that the overview lists: the one in the query, or else the first."""
     return _kind(request.query.get("kind") or next(iter(kinds())))
 
 

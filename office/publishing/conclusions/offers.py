@@ -20,15 +20,20 @@ if TYPE_CHECKING:
 
 
 def drafts(connection: Connection) -> Iterator[Conclusion]:
-    for row, resolution, tasks in list_supervisions(connection, CONCLUDED):
+    """Yield each issued conclusion as it would be published, without personal data."""
+    for supervision, resolution, tasks in list_supervisions(connection, CONCLUDED):
+        # A conclusion has its number, day and fixed text once it is issued.
+        assert supervision.notation is not None
+        assert supervision.day is not None
+        assert supervision.fixed is not None
         issued = resolution.issued if resolution else None
         yield Conclusion(
-            key=str(row.id),
-            notation=row.notation,
-            day=row.day,
-            title=mask_personal_data(row.title),
-            overseer=overseer_of("vi", row._mapping),
-            lines=tuple(map(mask_personal_data, row.fixed.splitlines())),
+            key=str(supervision.id),
+            notation=supervision.notation,
+            day=supervision.day,
+            title=mask_personal_data(supervision.title),
+            overseer=overseer_of("vi", supervision),
+            lines=tuple(map(mask_personal_data, supervision.fixed.splitlines())),
             resolution=public_key(connection, issued) if issued else "",
             tasks=build_public_tasks(connection, tasks),
         )

@@ -14,7 +14,7 @@ from office.ledger.supervisions import CONCLUDED
 from office.ledger.work import work_for
 from office.official.prose import blocks_of
 from office.publishing import editions
-from office.publishing.outcomes.work import Task, current
+from office.publishing.outcomes.work import PublishedTask, current
 from office.supervision.rules import conclusion_subject
 from office.supervision.tables import papers
 
@@ -27,6 +27,8 @@ CONCLUSIONS = "conclusions"
 
 
 class Conclusion(Struct, frozen=True, kw_only=True):
+    """A supervision's conclusion as its edition stores it."""
+
     key: str  # the supervision's id
     notation: str
     day: date
@@ -34,7 +36,7 @@ class Conclusion(Struct, frozen=True, kw_only=True):
     overseer: str
     lines: tuple[str, ...]
     resolution: str = ""  # its key on the portal, where it has a page only if it is published
-    tasks: tuple[Task, ...] = ()
+    tasks: tuple[PublishedTask, ...] = ()
     version: int = 0
 
     @property
@@ -53,7 +55,7 @@ def issued_numbers(connection: Connection) -> dict[str, str]:
 
 
 def conclusions(connection: Connection, now: int) -> list[Conclusion]:
-    """Return the public ones as they were published, the latest first."""
+    """Return the public conclusions as they were published, the latest first."""
     published = editions.every(connection, CONCLUSIONS, now, Conclusion)
     numbers = issued_numbers(connection) if published else {}
     return [
@@ -64,7 +66,10 @@ def conclusions(connection: Connection, now: int) -> list[Conclusion]:
 
 
 def conclusion(connection: Connection, key: str, now: int, version: int = 0) -> Conclusion | None:
-    """A version that is named is frozen whole, with the figures of its day."""
+    """Return a public conclusion with its tasks as they stand now.
+
+    A `version` that is named is returned as it was published, with the figures of its day.
+    """
     edition = editions.one(connection, CONCLUSIONS, key, now, Conclusion, version)
     if edition is None or issued_numbers(connection).get(key) != edition.content.notation:
         return None
@@ -75,5 +80,6 @@ def conclusion(connection: Connection, key: str, now: int, version: int = 0) -> 
 
 
 def versions(connection: Connection, key: str, now: int) -> dict[int, date]:
+    """Return the day on which each public version appeared."""
     published = editions.versions(connection, CONCLUSIONS, key, now)
     return {version: localtime(at).date() for version, at in published.items()}

@@ -1,1 +1,1 @@
-"""Letters are never published. Whoever holds the slip of one learns where it stands."""
+"""Letters are never published, but the holder of a letter's code can see its status."""

@@ -1,4 +1,7 @@
-"""What a letter's code opens: days and steps. No writer, class, content or body is read."""
+"""What a letter's code shows: its days and steps.
+
+Nothing is read of its writer, its class, its content or the body that handles it.
+"""
 
 from __future__ import annotations
 
@@ -18,17 +21,18 @@ if TYPE_CHECKING:
     from hub.settings import Settings
 
 
-class Letter(Struct, frozen=True):
+class LetterStatus(Struct, frozen=True):
     received: date
     state: str
     due: date | None
     steps: tuple[tuple[date, str], ...]
 
 
-def letter(connection: Connection, settings: Settings, digits: str) -> Letter | None:
+def letter(connection: Connection, settings: Settings, digits: str) -> LetterStatus | None:
+    """Return the status of the letter whose code has these digits, or None."""
     id = letter_in(connection, settings, digits)
     query = select(*letters.c["received", "state", "due"]).filter_by(id=id)
     if not (row := connection.execute(query).first()):
         return None
     state, steps = progress_for_writer(connection, id, row.state)
-    return Letter(row.received, state, row.due if state == row.state else None, steps)
+    return LetterStatus(row.received, state, row.due if state == row.state else None, steps)

@@ -31,6 +31,7 @@ EMBLEM_SIDE = 96  # pixels: twice what the header shows
 
 
 def look_page(request: PageRequest) -> Response:
+    """Show and save the form with the council's names, emblem and statement of accessibility."""
     kind = _form_class(request)
     try:
         chosen = _chosen_emblem(request)
@@ -42,7 +43,10 @@ def look_page(request: PageRequest) -> Response:
 
 
 def _form_class(request: PageRequest) -> type[Form]:
-    """Older forms send only the names or only the statement, and must not blank the other half."""
+    """Return the form that has the fields which were sent.
+
+    Older forms send only the names or only the statement, and must not blank the other half.
+    """
     names = not request.form.keys().isdisjoint(LookForm(request.user.language).fields)
     statement = not request.form.keys().isdisjoint(StatementForm(request.user.language).fields)
     if names == statement:
@@ -59,10 +63,12 @@ def _render_page(request: PageRequest, kind: type[Form], **values: object) -> Re
 
 
 def _stored(look: Look) -> dict[str, object]:
+    """Return the stored look as the form's initial values."""
     return structs.asdict(look) | {"size": "commune" if look.small else "province"}
 
 
 def _form(kind: type[Form], request: PageRequest, connection: Connection) -> Form:
+    """Build the form, without the fields that the profile fixes or an older form did not send."""
     form = kind(request.user.language, request.form or None, _stored(look_of(connection)))
     if issubclass(kind, LookForm) and current_profile().level:
         del form["name"], form["size"]
@@ -73,10 +79,10 @@ def _form(kind: type[Form], request: PageRequest, connection: Connection) -> For
 
 
 def _save_form(tx: Change, form: Form, /, **more: object) -> int:
-    said = dict(form.data) | more
-    if size := said.pop("size", ""):
-        said["small"] = size == "commune"
-    return save(tx, **said)
+    values = dict(form.data) | more
+    if size := values.pop("size", ""):
+        values["small"] = size == "commune"
+    return save(tx, **values)
 
 
 def emblem(request: PageRequest) -> Response:
@@ -90,7 +96,7 @@ def emblem(request: PageRequest) -> Response:
 
 
 def change_emblem(request: PageRequest) -> Response:
-    """The emblem by itself: no page posts here now, but programs may."""
+    """Save or remove only the emblem. No page posts here now, but programs may."""
     try:
         chosen = _chosen_emblem(request)
     except UserError as error:
@@ -101,7 +107,10 @@ def change_emblem(request: PageRequest) -> Response:
 
 
 def _chosen_emblem(request: PageRequest) -> dict[str, str | None]:
-    """A file field that was left alone sends a file without a name."""
+    """Store an uploaded emblem, and return the column value to save; nothing for no change.
+
+    A file field that was left alone sends a file without a name.
+    """
     if not (request.upload and request.upload.name):
         return {"emblem": None} if "remove" in request.form else {}
     png = io.BytesIO(apart(bytes, _shrunk, request.upload.content))

@@ -3,14 +3,14 @@
 from __future__ import annotations
 
 from datetime import timedelta
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from hub.catalogue import LANGUAGES, text
 from hub.clock import localtime
 from office.kit.search.sources import joined
 from office.kit.tables.cells import format_value
 from office.letters.reception.schedule import days_where
-from office.letters.reception.tables import days
+from office.letters.reception.tables import ReceptionDay, days
 from office.petitions.meetings import store
 from office.petitions.meetings.rules import Stage
 from office.petitions.tables import meetings
@@ -20,21 +20,25 @@ from office.publishing.meetings.public import MEETINGS, Meeting, upcoming_meetin
 from office.publishing.sessions.public import delegate_key
 
 if TYPE_CHECKING:
-    from sqlalchemy import Connection, Row, RowMapping
+    from sqlalchemy import Connection
+
+    from office.petitions.meetings.store import MeetingWithGroup
 
 
 AHEAD = timedelta(days=92)  # a series of reception days may fill a year
 
 
 def planned_meetings(connection: Connection, now: int) -> list[Meeting]:
-    """Return what is settled for the next months, and what is public, as it stands now."""
-    today, shown = (
-        localtime(now).date(),
-        {meeting.key for meeting in upcoming_meetings(connection, now)},
-    )
+    """Return the meetings that are settled for the next months or already public, as of now."""
+    today = localtime(now).date()
+    shown = {meeting.key for meeting in upcoming_meetings(connection, now)}
     rows = store.where(connection, meetings.c.day >= today)
-    results = [(_voters(row), row.state != Stage.PLANNED or not row.commune) for row in rows]
-    results += [(_reception(row), True) for row in days_where(connection, days.c.day >= today)]
+    results = [
+        (_from_voter_meeting(row), row.state != Stage.PLANNED or not row.commune) for row in rows
+    ]
+    results += [
+        (_from_reception_day(row), True) for row in days_where(connection, days.c.day >= today)
+    ]
     offered = (
         meeting
         for meeting, settled in results
@@ -49,35 +53,35 @@ def draft_of(meeting: Meeting) -> Draft:
     return Draft(title=title, day=meeting.day, content=meeting)
 
 
-def _voters(row: Row[Any]) -> Meeting:
+def _from_voter_meeting(meeting: MeetingWithGroup) -> Meeting:
     return Meeting(
-        key=f"voters-{row.id}",
+        key=f"voters-{meeting.id}",
         kind="voters",
-        title=store.title_of(LANGUAGES[0], row),
-        day=row.day,
-        starts=row.hour,
-        ends=row.ends,
-        venue=row.venue,
-        place=row.place,
-        online=row.online,
-        group=row.group or "",
-        hosts=row.delegates,
-        cancelled=row.state in (Stage.CANCELLED, Stage.DECLINED),
+        title=store.title_of(LANGUAGES[0], meeting),
+        day=meeting.day,
+        starts=meeting.hour,
+        ends=meeting.ends,
+        venue=meeting.venue,
+        place=meeting.place,
+        online=meeting.online,
+        group=meeting.group or "",
+        hosts=meeting.delegates,
+        cancelled=meeting.state in (Stage.CANCELLED, Stage.DECLINED),
     )
 
 
-def _reception(row: RowMapping) -> Meeting:
+def _from_reception_day(reception: ReceptionDay) -> Meeting:
     return Meeting(
-        key=f"reception-{row['id']}",
+        key=f"reception-{reception.id}",
         kind="reception",
         title=text(LANGUAGES[0], "reception.title"),
-        day=row["day"],
-        starts=row["starts"],
-        ends=row["ends"],
-        venue=row["place"],
-        hosts=row["host"],
-        delegate=delegate_key(row["person"]),
-        cancelled=row["cancelled"],
+        day=reception.day,
+        starts=reception.starts,
+        ends=reception.ends,
+        venue=reception.place,
+        hosts=reception.host,
+        delegate=delegate_key(reception.person),
+        cancelled=reception.cancelled,
     )
 
 

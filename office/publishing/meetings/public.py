@@ -57,13 +57,16 @@ def meetings(connection: Connection, now: int) -> list[Meeting]:
 
 
 def upcoming_meetings(connection: Connection, now: int) -> list[Meeting]:
-    """Return those of today and later."""
+    """Return the public meetings of today and later."""
     today = localtime(now).date()
     return [entry for entry in meetings(connection, now) if entry.day >= today]
 
 
 def meetings_not_over(connection: Connection, now: int) -> list[Meeting]:
-    """A meeting without an end stays for half a working day; without an hour, all day."""
+    """Return the public meetings that have not ended.
+
+    One without an end stays for half a working day, and one without an hour all day.
+    """
 
     def is_ahead(meeting: Meeting) -> bool:
         moment = localtime(now) if meeting.ends else localtime(now) - HALF_A_WORKING_DAY

@@ -19,11 +19,12 @@ if TYPE_CHECKING:
 
 
 def today(request: PageRequest) -> Iterator[Todo]:
+    """Yield a to-do if a published meeting differs from the office's present plan."""
     with request.site.office.connect() as connection:
         shown = upcoming_meetings(connection, request.now)
-        true = set(planned_meetings(connection, request.now) if shown else ())
+        planned = set(planned_meetings(connection, request.now) if shown else ())
     if stale := [
-        meeting for meeting in shown if replace(meeting, version=0, published=None) not in true
+        meeting for meeting in shown if replace(meeting, version=0, published=None) not in planned
     ]:
         yield Todo(
             title=text(request.user.language, "delegates.outdated", count=len(stale)),

@@ -1,4 +1,4 @@
-"""The public pages of a source: named before it changes, and to-dos after it has."""
+"""Names the public pages that depend on a source, and adds to-dos once the source has changed."""
 
 from __future__ import annotations
 
@@ -10,9 +10,9 @@ from msgspec.structs import replace
 from sqlalchemy import select
 
 from hub.catalogue import text
-from office.kit.formats import parse_id
 from office.kit.hooks import Dependent
 from office.kit.roles import RECORD_KEEPERS
+from office.kit.subjects import Subject
 from office.kit.text import gist
 from office.kit.today import Todo
 from office.ledger.tables import promises
@@ -22,7 +22,7 @@ from office.publishing.editions import HEADS, State, every
 from office.publishing.outcomes.public_texts import apply_edits, read_edits
 from office.publishing.panel import ONE
 from office.publishing.petitions.shapes import PETITIONS
-from office.publishing.promises.shapes import PROMISES, Promise
+from office.publishing.promises.shapes import PROMISES, PublishedPromise, promise_key
 from office.publishing.resolutions.drafts import key_of, public_key
 from office.publishing.resolutions.shapes import RESOLUTIONS
 from office.publishing.tables import acts, editions
@@ -41,9 +41,12 @@ END_OF_TIME = 2**62  # a version that waits for its hour settles a to-do too
 
 
 def public_pages(request: PageRequest, subjects: Collection[str]) -> Iterator[Dependent]:
+    """Yield the public pages that show some subjects, to warn before those are changed."""
     published = HEADS.filter_by(state=State.PUBLISHED).order_by(editions.c.version.desc())
     with request.site.office.connect() as connection:
-        names = filter(None, [_edition_of(connection, subject) for subject in subjects])
+        names = filter(
+            None, [_edition_of(connection, Subject.parse(subject)) for subject in subjects]
+        )
         heads = [
             connection.execute(published.filter_by(kind=kind, key=key)).first()
             for kind, key in names
@@ -54,15 +57,15 @@ def public_pages(request: PageRequest, subjects: Collection[str]) -> Iterator[De
         yield Dependent(gist(head.title), path, text(request.user.language, words))
 
 
-def _edition_of(connection: Connection, subject: str) -> tuple[str, str] | None:
+def _edition_of(connection: Connection, subject: Subject) -> tuple[str, str] | None:
     """Return the kind and key under which a subject is published."""
-    prefix, _, key = subject.partition(":")
-    if prefix == "supervision" and key.endswith(":conclusion"):
+    key = subject.key
+    if subject.kind == "supervision" and key.endswith(":conclusion"):
         return CONCLUSIONS, key.partition(":")[0]
-    if prefix == "petition":
-        code = connection.scalar(select(petitions.c.code).filter_by(id=parse_id(key)))
+    if subject.kind == "petition":
+        code = connection.scalar(select(petitions.c.code).filter_by(id=subject.id))
         return (PETITIONS, code) if code else None
-    if prefix == "resolution":
+    if subject.kind == "resolution":
         row = resolution_of(connection, key)
         key = str(row.id) if row else key
         issued = Effects(connection, [key]).known.get(key)
@@ -71,6 +74,7 @@ def _edition_of(connection: Connection, subject: str) -> tuple[str, str] | None:
 
 
 def today(request: PageRequest) -> Iterator[Todo]:
+    """Yield a to-do for each public thing whose source was renumbered, reissued or corrected."""
     if not request.user.may(RECORD_KEEPERS):
         return
     with request.site.office.connect() as connection:
@@ -117,13 +121,13 @@ def _corrected(connection: Connection) -> Iterator[tuple[str, str, str]]:
     """Yield the public promises whose words, body or deadline were corrected since."""
     public = {
         edition.key: edition.content
-        for edition in every(connection, PROMISES, END_OF_TIME, Promise)
+        for edition in every(connection, PROMISES, END_OF_TIME, PublishedPromise)
     }
     if not public:
         return
     edits = read_edits(connection)
     for row in connection.execute(select(promises)).all():
-        promise = public.get(row.id.replace(":", "-", 1))
+        promise = public.get(promise_key(row.id))
         if promise is None:
             continue
         current = replace(promise, body=row.body, text=row.text, due=row.due)

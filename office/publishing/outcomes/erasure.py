@@ -25,7 +25,7 @@ from office.publishing.outcomes.tables import (
 )
 from office.publishing.petitions.drafts import SENT
 from office.publishing.petitions.shapes import PETITIONS
-from office.publishing.promises.shapes import PROMISES
+from office.publishing.promises.shapes import PROMISES, promise_key
 from office.publishing.resolutions.drafts import Register
 from office.publishing.resolutions.shapes import RESOLUTIONS
 from office.publishing.tables import editions
@@ -50,6 +50,7 @@ _SECRET_GUIDANCE = ~_GUIDED.startswith("n") & _GUIDED.not_in(_TEXTS)
 
 
 def erase_lost(tx: Change, *_: object) -> None:
+    """Erase the editions, texts, titles and proofs whose source may no longer be public."""
     if lost := list(_lost(tx.connection, tx.now)):
         erase(tx, editions.c.id.in_(lost))
         enqueue(tx.connection, OVERWRITE)
@@ -68,33 +69,38 @@ def erase_lost(tx: Change, *_: object) -> None:
 
 
 def on_made_secret(tx: Change, *_: object) -> None:
-    """Which promises belong to the item is known only when the ledger has read the journal anew."""
+    """Erase what is lost now, and queue another check of the promises.
+
+    Which promises belong to the item is known only when the ledger has read the journal anew.
+    """
     erase_lost(tx)
     if tx.connection.execute(_KEPT.filter_by(kind=PROMISES).limit(1)).first():
         enqueue(tx.connection, FORGET)
 
 
 def _secret_wordings(connection: Connection) -> list[str]:
-    """Return the resolutions whose amended texts hold words of one that was forgotten."""
+    """Return the resolutions whose amended texts hold words of one that was erased as secret."""
     kept = set(connection.scalars(_TEXTS))
     rows = connection.execute(select(*wordings.c["resolution", "amending"]))
     return [row[0] for row in rows if any(entry.isdecimal() and entry not in kept for entry in row)]
 
 
 def _lost(connection: Connection, now: int) -> Iterator[int]:
+    """Yield the ids of the editions whose source was erased, annulled or taken back."""
     if rows := connection.execute(_KEPT.filter_by(kind=RESOLUTIONS)).all():
-        standing = Register(connection, localtime(now).date(), [row.key for row in rows]).open
+        publishable = Register(connection, localtime(now).date(), [row.key for row in rows]).open
         secret = _secret_wordings(connection)
         yield from (
             entry.id
             for entry in rows
-            if entry.key not in standing or standing[entry.key].key in secret
+            if entry.key not in publishable or publishable[entry.key].key in secret
         )
-    copied = set(map(str, connection.scalars(select(watched.c.id))))
-    told = {entry.replace(":", "-", 1) for entry in connection.scalars(select(promises.c.id))}
+    watched_sessions = set(map(str, connection.scalars(select(watched.c.id))))
+    in_ledger = {promise_key(entry) for entry in connection.scalars(select(promises.c.id))}
     for row in connection.execute(_KEPT.filter_by(kind=PROMISES)).all():
         from_hearing = FROM_HEARING in row.key.replace("-", ":", 1)
-        if (from_hearing or row.key.partition("-")[0] in copied) and row.key not in told:
+        is_followed = from_hearing or row.key.partition("-")[0] in watched_sessions
+        if is_followed and row.key not in in_ledger:
             yield row.id
     numbers = issued_numbers(connection)
     for row in connection.execute(_KEPT.filter_by(kind=CONCLUSIONS)).all():
@@ -109,18 +115,17 @@ def _lost_edits(connection: Connection, now: int) -> set[str]:
     """Return the paths of edited texts whose source may no longer be public."""
     if not (edited := set(connection.scalars(select(public_texts.c.path)))):
         return edited
-    standing: dict[str, Iterable[str]] = {
+    publishable: dict[str, Iterable[str]] = {
         CONCLUSIONS: issued_numbers(connection),
         PETITIONS: connection.scalars(select(petitions.c.code).where(SENT)).all(),
-        PROMISES: [
-            entry.replace(":", "-", 1) for entry in connection.scalars(select(promises.c.id))
-        ],
+        PROMISES: [promise_key(entry) for entry in connection.scalars(select(promises.c.id))],
         RESOLUTIONS: Register(connection, localtime(now).date(), edited).open,
     }
-    return edited - {f"/{kind}/{key}" for kind, keys in standing.items() for key in keys}
+    return edited - {f"/{kind}/{key}" for kind, keys in publishable.items() for key in keys}
 
 
 def _sweep(job: Job) -> None:
+    """Run `erase_lost`, but take the write lock only if there is something to erase."""
     with job.office.connect() as connection:
         lost = [
             *_lost(connection, job.now),
@@ -136,6 +141,7 @@ def _sweep(job: Job) -> None:
 
 
 def _forget(job: Job) -> None:
+    """Bring the ledger up to date with the journals, and then erase what is lost."""
     follow(job.office, job.settings)
     _sweep(job)
 

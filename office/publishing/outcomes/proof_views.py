@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from sqlalchemy import select
 
@@ -27,10 +27,11 @@ from office.record.resolutions.text.pieces import tidy
 from office.tasks.doing.evidence import evidence_of
 
 if TYPE_CHECKING:
-    from sqlalchemy import Connection, Row
+    from sqlalchemy import Connection
     from starlette.responses import Response
 
     from hub.web.requests import PageRequest
+    from office.kit.files.tables import AttachedFile
 
 PATH = f"{ONE}/evidence"
 LONGEST_TITLE = 160
@@ -51,23 +52,27 @@ class ProofChoices:
         tasks = [entry for entry in getattr(draft.content, "tasks", ()) if entry.report]
         with request.site.office.connect() as connection:
             last = last_reports(connection, [entry.id for entry in tasks])
-            self.papers = _answers(connection, request.path["key"]) if answered else []
+            self.papers = _answers_with_files(connection, request.path["key"]) if answered else []
             for task in tasks:
                 files = list(evidence_of(connection, [last[task.id].id]))
                 self.papers.append((task.title, task.report.notation, files))
             self.files = [file for *_, files in self.papers for file in files]
-            self.own = proofs.c.attachment.in_([file.id for file in self.files])
-            rows = connection.execute(select(proofs).where(self.own))
+            self.is_offered = proofs.c.attachment.in_([file.id for file in self.files])
+            rows = connection.execute(select(proofs).where(self.is_offered))
             self.chosen = {row.attachment: row for row in rows}
 
 
-def _answers(connection: Connection, code: str) -> list[tuple[str, str, list[Row[Any]]]]:
+def _answers_with_files(
+    connection: Connection, code: str
+) -> list[tuple[str, str, list[AttachedFile]]]:
+    """Return the body, number and attachments of each answer to a petition."""
     own = select(petitions.c.id).filter_by(code=code).scalar_subquery()
     given = connection.execute(GIVEN.filter_by(petition=own)).all()
     return [(row.body, row.notation, list(OF_ANSWERS.of(connection, [row.id]))) for row in given]
 
 
 def choose(request: PageRequest, error: UserError | None = None) -> Response:
+    """Show the files that can be published as proof."""
     offered = ProofChoices(request)
     ticked = (
         request.form_lists.get("file", ()) if error else [str(entry) for entry in offered.chosen]
@@ -85,27 +90,32 @@ def choose(request: PageRequest, error: UserError | None = None) -> Response:
     )
 
 
-def keep(request: PageRequest) -> Response:
+def save(request: PageRequest) -> Response:
+    """Save the ticked files as the public proofs, in place of the earlier choice."""
     offered, ticked = ProofChoices(request), request.form_lists.get("file", ())
     wanted = [file for file in offered.files if str(file.id) in ticked]
     try:
         if sum(row.id not in offered.chosen for row in wanted) > MOST_NEW:
             raise UserError("outcomes.too_many_proofs", limit=MOST_NEW)
-        rows = [_row(request, offered, row) for row in wanted]
+        rows = [_proof_values(request, offered, row) for row in wanted]
     except UserError as error:
         return choose(request, error)
     with write(request.site.office) as connection:
-        connection.execute(proofs.delete().where(offered.own))
+        connection.execute(proofs.delete().where(offered.is_offered))
         if rows:
             connection.execute(proofs.insert(), rows)
     return request.redirect(offered.back)
 
 
-def look(request: PageRequest) -> Response:
+def show_file(request: PageRequest) -> Response:
+    """Send one of the offered files for the clerk to read."""
     return send_attachment(request, ProofChoices(request).files)
 
 
-def _row(request: PageRequest, offered: ProofChoices, attached: Row[Any]) -> dict[str, object]:
+def _proof_values(
+    request: PageRequest, offered: ProofChoices, attached: AttachedFile
+) -> dict[str, object]:
+    """Check a ticked file and its title, make its public copy, and return the row to store."""
     title = mask_personal_data(
         within(tidy(request.form.get(f"title-{attached.id}", "")), LONGEST_TITLE)
     )

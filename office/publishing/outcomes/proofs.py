@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections import defaultdict
 from io import BytesIO
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from msgspec import Struct
 from sqlalchemy import Text, cast, select
@@ -14,7 +14,7 @@ from hub.errors import UserError
 from office.feedback.photos.metadata import clean_photo
 from office.kit.files.content import read_stored_file, save_file
 from office.kit.files.evidence import IMAGE_TYPES
-from office.kit.files.tables import attachments, files
+from office.kit.files.tables import AttachedFile, attachments, files
 from office.petitions.tables import answers
 from office.publishing.outcomes.tables import proofs
 from office.tasks.erased import erased_titles
@@ -23,7 +23,7 @@ from office.tasks.tables import reports, tasks
 if TYPE_CHECKING:
     from collections.abc import Iterable
 
-    from sqlalchemy import Connection, Engine, Row, Table
+    from sqlalchemy import Connection, Engine, Table
 
     from hub.settings import Settings
 
@@ -33,7 +33,10 @@ _ATTACHED = attachments.c.removed_at.is_(None)
 
 
 class Proof(Struct, frozen=True):
-    """`title` is the clerk's: the file's own name stays in the office."""
+    """A published file that proves a report.
+
+    `title` is the clerk's: the file's own name stays in the office.
+    """
 
     title: str
     file: str
@@ -64,9 +67,12 @@ def proofs_of(
 
 
 def public_copy(
-    office: Engine, settings: Settings, attached: Row[Any], now: int, language: str
+    office: Engine, settings: Settings, attached: AttachedFile, now: int, language: str
 ) -> str:
-    """A photo loses what its camera has noted. A PDF with hidden content is refused."""
+    """Store a cleaned copy of an attachment, and return its digest.
+
+    A photo loses what its camera has noted. A PDF with hidden content is refused.
+    """
     from office.documents.redaction.inspection import cleaned_attachment  # rarely needed
 
     if attached.type in IMAGE_TYPES:
@@ -84,7 +90,7 @@ def public_copy(
 
 
 def lapsed_choices(connection: Connection) -> list[int]:
-    """Return the choices whose file was taken from its paper, or whose task is a secret."""
+    """Return the chosen attachments that were removed since, or whose task is a secret."""
     of_report = attachments.join(reports, cast(reports.c.id, Text) == attachments.c.row_id)
     query = select(attachments.c.id).select_from(of_report.join(tasks))
     query = query.where(_ATTACHED, attachments.c.id == proofs.c.attachment)

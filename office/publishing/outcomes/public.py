@@ -31,15 +31,20 @@ _READERS: dict[str, Callable[..., Any]] = {
 
 
 def proof(connection: Connection, file: str, now: int) -> Proof | None:
-    """Each kind's own reader says whether a version that holds the file is public."""
+    """Return the proof with this file's digest, if a public version of something holds it.
+
+    Each kind's own reader says whether a version is public.
+    """
     if not re.fullmatch("[0-9a-f]{64}", file):
         return None
     holding = HEADS.join(edition_files).where(edition_files.c.file == file, editions.c.version > 0)
     holding = holding.where(editions.c.kind.in_(_READERS)).order_by(editions.c.id.desc())
     for head in connection.execute(holding).all():
         public = _READERS[head.kind](connection, head.key, now, head.version)
-        said = [entry.report for entry in (public.tasks if public else ()) if entry.report]
-        said += getattr(public, "answers", ())
-        if results := [entry for report in said for entry in report.proofs if entry.file == file]:
+        statements = [entry.report for entry in (public.tasks if public else ()) if entry.report]
+        statements += getattr(public, "answers", ())
+        if results := [
+            entry for report in statements for entry in report.proofs if entry.file == file
+        ]:
             return results[0]  # type: ignore[no-any-return]
     return None

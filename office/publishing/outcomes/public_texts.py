@@ -9,16 +9,17 @@ from msgspec.structs import replace
 from sqlalchemy import select
 
 from db.engine import chunked
+from office.kit.database.records import fetch_all
 from office.kit.fingerprints import fingerprint_of
 from office.privacy.detection import flagged_kinds
 from office.publishing import editions, tables
 from office.publishing.conclusions.public import Conclusion
 from office.publishing.outcomes.proofs import Proof
 from office.publishing.outcomes.tables import public_texts
-from office.publishing.outcomes.work import Statement, Task
-from office.publishing.petitions.shapes import Origin, Petition
-from office.publishing.promises.shapes import Promise
-from office.publishing.resolutions.shapes import Resolution
+from office.publishing.outcomes.work import PublishedStatement, PublishedTask
+from office.publishing.petitions.shapes import Origin, PublishedPetition
+from office.publishing.promises.shapes import PublishedPromise
+from office.publishing.resolutions.shapes import PublishedResolution
 from office.publishing.weeks.public import Line, Week
 
 if TYPE_CHECKING:
@@ -32,18 +33,18 @@ if TYPE_CHECKING:
 _PLACE = "outcomes.text_place"
 # The fields that hold free text, with their labels. One without a label holds further structs.
 _FIELDS: dict[type, dict[str, str]] = {
-    Petition: {"text": "outcomes.text_petition", "place": _PLACE}
+    PublishedPetition: {"text": "outcomes.text_petition", "place": _PLACE}
     | dict.fromkeys(("origins", "answers", "tasks"), ""),
-    Promise: {"text": "outcomes.text_promise", "places": _PLACE, "tasks": ""},
-    Resolution: {"tasks": ""},
+    PublishedPromise: {"text": "outcomes.text_promise", "places": _PLACE, "tasks": ""},
+    PublishedResolution: {"tasks": ""},
     Conclusion: {
         "title": "supervision.subject",
         "lines": "outgoing.type_conclusion",
         "tasks": "",
     },
     Origin: {"place": _PLACE, "remark": "outcomes.text_remark"},
-    Task: {"title": "outcomes.task", "report": ""},
-    Statement: {"text": "outcomes.text_answer", "proofs": ""},
+    PublishedTask: {"title": "outcomes.task", "report": ""},
+    PublishedStatement: {"text": "outcomes.text_answer", "proofs": ""},
     Week: {"lines": ""},
     Line: {
         "title": "calendars.content",
@@ -56,30 +57,33 @@ _FIELDS: dict[type, dict[str, str]] = {
 
 
 def free_texts(content: object) -> dict[str, str]:
-    """Return each text with the key of its label."""
+    """Return each free text of some content, with the key of its label."""
     return dict(_labelled(content, ""))
 
 
 def _labelled(value: object, label: str) -> Iterator[tuple[str, str]]:
+    """Yield the free texts in a value and in its fields, each with its label."""
     if isinstance(value, tuple):
         yield from (result for entry in value for result in _labelled(entry, label))
     # A commune's bare name often reads like a person's; a place counts only if it says more.
     elif isinstance(value, str) and value and (label != _PLACE or flagged_kinds([f"xã {value}"])):
         yield value, label
-    for name, own in _FIELDS.get(type(value), {}).items():
-        yield from _labelled(getattr(value, name), own)
+    for name, field_label in _FIELDS.get(type(value), {}).items():
+        yield from _labelled(getattr(value, name), field_label)
 
 
 def apply_edits(value: Any, edits: Mapping[str, str]) -> Any:
+    """Return a copy of some content in which edited texts replace their sources.
+
+    `edits` has each edited text under the fingerprint of its source.
+    """
     if not edits or value is None:
         return value
     if isinstance(value, str):
         return edits.get(fingerprint_of(value), value)
     if isinstance(value, tuple):
         return tuple(apply_edits(entry, edits) for entry in value)
-    fields = {
-        element: apply_edits(getattr(value, element), edits) for element in _FIELDS[type(value)]
-    }
+    fields = {name: apply_edits(getattr(value, name), edits) for name in _FIELDS[type(value)]}
     return replace(value, **fields)
 
 
@@ -100,7 +104,7 @@ def save_edits(connection: Connection, path: str, edits: Mapping[str, str]) -> N
 class Corrections:
     """Finds the earlier versions that would still show what some offers have taken out.
 
-    Comparing texts is slow. Call `look` before the change, and `withdraw` compares only the
+    Comparing texts is slow. Call `compare` before the change, and `withdraw` compares only the
     versions that were published since.
     """
 
@@ -109,14 +113,16 @@ class Corrections:
         self._offers = {offer.key: offer for offer in offers if type(offer.source) in _FIELDS}
         self._is_corrected: dict[int, bool] = {}  # by edition
 
-    def look(self, connection: Connection) -> None:
+    def compare(self, connection: Connection) -> None:
         """Compare the public versions that have not been compared yet."""
         columns = tables.editions.c
         public = editions.HEADS.filter_by(kind=self._kind, state=editions.State.PUBLISHED)
         for keys in chunked(self._offers):
             query = public.where(columns.key.in_(keys), columns.shows_at <= self._now)
             heads = [
-                head for head in connection.execute(query) if head.id not in self._is_corrected
+                head
+                for head in fetch_all(connection, editions.EditionHead, query)
+                if head.id not in self._is_corrected
             ]
             shape = type(self._offers[keys[0]].source)
             for head, old in zip(heads, editions.opened(connection, heads, shape), strict=True):
@@ -127,7 +133,8 @@ class Corrections:
                 )
 
     def withdraw(self, tx: Change) -> None:
-        self.look(tx.connection)
+        """Withdraw the public versions that still show a text that was taken out."""
+        self.compare(tx.connection)
         columns = tables.editions.c
         for ids in chunked(id for id, is_corrected in self._is_corrected.items() if is_corrected):
             public = columns.id.in_(ids) & (columns.state == editions.State.PUBLISHED)

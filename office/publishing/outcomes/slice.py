@@ -8,14 +8,14 @@ from office.publishing.resolutions import wording_views
 
 SLICE = Slice(
     pages=[
-        Page(proof_views.PATH, RECORD_KEEPERS, proof_views.choose, proof_views.keep, fields=5000),
-        Page(f"{proof_views.PATH}/{{file}}", RECORD_KEEPERS, proof_views.look),
+        Page(proof_views.PATH, RECORD_KEEPERS, proof_views.choose, proof_views.save, fields=5000),
+        Page(f"{proof_views.PATH}/{{file}}", RECORD_KEEPERS, proof_views.show_file),
         Page(text_views.PATH, RECORD_KEEPERS, text_views.edit, text_views.edit, fields=5000),
         Page(
-            wording_views.PATH, RECORD_KEEPERS, wording_views.enter, wording_views.keep, file=True
+            wording_views.PATH, RECORD_KEEPERS, wording_views.enter, wording_views.save, file=True
         ),
-        Page(f"{wording_views.PATH}/title", RECORD_KEEPERS, post=wording_views.keep_title),
-        Page(f"{wording_views.PATH}/guidance", RECORD_KEEPERS, post=wording_views.keep_guidance),
+        Page(f"{wording_views.PATH}/title", RECORD_KEEPERS, post=wording_views.save_title),
+        Page(f"{wording_views.PATH}/guidance", RECORD_KEEPERS, post=wording_views.save_guidance),
     ],
     today=dependents.today,
     dependents=dependents.public_pages,

@@ -26,6 +26,7 @@ LONGEST = 20_000  # as an imported answer
 
 
 def edit(request: PageRequest) -> Response:
+    """Show a thing's public texts; mask personal data in them, or save the clerk's edits."""
     _, offer = requested_offer(request)
     labels = truthy_or_404(free_texts(offer.source))
     sources = {fingerprint_of(value): value for value in labels}

@@ -3,26 +3,27 @@
 from __future__ import annotations
 
 from datetime import date
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import TYPE_CHECKING, NamedTuple
 
 from msgspec import UNSET, Struct, UnsetType
 from msgspec.structs import replace
 from sqlalchemy import select
 
+from office.kit.database.records import fetch_all
 from office.privacy.reporters import mask_personal_data
 from office.publishing.outcomes.proofs import Proof, proofs_of
 from office.tasks import rules
-from office.tasks.tables import reports, tasks
+from office.tasks.tables import TaskReport, reports, tasks
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Sequence
 
-    from sqlalchemy import Connection, Row
+    from sqlalchemy import Connection
 
     from office.ledger.rules import Work
 
 
-class Statement(Struct, frozen=True):
+class PublishedStatement(Struct, frozen=True):
     """What a body has written, with the number of its paper."""
 
     body: str
@@ -32,8 +33,8 @@ class Statement(Struct, frozen=True):
     proofs: tuple[Proof, ...] = ()
 
 
-class Task(Struct, frozen=True, kw_only=True):
-    """One that was given after the last publication has no words yet."""
+class PublishedTask(Struct, frozen=True, kw_only=True):
+    """A task as the public sees it. One that was given after the last publication has no texts."""
 
     id: int
     body: str
@@ -47,11 +48,12 @@ class Task(Struct, frozen=True, kw_only=True):
     article: str = ""
     title: str = ""
     amount_of: str = ""
-    report: Statement | None = None
+    report: PublishedStatement | None = None
     source_change: str | UnsetType = UNSET  # left out if none, so that digests stay as they were
 
     @property
     def short(self) -> bool:
+        """Whether less was done than the amount that was asked for."""
         return rules.is_short(self.amount, self.amount_done)
 
     def days_late(self, today: date) -> int:
@@ -64,57 +66,67 @@ class Tally(NamedTuple):
     late: int
 
 
-def tally(some: Sequence[Task], today: date) -> Tally:
-    done = sum(task.status == rules.Status.DONE and not task.short for task in some)
-    return Tally(len(some), done, sum(task.days_late(today) > 0 for task in some))
+def tally(published: Sequence[PublishedTask], today: date) -> Tally:
+    """Count the tasks, those that are fully done, and those that are late."""
+    done = sum(task.status == rules.Status.DONE and not task.short for task in published)
+    return Tally(len(published), done, sum(task.days_late(today) > 0 for task in published))
 
 
-def current(work: Iterable[Work], published: Iterable[Task]) -> tuple[Task, ...]:
-    """Return the tasks as they stand, with no words but the published ones."""
+def current(work: Iterable[Work], published: Iterable[PublishedTask]) -> tuple[PublishedTask, ...]:
+    """Return the tasks with their state as of now and their texts as they were published."""
     known = {task.id: task for task in published}
     return tuple(
-        replace(task, title=was.title, amount_of=was.amount_of, report=was.report)
-        if (was := known.get(task.id))
+        replace(task, title=edition.title, amount_of=edition.amount_of, report=edition.report)
+        if (edition := known.get(task.id))
         else task
-        for task in map(_wordless, work)
+        for task in map(_without_texts, work)
     )
 
 
-def files_of(some: Iterable[Task]) -> list[str]:
-    return [proof.file for task in some if task.report for proof in task.report.proofs]
+def files_of(published: Iterable[PublishedTask]) -> list[str]:
+    """Return the digests of the proofs in some tasks' reports."""
+    return [proof.file for task in published if task.report for proof in task.report.proofs]
 
 
-def last_reports(connection: Connection, ids: Sequence[int]) -> dict[int, Row[Any]]:
-    """Return by task the last report of its lead that was accepted."""
+def last_reports(connection: Connection, ids: Sequence[int]) -> dict[int, TaskReport]:
+    """Return by task the last accepted report of its lead body."""
     accepted = select(reports).join(tasks).where(reports.c.state == rules.ReportState.ACCEPTED)
     query = accepted.where(tasks.c.id.in_(ids), reports.c.body == tasks.c.body)
-    rows = connection.execute(query.order_by(reports.c.day, reports.c.id)) if ids else ()
-    return {row.task: row for row in rows}
+    found = (
+        fetch_all(connection, TaskReport, query.order_by(reports.c.day, reports.c.id))
+        if ids
+        else ()
+    )
+    return {report.task: report for report in found}
 
 
-def build_public_tasks(connection: Connection, work: Sequence[Work]) -> tuple[Task, ...]:
-    """Return them for publication, each with its last report and the files chosen of that."""
-    rows = last_reports(connection, [entry.id for entry in work]).values()
-    proofs = proofs_of(connection, [row.id for row in rows]) if rows else {}
-    said = {
-        row.task: Statement(
-            row.body, row.day, row.notation, mask_personal_data(row.text), proofs[row.id]
+def build_public_tasks(connection: Connection, work: Sequence[Work]) -> tuple[PublishedTask, ...]:
+    """Return tasks as they would be published, each with its last report and chosen files."""
+    latest = last_reports(connection, [entry.id for entry in work]).values()
+    proofs = proofs_of(connection, [report.id for report in latest]) if latest else {}
+    statements = {
+        report.task: PublishedStatement(
+            report.body,
+            report.day,
+            report.notation,
+            mask_personal_data(report.text),
+            proofs[report.id],
         )
-        for row in rows
+        for report in latest
     }
     return tuple(
         replace(
-            _wordless(entry),
+            _without_texts(entry),
             title=mask_personal_data(entry.title),
             amount_of=entry.amount_of,
-            report=said.get(entry.id),
+            report=statements.get(entry.id),
         )
         for entry in work
     )
 
 
-def _wordless(work: Work) -> Task:
-    return Task(
+def _without_texts(work: Work) -> PublishedTask:
+    return PublishedTask(
         id=work.id,
         body=work.body,
         status=work.status,

@@ -1,4 +1,4 @@
-"""Words the petitions for publication, all of them in a few queries."""
+"""Builds the public form of all petitions, in a few queries."""
 
 from __future__ import annotations
 
@@ -15,8 +15,8 @@ from office.petitions.store import OWN
 from office.petitions.tables import answers, meetings, petitions
 from office.privacy.reporters import mask_personal_data
 from office.publishing.outcomes.proofs import proofs_of
-from office.publishing.outcomes.work import Statement, Task, build_public_tasks
-from office.publishing.petitions.shapes import Origin, Petition
+from office.publishing.outcomes.work import PublishedStatement, PublishedTask, build_public_tasks
+from office.publishing.petitions.shapes import Origin, PublishedPetition
 from office.tasks.tables import tasks
 
 if TYPE_CHECKING:
@@ -28,11 +28,12 @@ GIVEN = select(answers).where(answers.c.state != "draft").order_by(answers.c.id)
 CROWD = 10  # voters at a meeting; among fewer, a quotation points at its speaker
 
 
-def drafts(connection: Connection) -> list[Petition]:
+def drafts(connection: Connection) -> list[PublishedPetition]:
+    """Return every petition that was sent to a body as it would be published, the latest first."""
     origins, answered, given = _origins(connection), _answers(connection), _tasks(connection)
     rows = select(*petitions.c["id", "code", "text", "place", "field", "received"]).where(SENT)
     return [
-        Petition(
+        PublishedPetition(
             key=row.code,
             text=mask_personal_data(row.text),
             place=row.place,
@@ -47,6 +48,7 @@ def drafts(connection: Connection) -> list[Petition]:
 
 
 def _origins(connection: Connection) -> dict[int, list[Origin]]:
+    """Return by petition all that were merged into it, itself included, with their remarks."""
     its_voice = (voices.c.origin == petitions.c.id) & (voices.c.petition == HEAD)
     rows = (
         select(HEAD.label("head"), *petitions.c["code", "place", "received"], voices.c.remark)
@@ -60,19 +62,19 @@ def _origins(connection: Connection) -> dict[int, list[Origin]]:
     return result
 
 
-def _answers(connection: Connection) -> dict[int, list[Statement]]:
+def _answers(connection: Connection) -> dict[int, list[PublishedStatement]]:
     result, chosen = defaultdict(list), proofs_of(connection, None, answers)
     for row in connection.execute(GIVEN):
-        statement = Statement(
+        statement = PublishedStatement(
             row.body, row.day, row.notation, mask_personal_data(row.text), chosen[row.id]
         )
         result[row.petition].append(statement)
     return result
 
 
-def _tasks(connection: Connection) -> dict[str, list[Task]]:
+def _tasks(connection: Connection) -> dict[str, list[PublishedTask]]:
     subjects = connection.scalars(select(tasks.c.subject).where(OF_PETITIONS).distinct()).all()
     work, result = work_for(connection, subjects), defaultdict(list)
-    for one, task in zip(work, build_public_tasks(connection, work), strict=True):
-        result[one.subject].append(task)
+    for entry, task in zip(work, build_public_tasks(connection, work), strict=True):
+        result[entry.subject].append(task)
     return result

@@ -11,10 +11,10 @@ from office.publishing.petitions.drafts import drafts
 from office.publishing.petitions.shapes import PETITIONS
 
 if TYPE_CHECKING:
-    from office.publishing.petitions.shapes import Petition
+    from office.publishing.petitions.shapes import PublishedPetition
 
 
-def draft_of(petition: Petition) -> Draft:
+def draft_of(petition: PublishedPetition) -> Draft:
     files = [
         *files_of(petition.tasks),
         *(proof.file for statement in petition.answers for proof in statement.proofs),

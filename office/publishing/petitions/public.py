@@ -7,6 +7,8 @@ from typing import TYPE_CHECKING, Any
 from sqlalchemy import select
 
 from hub.clock import localtime
+from office.kit.database.records import fetch_all, fetch_first
+from office.kit.subjects import PartKey
 from office.ledger.thread import HEAD, threads
 from office.petitions import tables
 from office.petitions.evaluation.places import places_of
@@ -16,18 +18,18 @@ from office.publishing import editions
 from office.publishing.outcomes.public_texts import apply_edits, read_edits
 from office.publishing.outcomes.work import current
 from office.publishing.petitions.drafts import GIVEN, SENT
-from office.publishing.petitions.shapes import PETITIONS, Course, Petition, Place
+from office.publishing.petitions.shapes import PETITIONS, PetitionProgress, Place, PublishedPetition
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Iterator
     from datetime import date
 
-    from sqlalchemy import Connection, RowMapping
+    from sqlalchemy import Connection
 
 __all__ = [
-    "Course",
-    "Petition",
+    "PetitionProgress",
     "Place",
+    "PublishedPetition",
     "course",
     "find_by_keys",
     "petitions",
@@ -40,23 +42,28 @@ _ROW = tables.petitions.c
 _CODES = select(_ROW.code).where(SENT).order_by(_ROW.number)
 
 
-def petitions(connection: Connection, now: int) -> list[Petition]:
-    """Return the public ones, the latest first."""
+def petitions(connection: Connection, now: int) -> list[PublishedPetition]:
+    """Return the public petitions, the latest first."""
     if not editions.kind_on(PETITIONS):
         return []
-    results, sent = editions.every(connection, PETITIONS, now, Petition), connection.scalars(_CODES)
-    standing = set(sent)
-    return [edition.content for edition in results if edition.key in standing]
+    results, sent = (
+        editions.every(connection, PETITIONS, now, PublishedPetition),
+        connection.scalars(_CODES),
+    )
+    sent_codes = set(sent)
+    return [edition.content for edition in results if edition.key in sent_codes]
 
 
-def find_by_keys(connection: Connection, keys: Iterable[str], now: int) -> list[Petition]:
+def find_by_keys(connection: Connection, keys: Iterable[str], now: int) -> list[PublishedPetition]:
     """Return those of some petitions that are public."""
-    standing = connection.scalars(_CODES.where(_ROW.code.in_(list(keys)))).all()
-    result = (editions.one(connection, PETITIONS, key, now, Petition) for key in standing)
+    sent_codes = connection.scalars(_CODES.where(_ROW.code.in_(list(keys)))).all()
+    result = (
+        editions.one(connection, PETITIONS, key, now, PublishedPetition) for key in sent_codes
+    )
     return [edition.content for edition in result if edition]
 
 
-def under_number(connection: Connection, number: int, now: int) -> list[Petition]:
+def under_number(connection: Connection, number: int, now: int) -> list[PublishedPetition]:
     """Return a petition, or the one that it was merged into, or the parts it was split into."""
     family = select(_ROW.id).where(_ROW.number == number).cte(recursive=True)
     family = family.union(select(_ROW.id).join(family, _ROW.parent == family.c.id))
@@ -64,39 +71,38 @@ def under_number(connection: Connection, number: int, now: int) -> list[Petition
     return find_by_keys(connection, connection.scalars(_CODES.where(_ROW.id.in_(heads))), now)
 
 
-def course(connection: Connection, key: str, now: int, version: int = 0) -> Course | None:
-    edition = editions.one(connection, PETITIONS, key, now, Petition, version)
+def course(connection: Connection, key: str, now: int, version: int = 0) -> PetitionProgress | None:
+    """Return a published petition with how it stands now, or None if it is not public."""
+    edition = editions.one(connection, PETITIONS, key, now, PublishedPetition, version)
     query = select(tables.petitions).filter_by(code=key).where(SENT)
-    if not edition or not (row := connection.execute(query).mappings().first()):
+    if not edition or not (stored := fetch_first(connection, tables.Petition, query)):
         return None
-    tied = threads(connection, petition=row["id"])
+    tied = threads(connection, petition=stored.id)
     work = {
         task.id: task
         for thread in tied
         for task in thread.tasks
-        if task.subject == f"petition:{row['id']}"
+        if task.subject == f"petition:{stored.id}"
     }
-    given = connection.execute(GIVEN.filter_by(petition=row["id"])).all()
+    given = connection.execute(GIVEN.filter_by(petition=stored.id)).all()
     asked = (thread.question for thread in tied if thread.question)
-    return Course(
-        **_status_fields(row),
+    return PetitionProgress(
+        **_status_fields(stored),
         petition=edition.content,
         answers=tuple((entry.day, entry.state == "returned") for entry in given),
-        places=tuple(_places(connection, row, edition.content, localtime(now).date())),
+        places=tuple(_places(connection, stored, edition.content, localtime(now).date())),
         tasks=current(work.values(), edition.content.tasks),
-        questions=tuple((entry.session, entry.id.partition(":")[2]) for entry in asked),
+        questions=tuple((entry.session, PartKey.parse(entry.id).part) for entry in asked),
     )
 
 
 def statuses_by_key(
-    connection: Connection, public: Iterable[Petition]
+    connection: Connection, public: Iterable[PublishedPetition]
 ) -> dict[str, dict[str, Any]]:
-    """Return by key the plain fields of many courses, in one query."""
-    keys, rows = (
-        {petition.key for petition in public},
-        connection.execute(select(tables.petitions).where(SENT)),
-    )
-    return {row["code"]: _status_fields(row) for row in rows.mappings() if row["code"] in keys}
+    """Return by key the state, body and deadlines of many petitions, in one query."""
+    keys = {petition.key for petition in public}
+    sent = fetch_all(connection, tables.Petition, select(tables.petitions).where(SENT))
+    return {stored.code: _status_fields(stored) for stored in sent if stored.code in keys}
 
 
 def returned_answers(connection: Connection) -> dict[str, list[bool]]:
@@ -108,29 +114,31 @@ def returned_answers(connection: Connection) -> dict[str, list[bool]]:
     return result
 
 
-def _status_fields(row: RowMapping) -> dict[str, Any]:
+def _status_fields(stored: tables.Petition) -> dict[str, Any]:
+    """Return those fields of `PetitionProgress` that come from the petition's own row."""
     same = ("state", "body", "helping", "committee", "sent_on", "result_due", "answered_on")
-    return {name: row[name] for name in same} | {
-        "result": row["result"] if row["state"] == State.EVALUATED else "",
-        "confirmation": row["confirmation"],
-        "due": None if row["source"] == Source.ARCHIVE else row["due_again"] or row["due"],
+    return {name: getattr(stored, name) for name in same} | {
+        "result": stored.result if stored.state == State.EVALUATED else "",
+        "confirmation": stored.confirmation,
+        "due": None if stored.source == Source.ARCHIVE else stored.due_again or stored.due,
     }
 
 
 def _places(
-    connection: Connection, row: RowMapping, petition: Petition, today: date
+    connection: Connection, stored: tables.Petition, petition: PublishedPetition, today: date
 ) -> Iterator[Place]:
-    """A remark that its voters have since changed is not quoted."""
+    """Yield each published place that raised a petition, with what its voters say of the result.
+
+    A remark that its voters have since changed is not quoted.
+    """
     published = {origin.code: origin for origin in petition.origins}
     edits = read_edits(connection, petition.path)[petition.path]
-    for place in places_of(connection, row, today):
-        if origins := [
-            published[entry["code"]] for entry in place.raised if entry["code"] in published
-        ]:
+    for place in places_of(connection, stored, today):
+        if origins := [published[entry.code] for entry in place.raised if entry.code in published]:
             remark = apply_edits(mask_personal_data(place.remark), edits)
             quoted = remark if any(origin.remark == remark for origin in origins) else ""
             first = place.raised[0]  # its own row has the word if no voice was taken down
-            noted = first["confirmation"], first["confirmed_on"]
+            noted = first.confirmation, first.confirmed_on
             word, day = (place.word, place.day) if place.kept else noted
             yield Place(
                 origins[0].place, min(origin.received for origin in origins), word, day, quoted

@@ -12,7 +12,7 @@ from office.privacy.reporters import mask_personal_data
 from office.publishing import editions, tables
 from office.publishing.outcomes.public_texts import apply_edits, free_texts, read_edits, save_edits
 from office.publishing.petitions.offers import draft_of
-from office.publishing.petitions.shapes import PETITIONS, Petition, path_of
+from office.publishing.petitions.shapes import PETITIONS, PublishedPetition, path_of
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Mapping
@@ -39,8 +39,10 @@ def mask_published(
     current = max(editions.versions(connection, PETITIONS, code, tx.now), default=None)
     replacement = None
     for row in connection.execute(kept).all():
-        content = json.decode(row.content, type=Petition)
-        masked = apply_edits(content, {fingerprint_of(it): mask(it) for it in free_texts(content)})
+        content = json.decode(row.content, type=PublishedPetition)
+        masked = apply_edits(
+            content, {fingerprint_of(words): mask(words) for words in free_texts(content)}
+        )
         if masked != content:
             editions.erase(tx, tables.editions.c.id == row.id)
             replacement = masked if row.version == current else replacement
@@ -49,4 +51,5 @@ def mask_published(
 
 
 def _source(text: str) -> str:
+    """Return the fingerprint under which an edit of a register's text is stored."""
     return fingerprint_of(mask_personal_data(text))

@@ -5,7 +5,7 @@ from datetime import date
 from msgspec import Struct
 
 from office.petitions import rules
-from office.publishing.outcomes.work import Statement, Task
+from office.publishing.outcomes.work import PublishedStatement, PublishedTask
 
 PETITIONS = "petitions"
 
@@ -23,8 +23,8 @@ class Origin(Struct, frozen=True):
     remark: str = ""
 
 
-class Petition(Struct, frozen=True, kw_only=True):
-    """The words that the office has published."""
+class PublishedPetition(Struct, frozen=True, kw_only=True):
+    """A petition as its edition stores it: the words that the office has published."""
 
     key: str  # its code, "KN-0012"
     text: str
@@ -32,8 +32,8 @@ class Petition(Struct, frozen=True, kw_only=True):
     field: str
     received: date
     origins: tuple[Origin, ...] = ()  # itself among them
-    answers: tuple[Statement, ...] = ()
-    tasks: tuple[Task, ...] = ()
+    answers: tuple[PublishedStatement, ...] = ()
+    tasks: tuple[PublishedTask, ...] = ()
 
     @property
     def path(self) -> str:
@@ -45,7 +45,10 @@ class Petition(Struct, frozen=True, kw_only=True):
 
 
 class Place(Struct, frozen=True):
-    """`word` is asked, done or not_done; empty while nobody has asked its voters."""
+    """A place that raised a petition, with what its voters say of the result.
+
+    `word` is asked, done or not_done; empty while nobody has asked them.
+    """
 
     name: str
     received: date
@@ -54,10 +57,10 @@ class Place(Struct, frozen=True):
     remark: str
 
 
-class Course(Struct, frozen=True, kw_only=True):
+class PetitionProgress(Struct, frozen=True, kw_only=True):
     """Where a published petition stands now."""
 
-    petition: Petition
+    petition: PublishedPetition
     state: str
     result: str  # empty until the committee has judged the last answer
     confirmation: str = ""  # the voters' word on the whole petition, as `Place.word`
@@ -70,7 +73,7 @@ class Course(Struct, frozen=True, kw_only=True):
     answered_on: date | None
     answers: tuple[tuple[date | None, bool], ...]  # the day of each, and whether it was returned
     places: tuple[Place, ...]
-    tasks: tuple[Task, ...]
+    tasks: tuple[PublishedTask, ...]
     questions: tuple[tuple[int, str], ...]  # public only as far as their sessions are
 
     @property
@@ -78,11 +81,14 @@ class Course(Struct, frozen=True, kw_only=True):
         return self.state in rules.HAS_ANSWER
 
     def saying(self, word: str) -> int:
+        """Count the places whose voters have given this `word`."""
         return sum(place.word == word for place in self.places)
 
     def answer_late(self, today: date) -> int:
+        """Return by how many days the answer is overdue."""
         return rules.days_late(self.state, self.due, today)
 
     def result_late(self, today: date) -> int:
+        """Return by how many days the promised result is overdue."""
         ended = self.result in (rules.Result.RESOLVED, rules.Result.EXPLAINED)
         return max(0, (today - self.result_due).days) if self.result_due and not ended else 0

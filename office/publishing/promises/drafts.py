@@ -6,10 +6,11 @@ from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
 
+from office.kit.subjects import PartKey
 from office.ledger.rules import kept_on
 from office.ledger.thread import spoken_threads, with_tasks
 from office.publishing.outcomes.work import build_public_tasks
-from office.publishing.promises.shapes import Promise
+from office.publishing.promises.shapes import PublishedPromise
 from office.publishing.resolutions.drafts import key_of
 
 if TYPE_CHECKING:
@@ -17,45 +18,47 @@ if TYPE_CHECKING:
 
     from sqlalchemy import Connection
 
-    from office.ledger.rules import Record, Thread, Work
+    from office.ledger.rules import Thread, Work
+    from office.ledger.tables import Promise as LedgerPromise
 
 
-def in_ledger(connection: Connection) -> Iterator[tuple[Promise, list[Work]]]:
+def in_ledger(connection: Connection) -> Iterator[tuple[PublishedPromise, list[Work]]]:
     """Yield each promise with its own tasks."""
     promising = [entry for entry in spoken_threads(connection, unheard=False) if entry.promises]
     for thread in with_tasks(connection, promising):
-        for row in thread.promises:
-            articles = [article for article in thread.articles if article.promise == row.id]
-            own = replace(thread, promises=[row], articles=articles)
-            own.tasks = thread.tasks_of(row)
-            yield _promise(row, own), own.tasks
+        for stored in thread.promises:
+            articles = [article for article in thread.articles if article.promise == stored.id]
+            narrowed = replace(thread, promises=[stored], articles=articles)
+            narrowed.tasks = thread.tasks_of(stored)
+            yield _promise(stored, narrowed), narrowed.tasks
 
 
-def drafts(connection: Connection) -> list[Promise]:
+def drafts(connection: Connection) -> list[PublishedPromise]:
+    """Return every promise of the ledger as it would be published, with its tasks."""
     return [
         replace(promise, tasks=build_public_tasks(connection, work))
         for promise, work in in_ledger(connection)
     ]
 
 
-def _promise(row: Record, thread: Thread) -> Promise:
-    issued = (
-        (article.resolution, article.number)
+def _promise(stored: LedgerPromise, thread: Thread) -> PublishedPromise:
+    articles = tuple(
+        (key_of(article.resolution.notation, article.resolution.day), article.number)
         for article in thread.articles
         if article.resolution.day
     )
-    return Promise(
-        session=row.session,
-        id=row.id.partition(":")[2],
-        question=thread.question.id.partition(":")[2] if thread.question else "",
-        body=row.body,
-        text=row.text,
-        day=row.day,
-        due=row.due,
+    return PublishedPromise(
+        session=stored.session,
+        id=PartKey.parse(stored.id).part,
+        question=PartKey.parse(thread.question.id).part if thread.question else "",
+        body=stored.body,
+        text=stored.text,
+        day=stored.day,
+        due=stored.due,
         kept_on=kept_on(thread.tasks),
         disputed=any(task.disputed for task in thread.tasks),
         fields=tuple(sorted({petition.field for petition in thread.petitions} - {""})),
         places=tuple(thread.places),
         petitions=tuple(entry.code for entry in thread.counted),
-        articles=tuple((key_of(entry.notation, entry.day), number) for entry, number in issued),
+        articles=articles,
     )

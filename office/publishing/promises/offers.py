@@ -11,10 +11,10 @@ from office.publishing.promises.drafts import drafts
 from office.publishing.promises.shapes import PROMISES
 
 if TYPE_CHECKING:
-    from office.publishing.promises.shapes import Promise
+    from office.publishing.promises.shapes import PublishedPromise
 
 
-def draft_of(promise: Promise) -> Draft:
+def draft_of(promise: PublishedPromise) -> Draft:
     return Draft(
         title=f"{promise.body}: {promise.text}",
         day=promise.day,

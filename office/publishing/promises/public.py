@@ -11,7 +11,7 @@ from office.ledger.rules import Verdict, count_verdicts, kept_on
 from office.publishing import editions
 from office.publishing.outcomes.work import current
 from office.publishing.promises.drafts import in_ledger
-from office.publishing.promises.shapes import PROMISES, Outcome, Promise
+from office.publishing.promises.shapes import PROMISES, Outcome, PublishedPromise
 
 if TYPE_CHECKING:
     from datetime import date
@@ -20,56 +20,70 @@ if TYPE_CHECKING:
 
     from office.ledger.rules import Work
 
-__all__ = ["Outcome", "Promise", "Verdict", "count_verdicts", "promise", "promises", "versions"]
+__all__ = [
+    "Outcome",
+    "PublishedPromise",
+    "Verdict",
+    "count_verdicts",
+    "promise",
+    "promises",
+    "versions",
+]
 
 
-def promises(connection: Connection, now: int) -> list[Promise]:
-    """Return the public ones, the latest first. What the ledger has dropped is gone at once."""
+def promises(connection: Connection, now: int) -> list[PublishedPromise]:
+    """Return the public promises, the latest first. One that the ledger has dropped is left out."""
     if not editions.kind_on(PROMISES):
         return []
-    results = editions.every(connection, PROMISES, now, Promise)
-    standing = (
-        {entry.key: (entry, work) for entry, work in in_ledger(connection)} if results else {}
-    )
-    return [
-        _current(edition, *standing[edition.key]) for edition in results if edition.key in standing
-    ]
+    results = editions.every(connection, PROMISES, now, PublishedPromise)
+    live = {entry.key: (entry, work) for entry, work in in_ledger(connection)} if results else {}
+    return [_current(edition, *live[edition.key]) for edition in results if edition.key in live]
 
 
-def promise(connection: Connection, key: str, now: int, version: int = 0) -> Promise | None:
-    """A version that is named is frozen whole, with the figures of its day."""
-    if edition := editions.one(connection, PROMISES, key, now, Promise, version):
-        for standing, work in in_ledger(connection):
-            if standing.key == key:
-                return _frozen(edition) if version else _current(edition, standing, work)
+def promise(
+    connection: Connection, key: str, now: int, version: int = 0
+) -> PublishedPromise | None:
+    """Return a public promise with its progress as of now.
+
+    A `version` that is named is returned as it was published, with the figures of its day.
+    """
+    if edition := editions.one(connection, PROMISES, key, now, PublishedPromise, version):
+        for live, work in in_ledger(connection):
+            if live.key == key:
+                return _frozen(edition) if version else _current(edition, live, work)
     return None
 
 
 def versions(connection: Connection, key: str, now: int) -> dict[int, date]:
+    """Return the day on which each public version appeared."""
     result = editions.versions(connection, PROMISES, key, now)
     return {version: localtime(at).date() for version, at in result.items()}
 
 
-def _frozen(edition: editions.Edition[Promise]) -> Promise:
+def _frozen(edition: editions.Edition[PublishedPromise]) -> PublishedPromise:
+    """Return an edition's promise with the progress that it had when it was published."""
     # Earlier releases also stored the tasks of linked articles and petitions, without their titles.
-    own = tuple(task for task in edition.content.tasks if task.title)
+    titled = tuple(task for task in edition.content.tasks if task.title)
     return replace(
         edition.content,
-        tasks=own,
-        kept_on=kept_on(own),
+        tasks=titled,
+        kept_on=kept_on(titled),
         version=edition.version,
         published_at=edition.shows_at,
     )
 
 
-def _current(edition: editions.Edition[Promise], standing: Promise, work: list[Work]) -> Promise:
+def _current(
+    edition: editions.Edition[PublishedPromise], live: PublishedPromise, work: list[Work]
+) -> PublishedPromise:
+    """Return an edition's promise with the ledger's present deadline, links and progress."""
     return replace(
         _frozen(edition),
-        body=standing.body,
-        due=standing.due,
-        kept_on=standing.kept_on,
-        disputed=standing.disputed,
-        petitions=standing.petitions,
-        articles=standing.articles,
+        body=live.body,
+        due=live.due,
+        kept_on=live.kept_on,
+        disputed=live.disputed,
+        petitions=live.petitions,
+        articles=live.articles,
         tasks=current(work, edition.content.tasks),
     )

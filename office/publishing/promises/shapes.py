@@ -7,9 +7,14 @@ from msgspec import Struct
 
 from office.ledger.rules import Judgement, Reason, Verdict, judge_promise
 from office.ledger.verdicts import describe
-from office.publishing.outcomes.work import Task
+from office.publishing.outcomes.work import PublishedTask
 
 PROMISES = "promises"
+
+
+def promise_key(ledger_id: str) -> str:
+    """Return the key under which a promise is published: `3-120` for the ledger's `3:120`."""
+    return ledger_id.replace(":", "-", 1)
 
 
 class Outcome(StrEnum):
@@ -37,8 +42,11 @@ _BY_VERDICT = {
 }
 
 
-class Promise(Struct, frozen=True, kw_only=True):
-    """`body` is the office that promised. `id` and `question` are those of the session."""
+class PublishedPromise(Struct, frozen=True, kw_only=True):
+    """A promise as its edition stores it.
+
+    `body` is the office that promised. `id` and `question` are ids within the session.
+    """
 
     session: int
     id: str
@@ -49,7 +57,7 @@ class Promise(Struct, frozen=True, kw_only=True):
     due: date | None
     kept_on: date | None = None
     disputed: bool = False  # voters deny one of its finished tasks
-    tasks: tuple[Task, ...] = ()
+    tasks: tuple[PublishedTask, ...] = ()
     fields: tuple[str, ...] = ()
     places: tuple[str, ...] = ()
     petitions: tuple[str, ...] = ()  # their keys; each has a page only if it is published
@@ -72,6 +80,7 @@ class Promise(Struct, frozen=True, kw_only=True):
         return describe(self.judgement(today), language)
 
     def outcome(self, today: date) -> Outcome:
+        """Return how the promise stands today, in more detail than its verdict."""
         judgement = self.judgement(today)
         if judgement.reason in _BY_REASON:
             return _BY_REASON[judgement.reason]

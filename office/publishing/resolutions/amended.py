@@ -20,13 +20,17 @@ def pieces_of(blocks: Sequence[Block]) -> list[Piece]:
 
 
 def as_typed(blocks: Sequence[Block]) -> str:
+    """Return blocks as plain text, as a clerk would type them."""
     return "\n".join(piece.text for piece in pieces_of(blocks))
 
 
 def propose_amended_text(
     before: Sequence[Block], notation: str, amending: Sequence[Block]
 ) -> list[Block]:
-    """Carry out the orders that leave no doubt, but none that is meant for another resolution."""
+    """Return a text with an amending resolution's instructions applied.
+
+    Those that leave doubt are skipped, and so are those meant for another resolution.
+    """
     text = Amending(pieces_of(before), literal=True)
     for at, amendment in enumerate(read_amendments(as_typed(amending).splitlines())):
         is_meant = amendment.citation is None or amendment.citation.number == notation

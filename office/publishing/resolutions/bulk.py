@@ -12,15 +12,16 @@ from hub.auth.audit import ActingUser
 from hub.clock import localtime
 from hub.errors import UserError
 from office.kit.changes import change
+from office.kit.database.records import fetch_first
 from office.kit.fingerprints import fingerprint_of
 from office.kit.jobs import Job, JobKind, Outcome, enqueue
 from office.kit.jobs.display import describe
-from office.kit.jobs.tables import ACTIVE, jobs
+from office.kit.jobs.tables import ACTIVE, StoredJob, jobs
 from office.publishing import editions
 from office.publishing.resolutions.drafts import PUBLISHABLE, Register, drafts
 from office.publishing.resolutions.library_texts import flagged_paragraphs
 from office.publishing.resolutions.offers import draft_of
-from office.publishing.resolutions.shapes import RESOLUTIONS, Resolution
+from office.publishing.resolutions.shapes import RESOLUTIONS, PublishedResolution
 from office.publishing.secrecy import refuse_secrets
 from office.publishing.tables import acts
 from office.record.life.tables import entered
@@ -28,7 +29,7 @@ from office.record.life.tables import entered
 if TYPE_CHECKING:
     from collections.abc import Iterator
 
-    from sqlalchemy import Connection, Row
+    from sqlalchemy import Connection
 
     from hub.web.requests import PageRequest
     from office.publishing.status import PublicationStatus
@@ -44,6 +45,7 @@ class ActsArgs(Struct, frozen=True):
 
 
 def load_panel(request: PageRequest, rows: list[PublicationStatus]) -> dict[str, Any] | None:
+    """Return the values of the panel for imported acts, or None if it has nothing to show."""
     choices = _choices(request, rows)
     with request.site.office.connect() as connection:
         unready = connection.scalar(select(func.count()).where(entered.c.imported, ~PUBLISHABLE))
@@ -60,7 +62,10 @@ def load_panel(request: PageRequest, rows: list[PublicationStatus]) -> dict[str,
 
 
 def start(request: PageRequest, rows: list[PublicationStatus]) -> str:
-    """Return the page that shows the job. With `done`, it reloads when the job has ended."""
+    """Queue the job that publishes or withdraws the listed acts, and return its page.
+
+    With `done`, that page reloads when the job has ended.
+    """
     choices, action = _choices(request, rows), request.form["acts"]
     if request.form.get("seen") != fingerprint_of(choices):
         raise UserError("publishing.changed_meanwhile")
@@ -76,27 +81,31 @@ def start(request: PageRequest, rows: list[PublicationStatus]) -> str:
     return f"{LIST}&done={id}"
 
 
-def _choices(request: PageRequest, rows: list[PublicationStatus]) -> dict[str, dict[str, str]]:
-    """Return each action's acts with their digests. Withdrawn ones return only if asked for."""
+def _choices(request: PageRequest, statuses: list[PublicationStatus]) -> dict[str, dict[str, str]]:
+    """Return the acts that "publish" and "withdraw" would each affect, with their digests.
+
+    A withdrawn act is published again only if the list is filtered by state.
+    """
     choices: dict[str, dict[str, str]] = {"publish": {}, "withdraw": {}}
-    for row in rows:
-        draft = row.offer.draft
-        if not (draft and isinstance(act := draft.content, Resolution)):
+    for status in statuses:
+        draft = status.offer.draft
+        if not (draft and isinstance(act := draft.content, PublishedResolution)):
             continue
-        wanted = row.is_due and (row.state != "withdrawn" or request.query.get("state"))
+        wanted = status.is_due and (status.state != "withdrawn" or request.query.get("state"))
         if (act.origin or act.text_digest) and wanted:
             choices["publish"][act.key] = draft.digest
-        if (act.origin or act.text_digest) and (row.public or row.waiting):
+        if (act.origin or act.text_digest) and (status.public or status.waiting):
             choices["withdraw"][act.key] = ""
     return choices
 
 
-def _last_job(connection: Connection) -> Row[Any] | None:
+def _last_job(connection: Connection) -> StoredJob | None:
     query = select(jobs).where(jobs.c.kind.in_((PUBLISH_ACTS.name, WITHDRAW_ACTS.name)))
-    return connection.execute(query.order_by(jobs.c.id.desc()).limit(1)).first()
+    return fetch_first(connection, StoredJob, query.order_by(jobs.c.id.desc()).limit(1))
 
 
 def _batches(job: Job[ActsArgs]) -> Iterator[set[str]]:
+    """Yield the keys that the job has not yet done, in batches, and record its progress."""
     keys = sorted(job.args.acts)
     for first in range(job.done, len(keys), BATCH_SIZE):
         job.progress(first, len(keys))
@@ -108,7 +117,10 @@ def _acting_user(job: Job[ActsArgs]) -> ActingUser:
 
 
 def _publish(job: Job[ActsArgs]) -> Outcome:
-    """Leave out what may hold personal data, and what was changed or decided on meanwhile."""
+    """Publish the job's acts.
+
+    Those that may hold personal data, or were changed or decided on meanwhile, are left out.
+    """
     seen, today = job.args.acts, localtime(job.now).date()
     decided = select(acts.c.key).filter_by(kind=RESOLUTIONS)
     decided = decided.where(acts.c.id > job.args.last_decision)

@@ -36,7 +36,10 @@ def text_of(block: Block | None) -> str:
 
 
 def passages(texts: Sequence[Wording]) -> list[Passage]:
-    """Return every passage of the first and the last of some consecutive texts once."""
+    """Compare the first and the last of some consecutive texts, passage by passage.
+
+    A changed passage names the amendments that changed it.
+    """
     first, last = texts[0].blocks, texts[-1].blocks
     if len(texts) == 1:
         return [
@@ -49,24 +52,27 @@ def passages(texts: Sequence[Wording]) -> list[Passage]:
         old = first[line.old.page] if line.old else None
         new = last[line.new.page] if line.new else None
         place = next(clause.place for clause in (line.new, line.old) if clause)
-        own = {tidy(text_of(old)), tidy(text_of(new))} - {""}
-        if not own or tidy(text_of(old)) == tidy(text_of(new)):  # a picture cannot be typed
+        wordings = {tidy(text_of(old)), tidy(text_of(new))} - {""}
+        if not wordings or tidy(text_of(old)) == tidy(text_of(new)):  # a picture cannot be typed
             results.append(Passage(place, old, old))
         else:
-            by = tuple(entry for (_, was), (entry, now) in pairwise(held) if own & (was ^ now))
+            by = tuple(entry for (_, was), (entry, now) in pairwise(held) if wordings & (was ^ now))
             results += _drawable(Passage(place, old, new, by or (texts[-1],)))
     return results
 
 
 def _clauses(blocks: Sequence[Block]) -> list[Clause]:
-    """A clause's `page` is its block's index."""
+    """Return blocks as clauses to compare. A clause's `page` is its block's index."""
     pieces = pieces_of(blocks)
     units = units_of(pieces)
     return [Clause(units[piece.key].place, tidy(piece.text), at) for at, piece in enumerate(pieces)]
 
 
 def _drawable(passage: Passage) -> Iterator[Passage]:
-    """Words are marked in paragraphs and in tables of one shape. All else is replaced whole."""
+    """Yield a changed passage, or its removal and addition if its words cannot be marked.
+
+    Words are marked in paragraphs and in tables of one shape. All else is replaced whole.
+    """
     if passage.old and passage.new and _shape(passage.old) != _shape(passage.new):
         yield from (passage._replace(new=None), passage._replace(old=None))
     else:
@@ -74,6 +80,7 @@ def _drawable(passage: Passage) -> Iterator[Passage]:
 
 
 def _shape(block: Block) -> object:
+    """Return a value that is equal for two blocks if they can be compared word by word."""
     if isinstance(block, Table):
         return [len(row) for row in (block.heads, *block.rows)]
     return isinstance(block, Paragraph)

@@ -13,6 +13,7 @@ from sqlalchemy import select, true
 
 from office.documents.redaction.tables import PUBLIC_FILE
 from office.documents.tables import renditions
+from office.kit.database.records import Record, fetch_all
 from office.ledger.work import work_for
 from office.official.document import Official
 from office.outgoing.operations import State
@@ -22,7 +23,7 @@ from office.petitions.usual_fields import subjects
 from office.publishing.outcomes.tables import english_titles, guidance, wordings
 from office.publishing.outcomes.work import build_public_tasks
 from office.publishing.resolutions.library_texts import with_text
-from office.publishing.resolutions.shapes import Origin, Relation, Resolution, Wording
+from office.publishing.resolutions.shapes import Origin, PublishedResolution, Relation, Wording
 from office.record.archive.holdings import slug
 from office.record.life.force import force_of
 from office.record.life.issuers import former_territory
@@ -50,8 +51,21 @@ PUBLISHABLE = entered.c.checked & entered.c.day.is_not(None)
 _LIBRARY_KEY = re.compile(r"-(n[0-9]+)$")
 
 
+class _RecordedResolution(Record, frozen=True):
+    """An issued resolution of the record, with its agenda item and its signed file."""
+
+    id: int
+    session: int
+    item: str
+    pdf: str | None
+    by_hand: bool
+
+
 def key_of(notation: str, day: date) -> str:
-    """A number without a year comes again each year."""
+    """Return the public key of a resolution's number.
+
+    The year is added to a number without one, since that number comes again each year.
+    """
     return slug(notation if notation.count("/") > 1 else f"{notation} {day.year}")
 
 
@@ -62,22 +76,27 @@ def library_key(key: str) -> str:
 
 
 def public_key(connection: Connection, act: IssuedResolution) -> str:
+    """Return the key under which a resolution or an imported act is published."""
     typed = select(entered.c.id).where(TYPED, entered.c.id == act.id)
     return _public_key(act, typed=bool(connection.scalar(typed)))
 
 
 def _public_key(act: IssuedResolution, *, typed: bool) -> str:
-    """Imported acts may share a number, or have none."""
+    """Return an act's public key.
+
+    An imported act's ends with its key in the register: such acts may share a number, or have none.
+    """
     if act.kept or typed:
         return key_of(act.notation, act.day)
     return f"{slug(act.notation or 'van ban')}-{act.key}"
 
 
 class Register:
-    """`open` has, by public key, those that are issued and owe nothing to a closed sitting.
+    """The resolutions and imported acts that may be public, read from the office's registers.
 
-    An imported act must be checked and dated. With `keys`, no other imported act is loaded,
-    and only those resolutions have their tasks.
+    `open` has, by public key, those that are issued and owe nothing to a closed sitting. An
+    imported act must be checked and dated. With `keys`, no other imported act is loaded, and only
+    those resolutions have their tasks.
     """
 
     def __init__(
@@ -85,37 +104,43 @@ class Register:
     ) -> None:
         self._connection, self._today = connection, today
         issued = OPEN.where(outgoing.c.state == State.ISSUED)
-        rows = connection.execute(issued.add_columns(*outgoing.c["pdf", "by_hand"]))
-        self._rows = {str(row.id): row for row in rows}
+        with_paper = issued.add_columns(*outgoing.c["pdf", "by_hand"])
+        rows = fetch_all(connection, _RecordedResolution, with_paper)
+        self._recorded = {str(row.id): row for row in rows}
         wanted = true() if keys is None else key_conditions(set(map(library_key, keys)))[0]
         query = select(entered.c.id, entered.c.text_digest, TYPED.label("typed"))
         acts = connection.execute(query.where(TYPED | (PUBLISHABLE & wanted))).all()
         self._typed = {entered_key(row.id) for row in acts if row.typed}
         self._digests = {entered_key(row.id): row.text_digest for row in acts}
-        self._effects = Effects(connection, [*self._rows, *self._digests])
+        self._effects = Effects(connection, [*self._recorded, *self._digests])
         self.open = {self._key(act): act for act in self._effects.known.values()}
         self._keys = self.open.keys() if keys is None else self.open.keys() & set(keys)
 
     def work(self, key: str) -> list[Work]:
+        """Return a resolution's tasks."""
         return self._work[key]
 
     @cached_property
     def _work(self) -> dict[str, list[Work]]:
         """The tasks of the wanted resolutions, by public key."""
-        rows = {key: self._rows.get(self.open[key].key) for key in self._keys}
+        rows = {key: self._recorded.get(self.open[key].key) for key in self._keys}
         owners = {key: subject_of(row.session, row.item) for key, row in rows.items() if row}
         found: dict[str, list[Work]] = {subject: [] for subject in owners.values()}
         given = select(tasks.c.subject).filter_by(source=Source.RESOLUTION).distinct()
-        articles = [it for it in self._connection.scalars(given) if without_article(it) in found]
+        articles = [
+            article
+            for article in self._connection.scalars(given)
+            if without_article(article) in found
+        ]
         for task in work_for(self._connection, articles):
             found[without_article(task.subject)].append(task)
         return {key: found[owners[key]] if row else [] for key, row in rows.items()}
 
-    def heading(self, key: str) -> Resolution:
-        """Return it without text and tasks."""
+    def heading(self, key: str) -> PublishedResolution:
+        """Return a resolution with its dates, force and relations, but without text and tasks."""
         issued_resolution = self.open[key]
         first, last = self._effects.days(issued_resolution, self._today)
-        resolution = Resolution(
+        resolution = PublishedResolution(
             key=key,
             notation=issued_resolution.notation,
             title=issued_resolution.title,
@@ -128,7 +153,7 @@ class Register:
             origin=self._origin(issued_resolution),
             text_digest=self._digests.get(issued_resolution.key) or UNSET,
         )
-        if row := self._rows.get(issued_resolution.key):
+        if row := self._recorded.get(issued_resolution.key):
             paper = {"pdf": self._public_pdf(row.pdf), "scanned": row.by_hand}
             return replace(resolution, session=row.session, item=row.item, **paper)
         return resolution
@@ -138,14 +163,18 @@ class Register:
         return tuple(force_of(self._effects.history, self.open[key].key, self._today).limits)
 
     def _public_pdf(self, signed: str | None) -> str:
-        """A resolution is also filed as a document, where it is cleaned and can be blacked out."""
+        """Return the digest of the file that is public for a signed PDF, or "".
+
+        A resolution is also filed as a document, where it is cleaned and can be blacked out.
+        """
         if not signed:
             return ""
         filed = select(PUBLIC_FILE).select_from(renditions).filter_by(source=signed, state="ready")
         row = self._connection.execute(filed.order_by(renditions.c.id.desc())).first()
         return (row[0] or "") if row else signed
 
-    def draft(self, key: str) -> Resolution:
+    def draft(self, key: str) -> PublishedResolution:
+        """Return a resolution as it would be published, with its texts and tasks."""
         act, work = self.open[key], self.work(key)
         resolution = self.heading(key)
         typed = self._typed_texts.get(act.key, {})
@@ -159,7 +188,8 @@ class Register:
             text_digest=UNSET if "" in typed else resolution.text_digest,
         )
 
-    def draft_with_text(self, key: str) -> Resolution:
+    def draft_with_text(self, key: str) -> PublishedResolution:
+        """Return `draft` with the library's text added, which no edition stores."""
         return with_text(self._connection, self.draft(key), self.open[key].key)
 
     @cached_property
@@ -173,23 +203,27 @@ class Register:
 
     @cached_property
     def _typed_texts(self) -> dict[str, dict[str, str]]:
-        """By act, and then by amending act."""
+        """The texts that clerks have typed, by act and then by amending act."""
         found: dict[str, dict[str, str]] = defaultdict(dict)
         for row in self._connection.execute(select(wordings)):
             found[row.resolution][row.amending] = row.text
         return found
 
-    def _wordings(self, resolution: Resolution, typed: dict[str, str]) -> Iterator[Wording]:
+    def _wordings(
+        self, resolution: PublishedResolution, typed: dict[str, str]
+    ) -> Iterator[Wording]:
+        """Yield the typed texts: the one as issued, then the one after each amendment."""
         if "" in typed:
             yield Wording(tuple(parse_blocks(typed[""])), resolution.effective)
         for relation in {amendment.key: amendment for amendment in resolution.amendments}.values():
             by = library_key(relation.key) or self.open[relation.key].key
             if blocks := tuple(parse_blocks(typed.get(by, ""))):
                 wording = Wording(blocks, relation.since, relation.key, relation.notation)
-                row = self._rows.get(by)
+                row = self._recorded.get(by)
                 yield replace(wording, session=row.session, item=row.item) if row else wording
 
     def _text(self, resolution: IssuedResolution) -> Official | None:
+        """Return the locked text of a recorded resolution, with its number and day."""
         locked = resolution.kept and self._connection.scalar(
             select(texts.c.locked).filter_by(id=resolution.id)
         )
@@ -210,16 +244,18 @@ class Register:
         return _public_key(act, typed=act.key in self._typed)
 
     def _origin(self, act: IssuedResolution) -> Origin | UnsetType:
+        """Return who issued an imported act; UNSET for the council's own resolutions."""
         if act.kept or act.key in self._typed:
             return UNSET
         issuer = self._effects.issuer_of(act)
         return Origin(act.kind, issuer, former_territory(issuer, act.day))
 
     def _relations(self, act: IssuedResolution) -> Iterator[Relation]:
+        """Yield what other acts do to this one, and then what it does to others."""
         upon = [
             (link, True, link.by, link.by.notation or link.by.title)
             for link in self._effects.acting_on(act.key)
-            if link.by and not link.proposed and (not link.by.kept or link.by.key in self._rows)
+            if link.by and not link.proposed and (not link.by.kept or link.by.key in self._recorded)
         ]
         made = [(link, False, link.to, link.label) for link in self._effects.made_by(act.key)]
         for link, passive, other, name in (*upon, *made):
@@ -232,8 +268,11 @@ class Register:
 
 def drafts(
     connection: Connection, today: date, only: Collection[str] | None = None
-) -> list[Resolution]:
-    """A resolution's field is the one with the most keywords in its title."""
+) -> list[PublishedResolution]:
+    """Return the resolutions as they would be published, the latest first.
+
+    A resolution's field is the one with the most keywords in its title.
+    """
     register, resolutions = Register(connection, today, only), []
     keywords = [
         (word, subject.name)

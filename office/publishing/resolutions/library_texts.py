@@ -10,7 +10,7 @@ from office.library.sections import section_anchor
 from office.library.texts import load_text
 from office.official.document import Block, Paragraph
 from office.privacy.detection import flagged_kinds
-from office.publishing.resolutions.shapes import ANNEX, Resolution, Wording
+from office.publishing.resolutions.shapes import ANNEX, PublishedResolution, Wording
 from office.record.resolutions.text.pieces import parse_blocks
 
 if TYPE_CHECKING:
@@ -22,28 +22,35 @@ SIGNATURE_WORDS = 8  # a title and a name
 
 
 def load_blocks(connection: Connection, act: str) -> tuple[Block, ...]:
-    """A section's first paragraph has its anchor as key, after `ANNEX` where an annex begins."""
+    """Return an imported act's text as paragraphs and tables.
+
+    A section's first paragraph has its anchor as key, after `ANNEX` where an annex begins.
+    """
     blocks: list[Block] = []
     annex = 0
     for position, section in enumerate(load_text(connection, act)):
-        own = parse_blocks("\n".join(section.paragraphs))
-        if own and isinstance(own[0], Paragraph):
+        parsed = parse_blocks("\n".join(section.paragraphs))
+        if parsed and isinstance(parsed[0], Paragraph):
             prefix = ANNEX if section.annex != annex else ""
-            own[0] = replace(own[0], key=f"{prefix}#{section_anchor(position)}")
-        blocks += own
+            parsed[0] = replace(parsed[0], key=f"{prefix}#{section_anchor(position)}")
+        blocks += parsed
         annex = section.annex
     return tuple(blocks)
 
 
-def with_text(connection: Connection, resolution: Resolution, act: str) -> Resolution:
-    """Add the text as issued, if it is the library's."""
+def with_text(
+    connection: Connection, resolution: PublishedResolution, act: str
+) -> PublishedResolution:
+    """Return a resolution with the library's text as its first wording, if it has one there."""
     if not resolution.text_digest or not (blocks := load_blocks(connection, act)):
         return resolution
     issued = Wording(blocks, resolution.effective)
     return replace(resolution, wordings=(issued, *resolution.wordings))
 
 
-def flagged_paragraphs(connection: Connection, resolution: Resolution, act: str) -> Iterator[str]:
+def flagged_paragraphs(
+    connection: Connection, resolution: PublishedResolution, act: str
+) -> Iterator[str]:
     """Yield the imported words that may be personal data. The signer's name is not."""
     if resolution.origin and flagged_kinds([resolution.title]):
         yield resolution.title

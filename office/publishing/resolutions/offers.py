@@ -11,7 +11,7 @@ from office.publishing.kinds import Kind, Offer, make_offers
 from office.publishing.outcomes.work import files_of
 from office.publishing.resolutions.drafts import Register, drafts
 from office.publishing.resolutions.library_texts import flagged_paragraphs, with_text
-from office.publishing.resolutions.shapes import RESOLUTIONS, Resolution, Wording
+from office.publishing.resolutions.shapes import RESOLUTIONS, PublishedResolution, Wording
 
 if TYPE_CHECKING:
     from sqlalchemy import Connection
@@ -19,8 +19,8 @@ if TYPE_CHECKING:
     from hub.web.requests import PageRequest
 
 
-def draft_of(resolution: Resolution) -> Draft:
-    sources: list[Resolution | Wording] = [resolution, *resolution.wordings]
+def draft_of(resolution: PublishedResolution) -> Draft:
+    sources: list[PublishedResolution | Wording] = [resolution, *resolution.wordings]
     return Draft(
         title=resolution.label,
         day=resolution.day,
@@ -31,6 +31,10 @@ def draft_of(resolution: Resolution) -> Draft:
 
 
 def add_library_texts(request: PageRequest, chosen: list[Offer]) -> list[Offer]:
+    """Add the library's text to each offer, for its preview and the check for personal data.
+
+    An offer that may no longer be public loses its draft.
+    """
     with request.site.office.connect() as connection:
         acts = Register(connection, request.today, [offer.key for offer in chosen]).open
         return [
@@ -42,7 +46,7 @@ def add_library_texts(request: PageRequest, chosen: list[Offer]) -> list[Offer]:
 
 
 def _with_text(connection: Connection, offer: Offer, act: str) -> Offer:
-    if not (offer.draft and isinstance(content := offer.draft.content, Resolution)):
+    if not (offer.draft and isinstance(content := offer.draft.content, PublishedResolution)):
         return offer
     flagged = dict.fromkeys(flagged_paragraphs(connection, content, act), "publishing.act_text")
     return replace(offer, fixed_texts=flagged, preview=with_text(connection, content, act))

@@ -19,7 +19,7 @@ from office.publishing import editions
 from office.publishing.outcomes.work import current
 from office.publishing.resolutions.drafts import Register, library_key
 from office.publishing.resolutions.library_texts import with_text
-from office.publishing.resolutions.shapes import RESOLUTIONS, Relation, Resolution, Wording
+from office.publishing.resolutions.shapes import RESOLUTIONS, PublishedResolution, Relation, Wording
 from office.record.archive.outline import id_of
 from office.record.life.rules import BASED_ON
 
@@ -34,16 +34,27 @@ if TYPE_CHECKING:
     from office.library.quoting import Excerpt
 
 __all__ = [
-    "Relation", "Resolution", "find_passages", "grounds", "load_provisions", "load_standing",
-    "resolution", "resolutions", "searchable_act", "versions",
+    "PublishedResolution",
+    "Relation",
+    "find_passages",
+    "grounds",
+    "load_provisions",
+    "load_standing",
+    "resolution",
+    "resolutions",
+    "searchable_act",
+    "versions",
 ]  # fmt: skip
 
 
 def resolutions(
     connection: Connection, now: int, *, imported: bool = True, tasks: bool = True
-) -> list[Resolution]:
-    """Return the public ones, the latest first. A library text is loaded only if it was amended."""
-    results = editions.every(connection, RESOLUTIONS, now, Resolution)
+) -> list[PublishedResolution]:
+    """Return the public resolutions, the latest first.
+
+    A text from the library is loaded only if it was amended.
+    """
+    results = editions.every(connection, RESOLUTIONS, now, PublishedResolution)
     results = [edition for edition in results if imported or not edition.content.origin]
     if not results:
         return []
@@ -53,18 +64,28 @@ def resolutions(
     results.sort(
         key=lambda edition: (edition.day, edition.key.partition("-")[0].zfill(6)), reverse=True
     )
-    found = (_current(it, register, keys, tasks=tasks) for it in results if it.key in keys)
-    return [with_text(connection, it, it.act) if it.act and it.wordings else it for it in found]
+    found = (
+        _current(edition, register, keys, tasks=tasks) for edition in results if edition.key in keys
+    )
+    return [
+        with_text(connection, entry, entry.act) if entry.act and entry.wordings else entry
+        for entry in found
+    ]
 
 
-def resolution(connection: Connection, key: str, now: int, version: int = 0) -> Resolution | None:
-    """A version that is named is frozen whole, with the force and the figures of its day."""
-    edition = editions.one(connection, RESOLUTIONS, key, now, Resolution, version)
+def resolution(
+    connection: Connection, key: str, now: int, version: int = 0
+) -> PublishedResolution | None:
+    """Return a public resolution with its force and progress as of now.
+
+    A `version` that is named keeps the force and the figures of its day.
+    """
+    edition = editions.one(connection, RESOLUTIONS, key, now, PublishedResolution, version)
     if edition is None:
         return None
     if version and edition.content.text_digest:
         # A clerk who replaced the imported text may have done so to take something out.
-        newest = editions.one(connection, RESOLUTIONS, key, now, Resolution)
+        newest = editions.one(connection, RESOLUTIONS, key, now, PublishedResolution)
         if not (newest and newest.content.text_digest):
             edition = replace(edition, content=replace(edition.content, text_digest=UNSET))
     register = Register(connection, localtime(now).date(), [key])
@@ -79,8 +100,8 @@ def resolution(connection: Connection, key: str, now: int, version: int = 0) -> 
     return replace(_frozen(edition), wordings=today.wordings, relations=relations)
 
 
-def searchable_act(resolution: Resolution) -> str:
-    """Return its key in the library, if the text there is the published one."""
+def searchable_act(resolution: PublishedResolution) -> str:
+    """Return a resolution's key in the library if the text there is the published one, else ""."""
     return (resolution.act or "") if resolution.text_digest or resolution.official else ""
 
 
@@ -91,14 +112,25 @@ def find_passages(
     return search_passages(connection, question, passages.c.act.in_(acts), settings) if acts else []
 
 
-def load_standing(connection: Connection, it: Resolution, today: date) -> Act | None:
-    """Return the act for its articles' statuses. Its relations may name unpublished acts."""
-    return load_acts(connection, [it.act], today).get(it.act) if it.act else None
+def load_standing(
+    connection: Connection, published: PublishedResolution, today: date
+) -> Act | None:
+    """Return the library's act for a resolution, which knows the status of each article.
+
+    Its relations may name unpublished acts.
+    """
+    return (
+        load_acts(connection, [published.act], today).get(published.act) if published.act else None
+    )
 
 
 def grounds(connection: Connection, act: Act, asked: str, language: str, now: int) -> Grounds:
     """Return what a status rests on. Only published acts are named, and published texts quoted."""
-    public = {it.act: it for it in resolutions(connection, now, tasks=False) if it.act}
+    public = {
+        published.act: published
+        for published in resolutions(connection, now, tasks=False)
+        if published.act
+    }
 
     def path_of(key: str, excerpt: Excerpt) -> str:
         if public[key].text_digest:
@@ -114,40 +146,45 @@ def grounds(connection: Connection, act: Act, asked: str, language: str, now: in
 
 
 def versions(connection: Connection, key: str, now: int) -> dict[int, date]:
+    """Return the day on which each public version appeared."""
     result = editions.versions(connection, RESOLUTIONS, key, now)
     return {version: localtime(at).date() for version, at in result.items()}
 
 
-def _frozen(edition: editions.Edition[Resolution]) -> Resolution:
+def _frozen(edition: editions.Edition[PublishedResolution]) -> PublishedResolution:
     return replace(edition.content, version=edition.version, published_at=edition.shows_at)
 
 
 def _current(
-    edition: editions.Edition[Resolution],
+    edition: editions.Edition[PublishedResolution],
     register: Register,
     public: Container[str],
     *,
     tasks: bool = True,
-) -> Resolution:
-    standing = register.heading(edition.key)
-    standing = replace(standing, relations=tuple(_public_relations(standing.relations, public)))
-    same_text = standing.text_digest == edition.content.text_digest
+) -> PublishedResolution:
+    """Return an edition's resolution with its present force, relations and progress."""
+    live = register.heading(edition.key)
+    live = replace(live, relations=tuple(_public_relations(live.relations, public)))
+    same_text = live.text_digest == edition.content.text_digest
     return replace(
         _frozen(edition),
         act=register.open[edition.key].key,
-        text_digest=standing.text_digest if same_text else UNSET,
-        force=standing.force,
+        text_digest=live.text_digest if same_text else UNSET,
+        force=live.force,
         limits=register.limits(edition.key),
-        effective=standing.effective,
-        expires=standing.expires,
-        relations=standing.relations,
-        wordings=tuple(_valid_wordings(edition.content.wordings, standing)),
+        effective=live.effective,
+        expires=live.expires,
+        relations=live.relations,
+        wordings=tuple(_valid_wordings(edition.content.wordings, live)),
         tasks=current(register.work(edition.key), edition.content.tasks) if tasks else (),
     )
 
 
 def _public_relations(relations: Iterable[Relation], public: Container[str]) -> Iterator[Relation]:
-    """An unpublished imported act is never named, though what it does to a public one is said."""
+    """Yield the relations that may be shown.
+
+    An unpublished imported act is never named, though what it does to a public one is said.
+    """
     for relation in relations:
         if relation.key in public or not library_key(relation.key):
             yield relation
@@ -155,9 +192,12 @@ def _public_relations(relations: Iterable[Relation], public: Container[str]) -> 
             yield replace(relation, notation="", key="")
 
 
-def _valid_wordings(published: Iterable[Wording], it: Resolution) -> Iterator[Wording]:
-    """A text holds all earlier amendments, so it goes with the first of them that is void."""
-    days = {"": it.effective} | {relation.key: relation.since for relation in it.amendments}
+def _valid_wordings(published: Iterable[Wording], live: PublishedResolution) -> Iterator[Wording]:
+    """Yield the published texts up to the first whose amendment is void.
+
+    Each text holds all earlier amendments, so the later ones go too.
+    """
+    days = {"": live.effective} | {relation.key: relation.since for relation in live.amendments}
     for entry in published:
         if entry.key not in days:
             return

@@ -14,7 +14,7 @@ from office.publishing import editions
 from office.publishing.resolutions.drafts import Register, public_key
 from office.publishing.resolutions.library_texts import flagged_paragraphs
 from office.publishing.resolutions.offers import draft_of
-from office.publishing.resolutions.shapes import RESOLUTIONS, Resolution
+from office.publishing.resolutions.shapes import RESOLUTIONS, PublishedResolution
 from office.record.resolutions.effect import Effects
 
 if TYPE_CHECKING:
@@ -22,8 +22,9 @@ if TYPE_CHECKING:
 
 
 def publish_replaced(tx: Change) -> None:
-    """Leave it to the portal's page if the user may not publish, or new personal data is found.
+    """Publish the acts again whose text this change has replaced.
 
+    If the user may not publish, or new personal data is found, that is left to the publishing page.
     Until then the portal shows the act without a text.
     """
     ids = tx.touched.get(other_texts.name)
@@ -35,14 +36,17 @@ def publish_replaced(tx: Change) -> None:
 
 
 def _publish(tx: Change, act: str, former_digest: str, former: list[str]) -> None:
+    """Publish a public act with its new text, unless that has flagged words that are new."""
     key = public_key(tx.connection, Effects(tx.connection, [act]).known[act])
-    edition = editions.one(tx.connection, RESOLUTIONS, key, tx.now, Resolution)
+    edition = editions.one(tx.connection, RESOLUTIONS, key, tx.now, PublishedResolution)
     register = Register(tx.connection, localtime(tx.now).date(), [key])
     if not (edition and edition.content.text_digest and key in register.open):
         return
     # What was typed for the portal since the last edition is not published along with it.
     typed = "title_en", "guidance", "wordings", "tasks", "field"
-    content = replace(register.heading(key), **{it: getattr(edition.content, it) for it in typed})
+    content = replace(
+        register.heading(key), **{name: getattr(edition.content, name) for name in typed}
+    )
     accepted = {edition.content.title}
     if edition.content.text_digest == former_digest:
         accepted.update(former)

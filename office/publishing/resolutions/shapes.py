@@ -10,7 +10,7 @@ from msgspec import UNSET, Struct, UnsetType
 
 from office.official.document import Block, Official, Paragraph, Style
 from office.official.inline_styles import display_block
-from office.publishing.outcomes.work import Tally, Task, tally
+from office.publishing.outcomes.work import PublishedTask, Tally, tally
 from office.publishing.resolutions.comparison import Passage, passages
 from office.record.life.relation import Limit
 
@@ -19,7 +19,10 @@ ANNEX = "annex"  # the key of the paragraph that is an annex's title
 
 
 class Relation(Struct, frozen=True):
-    """`passive` if the other one acts on this one. `key` is the other's, if it is known here."""
+    """What one act does to another, such as amending it.
+
+    `passive` is true if the other one acts on this one. `key` is the other's, if it is known here.
+    """
 
     kind: str  # amends, replaces, annuls, suspends, based_on
     passive: bool
@@ -40,7 +43,10 @@ class Origin(Struct, frozen=True):
 
 
 class Wording(Struct, frozen=True):
-    """The whole text from a day on. All else is the amending one's, and empty as issued."""
+    """A resolution's whole text from a day on.
+
+    The other fields name the amending resolution. They are empty for the text as issued.
+    """
 
     blocks: tuple[Block, ...]
     since: date
@@ -50,8 +56,11 @@ class Wording(Struct, frozen=True):
     item: str = ""
 
 
-class Resolution(Struct, frozen=True, kw_only=True):
-    """One that was entered by its number has neither `session` nor `official`, the text."""
+class PublishedResolution(Struct, frozen=True, kw_only=True):
+    """A resolution or an imported act as its edition stores it.
+
+    One that was entered by its number has neither `session` nor `official`, the text.
+    """
 
     key: str  # "34-2026-nq-hdnd"
     notation: str
@@ -71,7 +80,7 @@ class Resolution(Struct, frozen=True, kw_only=True):
     relations: tuple[Relation, ...] = ()
     guidance: tuple[str, ...] = ()  # papers that say how it is applied
     wordings: tuple[Wording, ...] = ()  # those that the office has entered, oldest first
-    tasks: tuple[Task, ...] = ()
+    tasks: tuple[PublishedTask, ...] = ()
     version: int = 0
     published_at: int = 0
     origin: Origin | UnsetType = UNSET
@@ -97,6 +106,7 @@ class Resolution(Struct, frozen=True, kw_only=True):
 
     @property
     def amendments(self) -> list[Relation]:
+        """The relations by which known acts amend this one, the oldest first."""
         relations = (
             relation
             for relation in self.relations
@@ -119,6 +129,7 @@ class Resolution(Struct, frozen=True, kw_only=True):
         return issued, *(wording for wording in self.wordings if wording.key)
 
     def changes_by(self, key: str) -> list[Passage]:
+        """Return the passages that the amending resolution with this key has changed."""
         pairs = (both for both in pairwise(self.texts) if both[1].key == key)
         return [passage for both in pairs for passage in passages(both) if passage.by]
 

@@ -39,11 +39,13 @@ class WordingContext:
         key, self.by = request.path["key"], request.query.get("by", "")
         if key not in register.open or (self.by and self.by not in register.open):
             raise NotFound
-        self.it = resolution = register.draft_with_text(key)
+        self.resolution = resolution = register.draft_with_text(key)
         self.relation = next(
             (relation for relation in resolution.amendments if relation.key == self.by), None
         )
-        if not (self.relation and resolution.texts if self.by else not resolution.official):
+        # An amendment needs a text to amend. The text as issued is typed only if none is recorded.
+        is_editable = (self.relation and resolution.texts) if self.by else not resolution.official
+        if not is_editable:
             raise NotFound
         self.amending = register.draft_with_text(self.by) if self.by else None
         acting = register.open[self.by].key if self.by else ""
@@ -55,23 +57,28 @@ class WordingContext:
 
     @property
     def before(self) -> Sequence[Block]:
-        earlier = ["", *(relation.key for relation in self.it.amendments)]
+        """The last known text before this amendment."""
+        earlier = ["", *(relation.key for relation in self.resolution.amendments)]
         earlier = earlier[: earlier.index(self.by)]
-        return next((text.blocks for text in reversed(self.it.texts) if text.key in earlier), ())
+        return next(
+            (text.blocks for text in reversed(self.resolution.texts) if text.key in earlier), ()
+        )
 
     @property
     def text(self) -> str:
         """Return the saved text, or else the proposed one."""
         return as_typed(
-            self.kept or propose_amended_text(self.before, self.it.notation, self.orders)
+            self.kept or propose_amended_text(self.before, self.resolution.notation, self.orders)
         )
 
     @property
     def orders(self) -> Sequence[Block]:
+        """The amending resolution's own text, which holds its instructions."""
         return self.amending.texts[0].blocks if self.amending and self.amending.texts else ()
 
 
 def enter(request: PageRequest, error: UserError | None = None) -> Response:
+    """Show the form for a resolution's text, as issued or after an amendment."""
     with request.site.office.connect() as connection:
         context = WordingContext(Register(connection, request.today), request)
     values: dict[str, Any] = {
@@ -83,7 +90,8 @@ def enter(request: PageRequest, error: UserError | None = None) -> Response:
     return render(request, "outcomes/wording.html", **values)
 
 
-def keep(request: PageRequest) -> Response:
+def save(request: PageRequest) -> Response:
+    """Save the typed text, or delete it if it is empty. Refuse one that amends nothing."""
     if len(request.form.get("text", "")) > LONGEST:
         return enter(request, UserError("outcomes.text_too_long", limit=LONGEST))
     with write(request.site.office) as connection:
@@ -100,7 +108,7 @@ def keep(request: PageRequest) -> Response:
     )
 
 
-def keep_title(request: PageRequest) -> Response:
+def save_title(request: PageRequest) -> Response:
     key = request.path["key"]
     if len(tidy(request.form.get("title", ""))) > LONGEST_TITLE:
         raise UserError("outcomes.text_too_long", limit=LONGEST_TITLE)
@@ -116,7 +124,7 @@ def keep_title(request: PageRequest) -> Response:
     return request.redirect(ONE.format(kind=RESOLUTIONS, key=key))
 
 
-def keep_guidance(request: PageRequest) -> Response:
+def save_guidance(request: PageRequest) -> Response:
     key = request.path["key"]
     with write(request.site.office) as connection:
         resolution = truthy_or_404(Register(connection, request.today).open.get(key))

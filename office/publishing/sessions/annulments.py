@@ -40,6 +40,7 @@ def _watch(job: Job) -> None:
 
 
 def _follow(office: Engine, journals: Connection, session: int) -> None:
+    """Replay a session's journal if it has a new result or annulment, and note what fell."""
     event = journal.event.c
     deciding = select(event.digest).filter_by(meeting=session).where(event.name.in_(_DECIDING))
     head = journal.head(journals, session)
@@ -69,12 +70,13 @@ def overturned(meeting: Meeting) -> set[str]:
 
 
 def _note(office: Engine, session: int, votes: set[str]) -> None:
+    """Store the ids of a session's overturned results, in place of those stored before."""
     if not votes:
         return
     with write(office) as connection:
         # A result stands again when the vote that replaced it is annulled.
-        own = annulled_votes.delete().filter_by(session=session)
-        connection.execute(own.where(annulled_votes.c.vote.not_in(votes)))
+        of_session = annulled_votes.delete().filter_by(session=session)
+        connection.execute(of_session.where(annulled_votes.c.vote.not_in(votes)))
         for vote in sorted(votes - annulled_results(connection).get(session, set())):
             connection.execute(annulled_votes.insert().values(session=session, vote=vote))
 

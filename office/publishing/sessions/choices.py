@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from msgspec import Struct, convert, to_builtins
 from msgspec.structs import replace
@@ -13,21 +13,31 @@ from office.documents.redaction.copies import bars_of, copy_of
 from office.documents.redaction.remarks import hidden_content, still_hides
 from office.documents.redaction.tables import PUBLIC_FILE, public_copies
 from office.documents.rules import State
-from office.documents.tables import documents, renditions, versions
+from office.documents.tables import VersionDetails, documents, renditions, versions
 from office.kit.council.profile import current_profile
+from office.kit.database.records import fetch_all
 from office.kit.files.tables import files
-from office.publishing.editions import State as Edition
+from office.publishing.editions import State as EditionState
 from office.publishing.editions import edition_condition
+from office.publishing.sessions.file_notes import VersionWithPublicFile
 from office.publishing.sessions.public import SESSIONS
 from office.publishing.sessions.tables import choices
 from office.publishing.tables import edition_files, editions
 from office.record.resolutions.tables import resolutions
 
 if TYPE_CHECKING:
-    from sqlalchemy import Connection, Row
+    from sqlalchemy import Connection
+
+
+class OfferedVersion(VersionWithPublicFile, frozen=True):
+    """A document's version that can be published with its session."""
+
+    size: int  # of its public file
 
 
 class Choice(Struct, frozen=True, kw_only=True):
+    """What a clerk has chosen to publish of a session."""
+
     documents: frozenset[int] = frozenset()  # versions: a revised document is chosen anew
     without: frozenset[str] = frozenset()  # items, with all that was said and decided on them
     names: bool = True
@@ -53,9 +63,9 @@ def signed_resolutions(connection: Connection, session: int) -> frozenset[int]:
     """Return the versions on offer that are the signed papers of resolutions."""
     filed = set(connection.scalars(select(resolutions.c.document).filter_by(session=session)))
     return frozenset(
-        row.id
-        for row in on_offer(connection, session)
-        if row.document in filed and row.number == 1 and not still_hides(row.remarks)
+        version.id
+        for version in on_offer(connection, session)
+        if version.document in filed and version.number == 1 and not still_hides(version.remarks)
     )
 
 
@@ -64,25 +74,35 @@ def keep_choice(connection: Connection, session: int, choice: Choice) -> None:
     connection.execute(choices.insert().values(session=session, choice=to_builtins(choice)))
 
 
-def on_offer(connection: Connection, session: int) -> list[Row[Any]]:
-    """Return the newest issued version of each document that all delegates were given."""
+def on_offer(connection: Connection, session: int) -> list[OfferedVersion]:
+    """Return the newest issued version of each document that is addressed to all delegates."""
     issued = (documents.c.session == session) & (versions.c.state == State.ISSUED)
     open_to_all = documents.c.to_all & in_the_open(Reader(person="", roles=frozenset()))
     wanted = select_versions(issued & open_to_all).add_columns(PUBLIC_FILE.label("file"))
     wanted = wanted.join(files, files.c.digest == func.coalesce(PUBLIC_FILE, renditions.c.pdf))
     wanted = wanted.add_columns(files.c.size).order_by(documents.c.id, versions.c.number)
-    return list({row.document: row for row in connection.execute(wanted)}.values())
+    return list(
+        {
+            version.document: version for version in fetch_all(connection, OfferedVersion, wanted)
+        }.values()
+    )
 
 
-def predecessors(connection: Connection, paper: Row[Any]) -> list[Row[Any]]:
+def predecessors(connection: Connection, paper: VersionDetails) -> list[VersionDetails]:
     """Return the earlier versions of a document that are published and may stay so."""
     if bars_of(copy_of(connection, paper.rendition)) or hidden_content(paper.remarks):
         return []  # they may show what is blacked out in this one
-    own = edition_condition(SESSIONS, str(paper.session)) & (editions.c.state == Edition.PUBLISHED)
-    public = renditions.c.pdf.in_(select(edition_files.c.file).join(editions).where(own))
+    is_published = edition_condition(SESSIONS, str(paper.session)) & (
+        editions.c.state == EditionState.PUBLISHED
+    )
+    public = renditions.c.pdf.in_(select(edition_files.c.file).join(editions).where(is_published))
     earlier = (versions.c.document == paper.document) & (versions.c.number < paper.number)
     # One with a public copy goes: an earlier edition may hold it without its bars.
     uncopied = renditions.c.id.not_in(select(public_copies.c.rendition))
     wanted = select_versions(earlier & public & uncopied & (versions.c.state == State.ISSUED))
     wanted = wanted.order_by(versions.c.number)
-    return [row for row in connection.execute(wanted) if not still_hides(row.remarks)]
+    return [
+        version
+        for version in fetch_all(connection, VersionDetails, wanted)
+        if not still_hides(version.remarks)
+    ]

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import TYPE_CHECKING, NamedTuple
 
 from sqlalchemy import func, select
 
@@ -10,12 +10,12 @@ from office.documents.content import Remark
 from office.documents.dossiers.paths import public_copy_path
 from office.documents.redaction import remarks
 from office.documents.redaction.tables import public_copies
-from office.documents.tables import versions
+from office.documents.tables import VersionDetails, versions
 
 if TYPE_CHECKING:
     from collections.abc import Iterable
 
-    from sqlalchemy import Connection, Row
+    from sqlalchemy import Connection
 
 _BARS = func.json_array_length(public_copies.c.bars)
 _REDACTED = (
@@ -25,28 +25,36 @@ _REDACTED = (
 )
 
 
+class VersionWithPublicFile(VersionDetails, frozen=True):
+    """A document's version with the file that the portal would serve for it."""
+
+    file: str | None  # a digest; None while its public copy is being made
+
+
 class FileNotes(NamedTuple):
     path: str  # of the page of its public copy
     remarks: list[Remark]
     blocked: bool
 
 
-def file_notes(connection: Connection, papers: Iterable[Row[Any]]) -> dict[int, FileNotes]:
-    """Return the notes on versions, which come with their public `file`."""
+def file_notes(
+    connection: Connection, papers: Iterable[VersionWithPublicFile]
+) -> dict[int, FileNotes]:
+    """Return by version the warnings about its file, and whether they block its publication."""
     redacted = connection.execute(_REDACTED).all()
     bars, documents = {row.id: row.bars for row in redacted}, {row.document for row in redacted}
     result = {}
     for paper in papers:
-        told, is_original = remarks.warnings(paper.remarks), paper.file == paper.source
-        if remarks.SIGNED_COPY in told and is_original:
-            told = [Remark("redaction.signed_original")]
-        if remarks.SIGNED_AUTHOR in told and paper.file != paper.pdf:
-            told.remove(remarks.SIGNED_AUTHOR)
+        warnings, is_original = remarks.warnings(paper.remarks), paper.file == paper.source
+        if remarks.SIGNED_COPY in warnings and is_original:
+            warnings = [Remark("redaction.signed_original")]
+        if remarks.SIGNED_AUTHOR in warnings and paper.file != paper.pdf:
+            warnings.remove(remarks.SIGNED_AUTHOR)
         if paper.id in bars:
-            told.append(Remark("redaction.has_bars", {"count": bars[paper.id]}))
+            warnings.append(Remark("redaction.has_bars", {"count": bars[paper.id]}))
         elif paper.document in documents:
-            told.append(Remark("redaction.earlier_bars"))
+            warnings.append(Remark("redaction.earlier_bars"))
         result[paper.id] = FileNotes(
-            public_copy_path(paper.id), told, remarks.still_hides(paper.remarks)
+            public_copy_path(paper.id), warnings, remarks.still_hides(paper.remarks)
         )
     return result

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from datetime import date
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from msgspec import Struct
 from msgspec.structs import replace
@@ -18,10 +18,22 @@ from office.documents.redaction.remarks import still_hides
 from office.kit.demo_hooks import demo_hooks
 from office.kit.files.content import save_file
 from office.kit.jobs import Job, JobKind, Outcome, Retry
-from office.publishing.editions import Draft, prepare
-from office.publishing.sessions.choices import Choice, keep_choice, on_offer, predecessors
+from office.publishing.editions import Draft, EditionHead, prepare
+from office.publishing.sessions.choices import (
+    Choice,
+    OfferedVersion,
+    keep_choice,
+    on_offer,
+    predecessors,
+)
 from office.publishing.sessions.members import with_communes
-from office.publishing.sessions.public import SESSIONS, Document, Notice, Session, Speech
+from office.publishing.sessions.public import (
+    SESSIONS,
+    ConveningNotice,
+    PublishedDocument,
+    Session,
+    Speech,
+)
 from office.publishing.sessions.serializers import Telling
 from office.publishing.sessions.shapes import Minutes
 from office.record.archive.secrecy import secrets_of
@@ -33,8 +45,9 @@ from office.record.transcripts.queries import clip_of, speech_texts
 if TYPE_CHECKING:
     from collections.abc import Iterator
 
-    from sqlalchemy import Connection, Row
+    from sqlalchemy import Connection
 
+    from office.documents.tables import VersionDetails
     from office.record.account import Account
 
 
@@ -47,8 +60,8 @@ def page_of(session: int | str) -> str:
     return f"/office/sessions/{session}/publishing"
 
 
-def prepare_session(job: Job, session: int, choice: Choice) -> Row[Any]:
-    """Keep an edition that is not yet public, and return its head."""
+def prepare_session(job: Job, session: int, choice: Choice) -> EditionHead:
+    """Store a session's edition as prepared, for the clerk to read, and return its head."""
     secrets = secrets_of(job.office, session)
     account = strictly_open_account(job.settings, job.office, session, choice.without)
     draft = draft_of(job, account, choice)
@@ -61,7 +74,10 @@ def prepare_session(job: Job, session: int, choice: Choice) -> Row[Any]:
 
 
 def draft_of(job: Job, account: Account, choice: Choice) -> Draft:
-    """Add the notice, documents, words, sound and constituencies to what the journal tells."""
+    """Build a session's edition from its journal.
+
+    The notice, documents, texts, sound and constituencies are added from the office's data.
+    """
     if account.host:
         choice = replace(choice, names=False, minutes=False)  # its papers are among its documents
     session = Telling(account, names=choice.names).session()
@@ -83,47 +99,51 @@ def draft_of(job: Job, account: Account, choice: Choice) -> Draft:
         )
     if choice.sound:
         session = replace(session, speeches=tuple(_with_sound(job, session)))
-    return _draft(session, day, papers, [row.pdf for some in earlier for row in some])
+    replaced = [version.pdf for versions in earlier for version in versions if version.pdf]
+    return _draft(session, day, papers, replaced)
 
 
-def _public_papers(job: Job, session: Session, choice: Choice) -> list[Row[Any]]:
+def _public_papers(job: Job, session: Session, choice: Choice) -> list[OfferedVersion]:
     """Return the chosen documents, once each is checked and has its public copy."""
 
-    def chosen() -> list[Row[Any]]:
+    def chosen() -> list[OfferedVersion]:
         with job.office.connect() as connection:
             ticked = [
                 entry for entry in on_offer(connection, session.id) if entry.id in choice.documents
             ]
         return [entry for entry in ticked if not entry.item or entry.item in session.item_by_id]
 
-    for row in chosen():
-        audit(job, row.rendition)
-        make_copy(job, row.rendition)
+    for paper in chosen():
+        audit(job, paper.rendition)
+        make_copy(job, paper.rendition)
     papers = chosen()
-    for row in papers:
-        if still_hides(row.remarks):
-            raise UserError("redaction.hides", title=row.title)
-        if not row.file:
+    for paper in papers:
+        if still_hides(paper.remarks):
+            raise UserError("redaction.hides", title=paper.title)
+        if not paper.file:
             raise Retry("redaction.changed_meanwhile")
     return papers
 
 
-def _draft(session: Session, day: date, papers: list[Row[Any]], replaced: list[str]) -> Draft:
+def _draft(session: Session, day: date, papers: list[OfferedVersion], replaced: list[str]) -> Draft:
     clips = (speech.clip for speech in session.speeches if speech.clip)
     return Draft(
         title=session.name, day=day, content=session,
         items=[(session.id, item.id) for item in session.agenda],
         renditions=[paper.rendition for paper in papers],
-        files=[*(paper.file for paper in papers), *replaced, *clips],
+        files=[*(document.file for document in session.documents), *replaced, *clips],
     )  # fmt: skip
 
 
-def _notice(connection: Connection, session: int) -> Notice | None:
-    """The notice's note is addressed to the delegates, so it stays out."""
+def _notice(connection: Connection, session: int) -> ConveningNotice | None:
+    """Return the convening notice's number, day and signer, if it went out.
+
+    The notice's note is addressed to the delegates, so it stays out.
+    """
     if (sent := issue_of(connection, session)) is None:
         return None
     details = sent.summons.details
-    return Notice(
+    return ConveningNotice(
         number=details.number,
         day=details.day,
         signer_post=details.signer_post,
@@ -132,7 +152,10 @@ def _notice(connection: Connection, session: int) -> Notice | None:
 
 
 def _minutes(connection: Connection, account: Account, session: Session) -> Minutes | None:
-    """Hands write anything anywhere in minutes, so none are public if anything is left out."""
+    """Return the text of the minutes, or None if anything of the session is secret or closed.
+
+    A clerk can write anything anywhere in minutes, so no part of them is safe then.
+    """
     if account.secret or any(sitting.closed for sitting in session.sittings):
         return None
     minutes = minutes_of(connection, account, "vi")
@@ -140,15 +163,18 @@ def _minutes(connection: Connection, account: Account, session: Session) -> Minu
     return Minutes(lines, signed=bool(minutes.course.issued))
 
 
-def _document(row: Row[Any], earlier: list[Row[Any]]) -> Document:
-    return Document(
-        session=row.session, id=row.id, item=row.item, kind=row.kind, number=row.document_number,
-        day=row.day, title=row.title, body=row.body, pages=row.pages, size=row.size, file=row.file,
-        replaces=tuple(entry.id for entry in earlier),
+def _document(paper: OfferedVersion, earlier: list[VersionDetails]) -> PublishedDocument:
+    assert paper.file is not None  # `_public_papers` has checked it
+    return PublishedDocument(
+        session=paper.session, id=paper.id, item=paper.item, kind=paper.kind,
+        number=paper.document_number, day=paper.day, title=paper.title, body=paper.body,
+        pages=paper.pages, size=paper.size, file=paper.file,
+        replaces=tuple(version.id for version in earlier),
     )  # fmt: skip
 
 
 def _with_words(connection: Connection, session: Session, choice: Choice) -> Iterator[Speech]:
+    """Yield the speeches, each with its text if that is confirmed or the clerk allows it."""
     texts = speech_texts(connection, session.id)
     for speech in session.speeches:
         if (speech_text := texts.get(speech.id)) and (speech_text.confirmed or choice.unchecked):
@@ -158,7 +184,10 @@ def _with_words(connection: Connection, session: Session, choice: Choice) -> Ite
 
 
 def _with_sound(job: Job, session: Session) -> Iterator[Speech]:
-    """Copy each clip: recordings are cut anew or deleted, and lie on one machine only."""
+    """Yield the speeches, each with a stored copy of its recording if it has one.
+
+    Recordings are cut anew or deleted, and lie on one machine only.
+    """
     read_aloud = demo_hooks().read_aloud
     for done, speech in enumerate(session.speeches):
         clip = read_aloud(speech.text) or clip_of(

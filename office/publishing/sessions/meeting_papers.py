@@ -1,10 +1,7 @@
 """Files a body's issued paper among its meeting's documents, where it can be published."""
 
-from collections.abc import Sequence
-from typing import Any
-
 from msgspec import Struct
-from sqlalchemy import Connection, Row, select
+from sqlalchemy import Connection, select
 from starlette.responses import Response
 
 from hub.web.requests import PageRequest
@@ -12,17 +9,25 @@ from office.documents import rules
 from office.documents.access import SHELF, select_versions
 from office.documents.filing import file_issued, issue_when_ready
 from office.documents.pipeline.erasure import HUB
-from office.documents.tables import documents, renditions, versions
+from office.documents.tables import VersionDetails, documents, renditions, versions
 from office.kit.changes import change
+from office.kit.database.records import fetch_all, fetch_first
 from office.kit.formats import parse_id
 from office.kit.jobs import Job, JobKind, enqueue
 from office.meetings.operations import host_of
 from office.outgoing.operations import State
-from office.outgoing.tables import outgoing
+from office.outgoing.tables import OutgoingPaper, outgoing
 from office.paperwork.secrecy import IS_WITHHELD
 from office.proceedings.papers import EDITIONS
 from office.publishing.sessions.jobs import page_of
 from office.session.access import get_session
+
+
+class MeetingPaper(OutgoingPaper, frozen=True):
+    """An issued paper of a body's meeting."""
+
+    body: str
+    copy: str | None  # the state of its document, if it has been filed as one
 
 
 class ShareArgs(Struct, frozen=True):
@@ -30,8 +35,8 @@ class ShareArgs(Struct, frozen=True):
     version: int
 
 
-def issued_papers(connection: Connection, session: int) -> Sequence[Row[Any]]:
-    """Return a meeting's issued papers. `copy` is the state of each one's document, if any."""
+def issued_papers(connection: Connection, session: int) -> list[MeetingPaper]:
+    """Return a meeting's issued papers, except those that are withheld."""
     copy = select(versions.c.state).select_from(SHELF).limit(1)
     copy = copy.where(
         documents.c.session == session,
@@ -41,10 +46,11 @@ def issued_papers(connection: Connection, session: int) -> Sequence[Row[Any]]:
     query = EDITIONS.add_columns(copy.label("copy")).where(
         outgoing.c.session == session, outgoing.c.state == State.ISSUED, ~IS_WITHHELD
     )
-    return connection.execute(query).all()
+    return fetch_all(connection, MeetingPaper, query)
 
 
 def file_paper(request: PageRequest) -> Response:
+    """File the issued paper that the form names among the meeting's documents."""
     context = get_session(request)
     host_of(context.meeting)
     wanted = parse_id(request.form.get("paper", ""))
@@ -64,7 +70,9 @@ def _share(job: Job[ShareArgs]) -> None:
     with change(job.office, HUB, job.now) as tx:
         connection = tx.connection
         job.require_lease(connection)
-        version = connection.execute(select_versions(draft & in_force.exists())).first()
+        version = fetch_first(
+            connection, VersionDetails, select_versions(draft & in_force.exists())
+        )
         issue_when_ready(tx, version, SHARE_PAPER, job.args)
 
 

@@ -34,7 +34,7 @@ def public_roster(connection: Connection, latest: Session, day: date) -> Roster 
     began = max([latest.starts, *(sitting.starts[:10] for sitting in latest.sittings[:1])])
     rows = connection.execute(select(mandates.c.person, mandates.c.first_day))
     left -= {delegate_key(person) for person, first in rows if began < str(first) <= str(day)}
-    serving = (it for it in roster.delegates if delegate_key(it.person) not in left)
+    serving = (member for member in roster.delegates if delegate_key(member.person) not in left)
     return replace(roster, delegates=tuple(serving))
 
 
@@ -44,7 +44,9 @@ def by_roster(
     """Return the roster's delegates with their published attendance, then the former ones."""
     former = {delegate.key: delegate for delegate in published}
     serving = []
-    for member in sorted(roster.delegates, key=lambda it: (text_key(it.group), name_key(it.name))):
+    for member in sorted(
+        roster.delegates, key=lambda seat: (text_key(seat.group), name_key(seat.name))
+    ):
         delegate = Delegate(
             key=delegate_key(member.person),
             name=member.name,
@@ -63,6 +65,7 @@ def by_roster(
 def with_communes(
     connection: Connection, delegates: Iterable[Delegate], day: date
 ) -> Iterator[Delegate]:
+    """Return delegates with the communes that their group meets as their constituency."""
     met: dict[str, list[str]] = {}
     for commune in sorted(
         gazetteer(connection).by_id.values(), key=lambda entry: text_key(entry.name)

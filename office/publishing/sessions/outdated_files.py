@@ -14,14 +14,15 @@ from office.documents.redaction.tables import PUBLIC_FILE, audits, public_copies
 from office.documents.rules import State
 from office.documents.tables import documents, renditions, versions
 from office.kit.council.cached_sql import cached_sql
+from office.kit.database.records import fetch_all
 from office.kit.today import Todo
-from office.publishing.sessions.file_notes import file_notes
+from office.publishing.sessions.file_notes import VersionWithPublicFile, file_notes
 from office.publishing.sessions.public import sessions
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
 
-    from sqlalchemy import Connection, Row
+    from sqlalchemy import Connection
 
     from hub.web.requests import PageRequest
 
@@ -31,8 +32,12 @@ _HIDES = exists().where(audits.c.rendition == renditions.c.id, audits.c.checked)
 _HAS_COPY = renditions.c.id.in_(select(public_copies.c.rendition))
 
 
+class _CheckedVersion(VersionWithPublicFile, frozen=True):
+    hides: bool  # it has hidden content, or could not be checked
+
+
 class AffectedFile(NamedTuple):
-    version: Row[Any]
+    version: _CheckedVersion
     session: str  # its name, if the document is on the portal
 
 
@@ -45,20 +50,29 @@ def _candidates(reader: Reader) -> Select[*tuple[Any, ...]]:
 
 
 def affected(connection: Connection, request: PageRequest) -> list[AffectedFile]:
-    """Return those with hidden content first."""
-    rows: list[Any] = list(connection.execute(_candidates(reader_of(request))))
-    if not rows:
+    """Return the documents that hide content, then those whose public file is outdated."""
+    candidates = fetch_all(connection, _CheckedVersion, _candidates(reader_of(request)))
+    if not candidates:
         return []
     public = sessions(connection, request.now)
     names = {id: session.name for session in public for id in session.document_ids}
     files = {paper.id: paper.file for session in public for paper in session.documents}
-    hiding = [row for row in rows if row.hides and (row.id in names or row.state == State.ISSUED)]
-    hiding.sort(key=lambda row: row.id not in names)
-    outdated = [row for row in rows if not row.hides and files.get(row.id, row.file) != row.file]
-    return [AffectedFile(row, names.get(row.id, "")) for row in (*hiding, *outdated)]
+    hiding = [
+        version
+        for version in candidates
+        if version.hides and (version.id in names or version.state == State.ISSUED)
+    ]
+    hiding.sort(key=lambda version: version.id not in names)
+    outdated = [
+        version
+        for version in candidates
+        if not version.hides and files.get(version.id, version.file) != version.file
+    ]
+    return [AffectedFile(version, names.get(version.id, "")) for version in (*hiding, *outdated)]
 
 
 def load(request: PageRequest) -> dict[str, object]:
+    """Return the values of the overview's panel on these documents."""
     with request.site.office.connect() as connection:
         affected_files = affected(connection, request)
         notes = file_notes(connection, [affected_file.version for affected_file in affected_files])

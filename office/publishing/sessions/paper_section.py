@@ -3,6 +3,7 @@
 from hub.web.rendering import may_see
 from hub.web.requests import PageRequest
 from office.kit.formats import parse_id
+from office.kit.subjects import Subject
 from office.publishing.checklist import checklist
 from office.publishing.sessions.jobs import page_of
 from office.record.resolutions.submission import is_filing
@@ -10,7 +11,8 @@ from office.session.access import get_session
 
 
 def load(request: PageRequest, subject: str) -> dict[str, object] | None:
-    kind, _, key = subject.partition(":")
+    """Return the publishing step for the page of a session's minutes or resolution, or None."""
+    kind, key = Subject.parse(subject)
     session = key.partition(":")[0]
     if kind not in ("minutes", "resolution") or request.path.get("session") != session:
         return None

@@ -1,4 +1,6 @@
-"""Give a frozen version's votes and speeches to the right one of two parted people."""
+"""Corrects the delegates' keys in published sessions after the roster has parted or rejoined two
+people who were taken for one.
+"""
 
 from collections.abc import Iterable, Mapping
 from datetime import date
@@ -23,13 +25,13 @@ class KeyChange(NamedTuple):
 
 
 def key_changes(connection: Connection) -> list[KeyChange]:
-    """Return what the partings change, in the order in which it applies."""
+    """Return the changes of key that the roster's partings cause, in the order to apply them."""
     partings = list_partings(connection)
     if not partings:
         return []
     begun = select(mandates.c.person, mandates.c.first_day)
     rows = connection.execute(
-        begun.where(mandates.c.person.in_(it.earlier for it in partings))
+        begun.where(mandates.c.person.in_(parting.earlier for parting in partings))
     ).all()
     changes = []
     for parting in partings:
@@ -53,6 +55,8 @@ def with_key_changes(session: Session, day: date, changes: Iterable[KeyChange]) 
 
 
 def _rekeyed(session: Session, old: str, new: str) -> Session:
+    """Return a session with one delegate's key replaced in its roll, votes and speeches."""
+
     def key(value: str) -> str:
         return new if value == old else value
 
@@ -70,13 +74,21 @@ def _rekeyed(session: Session, old: str, new: str) -> Session:
             entry = replace(entry, attended=attended, sittings=sittings, in_office=in_office)
         roll[entry.key] = entry
     votes = (
-        replace(it, names=it.names and keyed(it.names), unreached_names=keyed(it.unreached_names))
-        for it in session.votes
+        replace(
+            vote,
+            names=vote.names and keyed(vote.names),
+            unreached_names=keyed(vote.unreached_names),
+        )
+        for vote in session.votes
     )
     return replace(
         session,
         delegates=tuple(roll.values()),
         votes=tuple(votes),
-        speeches=tuple(replace(it, delegate=key(it.delegate)) for it in session.speeches),
-        questions=tuple(replace(it, delegate=key(it.delegate)) for it in session.questions),
+        speeches=tuple(
+            replace(speech, delegate=key(speech.delegate)) for speech in session.speeches
+        ),
+        questions=tuple(
+            replace(question, delegate=key(question.delegate)) for question in session.questions
+        ),
     )

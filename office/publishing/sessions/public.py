@@ -22,15 +22,15 @@ from office.publishing.sessions.results import round_of, word_kind, word_result,
 from office.publishing.sessions.shapes import (
     CHOICES,
     Candidate,
+    ConveningNotice,
     Delegate,
-    Document,
     Item,
-    Notice,
-    Promise,
+    PublishedDocument,
     Question,
     Session,
     Sitting,
     Speech,
+    SpokenPromise,
     Topic,
     Vote,
 )
@@ -49,15 +49,15 @@ __all__ = [
     "CHOICES",
     "SESSIONS",
     "Candidate",
+    "ConveningNotice",
     "Delegate",
-    "Document",
     "Item",
-    "Notice",
-    "Promise",
+    "PublishedDocument",
     "Question",
     "Session",
     "Sitting",
     "Speech",
+    "SpokenPromise",
     "TermRecord",
     "Topic",
     "Vote",
@@ -111,11 +111,13 @@ def session(connection: Connection, id: int | str, now: int, version: int = 0) -
     if not (edition and newest):
         return None
     (whole,) = _read(connection, edition)
-    left = whole if edition is newest else within(newest.content, whole)
-    return whole if left == whole else replace(left, abridged=True)
+    remaining = whole if edition is newest else within(newest.content, whole)
+    return whole if remaining == whole else replace(remaining, abridged=True)
 
 
-def find_pages(connection: Connection, text: str, now: int) -> list[tuple[Document, Place]]:
+def find_pages(
+    connection: Connection, text: str, now: int
+) -> list[tuple[PublishedDocument, Place]]:
     """Search the pages of public papers.
 
     The stored text is the original's, so a paper that is blacked out, cleaned or waiting for its
@@ -148,7 +150,10 @@ def versions(connection: Connection, id: int | str, now: int) -> dict[int, datet
 
 
 def was_annulled(connection: Connection, id: int, vote: str, now: int) -> bool:
-    """Say so only of a vote that a public version holds: nobody learns of any other."""
+    """Return whether a vote that a public version held counts no longer.
+
+    For any other vote it returns False, so that nobody learns of it.
+    """
     if vote not in annulled_results(connection).get(id, ()):
         return False
     held = (session(connection, id, now, value) for value in versions(connection, id, now))
@@ -156,7 +161,7 @@ def was_annulled(connection: Connection, id: int, vote: str, now: int) -> bool:
 
 
 def overturned_votes(connection: Connection, held: Session, now: int) -> list[Vote]:
-    """Return the results that were once published and count no longer, to say just that.
+    """Return a session's votes that were once published and have been annulled or replaced.
 
     Those of an item that has been taken off are left out.
     """
@@ -176,7 +181,7 @@ def delegates(published: Sequence[Session]) -> list[Delegate]:
     Whoever is not on the latest roll is not `in_office`.
     """
     result: dict[str, Delegate] = {}
-    for age, roll in enumerate(element.delegates for element in published if element.delegates):
+    for age, roll in enumerate(held.delegates for held in published if held.delegates):
         for entry in roll:
             if delegate := result.get(entry.key):
                 attended, sittings = (
@@ -211,11 +216,17 @@ def _roster(connection: Connection, published: Sequence[Session], now: int) -> R
 
 
 def _read(connection: Connection, *stored: editions.Edition[Session]) -> list[Session]:
+    """Return the editions' sessions without overturned results and annulled papers.
+
+    Delegates have their present keys.
+    """
     results, papers = annulled_results(connection), set(connection.scalars(ANNULLED_PAPERS))
     changes = key_changes(connection)
     read = []
     for edition in stored:
-        it = without_overturned(edition.content, results.get(edition.content.id, ()))
-        it = with_key_changes(without_documents(it, papers), edition.day, changes)
-        read.append(replace(it, version=edition.version, published=localtime(edition.shows_at)))
+        content = without_overturned(edition.content, results.get(edition.content.id, ()))
+        content = with_key_changes(without_documents(content, papers), edition.day, changes)
+        read.append(
+            replace(content, version=edition.version, published=localtime(edition.shows_at))
+        )
     return read

@@ -9,10 +9,18 @@ from msgspec.structs import replace
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterator
 
-    from office.publishing.sessions.shapes import Document, Question, Session, Sitting, Speech, Vote
+    from office.publishing.sessions.shapes import (
+        PublishedDocument,
+        Question,
+        Session,
+        Sitting,
+        Speech,
+        Vote,
+    )
 
 
 def without_votes(session: Session, gone: Collection[str]) -> Session:
+    """Return a session without some votes, and then also without its minutes."""
     return replace(
         session,
         minutes=None if gone else session.minutes,
@@ -52,10 +60,8 @@ def without_overturned(session: Session, noted: Collection[str]) -> Session:
 def within(newest: Session, session: Session) -> Session:
     """Return an earlier version with only those things that the newest still has."""
     session = without_votes(session, session.vote_by_id.keys() - newest.vote_by_id.keys())
-    said, closed = (
-        newest.speech_by_id,
-        {sitting.id for sitting in newest.sittings if sitting.closed},
-    )
+    speeches = newest.speech_by_id
+    closed = {sitting.id for sitting in newest.sittings if sitting.closed}
     topics, questions, promises = (
         {entry.id for entry in some} for some in (newest.topics, newest.questions, newest.promises)
     )
@@ -68,19 +74,26 @@ def within(newest: Session, session: Session) -> Session:
         agenda=tuple(item for item in session.agenda if item.id in newest.item_by_id),
         documents=tuple(_documents(session, newest)),
         speeches=tuple(
-            _speech(speech, said[speech.id]) for speech in session.speeches if speech.id in said
+            _speech(speech, speeches[speech.id])
+            for speech in session.speeches
+            if speech.id in speeches
         ),
         votes=tuple(_vote(vote, newest.vote_by_id[vote.id]) for vote in session.votes),
         topics=tuple(topic for topic in session.topics if topic.id in topics),
         questions=tuple(
-            _question(question, said) for question in session.questions if question.id in questions
+            _question(question, speeches)
+            for question in session.questions
+            if question.id in questions
         ),
         promises=tuple(promise for promise in session.promises if promise.id in promises),
     )
 
 
-def _documents(session: Session, newest: Session) -> Iterator[Document]:
-    """A passage that is blacked out later must not stay readable in an earlier version."""
+def _documents(session: Session, newest: Session) -> Iterator[PublishedDocument]:
+    """Yield the documents that the newest version still has or replaces, with its files.
+
+    A passage that is blacked out later must not stay readable in an earlier version.
+    """
     current = {entry.id: entry for entry in newest.documents}
     for document in session.documents:
         if now := current.get(document.id):
@@ -90,20 +103,24 @@ def _documents(session: Session, newest: Session) -> Iterator[Document]:
 
 
 def _closed(sitting: Sitting) -> Sitting:
+    """Return a sitting as a closed one, without its title and attendance."""
     return replace(sitting, title="", closed=True, present=0, total=0)
 
 
 def _speech(speech: Speech, newest: Speech) -> Speech:
+    """Return a speech without its text or sound, if the newest version lacks those."""
     speech = speech if newest.text else replace(speech, text="", confirmed=False)
     return speech if newest.clip else replace(speech, clip="", clip_size=0)
 
 
 def _vote(vote: Vote, newest: Vote) -> Vote:
+    """Return a vote without its names, if the newest version lacks them."""
     return replace(vote, names=None, unreached_names={}) if newest.names is None else vote
 
 
-def _question(question: Question, said: Collection[str]) -> Question:
+def _question(question: Question, speeches: Collection[str]) -> Question:
+    """Return a question with only those of its speeches that are still public."""
     asked, answered = (
-        tuple(id for id in ids if id in said) for ids in (question.asked, question.answered)
+        tuple(id for id in ids if id in speeches) for ids in (question.asked, question.answered)
     )
     return replace(question, asked=asked, answered=answered)

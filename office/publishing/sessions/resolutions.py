@@ -1,10 +1,9 @@
 """Publishes with a session the resolutions whose signed papers were ticked."""
 
 from collections.abc import Iterable
-from typing import Any
 
 from msgspec.structs import replace
-from sqlalchemy import Connection, Row
+from sqlalchemy import Connection
 
 from hub.clock import localtime
 from office.documents.redaction.copies import bars_of, copy_of
@@ -13,28 +12,30 @@ from office.kit.changes import Change
 from office.outgoing import operations
 from office.outgoing.tables import outgoing
 from office.publishing import editions
-from office.publishing.editions import State, edition_condition
+from office.publishing.editions import State
 from office.publishing.resolutions.drafts import drafts, key_of
 from office.publishing.resolutions.offers import draft_of
-from office.publishing.resolutions.shapes import RESOLUTIONS, Resolution
+from office.publishing.resolutions.shapes import RESOLUTIONS, PublishedResolution
 from office.publishing.secrecy import refuse_secrets
 from office.publishing.sessions import public
 from office.publishing.sessions.public import SESSIONS, Session
-from office.publishing.status import IN_ORDER
+from office.publishing.status import find_newest_head
 from office.record.resolutions.articles import OPEN
 from office.record.resolutions.tables import resolutions
 
 _ISSUED = OPEN.where(outgoing.c.state == operations.State.ISSUED)
 
 
-def ticked_resolutions(connection: Connection, session: Session, now: int) -> list[Resolution]:
+def ticked_resolutions(
+    connection: Connection, session: Session, now: int
+) -> list[PublishedResolution]:
     """Return the resolutions that get their own page when this edition is published."""
     before = public.session(connection, session.id, now)
     earlier = _ticked_keys(connection, before) if before else set()
     ticked = _ticked_keys(connection, session)
     keys = ticked & _waiting_with(connection, session.id, now)
     for key in ticked:
-        head = _head(connection, RESOLUTIONS, key)
+        head = find_newest_head(connection, RESOLUTIONS, key)
         # One that was withdrawn by itself does not come back with a correction of the session.
         if head is None or (head.state == State.WITHDRAWN and key not in earlier):
             keys.add(key)
@@ -45,7 +46,7 @@ def ticked_resolutions(connection: Connection, session: Session, now: int) -> li
 
 
 def publish_resolutions(tx: Change, session: Session, shows_at: int) -> None:
-    """Call this before the session's own edition is released."""
+    """Publish the ticked resolutions. Call this before the session's edition is released."""
     ticked = ticked_resolutions(tx.connection, session, tx.now)
     call_off_resolutions(tx, session.id)
     for resolution in ticked:
@@ -55,25 +56,30 @@ def publish_resolutions(tx: Change, session: Session, shows_at: int) -> None:
 
 
 def call_off_resolutions(tx: Change, session: int) -> None:
+    """Drop the resolutions that wait for the same hour as their session."""
     for key in sorted(_waiting_with(tx.connection, session, tx.now)):
         editions.call_off(tx, RESOLUTIONS, key)
 
 
 def count_unpublished(
-    connection: Connection, session: int, besides: Iterable[Resolution] = ()
+    connection: Connection, session: int, besides: Iterable[PublishedResolution] = ()
 ) -> int:
     """Count a session's issued resolutions that may be public and never were."""
     keys = set(_keys(connection, session)) - {resolution.key for resolution in besides}
-    return sum(_head(connection, RESOLUTIONS, key) is None for key in keys)
+    return sum(find_newest_head(connection, RESOLUTIONS, key) is None for key in keys)
 
 
 def _keys(connection: Connection, session: int) -> list[str]:
+    """Return the public keys of a session's issued resolutions."""
     rows = connection.execute(_ISSUED.where(resolutions.c.session == session))
     return [key_of(row.notation, row.day) for row in rows]
 
 
 def _ticked_keys(connection: Connection, session: Session) -> set[str]:
-    """Leave out a paper with bars, because the resolution's page shows its whole text."""
+    """Return the keys of the resolutions whose signed papers are among a session's documents.
+
+    A paper with blacked-out passages is left out: the resolution's page shows its whole text.
+    """
     query = _ISSUED.join(versions, versions.c.document == resolutions.c.document)
     query = query.where(versions.c.id.in_([document.id for document in session.documents]))
     return {
@@ -86,12 +92,8 @@ def _ticked_keys(connection: Connection, session: Session) -> set[str]:
 
 def _waiting_with(connection: Connection, session: int, now: int) -> set[str]:
     """Return the keys of the resolutions that wait for the same hour as their session."""
-    own = _head(connection, SESSIONS, str(session))
-    if own is None or own.shows_at <= now:
+    of_session = find_newest_head(connection, SESSIONS, str(session))
+    if of_session is None or of_session.shows_at <= now:
         return set()
-    heads = (_head(connection, RESOLUTIONS, key) for key in _keys(connection, session))
-    return {head.key for head in heads if head and head.shows_at == own.shows_at}
-
-
-def _head(connection: Connection, kind: str, key: str) -> Row[Any] | None:
-    return connection.execute(IN_ORDER.where(edition_condition(kind, key))).first()
+    heads = (find_newest_head(connection, RESOLUTIONS, key) for key in _keys(connection, session))
+    return {head.key for head in heads if head and head.shows_at == of_session.shows_at}

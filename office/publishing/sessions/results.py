@@ -1,4 +1,4 @@
-"""Words a result for the portal, its feeds and open data, and for news drafts."""
+"""Puts a vote's result into words for the portal, its feeds and open data, and for news drafts."""
 
 from __future__ import annotations
 
@@ -55,7 +55,7 @@ class ResultText(NamedTuple):
 def word_result(
     language: str, session: Session, vote: Vote | Declared, *, overturned: bool = False
 ) -> ResultText:
-    """Word a published or a live result. It names only items that `session` has published."""
+    """Put a published or a live result into words. It names only the items in `session`."""
     t, description = partial(text, language), vote.description
     outcome, in_favour, lines = _figures(vote)
     kind = word_kind(language, description)
@@ -96,14 +96,19 @@ def word_subjects(
     items = (session.item_by_id[key] for key in keys if key in session.item_by_id)
     if kind in (*ON_A_PART, VoteKind.DRAFTS):
         return tuple(
-            text(language, "bulletin.of_draft", number=it.place, title=ADOPTING.sub("", it.title))
-            for it in items
+            text(
+                language,
+                "bulletin.of_draft",
+                number=entry.place,
+                title=ADOPTING.sub("", entry.title),
+            )
+            for entry in items
         )
     return tuple(
-        text(language, "bulletin.of_item", number=it.place, title=it.title)
-        for it in items
+        text(language, "bulletin.of_item", number=entry.place, title=entry.title)
+        for entry in items
         if (kind in (None, VoteKind.OTHER, *INCIDENTAL) or not title)
-        and wording(it.title) != wording(title)
+        and wording(entry.title) != wording(title)
     )
 
 
@@ -117,7 +122,10 @@ def _figures(vote: Vote | Declared) -> tuple[str, int, tuple[Rated, ...]]:
         return vote.outcome, vote.tally.in_favour if vote.tally else 0, vote.lines
     if vote.passed is not None:
         return "passed" if vote.passed else "failed", vote.counts["for"], ()
-    lines = (Rated(it.name, "", it.counts, it.outcome == "elected") for it in vote.candidates)
+    lines = (
+        Rated(candidate.name, "", candidate.counts, candidate.outcome == "elected")
+        for candidate in vote.candidates
+    )
     return "counted", 0, tuple(lines)
 
 
@@ -155,9 +163,9 @@ def _candidates(
         yield from (line.name for line in lines)
         return
     mixed = not round_of(description)
-    for line, own in zip(lines, description.lines, strict=True):
-        again = f", {text(language, 'bulletin.round', number=own.round)}" if mixed else ""
-        yield f"{line.name}, {own.post}{again}"
+    for line, described in zip(lines, description.lines, strict=True):
+        again = f", {text(language, 'bulletin.round', number=described.round)}" if mixed else ""
+        yield f"{line.name}, {described.post}{again}"
 
 
 def _marks(language: str, line: Rated) -> Iterator[str]:

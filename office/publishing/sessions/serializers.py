@@ -1,7 +1,8 @@
-"""Copies what is public out of a strictly open account, field by field.
+"""Copies what is public out of a session's record, field by field.
 
-The account also holds what only minutes may tell: reasons for absence, written questions, the
-staff, the groups' discussions and annulled votes. What is not named here stays inside.
+The record is read without its closed parts, but still holds what only minutes may tell: reasons for
+absence, written questions, the staff, the groups' discussions and annulled votes. What is not named
+here is not published.
 """
 
 from __future__ import annotations
@@ -37,7 +38,10 @@ CAME = HERE | {AttendanceKind.LEFT_EARLY}
 
 
 class Telling:
-    """`names` lets votes show who chose what, where their own rule allows it too."""
+    """Builds the public form of one session.
+
+    `names` lets votes show who chose what, where their own rule allows it too.
+    """
 
     def __init__(self, account: Account, *, names: bool) -> None:
         self.account, self.export, self.names = account, account.export, names
@@ -59,7 +63,9 @@ class Telling:
     def session(self) -> public.Session:
         """Return all that the journal gives; the office's own papers are added to it."""
         session = self.export.session
-        questions = tuple(self._question(q) for q in self.export.questions if self._said(*q.asked))
+        questions = tuple(
+            self._question(q) for q in self.export.questions if self._speech_ids(*q.asked)
+        )
         votes = (self._vote(vote, vote.frozen) for vote in self.votes.values() if vote.frozen)
         return public.Session(
             id=self.account.session,
@@ -87,7 +93,9 @@ class Telling:
 
     def _item(self, item: ItemRecord) -> public.Item:
         votes = [
-            d.vote for d in self.account.decisions if d.item == item.id and d.vote in self.votes
+            decision.vote
+            for decision in self.account.decisions
+            if decision.item == item.id and decision.vote in self.votes
         ]
         return public.Item(
             session=self.account.session,
@@ -99,7 +107,7 @@ class Telling:
             stage=item.stage,
             state=item_state(self.export, item).value,
             presenter=self.account.name_of(item.presenter),
-            parent=self._named(item.parent),
+            parent=self._public_item(item.parent),
             minutes=item.minutes,
             started_at=_moment(item.started_at),
             vote=votes[-1] if votes else "",
@@ -109,7 +117,7 @@ class Telling:
         return public.Speech(
             session=self.account.session,
             id=speech.id,
-            item=self._named(speech.item),
+            item=self._public_item(speech.item),
             kind=speech.kind,
             sitting=self.account.by_number[int(speech.id)].sitting,
             speaker=self.account.name_of(speech.person),
@@ -121,7 +129,9 @@ class Telling:
         )
 
     def _vote(self, vote: VoteRecord, frozen: FrozenRecord) -> public.Vote:
-        own = (happening for happening in self.account.happenings if happening.vote == vote.id)
+        happenings = (
+            happening for happening in self.account.happenings if happening.vote == vote.id
+        )
         result, proven = vote.result, vote.result or vote.sheet
         replaced = tuple(
             _replaced(entry) for entry in self.export.votes if entry.id in vote.replaces
@@ -129,9 +139,9 @@ class Telling:
         return public.Vote(
             session=self.account.session,
             id=vote.id,
-            item=self._named(vote.item),
+            item=self._public_item(vote.item),
             title=vote.title,
-            sitting=next(entry.sitting for entry in own if entry.name == "VoteOpened"),
+            sitting=next(entry.sitting for entry in happenings if entry.name == "VoteOpened"),
             form=vote.form,
             at=to_local_time(vote.declared_at or vote.prepared_at),
             rule=vote.rule.name,
@@ -163,9 +173,10 @@ class Telling:
     def _description(self, vote: VoteRecord) -> Description | None:
         if not (description := self.account.descriptions.get(vote.id)):
             return None
-        return replace(description, items=tuple(filter(self._named, description.items)))
+        return replace(description, items=tuple(filter(self._public_item, description.items)))
 
     def _names(self, vote: VoteRecord, frozen: FrozenRecord) -> dict[str, str] | None:
+        """Return each delegate's choice by key, or None if the choices are not public."""
         if not self.names or vote.choices is None:
             return None
         chose = dict.fromkeys(frozen.roll or (), "not_voted")
@@ -176,10 +187,12 @@ class Telling:
         return {key: chose[person] for person, key in self.keys.items() if person in chose}
 
     def _unreached_names(self, vote: VoteRecord) -> dict[str, str]:
+        """Return by key why a delegate could not be reached, if the choices are public."""
         people = vote.unreached_people if self.names and vote.choices is not None else {}
         return {key: people[who].value for who, key in self.keys.items() if who in people}
 
     def _topics(self) -> Iterator[public.Topic]:
+        """Yield the groups of issues for questioning, with the offices that answer."""
         offices = {
             question.to: question.office
             if question.body in question.office
@@ -189,14 +202,14 @@ class Telling:
         for group in self.export.issue_groups:
             who = tuple(filter(None, (offices.get(p) or self._title(p) for p in group.respondents)))
             yield public.Topic(
-                id=group.id, title=group.title, item=self._named(group.item), respondents=who
+                id=group.id, title=group.title, item=self._public_item(group.item), respondents=who
             )
 
     def _question(self, question: QuestionRecord) -> public.Question:
         return public.Question(
             session=self.account.session,
             id=question.id,
-            item=self._named(question.item),
+            item=self._public_item(question.item),
             subject=question.topic,
             topic=next(
                 (group.id for group in self.export.issue_groups if group.id == question.group), ""
@@ -206,8 +219,8 @@ class Telling:
             delegate=self.keys.get(question.person, ""),
             office=question.office,
             body=question.body,
-            asked=self._said(*question.asked),
-            answered=self._said(*question.answered),
+            asked=self._speech_ids(*question.asked),
+            answered=self._speech_ids(*question.answered),
             answered_in_private=question.answered_aloud and not question.answered,
             partly_private=self._runs_into_private(question),
             in_writing=question.in_writing is not None,
@@ -217,9 +230,18 @@ class Telling:
 
     def _runs_into_private(self, question: QuestionRecord) -> bool:
         """Say whether the doors were closed at any time between a question and its item's end."""
-        asked = min(it.started_at for it in self.speeches if it.request in question.asked)
-        own = (entry for entry in self.account.happenings if entry.item == question.item)
-        ended = next((it.at for it in own if it.name == "ItemFinished" and it.at >= asked), None)
+        asked = min(
+            speech.started_at for speech in self.speeches if speech.request in question.asked
+        )
+        happenings = (entry for entry in self.account.happenings if entry.item == question.item)
+        ended = next(
+            (
+                event.at
+                for event in happenings
+                if event.name == "ItemFinished" and event.at >= asked
+            ),
+            None,
+        )
         return any(
             (stretch.until is None or asked < stretch.until)
             and (ended is None or stretch.since < ended)
@@ -227,10 +249,11 @@ class Telling:
             for stretch in sitting.private
         )
 
-    def _promises(self, questions: set[str]) -> Iterator[public.Promise]:
+    def _promises(self, questions: set[str]) -> Iterator[public.SpokenPromise]:
+        """Yield the promises that were made in a public speech."""
         for promise in self.export.promises:
-            if speeches := self._said(promise.answer):
-                yield public.Promise(
+            if speeches := self._speech_ids(promise.answer):
+                yield public.SpokenPromise(
                     id=promise.id,
                     question=promise.question if promise.question in questions else "",
                     speech=speeches[-1],
@@ -241,6 +264,7 @@ class Telling:
                 )
 
     def _delegates(self) -> Iterator[public.Delegate]:
+        """Yield each delegate with their attendance at the sittings held in public."""
         sittings = [
             sitting
             for sitting in self.export.sittings
@@ -255,23 +279,25 @@ class Telling:
         )
         listed = Counter(person for sitting in sittings for person in rolls[sitting.id].delegates)
         for person, key in self.keys.items():
-            it = self.account.people[person]
+            member = self.account.people[person]
             constituency = self.account.constituencies.get(person)
             yield public.Delegate(
                 key=key,
-                name=it.name,
-                title=it.title,
+                name=member.name,
+                title=member.title,
                 group=self._group(person),
                 attended=came[person],
                 sittings=listed[person],
-                in_office=it.mandate or person in self.account.suspended,
+                in_office=member.mandate or person in self.account.suspended,
                 constituency=(constituency,) if constituency else (),
             )
 
-    def _said(self, *requests: str) -> tuple[str, ...]:
+    def _speech_ids(self, *requests: str) -> tuple[str, ...]:
+        """Return the ids of the public speeches that were made on some requests to speak."""
         return tuple(speech.id for speech in self.speeches if speech.request in requests)
 
-    def _named(self, item: str | None) -> str:
+    def _public_item(self, item: str | None) -> str:
+        """Return an item's id if the item is public, else ""."""
         return item if item in self.items else ""
 
     def _title(self, person: str) -> str:
@@ -300,7 +326,7 @@ def _sitting(sitting: SittingRecord) -> public.Sitting:
 
 
 def _is_closed(sitting: SittingRecord) -> bool:
-    """Say whether no part of it is open to the public."""
+    """Return whether a sitting was closed to the public from its opening."""
     return sitting.closed and all(stretch.since == sitting.opened_at for stretch in sitting.private)
 
 
@@ -314,6 +340,7 @@ def _replaced(vote: VoteRecord) -> Replaced:
 
 
 def _counts(vote: VoteRecord, frozen: FrozenRecord) -> dict[str, int]:
+    """Return a vote's count for each choice; nothing for a ballot on persons."""
     if vote.sheet or not (tally := vote.tally):
         return {}
     not_voted = tally.not_voted - vote.unissued
@@ -323,6 +350,7 @@ def _counts(vote: VoteRecord, frozen: FrozenRecord) -> dict[str, int]:
 
 
 def _papers(vote: VoteRecord) -> dict[str, int]:
+    """Return how many ballot papers were issued, returned, valid and invalid."""
     if not (sheet := vote.sheet):
         return {}
     payload = {

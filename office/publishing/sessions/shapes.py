@@ -16,7 +16,7 @@ from hub.meeting.votes.descriptions import Description
 CHOICES = ("for", "against", "abstain", "not_voted", "absent")  # in the legal order
 
 
-class Notice(Struct, frozen=True, kw_only=True):
+class ConveningNotice(Struct, frozen=True, kw_only=True):
     """The convening notice as it went out."""
 
     number: str
@@ -58,7 +58,7 @@ class Item(Struct, frozen=True, kw_only=True):
         return f"/sessions/{self.session}#item-{self.id}"
 
 
-class Document(Struct, frozen=True, kw_only=True):
+class PublishedDocument(Struct, frozen=True, kw_only=True):
     session: int
     id: int  # of the document's version
     item: str  # empty for the session as a whole
@@ -212,7 +212,7 @@ class Question(Struct, frozen=True, kw_only=True):
         return f"/sessions/{self.session}/questioning#question-{self.id}"
 
 
-class Promise(Struct, frozen=True, kw_only=True):
+class SpokenPromise(Struct, frozen=True, kw_only=True):
     """A promise as it was made in the hall."""
 
     id: str
@@ -247,6 +247,8 @@ class Minutes(Struct, frozen=True):
 
 
 class Session(Struct, frozen=True, kw_only=True, dict=True):
+    """A session as its edition stores it."""
+
     id: int
     name: str
     council: str
@@ -259,15 +261,15 @@ class Session(Struct, frozen=True, kw_only=True, dict=True):
     stage: Stage
     mark: str = ""  # says that it is a demonstration
     body: str = ""  # that held it, unless it is the council's
-    notice: Notice | None = None
+    notice: ConveningNotice | None = None
     sittings: tuple[Sitting, ...] = ()
     agenda: tuple[Item, ...] = ()
-    documents: tuple[Document, ...] = ()
+    documents: tuple[PublishedDocument, ...] = ()
     speeches: tuple[Speech, ...] = ()
     votes: tuple[Vote, ...] = ()
     topics: tuple[Topic, ...] = ()
     questions: tuple[Question, ...] = ()
-    promises: tuple[Promise, ...] = ()
+    promises: tuple[SpokenPromise, ...] = ()
     delegates: tuple[Delegate, ...] = ()  # by group, then given name
     minutes: Minutes | None = None
     version: int = 0  # this and the rest are set on reading
@@ -291,7 +293,7 @@ class Session(Struct, frozen=True, kw_only=True, dict=True):
 
     @cached_property
     def document_ids(self) -> set[int]:
-        """With those that its documents replace."""
+        """The ids of its documents, and of the earlier versions that they replace."""
         return {id for document in self.documents for id in (document.id, *document.replaces)}
 
     @cached_property

@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from sqlalchemy import select
 
+from office.kit.database.records import fetch_all
 from office.publishing import editions
-from office.publishing.editions import HEADS, State
+from office.publishing.editions import HEADS, EditionHead, State
 from office.publishing.promises.shapes import PROMISES
 from office.publishing.sessions import public
 from office.publishing.sessions.public import SESSIONS, Session
@@ -16,15 +17,24 @@ from office.publishing.tables import editions as stored
 if TYPE_CHECKING:
     from collections.abc import Collection
 
-    from sqlalchemy import Connection, Row
+    from sqlalchemy import Connection
 
     from office.kit.changes import Change
 
 _PUBLISHED = HEADS.where(stored.c.state == State.PUBLISHED)
 
 
-def going_along(connection: Connection, before: Session, after: Session) -> list[Row[Any]]:
-    """Return what was published by itself of the items and promises that a new version drops."""
+class _HeadWithItems(EditionHead, frozen=True):
+    items: list[tuple[int, str]]  # session and agenda item, as JSON arrays
+
+
+def dependent_editions(
+    connection: Connection, before: Session, after: Session
+) -> list[EditionHead]:
+    """Return the other editions that must leave the portal with a session's new version.
+
+    They are those about the items and promises that the new version drops.
+    """
     items = {(before.id, item.id) for item in before.agenda if item.id not in after.item_by_id}
     promised = {promise.id for promise in before.promises} - {
         promise.id for promise in after.promises
@@ -32,25 +42,30 @@ def going_along(connection: Connection, before: Session, after: Session) -> list
     keys = {(PROMISES, f"{before.id}-{id}") for id in promised}
     others = _PUBLISHED.where(stored.c.kind != SESSIONS).add_columns(stored.c["items"])
     return [
-        row
-        for row in connection.execute(others)
-        if (row.kind, row.key) in keys or not items.isdisjoint(map(tuple, row[-1]))
+        head
+        for head in fetch_all(connection, _HeadWithItems, others)
+        if (head.kind, head.key) in keys or not items.isdisjoint(map(tuple, head.items))
     ]
 
 
-def release_session(tx: Change, head: Row[Any], session: Session, shows_at: int) -> None:
+def release_session(tx: Change, head: EditionHead, session: Session, shows_at: int) -> None:
+    """Publish a session's prepared edition, and withdraw the editions about what it drops."""
     if before := public.session(tx.connection, session.id, tx.now):
-        for row in going_along(tx.connection, before, session):
-            editions.withdraw(tx, row.kind, row.key)
+        for dependent in dependent_editions(tx.connection, before, session):
+            editions.withdraw(tx, dependent.kind, dependent.key)
     editions.release(tx, head, shows_at)
 
 
-def withdraw_abridged(tx: Change, doomed: Collection[int]) -> None:
-    """Before a newest version is erased, withdraw those in which it holds something back."""
+def withdraw_abridged(tx: Change, to_erase: Collection[int]) -> None:
+    """Withdraw a session's earlier versions that its newest one abridges, before that is erased.
+
+    Otherwise what the newest has taken off would be public again.
+    """
     query = select(*stored.c["key", "version"]).filter_by(kind=SESSIONS)
-    for key, version in tx.connection.execute(query.where(stored.c.id.in_(doomed))).all():
+    for key, version in tx.connection.execute(query.where(stored.c.id.in_(to_erase))).all():
         shown = list(editions.versions(tx.connection, SESSIONS, key, tx.now))
-        for number in shown[:-1] if shown[-1:] == [version] else ():
+        is_newest = shown[-1:] == [version]
+        for number in shown[:-1] if is_newest else ():
             if (session := public.session(tx.connection, key, tx.now, number)) and session.abridged:
                 which = editions.edition_condition(SESSIONS, key) & (stored.c.version == number)
                 editions.mark(tx, which, State.WITHDRAWN)

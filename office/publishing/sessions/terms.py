@@ -13,10 +13,12 @@ class TermRecord:
     def __init__(self, term: str, sessions: Sequence[Session] = ()) -> None:
         self.term, self.sessions = term, sessions
         self.attended, self.sittings = Counter[str](), Counter[str]()
-        for delegate in (it for session in sessions for it in session.delegates):
+        for delegate in (delegate for session in sessions for delegate in session.delegates):
             self.attended[delegate.key] += delegate.attended
             self.sittings[delegate.key] += delegate.sittings
-        self.speeches = Counter(it.delegate for session in sessions for it in session.speeches)
+        self.speeches = Counter(
+            speech.delegate for session in sessions for speech in session.speeches
+        )
         votes = (vote for session in sessions for vote in session.votes)
         self.votes = Counter(key for vote in votes for key in vote.names or ())
 
@@ -28,24 +30,34 @@ class TermRecord:
 def by_term(published: Sequence[Session]) -> list[TermRecord]:
     """Return the terms, the latest first. A session that states none is of the one before it."""
     stated = [session.term for session in published if any(parse_term(session.term))]
-    term = stated[-1] if stated else next((it.term for it in published if it.term), "")
+    term = (
+        stated[-1] if stated else next((session.term for session in published if session.term), "")
+    )
     terms: dict[str, list[Session]] = {}
     for session in reversed(published):
         if any(parse_term(session.term)):
-            term = next((it for it in terms if is_same_term(it, session.term)), session.term)
+            term = next(
+                (known for known in terms if is_same_term(known, session.term)), session.term
+            )
         terms.setdefault(term, []).insert(0, session)
     return [TermRecord(term, sessions) for term, sessions in reversed(terms.items())]
 
 
 def record_of(terms: Sequence[TermRecord], term: str) -> TermRecord:
     """Return a term's record, which is empty until a session of it is published."""
-    sessions = next((it.sessions for it in terms if is_same_term(it.term, term)), ())
+    sessions = next((record.sessions for record in terms if is_same_term(record.term, term)), ())
     return TermRecord(term, sessions)
 
 
-def terms_of(terms: Sequence[TermRecord], current: TermRecord, who: Delegate) -> list[TermRecord]:
+def terms_of(
+    terms: Sequence[TermRecord], current: TermRecord, delegate: Delegate
+) -> list[TermRecord]:
     """Return the terms in which somebody has served, the latest first."""
-    if not who.in_office:
-        return [it for it in terms if it.lists(who.key)]
-    earlier = (it for it in terms if it.lists(who.key) and it.sessions is not current.sessions)
+    if not delegate.in_office:
+        return [record for record in terms if record.lists(delegate.key)]
+    earlier = (
+        record
+        for record in terms
+        if record.lists(delegate.key) and record.sessions is not current.sessions
+    )
     return [current, *earlier]

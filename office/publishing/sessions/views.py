@@ -18,6 +18,7 @@ from office.convening.queries import agenda_of
 from office.documents.redaction.remarks import still_hides
 from office.documents.rules import State
 from office.kit.changes import change
+from office.kit.database.records import fetch_all
 from office.kit.formats import parse_id
 from office.kit.jobs import enqueue
 from office.kit.jobs.display import describe
@@ -25,9 +26,16 @@ from office.kit.jobs.queue import latest_job
 from office.kit.jobs.tables import ACTIVE, jobs
 from office.kit.rendering import render
 from office.publishing import editions
+from office.publishing.editions import EditionHead
 from office.publishing.kinds import Kind, Offer
 from office.publishing.panel import about, hour_of
-from office.publishing.sessions.choices import Choice, on_offer, proposed_choice, signed_resolutions
+from office.publishing.sessions.choices import (
+    Choice,
+    OfferedVersion,
+    on_offer,
+    proposed_choice,
+    signed_resolutions,
+)
 from office.publishing.sessions.file_notes import file_notes
 from office.publishing.sessions.jobs import PREPARE, PrepareArgs, page_of
 from office.publishing.sessions.meeting_papers import issued_papers
@@ -38,7 +46,7 @@ from office.publishing.sessions.resolutions import (
     ticked_resolutions,
 )
 from office.publishing.sessions.tables import choices
-from office.publishing.sessions.takedown import going_along, release_session
+from office.publishing.sessions.takedown import dependent_editions, release_session
 from office.publishing.sessions.today import behind
 from office.publishing.views import take_down
 from office.session.access import accessible_sessions, get_session
@@ -46,7 +54,7 @@ from office.session.access import accessible_sessions, get_session
 if TYPE_CHECKING:
     from collections.abc import Iterator
 
-    from sqlalchemy import Connection, Row
+    from sqlalchemy import Connection
     from starlette.responses import Response
 
     from hub.web.requests import PageRequest
@@ -55,13 +63,14 @@ if TYPE_CHECKING:
 
 
 def choose(request: PageRequest) -> Response:
+    """Show the form on which the clerk ticks what of a session is to be public."""
     context = get_session(request)
     with request.site.office.connect() as connection:
-        papers: dict[str, list[Row[Any]]] = {}
-        for row in on_offer(connection, context.number):
-            papers.setdefault(row.item, []).append(row)
-        lines = _lines(connection, context)
-        values = _values(connection, request, context)
+        papers: dict[str, list[OfferedVersion]] = {}
+        for version in on_offer(connection, context.number):
+            papers.setdefault(version.item, []).append(version)
+        lines = _agenda_lines(connection, context)
+        values = _page_values(connection, request, context)
         issued = issued_papers(connection, context.number)
         values["unshared"] = [paper for paper in issued if paper.copy != State.ISSUED]
         values["has_preview"] = bool(_prepared(connection, context))
@@ -73,10 +82,13 @@ def _proposed(connection: Connection, context: SessionContext) -> Choice:
 
 
 def _chosen(connection: Connection, request: PageRequest, context: SessionContext) -> Choice:
-    """An item that the form did not show is left out, as one that was not ticked."""
+    """Return the choice that the form has sent.
+
+    An item that the form did not show is left out, as one that was not ticked.
+    """
     if "proposed" in request.form:  # as if the form were sent unchanged
         choice = _proposed(connection, context)
-        shown = {line.item for line in _lines(connection, context) if not line.secret}
+        shown = {line.item for line in _agenda_lines(connection, context) if not line.secret}
         return replace(choice, without=choice.without | (set(context.meeting.agenda) - shown))
     documents = frozenset(map(parse_id, request.form_lists.get("document", ())))
     return Choice(
@@ -91,6 +103,7 @@ def _chosen(connection: Connection, request: PageRequest, context: SessionContex
 
 
 def prepare(request: PageRequest) -> Response:
+    """Queue the job that prepares the chosen edition, in place of any earlier one."""
     context = get_session(request)
     with write(request.site.office) as connection:
         choice = _chosen(connection, request, context)
@@ -104,11 +117,12 @@ def prepare(request: PageRequest) -> Response:
 
 
 def preview(request: PageRequest, error: UserError | None = None) -> Response:
+    """Show the prepared edition and what it would take off, or the job that still makes it."""
     context = get_session(request)
     with request.site.office.connect() as connection:
         ready = editions.opened(connection, _prepared(connection, context), Session)
         job = latest_job(connection, PREPARE, session=context.number)
-        values = _values(connection, request, context)
+        values = _page_values(connection, request, context)
         public = session(connection, context.number, request.now)
         if ready:
             ticked = ticked_resolutions(connection, ready[0].content, request.now)
@@ -117,7 +131,8 @@ def preview(request: PageRequest, error: UserError | None = None) -> Response:
         if public and ready:
             new = ready[0].content
             along = (
-                (f"outcomes.{row.kind}", row.title) for row in going_along(connection, public, new)
+                (f"outcomes.{row.kind}", row.title)
+                for row in dependent_editions(connection, public, new)
             )
             values["left_out"] = [*_left_out(public, new, request.user.language), *along]
     making = describe(request, job) if job and job.state != "done" and not ready else None
@@ -126,6 +141,7 @@ def preview(request: PageRequest, error: UserError | None = None) -> Response:
 
 
 def publish(request: PageRequest) -> Response:
+    """Publish the prepared edition that the clerk has read, with its ticked resolutions."""
     context = get_session(request)
     try:
         with change(request.site.office, request.acting_user, request.now) as tx:
@@ -139,7 +155,10 @@ def publish(request: PageRequest) -> Response:
 
 
 def withdraw(request: PageRequest) -> Response:
-    """A body's own secretary needs no role on the council for this."""
+    """Take a session off the portal.
+
+    A body's own secretary needs no role on the council for this.
+    """
     context = get_session(request)
     take_down(request, SESSIONS, str(context.number))
     return request.redirect(page_of(context.number))
@@ -155,26 +174,30 @@ def meeting_access(request: PageRequest, subject: str) -> dict[str, object]:
 
 def _as_seen(
     connection: Connection, request: PageRequest, context: SessionContext
-) -> tuple[Row[Any], Session]:
+) -> tuple[EditionHead, Session]:
     """Return the prepared edition if it is the one that was read, and all of it still holds."""
     heads = _prepared(connection, context)
     if not heads or heads[0].digest != request.form.get("seen"):
         raise UserError("publishing.preview_gone")
-    it = editions.opened(connection, heads, Session)[0].content
+    edition = editions.opened(connection, heads, Session)[0].content
     papers = on_offer(connection, context.number)
     offered = {paper.id: paper.file for paper in papers if not still_hides(paper.remarks)}
-    closed = {line.item for line in _lines(connection, context) if line.secret}
+    closed = {line.item for line in _agenda_lines(connection, context) if line.secret}
     outdated = [
-        *(document.title for document in it.documents if offered.get(document.id) != document.file),
-        *(vote.title for vote in it.votes if not results_of(context.meeting).counts(vote.id)),
-        *(item.title for item in it.agenda if item.id in closed),
+        *(
+            document.title
+            for document in edition.documents
+            if offered.get(document.id) != document.file
+        ),
+        *(vote.title for vote in edition.votes if not results_of(context.meeting).counts(vote.id)),
+        *(item.title for item in edition.agenda if item.id in closed),
     ]
     if outdated:
         raise UserError("publishing.outdated", title=outdated[0])
-    return heads[0], it
+    return heads[0], edition
 
 
-def _lines(connection: Connection, context: SessionContext) -> tuple[AgendaLine, ...]:
+def _agenda_lines(connection: Connection, context: SessionContext) -> tuple[AgendaLine, ...]:
     """Return the agenda with its dropped items too: they may have been debated and voted on."""
     items = {
         id: replace(item, stage=ItemStage.FINISHED) if item.stage is ItemStage.DROPPED else item
@@ -187,13 +210,11 @@ def _left_out(public: Session, new: Session, language: str) -> Iterator[tuple[st
     """Name what the public version has and the new one lacks, each after the key of its kind."""
     if any(vote.names for vote in public.votes) and not any(vote.names for vote in new.votes):
         yield "publishing.part_votes", text(language, "publishing.with_names")
-    if any(speech.clip for speech in public.speeches) and not any(
-        speech.clip for speech in new.speeches
-    ):
+    had_sound = any(speech.clip for speech in public.speeches)
+    if had_sound and not any(speech.clip for speech in new.speeches):
         yield "publishing.part_speeches", text(language, "publishing.with_sound")
-    if {speech.id for speech in public.speeches if speech.text} & {
-        speech.id for speech in new.speeches if not speech.text
-    }:
+    had_text = {speech.id for speech in public.speeches if speech.text}
+    if any(speech.id in had_text and not speech.text for speech in new.speeches):
         yield "publishing.part_speeches", text(language, "publishing.with_unchecked")
     if public.minutes and not new.minutes:
         yield "publishing.part_documents", text(language, "publishing.with_minutes")
@@ -205,20 +226,25 @@ def _left_out(public: Session, new: Session, language: str) -> Iterator[tuple[st
             yield "publishing.part_documents", " · ".join(filter(None, (paper.number, paper.title)))
 
 
-def _prepared(connection: Connection, context: SessionContext) -> list[Row[Any]]:
+def _prepared(connection: Connection, context: SessionContext) -> list[EditionHead]:
     condition = editions.prepared(SESSIONS, str(context.number))
-    return list(connection.execute(editions.HEADS.where(condition)))
+    return fetch_all(connection, EditionHead, editions.HEADS.where(condition))
 
 
-def _values(
+def _page_values(
     connection: Connection, request: PageRequest, context: SessionContext
 ) -> dict[str, Any]:
+    """Return the values that the pages for choosing and previewing share."""
     public = session(connection, context.number, request.now)
     annulled = [context.meeting.votes[id].title for id in public.annulled] if public else []
     offer = _offer(context.number, context.meeting.session.name, is_behind=bool(annulled))
-    own = {"held": context, "choice": _proposed(connection, context), "annulled": annulled}
-    own["notes"] = file_notes(connection, on_offer(connection, context.number))
-    values = own | about(connection, request, KIND, offer)
+    choices_shown = {
+        "held": context,
+        "choice": _proposed(connection, context),
+        "annulled": annulled,
+    }
+    choices_shown["notes"] = file_notes(connection, on_offer(connection, context.number))
+    values = choices_shown | about(connection, request, KIND, offer)
     if context.meeting.host:
         values |= {"address": offer.page, "of_a_body": True}
     return values
@@ -230,6 +256,7 @@ def _offer(number: int, name: str, *, is_behind: bool) -> Offer:
 
 
 def _offers(request: PageRequest) -> Iterator[Offer]:
+    """Yield the sessions that the user may publish, the latest first."""
     outlines = known_outlines(request.site, request.user)
     with request.site.office.connect() as connection:
         late = behind(connection, request.now)

@@ -13,7 +13,7 @@ WEEKS = "weeks"
 
 
 class Line(Struct, frozen=True, kw_only=True):
-    """Editions store it: a new field needs a default."""
+    """One entry of a week's schedule. Editions store it: a new field needs a default."""
 
     choice: int  # the row that made it public
     day: date

@@ -92,10 +92,10 @@ def _report(papers: Papers) -> list[str]:
         switches.save(tx, switches.Switches(takes_reports=True))
         save(tx, name="HĐND tỉnh", emblem=photo)
         made = [intake.receive(tx, seal, intake.Report(key=it * 32, **told)) for it in "ab"]
-        cases.amend(tx, made[0]["id"], title="Ổ gà", public=True)
-        cases.amend(tx, made[1]["id"], title="Ổ gà zzchuaduyet")
-        intake.add_photos(tx, made[0]["id"], (photo,), covered=photo)
-    return [it["code"] for it in made]
+        cases.amend(tx, made[0].id, title="Ổ gà", public=True)
+        cases.amend(tx, made[1].id, title="Ổ gà zzchuaduyet")
+        intake.add_photos(tx, made[0].id, (photo,), covered=photo)
+    return [it.code for it in made]
 
 
 def give_tasks(papers: Papers, title: str) -> None:
