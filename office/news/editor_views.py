@@ -42,15 +42,15 @@ def new(request: PageRequest) -> Response:
     if id := save_form(request, lambda _: build(), save):
         return request.redirect(f"{PATH}/{id}")
     action = f"{PATH}/new?kind={kind}"
-    return render_form(request, build(), "news/edit.html", action=action, kind=kind, row=None)
+    return render_form(request, build(), "news/edit.html", action=action, kind=kind, draft=None)
 
 
 def edit(request: PageRequest) -> Response:
     id = parse_id(request.path["id"])
 
     def build(connection: Connection) -> Form:
-        row = get_draft(connection, id)
-        return FORMS[row.kind](request.user.language, request.form or None, row._mapping)
+        draft = get_draft(connection, id)
+        return FORMS[draft.kind](request.user.language, request.form or None, draft.as_dict())
 
     def save(tx: Change, form: Form) -> int:
         operations.edit(tx, get_draft(tx.connection, id), form.data)
@@ -59,12 +59,13 @@ def edit(request: PageRequest) -> Response:
     if save_form(request, build, save):
         return request.redirect(f"{PATH}/{id}")
     with request.site.office.connect() as connection:
-        form, row = build(connection), get_draft(connection, id)
+        form, draft = build(connection), get_draft(connection, id)
     action = f"{PATH}/{id}/edit"
-    return render_form(request, form, "news/edit.html", action=action, kind=row.kind, row=row)
+    return render_form(request, form, "news/edit.html", action=action, kind=draft.kind, draft=draft)
 
 
 def paste(request: PageRequest) -> Response:
+    """Return pasted HTML cleaned for the editor, with a message about what was left out."""
     source = request.form.get("html", "")
     if len(source) > LONGEST_SOURCE:
         return refuse_as_json(request, UserError("news.too_long"))
@@ -77,6 +78,7 @@ def paste(request: PageRequest) -> Response:
 
 
 def add_photo(request: PageRequest) -> Response:
+    """Store an uploaded photo, and return its address for the editor."""
     try:
         resized = apart(Resized, resize, request.upload.content if request.upload else b"")
         file = save_photo(request.site.office, request.site.auth.settings, resized, request.now)
@@ -86,6 +88,7 @@ def add_photo(request: PageRequest) -> Response:
 
 
 def photo(request: PageRequest) -> Response:
+    """Send an uploaded photo. No other stored file is served here."""
     file = request.path["file"].replace("\0", "")
     with request.site.office.connect() as connection:
         or_404(read_photos(connection, {file: ""}).get(file))

@@ -10,6 +10,7 @@ from office.publishing.sessions.public import sessions
 
 
 def _follow_sittings(job: Job) -> None:
+    """Draft an article for each new published sitting, and flag the annulled results."""
     with job.office.connect() as connection:
         sessions(connection, job.now)  # decodes them before the lock is taken
     with write(job.office) as connection:

@@ -118,12 +118,10 @@ def display(
 
 
 def _check_attribute(tag: str, name: str, value: str) -> str | None:
+    """Return the value that an attribute keeps, or None to drop the attribute."""
     if name in ("colspan", "rowspan", "start"):
-        return (
-            value
-            if re.fullmatch(r"[1-9][0-9]?" if "span" in name else "[0-9]{1,4}", value)
-            else None
-        )
+        allowed = "[1-9][0-9]?" if "span" in name else "[0-9]{1,4}"
+        return value if re.fullmatch(allowed, value) else None
     if name == "data-level":
         return value if re.fullmatch("[2-9]", value) else None
     if name == "href":
@@ -133,6 +131,7 @@ def _check_attribute(tag: str, name: str, value: str) -> str | None:
 
 
 def _drop_empty(body: HtmlElement) -> None:
+    """Remove foreign pictures, links without an address, and blocks without content."""
     for image in list(body.iter("img")):
         if not _PHOTO.fullmatch(image.get("src", "")):
             image.drop_tree()
@@ -161,6 +160,7 @@ def _parse(html: str) -> HtmlElement:
 
 
 def _serialize(body: HtmlElement) -> str:
+    """Return the HTML inside an element."""
     from lxml.html import tostring
 
     return escape(body.text or "") + "".join(tostring(child, encoding="unicode") for child in body)

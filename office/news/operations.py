@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from sqlalchemy import select
 
@@ -12,7 +12,7 @@ from office.kit.notices import notify
 from office.kit.rights.departures import owner_or_clerks
 from office.news.public import PAGES
 from office.news.queries import PATH, article_of, edition_key, edition_of, is_on_portal
-from office.news.tables import State, drafts
+from office.news.tables import ArticleDraft, State, drafts
 from office.publishing import editions
 from office.publishing.secrecy import refuse_secrets
 from office.record.transcripts.erasure import OVERWRITE
@@ -20,7 +20,7 @@ from office.record.transcripts.erasure import OVERWRITE
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterable, Mapping
 
-    from sqlalchemy import Connection, Row
+    from sqlalchemy import Connection
 
     from office.kit.changes import Change
 
@@ -39,60 +39,72 @@ def update(connection: Connection, id: int, **values: object) -> None:
     connection.execute(drafts.update().filter_by(id=id).values(values))
 
 
-def edit(tx: Change, row: Row[Any], values: Mapping[str, object]) -> None:
-    """A changed text needs approval again. The portal keeps what was approved before."""
-    if any(row._mapping[name] != value for name, value in values.items()):
+def edit(tx: Change, draft: ArticleDraft, values: Mapping[str, object]) -> None:
+    """Save changes to a working copy.
+
+    A changed text needs approval again. The portal keeps what was approved before.
+    """
+    if any(getattr(draft, name) != value for name, value in values.items()):
         # The to-do for an annulled vote stays until the correction is sent for approval.
-        state = State.OUTDATED if row.state == State.OUTDATED else State.DRAFT
-        update(tx.connection, row.id, **values, state=state, editor=tx.by.actor, updated_at=tx.now)
+        state = State.OUTDATED if draft.state == State.OUTDATED else State.DRAFT
+        update(
+            tx.connection, draft.id, **values, state=state, editor=tx.by.actor, updated_at=tx.now
+        )
 
 
-def submit(tx: Change, row: Row[Any], publish_at: int, approvers: Iterable[str]) -> None:
-    if row.state == State.REVIEW:
+def submit(tx: Change, draft: ArticleDraft, publish_at: int, approvers: Iterable[str]) -> None:
+    """Send a working copy for approval, and notify the approvers."""
+    if draft.state == State.REVIEW:
         return
     update(
         tx.connection,
-        row.id,
+        draft.id,
         state=State.REVIEW,
         remark="",
-        editor=row.editor or tx.by.actor,
+        editor=draft.editor or tx.by.actor,
         publish_at=publish_at if publish_at > tx.now else None,
     )
     for person in approvers:
-        if person != row.editor:
-            notify(tx.connection, person, "news.notice_submitted", tx.now, link=f"{PATH}/{row.id}")
+        if person != draft.editor:
+            notify(
+                tx.connection, person, "news.notice_submitted", tx.now, link=f"{PATH}/{draft.id}"
+            )
 
 
-def send_back(tx: Change, row: Row[Any], remark: str) -> None:
-    if row.state == State.RETURNED and row.remark == remark:
+def send_back(tx: Change, draft: ArticleDraft, remark: str) -> None:
+    """Return a working copy to its editor with a remark."""
+    if draft.state == State.RETURNED and draft.remark == remark:
         return
-    if row.state != State.REVIEW:
+    if draft.state != State.REVIEW:
         raise UserError("news.not_in_review")
     if not remark:
         raise UserError("news.remark_needed")
-    update(tx.connection, row.id, state=State.RETURNED, remark=remark)
-    for person in owner_or_clerks(tx, row.editor):
-        notify(tx.connection, person, "news.notice_returned", tx.now, link=f"{PATH}/{row.id}")
+    update(tx.connection, draft.id, state=State.RETURNED, remark=remark)
+    for person in owner_or_clerks(tx, draft.editor):
+        notify(tx.connection, person, "news.notice_returned", tx.now, link=f"{PATH}/{draft.id}")
 
 
-def approve(tx: Change, row: Row[Any], shows_at: int = 0) -> None:
-    draft = edition_of(row, article_of(tx.connection, row))
-    refuse_secrets(tx.connection, draft)
-    editions.publish(tx, row.kind, edition_key(row), draft, shows_at)
-    update(tx.connection, row.id, state=State.APPROVED, remark="", publish_at=None)
+def approve(tx: Change, draft: ArticleDraft, shows_at: int = 0) -> None:
+    """Publish a working copy as a new edition, now or from `shows_at`."""
+    edition = edition_of(draft, article_of(tx.connection, draft))
+    refuse_secrets(tx.connection, edition)
+    editions.publish(tx, draft.kind, edition_key(draft), edition, shows_at)
+    update(tx.connection, draft.id, state=State.APPROVED, remark="", publish_at=None)
 
 
-def take_down(tx: Change, row: Row[Any], *, only_waiting: bool) -> None:
-    (editions.call_off if only_waiting else editions.withdraw)(tx, row.kind, edition_key(row))
-    if row.state in (State.APPROVED, State.OUTDATED):
-        update(tx.connection, row.id, state=State.DRAFT)
+def take_down(tx: Change, draft: ArticleDraft, *, only_waiting: bool) -> None:
+    """Withdraw an article from the portal, or only the version that waits for its hour."""
+    (editions.call_off if only_waiting else editions.withdraw)(tx, draft.kind, edition_key(draft))
+    if draft.state in (State.APPROVED, State.OUTDATED):
+        update(tx.connection, draft.id, state=State.DRAFT)
 
 
-def delete(tx: Change, row: Row[Any]) -> None:
-    if is_on_portal(tx.connection, row, tx.now):
+def delete(tx: Change, draft: ArticleDraft) -> None:
+    """Blank a working copy that is not on the portal."""
+    if is_on_portal(tx.connection, draft, tx.now):
         raise UserError("news.withdraw_first")
-    source = None if row.kind == PAGES else row.source  # a ready page is on offer again
-    update(tx.connection, row.id, **_BLANK, state=State.DELETED, source=source)
+    source = None if draft.kind == PAGES else draft.source  # a ready page is on offer again
+    update(tx.connection, draft.id, **_BLANK, state=State.DELETED, source=source)
 
 
 def on_made_secret(tx: Change, session: int, items: Collection[str]) -> None:

@@ -36,6 +36,7 @@ class _Item(NamedTuple):
 
 
 def keep_lists(document: HtmlElement) -> None:
+    """Turn each pasted list into an HTML list, or into paragraphs that begin with their labels."""
     for numbered in reversed(list(document.iter("ol"))):
         _label_html_list(numbered)
     for items in _word_lists(document):
@@ -47,7 +48,10 @@ def keep_lists(document: HtmlElement) -> None:
 
 
 def _word_lists(document: HtmlElement) -> list[list[_Item]]:
-    """Word writes a list as paragraphs, each with its level in a style and its label as text."""
+    """Return the items of each of Word's lists, and take their labels out of the document.
+
+    Word writes a list as paragraphs, each with its level in a style and its label as text.
+    """
     lists: list[list[_Item]] = []
     for paragraph in list(document.iter("p")):
         if not (level := _LEVEL.search(paragraph.get("style", ""))):
@@ -63,6 +67,7 @@ def _word_lists(document: HtmlElement) -> list[list[_Item]]:
 
 
 def _is_ordinary(items: list[_Item]) -> bool:
+    """Return whether a browser would give these items the same bullets and numbers."""
     expected: list[int | None] = []  # the next number at each level; None among bullets
     for item in items:
         if item.level > len(expected) + 1 or not (item.is_bullet or item.number):
@@ -74,6 +79,7 @@ def _is_ordinary(items: list[_Item]) -> bool:
 
 
 def _nest(items: list[_Item]) -> None:
+    """Move the items' paragraphs into nested `ol` and `ul` elements."""
     lists: list[HtmlElement] = []
     for item in items:
         del lists[item.level :]
@@ -87,6 +93,7 @@ def _nest(items: list[_Item]) -> None:
 
 
 def _write_label(item: _Item) -> None:
+    """Put an item's label before its text, and keep its level as an attribute."""
     label = "•" if item.label in ("o", gaps.SYMBOL) else item.label
     item.paragraph.text = f"{label} {item.paragraph.text or ''}"
     if item.level > 1:
@@ -111,6 +118,7 @@ def _label_html_list(numbered: HtmlElement) -> None:
 
 
 def _first_paragraph(entry: HtmlElement) -> HtmlElement:
+    """Return a list item's first paragraph, making one of its leading text if it has none."""
     if len(entry) and entry[0].tag == "p" and not (entry.text or "").strip():
         return entry[0]
     paragraph = Element("p")
@@ -122,6 +130,7 @@ def _first_paragraph(entry: HtmlElement) -> HtmlElement:
 
 
 def _series(element: HtmlElement) -> str:
+    """Return how a list counts, as "a", "A", "i" or "I"; empty if it does not say."""
     if match := _SERIES.search(element.get("style", "")):
         first = "i" if match[2] == "roman" else "a"
         return first.upper() if match[1] == "upper" else first

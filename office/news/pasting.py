@@ -42,6 +42,7 @@ _BLOCKS = ("p", "div", "h1", "h2", "h3", "h4", "h5", "h6", "ul", "ol", "table", 
 
 
 def simplify(document: HtmlElement) -> None:
+    """Rewrite a pasted document in place: drop hidden content, and turn styles into tags."""
     decode_fonts(document)
     _mark_equations(document)
     _drop_unseen(document)
@@ -54,6 +55,7 @@ def simplify(document: HtmlElement) -> None:
 
 
 def _style(element: HtmlElement) -> str:
+    """Return an element's inline style in lower case and without spaces."""
     return "".join(element.get("style", "").lower().split())
 
 
@@ -72,6 +74,7 @@ def _drop_unseen(document: HtmlElement) -> None:
 
 
 def _hidden_classes(document: HtmlElement) -> set[str]:
+    """Return the classes that the document's style sheets hide."""
     rules = ((name, "".join(body.lower().split())) for name, body in style_rules(document))
     matches = (_CLASS.search(name) for name, body in rules if _HIDING.search(body))
     return {match[1] for match in matches if match}
@@ -85,6 +88,7 @@ def _mark_equations(document: HtmlElement) -> None:
 
 
 def _translate_style(element: HtmlElement) -> None:
+    """Give an element the tags that mean what its style shows, such as `strong` for bold."""
     style = _style(element)
     element.tag = _RENAMED.get(element.tag, element.tag)
     if element.tag == "strong" and _NOT_BOLD.search(style):  # Google Docs wraps all in one

@@ -27,5 +27,8 @@ def other_editors(request: PageRequest) -> list[str]:
 
 
 def works_alone(request: PageRequest) -> bool:
-    """An office's only editor approves their own articles, or nothing would ever be published."""
+    """Return whether the user is the office's only editor.
+
+    They then approve their own articles, or nothing would ever be published.
+    """
     return request.user.may(EDITORS) and not other_editors(request)

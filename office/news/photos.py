@@ -40,6 +40,7 @@ def resize(content: bytes) -> Resized:
 
 
 def save_photo(office: Engine, settings: Settings, resized: Resized, now: int) -> str:
+    """Store both sizes of a photo, and return the larger one's digest."""
     require_quota(settings, len(resized[0]) + len(resized[1]))
     file, small = (save_file(office, settings, io.BytesIO(jpeg), now) for jpeg in resized[:2])
     row = {"file": file, "small": small, "width": resized[2], "height": resized[3]}
@@ -50,7 +51,10 @@ def save_photo(office: Engine, settings: Settings, resized: Resized, now: int) -
 
 
 def read_photos(connection: Connection, described: Mapping[str, str]) -> dict[str, Photo]:
-    """Return those among some files that were uploaded as photos: no other may be published."""
+    """Return the uploaded photos among some files, which are given with their descriptions.
+
+    No other file may be published.
+    """
     query = select(*photos.c["file", "small", "width", "height"])
     found = {
         row.file: Photo(**row._mapping, alt=described[row.file])
@@ -61,6 +65,9 @@ def read_photos(connection: Connection, described: Mapping[str, str]) -> dict[st
 
 
 def forget_unused(connection: Connection, added_before: int) -> None:
-    """Editions keep their own photos. The kit deletes the files of the others in time."""
+    """Delete the old photos that no working copy uses.
+
+    Editions keep their own photos. The kit deletes the files of the others in time.
+    """
     in_use = exists().where(drafts.c.body.contains(photos.c.file))
     connection.execute(photos.delete().where(photos.c.added_at <= added_before, ~in_use))

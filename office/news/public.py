@@ -12,6 +12,7 @@ from msgspec.structs import replace
 from sqlalchemy import func, select
 
 from hub.clock import localtime
+from office.kit.database.records import fetch_all
 from office.publishing import editions
 from office.publishing.tables import editions as stored
 
@@ -27,6 +28,10 @@ CATEGORIES = ("sessions", "standing", "supervision", "voters", "notices", "other
 DESCRIPTION_LENGTH = 200
 # A line that ends as a sentence does, or is too long for a heading. "Kính gửi:" is no sentence.
 _PROSE = re.compile(r"^(?!Kính gửi)(?:.*[.!?…:;][\"”]?$|.{200})", re.MULTILINE)
+
+
+class _HeadWithFirstTime(editions.EditionHead, frozen=True):
+    since: int  # when its first version appeared
 
 
 class Photo(Struct, frozen=True, kw_only=True):
@@ -76,6 +81,7 @@ def photo_path(kind: str, key: str, file: str) -> str:
 
 
 def key_of(slug: str) -> str:
+    """Return the edition's key, with which a slug ends."""
     return slug.rpartition("-")[2]
 
 
@@ -97,7 +103,10 @@ def article(connection: Connection, kind: str, slug: str, now: int) -> Article |
 def _published(
     connection: Connection, which: ColumnElement[bool], now: int, limit: int | None = None
 ) -> list[Article]:
-    """Return the newest public version of each, in one query once they are decoded."""
+    """Return the newest public version of each matching article, the latest article first.
+
+    Once their content is decoded, this takes one query.
+    """
     shown = (
         select(func.max(stored.c.id).label("newest"), func.min(stored.c.id).label("oldest"))
         .add_columns(func.min(stored.c.shows_at).label("since"))
@@ -107,9 +116,11 @@ def _published(
     )
     query = editions.HEADS.add_columns(shown.c.since).join(shown, shown.c.newest == stored.c.id)
     query = query.order_by(shown.c.since.desc(), shown.c.oldest.desc()).limit(limit)
-    rows = connection.execute(query).all()
-    since = {row.key: row.since for row in rows}
+    heads = fetch_all(connection, _HeadWithFirstTime, query)
+    since = {head.key: head.since for head in heads}
     return [
-        replace(it.content, time=localtime(since[it.key]), updated=localtime(it.shows_at))
-        for it in editions.opened(connection, rows, Article)
+        replace(
+            edition.content, time=localtime(since[edition.key]), updated=localtime(edition.shows_at)
+        )
+        for edition in editions.opened(connection, heads, Article)
     ]

@@ -4,61 +4,92 @@ from __future__ import annotations
 
 import re
 from functools import partial
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
-from sqlalchemy import select
+from sqlalchemy import case, select
 
 from hub.clock import localtime
+from office.kit.database.records import Record, fetch_all, fetch_first
 from office.kit.shortcuts import or_404
 from office.kit.tables.words import normalize_text
 from office.news import markup
 from office.news.photos import read_photos
 from office.news.public import PAGES, Article, photo_path
-from office.news.tables import State, drafts
+from office.news.tables import ArticleDraft, State, drafts
 from office.publishing.editions import Draft
 from office.publishing.kinds import Offer
-from office.publishing.status import IN_ORDER, PublicationStatus
-from office.publishing.tables import editions
+from office.publishing.status import PublicationStatus, list_heads
 
 if TYPE_CHECKING:
-    from sqlalchemy import Connection, Row
+    from sqlalchemy import Connection
 
 PATH = "/office/news"
 SLUG_LENGTH = 70
 KEPT = drafts.c.state != State.DELETED
 
 
-def get_draft(connection: Connection, id: int) -> Row[Any]:
-    return or_404(connection.execute(select(drafts).where(KEPT, drafts.c.id == id)).first())
+class ListedDraft(Record, frozen=True):
+    """What the list shows of a working copy. It leaves out the long text."""
+
+    id: int
+    kind: str
+    source: str | None
+    state: str
+    title: str
+    category: str
+    updated_at: int
 
 
-def edition_key(row: Row[Any]) -> str:
-    """A ready page has the same key in every council, so that others can link to it."""
-    return str(row.source if row.kind == PAGES and row.source else row.id)
+def get_draft(connection: Connection, id: int) -> ArticleDraft:
+    """Return a working copy, or raise NotFound if it is missing or deleted."""
+    query = select(drafts).where(KEPT, drafts.c.id == id)
+    return or_404(fetch_first(connection, ArticleDraft, query))
 
 
-def article_of(connection: Connection, row: Row[Any]) -> Article:
-    key = edition_key(row)
-    words = "-".join(re.findall("[a-z0-9]+", normalize_text(row.title)))[:SLUG_LENGTH]
-    photos = read_photos(connection, markup.photo_files(row.body))
+def list_drafts(connection: Connection, kind: str) -> list[ListedDraft]:
+    """Return the working copies of a kind: the unapproved first, then the last changed."""
+    query = (
+        select(*drafts.c["id", "kind", "source", "state", "title", "category", "updated_at"])
+        .where(KEPT, drafts.c.kind == kind)
+        .order_by(case((drafts.c.state == State.APPROVED, 1), else_=0))
+        .order_by(drafts.c.updated_at.desc(), drafts.c.id.desc())
+    )
+    return fetch_all(connection, ListedDraft, query)
+
+
+def edition_key(draft: ArticleDraft | ListedDraft) -> str:
+    """Return the key under which a working copy is published.
+
+    A ready page has the same key in every council, so that others can link to it.
+    """
+    return str(draft.source if draft.kind == PAGES and draft.source else draft.id)
+
+
+def article_of(connection: Connection, draft: ArticleDraft) -> Article:
+    """Return a working copy as the portal would show it."""
+    key = edition_key(draft)
+    words = "-".join(re.findall("[a-z0-9]+", normalize_text(draft.title)))[:SLUG_LENGTH]
+    photos = read_photos(connection, markup.photo_files(draft.body))
     return Article(
-        kind=row.kind,
+        kind=draft.kind,
         slug=f"{words.rstrip('-')}-{key}".lstrip("-") if key.isdecimal() else key,
-        title=row.title,
-        summary=row.summary,
-        category=row.category,
-        html=markup.display(row.body, photos, partial(photo_path, row.kind, key)),
-        text="\n".join(markup.lines(row.body)),
+        title=draft.title,
+        summary=draft.summary,
+        category=draft.category,
+        html=markup.display(draft.body, photos, partial(photo_path, draft.kind, key)),
+        text="\n".join(markup.lines(draft.body)),
         photos=tuple(photos.values()),
     )
 
 
-def edition_of(row: Row[Any], article: Article) -> Draft:
+def edition_of(draft: ArticleDraft, article: Article) -> Draft:
+    """Return what publishing stores of an article, with the items and files that it uses."""
+    session = draft.session  # only a sitting's report has one, and agenda items
     return Draft(
-        title=row.title,
-        day=localtime(row.updated_at).date(),
+        title=draft.title,
+        day=localtime(draft.updated_at).date(),
         content=article,
-        items=[(row.session, item) for item in row.agenda_items],
+        items=[] if session is None else [(session, item) for item in draft.agenda_items],
         files=[file for photo in article.photos for file in (photo.file, photo.small)],
     )
 
@@ -69,12 +100,12 @@ def public_texts(article: Article) -> list[str]:
     return [article.title, article.summary, *article.text.splitlines(), *hidden]
 
 
-def offer_of(row: Row[Any], path: str = "") -> Offer:
-    return Offer(key=edition_key(row), title=row.title, path=path, page=f"{PATH}/{row.id}")
+def offer_of(draft: ArticleDraft | ListedDraft, path: str = "") -> Offer:
+    return Offer(key=edition_key(draft), title=draft.title, path=path, page=f"{PATH}/{draft.id}")
 
 
-def is_on_portal(connection: Connection, row: Row[Any], now: int) -> bool:
+def is_on_portal(connection: Connection, draft: ArticleDraft, now: int) -> bool:
     """Return whether some version is public or waits for its hour."""
-    own = IN_ORDER.where(editions.c.kind == row.kind, editions.c.key == edition_key(row))
-    status = PublicationStatus(offer_of(row), connection.execute(own).all(), now)
+    heads = list_heads(connection, draft.kind, edition_key(draft))
+    status = PublicationStatus(offer_of(draft), heads, now)
     return bool(status.public or status.waiting)

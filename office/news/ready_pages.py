@@ -19,6 +19,7 @@ if TYPE_CHECKING:
 
 
 def ready_page(connection: Connection, name: str, now: int) -> dict[str, str]:
+    """Return the title, summary and body of one of the `READY_PAGES`."""
     return {
         "title": words(f"news.ready_{name}"),
         "summary": words(f"news.summary_{name}"),
@@ -27,7 +28,10 @@ def ready_page(connection: Connection, name: str, now: int) -> dict[str, str]:
 
 
 def _bodies(connection: Connection, now: int) -> Iterator[str]:
-    """Only delegates are named, and only with their posts: staff hold no public office."""
+    """Yield the HTML of the page that lists the council's bodies and their members.
+
+    Only delegates are named, and only with their posts: staff hold no public office.
+    """
     today = localtime(now).date()
     delegates = delegates_on(connection, today)
     yield paragraph(words("news.bodies_intro"))
@@ -43,6 +47,7 @@ def _bodies(connection: Connection, now: int) -> Iterator[str]:
 
 
 def _reception(connection: Connection, now: int) -> Iterator[str]:
+    """Yield the HTML of the page on where citizens are received and what they should bring."""
     yield paragraph(words("news.reception_intro"))
     yield _address(connection)
     bring = ("identity", "papers", "group")
@@ -50,6 +55,7 @@ def _reception(connection: Connection, now: int) -> Iterator[str]:
 
 
 def _complaints(connection: Connection, now: int) -> Iterator[str]:
+    """Yield the HTML of the page on how to make a complaint or a denunciation."""
     points = {
         "complaint": ("what", "where", "when", "form", "next"),
         "denunciation": ("what", "form", "secret"),

@@ -32,6 +32,7 @@ TITLE_LENGTH = 200
 
 
 def prepare_drafts(connection: Connection, now: int) -> None:
+    """Draft an article for each recent public sitting that has ended and has none yet."""
     done = set(connection.scalars(select(drafts.c.source).where(drafts.c.session.is_not(None))))
     since = localtime(now) - RECENT
     for session in public.sessions(connection, now):
@@ -39,8 +40,10 @@ def prepare_drafts(connection: Connection, now: int) -> None:
             source = f"{session.id}:{sitting.id}"
             ended = sitting.stage is Stage.CLOSED and sitting.closed_at
             if ended and ended >= since and not sitting.closed and source not in done:
-                gone = public.overturned_votes(connection, session, now)
-                values = _report(session, sitting, f"{sitting.opened_at or ended:%d/%m/%Y}", gone)
+                overturned = public.overturned_votes(connection, session, now)
+                values = _report(
+                    session, sitting, f"{sitting.opened_at or ended:%d/%m/%Y}", overturned
+                )
                 create(connection, NEWS, now, source=source, state=State.PREPARED, **values)
 
 
@@ -66,18 +69,22 @@ def _corrected(
     """Replace the line of each overturned result. If an editor has reworded it, say so on top."""
     for vote in public.overturned_votes(connection, session, now):
         if vote.id in votes:
-            old = escape(_result(session, vote), quote=False)
-            new = escape(_result(session, vote, overturned=True), quote=False)
+            old = escape(_result_sentence(session, vote), quote=False)
+            new = escape(_result_sentence(session, vote, overturned=True), quote=False)
             body = body.replace(old, new, 1) if old in body else f"<p>{new}</p>{body}"
     return markup.clean(body)
 
 
-def _report(session: Session, sitting: Sitting, day: str, gone: list[Vote]) -> dict[str, object]:
+def _report(
+    session: Session, sitting: Sitting, day: str, overturned: list[Vote]
+) -> dict[str, object]:
+    """Return the column values of a sitting's article: attendance, items and results."""
     votes = [vote for vote in session.votes if vote.sitting == sitting.id]
-    told = sorted(
-        (*votes, *(vote for vote in gone if vote.sitting == sitting.id)), key=lambda vote: vote.at
+    reported = sorted(
+        (*votes, *(vote for vote in overturned if vote.sitting == sitting.id)),
+        key=lambda vote: vote.at,
     )
-    results = [_result(session, vote, overturned=vote in gone) for vote in told]
+    results = [_result_sentence(session, vote, overturned=vote in overturned) for vote in reported]
     items = [
         item
         for item in session.agenda
@@ -100,23 +107,26 @@ def _report(session: Session, sitting: Sitting, day: str, gone: list[Vote]) -> d
         "body": markup.clean("".join(body)),
         "session": session.id,
         "agenda_items": sorted(
-            {item.id for item in items} | {vote.item for vote in told} | _drafts(told)
+            {item.id for item in items} | {vote.item for vote in reported} | _draft_items(reported)
         ),
         "votes": [vote.id for vote in votes],
     }
 
 
-def _result(session: Session, vote: Vote, *, overturned: bool = False) -> str:
+def _result_sentence(session: Session, vote: Vote, *, overturned: bool = False) -> str:
     return public.word_result(LANGUAGES[0], session, vote, overturned=overturned).sentence
 
 
-def _drafts(votes: list[Vote]) -> set[str]:
+def _draft_items(votes: list[Vote]) -> set[str]:
+    """Return the agenda items of the draft resolutions that some votes were on."""
     return {item for vote in votes if vote.description for item in vote.description.items}
 
 
 def _undecided(session: Session, votes: list[Vote]) -> Iterator[str]:
     """Yield a line for each draft of which only parts have a result."""
-    parts = _drafts([it for it in votes if it.description and it.description.kind in ON_A_PART])
+    parts = _draft_items(
+        [vote for vote in votes if vote.description and vote.description.kind in ON_A_PART]
+    )
     for item in session.agenda:
         if item.id in parts and not item.vote:
             yield words("news.draft_undecided", title=item.title)

@@ -9,6 +9,7 @@ from sqlalchemy import JSON, BigInteger, Column, ForeignKey, Integer, Table, Tex
 
 from db.tables import office
 from office.kit import citizen_words
+from office.kit.database.records import Record
 from office.kit.files.tables import files
 
 
@@ -42,6 +43,29 @@ drafts = Table(
     Column("body", Text, nullable=False),  # sanitised HTML
     sqlite_autoincrement=True,
 )
+
+
+class ArticleDraft(Record, frozen=True):
+    """The working copy of an article or of a standing page."""
+
+    stored_in = drafts
+
+    id: int
+    kind: str
+    source: str | None
+    state: str
+    title: str
+    summary: str
+    category: str
+    editor: str
+    remark: str
+    publish_at: int | None
+    updated_at: int
+    session: int | None
+    agenda_items: list[str]
+    votes: list[str]
+    body: str
+
 
 photos = Table(
     "news_photo",

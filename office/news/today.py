@@ -20,21 +20,22 @@ _OPEN = (
 
 
 def today(request: PageRequest) -> Iterator[Todo]:
+    """Yield one to-do for each state in which working copies wait for this user."""
     if not request.user.may(APPROVERS):
         return
     language, groups = request.user.language, defaultdict(list)
     with request.site.office.connect() as connection:
-        for row in connection.execute(_OPEN):
-            is_own = row.editor == request.session.person
-            if row.state == State.REVIEW:
-                groups["waiting" if is_own else "review"].append(row)
-            elif request.user.may(EDITORS) and (is_own or row.state != State.RETURNED):
-                groups[row.state].append(row)
-    for name, rows in groups.items():
+        for draft in connection.execute(_OPEN):
+            is_own = draft.editor == request.session.person
+            if draft.state == State.REVIEW:
+                groups["waiting" if is_own else "review"].append(draft)
+            elif request.user.may(EDITORS) and (is_own or draft.state != State.RETURNED):
+                groups[draft.state].append(draft)
+    for name, group in groups.items():
         yield Todo(
-            title=text(language, f"news.todo_{name}", count=len(rows)),
-            detail=rows[0].title,
-            path=f"{PATH}/{rows[0].id}",
+            title=text(language, f"news.todo_{name}", count=len(group)),
+            detail=group[0].title,
+            path=f"{PATH}/{group[0].id}",
             act=text(language, "news.open"),
             waiting=name == "waiting",
         )
