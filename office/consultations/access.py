@@ -21,10 +21,16 @@ def is_organizer(request: PageRequest) -> bool:
 
 
 def visible(request: PageRequest) -> ColumnElement[bool]:
-    """A drafter sees a consultation only while the public does."""
-    own = permitted(actor_of(request), ANSWER, consultations)
-    return own if is_organizer(request) else all_of(own, queries.SHOWN)
+    """Return the condition for the consultations that the user may open.
+
+    A drafter sees a consultation only while the public does.
+    """
+    may_answer = permitted(actor_of(request), ANSWER, consultations)
+    return may_answer if is_organizer(request) else all_of(may_answer, queries.SHOWN)
 
 
 def get_consultation(connection: Connection, request: PageRequest) -> Consultation:
+    """Return the consultation that the address names, or raise NotFound if the user may not open
+    it.
+    """
     return or_404(queries.get(connection, parse_id(request.path["id"]), visible(request)))

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from functools import partial
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from hub.errors import NotFound, UserError
 from office.consultations import comments, queries, tables
@@ -23,10 +23,11 @@ from office.submissions.mail import tell_sender
 if TYPE_CHECKING:
     from collections.abc import Callable
 
-    from sqlalchemy import Connection, Row
+    from sqlalchemy import Connection
     from starlette.responses import Response
 
     from hub.web.requests import PageRequest
+    from office.consultations.queries import CommentWithAnswer
     from office.kit.changes import Change
 
 PAGE_SIZE = 50
@@ -41,83 +42,102 @@ VIEWS = {
 PUBLIC_VIEWS = ("unanswered", "answered")  # a drafter reads nothing that is not approved
 
 
-def _views(request: PageRequest) -> tuple[str, ...]:
+def _allowed_views(request: PageRequest) -> tuple[str, ...]:
+    """Return the names of the lists of comments that the user may open."""
     return tuple(VIEWS) if is_organizer(request) else PUBLIC_VIEWS
 
 
 def index(request: PageRequest, refusal: UserError | None = None, **values: object) -> Response:
+    """Show one page of a consultation's comments in one view, such as those that wait."""
     with request.site.office.connect() as connection:
-        it = get_consultation(connection, request)
-        if it.published_at is None:
-            return request.redirect(f"{PATH}/{it.id}/draft")
-        parts = queries.by_key(queries.parts_of(connection, it.id))
+        consultation = get_consultation(connection, request)
+        if consultation.published_at is None:
+            return request.redirect(f"{PATH}/{consultation.id}/draft")
+        parts = queries.by_key(queries.parts_of(connection, consultation.id))
         counts = {
-            name: queries.count_comments(connection, it.id, VIEWS[name]) for name in _views(request)
+            name: queries.count_comments(connection, consultation.id, VIEWS[name])
+            for name in _allowed_views(request)
         }
-        usual = next((name for name in counts if counts[name]), "unanswered")
-        view = asked if (asked := request.query.get("view", "")) in counts else usual
-        ticked = _ticked_by_view(connection, request, it.id)
+        default_view = next((name for name in counts if counts[name]), "unanswered")
+        view = requested if (requested := request.query.get("view", "")) in counts else default_view
+        ticked = _ticked_by_view(connection, request, consultation.id)
         if ticked and view not in ticked:  # follow them to where a colleague has moved them
             view = next(iter(ticked))
         # By article, so that comments which share an answer stand together.
         order = {key: at for at, key in enumerate(parts)}
-        rows = sorted(
-            queries.comments_on(connection, it.id, VIEWS[view]), key=lambda row: order[row.part]
+        on_page = sorted(
+            queries.comments_on(connection, consultation.id, VIEWS[view]),
+            key=lambda comment: order[comment.part],
         )
-        paginator = Paginator(request, len(rows), PAGE_SIZE)
-        rows = list(paginator.slice(rows))
-        alike = PUBLIC_VIEWS if view in PUBLIC_VIEWS else (view,)
-        moved = [row for name in alike for row in ticked.get(name, ()) if row not in rows]
-        rows = moved + rows
-        listed = [
-            (row, comments.wording_of(connection, request.site.auth.settings, row)) for row in rows
+        paginator = Paginator(request, len(on_page), PAGE_SIZE)
+        on_page = list(paginator.slice(on_page))
+        related_views = PUBLIC_VIEWS if view in PUBLIC_VIEWS else (view,)
+        moved = [
+            comment
+            for name in related_views
+            for comment in ticked.get(name, ())
+            if comment not in on_page
         ]
-    shown = {"it": it, "parts": parts, "counts": counts, "view": view, "listed": listed}
-    shown |= {"paginator": paginator, "chosen": request.form_lists.get("chosen", ())}
-    latest = str(max((row.answer or 0 for row in rows), default=0))
+        on_page = moved + on_page
+        listed = [
+            (comment, comments.wording_of(connection, request.site.auth.settings, comment))
+            for comment in on_page
+        ]
+    context = {
+        "consultation": consultation,
+        "parts": parts,
+        "counts": counts,
+        "view": view,
+        "listed": listed,
+    }
+    context |= {"paginator": paginator, "chosen": request.form_lists.get("chosen", ())}
+    latest_answer = str(max((comment.answer or 0 for comment in on_page), default=0))
     # A form that is only corrected must still notice a colleague's answer.
-    is_told = refusal and refusal.reason == ANSWERED_MEANWHILE
-    shown["seen"] = latest if is_told else request.form.get("seen", latest)
-    shown["tick_all"] = "all" in request.query
-    shown |= {"form": AnswerForm(request.user.language), "refusal": refusal, **values}
-    return page(request, "comments", **shown)
+    has_been_warned = refusal and refusal.reason == ANSWERED_MEANWHILE
+    context["seen"] = latest_answer if has_been_warned else request.form.get("seen", latest_answer)
+    context["tick_all"] = "all" in request.query
+    context |= {"form": AnswerForm(request.user.language), "refusal": refusal, **values}
+    return page(request, "comments", **context)
 
 
 def _ticked_by_view(
     connection: Connection, request: PageRequest, id: int
-) -> dict[str, list[Row[Any]]]:
+) -> dict[str, list[CommentWithAnswer]]:
+    """Return the comments that the form has ticked, by the view in which they now stand."""
     ids = set(map(parse_id, request.form_lists.get("chosen", ())))
     return {
-        name: rows
-        for name in _views(request)
-        if ids and (rows := queries.comments_on(connection, id, VIEWS[name], _COLUMNS.id.in_(ids)))
+        name: ticked
+        for name in _allowed_views(request)
+        if ids
+        and (ticked := queries.comments_on(connection, id, VIEWS[name], _COLUMNS.id.in_(ids)))
     }
 
 
 def act(request: PageRequest) -> Response:
     """Approve, reject or answer the ticked comments."""
-    name, view = request.form.get("act"), request.query.get("view", "")
-    if view not in _views(request) or not (name == "answer" or is_organizer(request)):
+    action, view = request.form.get("act"), request.query.get("view", "")
+    may_act = action == "answer" or is_organizer(request)
+    if view not in _allowed_views(request) or not may_act:
         raise NotFound
     form = AnswerForm(request.user.language, request.form)
-    if name == "answer" and not form.accepted():
+    if action == "answer" and not form.accepted():
         return index(request, form=form)
 
     def work(tx: Change) -> int:
-        it = get_consultation(tx.connection, request)
-        rows = _chosen(tx.connection, request, it.id, view)
-        if name == "answer" and view in PUBLIC_VIEWS:
+        consultation = get_consultation(tx.connection, request)
+        chosen = _get_chosen(tx.connection, request, consultation.id, view)
+        if action == "answer" and view in PUBLIC_VIEWS:
             require_confirmation([form.text.data], request.form)
-            ids = [row.id for row in rows]
-            comments.answer(tx, it.id, ids, Verdict(form.verdict.data), form.text.data)
-            _tell_senders(tx, request, rows)
-        elif name == "approve":
-            _approve_as_sent(tx, request, rows)
-        elif name == "reject":
-            _reject(tx, request, rows)
+            ids = [comment.id for comment in chosen]
+            comments.answer(tx, consultation.id, ids, Verdict(form.verdict.data), form.text.data)
+            _notify_senders(tx, request, chosen)
+        elif action == "approve":
+            _approve_as_sent(tx, request, chosen)
+        elif action == "reject":
+            _reject(tx, request, chosen)
         else:
             raise NotFound
-        return it.id
+        return consultation.id
 
     try:
         return request.redirect(f"{PATH}/{run_idempotent(request, work)}")
@@ -125,67 +145,79 @@ def act(request: PageRequest) -> Response:
         return index(request, error, form=form)
 
 
-def _chosen(connection: Connection, request: PageRequest, id: int, view: str) -> list[Row[Any]]:
+def _get_chosen(
+    connection: Connection, request: PageRequest, id: int, view: str
+) -> list[CommentWithAnswer]:
+    """Return the ticked comments. Refuse if a colleague has moved or answered one meanwhile."""
     ids = set(map(parse_id, request.form_lists.get("chosen", ())))
     if not ids:
         raise UserError("consultations.none_chosen")
     state = _COLUMNS.state == State.APPROVED if view in PUBLIC_VIEWS else VIEWS[view]
-    rows = queries.comments_on(connection, id, state, _COLUMNS.id.in_(ids))
-    if len(rows) < len(ids):  # a colleague has dealt with one
+    chosen = queries.comments_on(connection, id, state, _COLUMNS.id.in_(ids))
+    if len(chosen) < len(ids):  # a colleague has dealt with one
         raise UserError("changed_meanwhile")
     if "seen" in request.form or view == "unanswered":
         seen = parse_id(request.form.get("seen", ""))  # the latest answer that the page showed
-        if any((row.answer or 0) > seen for row in rows):
+        if any((comment.answer or 0) > seen for comment in chosen):
             raise UserError(ANSWERED_MEANWHILE)
-    return rows
+    return chosen
 
 
-def _approve_as_sent(tx: Change, request: PageRequest, rows: list[Row[Any]]) -> None:
+def _approve_as_sent(tx: Change, request: PageRequest, chosen: list[CommentWithAnswer]) -> None:
+    """Approve comments unedited. Refuse them all if one may hold personal data."""
     settings = request.site.auth.settings
-    wordings = [comments.wording_of(tx.connection, settings, row) for row in rows]
+    wordings = [comments.wording_of(tx.connection, settings, comment) for comment in chosen]
     if flagged := sum(wording.is_flagged for wording in wordings):
         raise UserError("consultations.flagged_chosen", count=flagged)
-    for row, wording in zip(rows, wordings, strict=True):
-        comments.approve(tx, settings, row, row.part, wording)
+    for comment, wording in zip(chosen, wordings, strict=True):
+        comments.approve(tx, settings, comment, comment.part, wording)
 
 
-def _reject(tx: Change, request: PageRequest, rows: list[Row[Any]]) -> None:
+def _reject(tx: Change, request: PageRequest, chosen: list[CommentWithAnswer]) -> None:
     reason = read_remark(request, "reason")
-    for row in rows:
-        comments.reject(tx, row, reason)
-    _tell_senders(tx, request, rows)
+    for comment in chosen:
+        comments.reject(tx, comment, reason)
+    _notify_senders(tx, request, chosen)
 
 
-def _tell_senders(tx: Change, request: PageRequest, rows: list[Row[Any]]) -> None:
-    for submission in filter(None, (row.submission for row in rows)):
+def _notify_senders(tx: Change, request: PageRequest, chosen: list[CommentWithAnswer]) -> None:
+    for submission in filter(None, (comment.submission for comment in chosen)):
         tell_sender(tx.connection, request.site.auth.settings, submission, tx.now)
 
 
 def enter(request: PageRequest) -> Response:
-    """Type in what a body has sent on paper. That may arrive after the last day."""
+    """Show and save the form for a comment that a body has sent on paper.
+
+    It may arrive after the last day.
+    """
     with request.site.office.connect() as connection:
-        it = get_consultation(connection, request)
-        form = _comment_form(connection, request, it.id, {"part": GENERAL})
-    if it.published_at is None:
+        consultation = get_consultation(connection, request)
+        form = _comment_form(connection, request, consultation.id, {"part": GENERAL})
+    if consultation.published_at is None:
         raise NotFound
 
     def save(tx: Change) -> int:
         get_consultation(tx.connection, request)
-        return comments.enter(tx, it.id, form.part.data, Wording(form.text.data, form.author.data))
+        return comments.enter(
+            tx, consultation.id, form.part.data, Wording(form.text.data, form.author.data)
+        )
 
-    return _save_comment(request, form, save, it=it, sent=None)
+    return _save_comment(request, form, save, consultation=consultation, sent=None)
 
 
 def edit(request: PageRequest) -> Response:
     """Approve one comment with personal data taken out, or correct one that is public."""
     settings, restoring = request.site.auth.settings, request.query.get("view") == State.REJECTED
     with request.site.office.connect() as connection:
-        it, row = get_consultation(connection, request), _get_comment(connection, request)
-        sent = comments.original_of(connection, settings, row)
-        author = row.author if row.text else sent.author
-        initial = {"part": row.part, "author": author, "text": row.text or sent.masked}
-        form = _comment_form(connection, request, it.id, initial)
-    if row.submission:  # a citizen's name can be left out, but never added
+        consultation, comment = (
+            get_consultation(connection, request),
+            _get_comment(connection, request),
+        )
+        sent = comments.original_of(connection, settings, comment)
+        author = comment.author if comment.text else sent.author
+        initial = {"part": comment.part, "author": author, "text": comment.text or sent.masked}
+        form = _comment_form(connection, request, consultation.id, initial)
+    if comment.submission:  # a citizen's name can be left out, but never added
         form.author.required = False
         if not (author or sent.author):
             del form.author
@@ -196,15 +228,18 @@ def edit(request: PageRequest) -> Response:
             raise UserError("consultations.rejected_meanwhile", why=current.reason)
         wording = Wording(form.text.data, form.data.get("author", ""))
         comments.approve(tx, settings, current, form.part.data, wording)
-        return int(row.id)
+        return comment.id
 
-    return _save_comment(request, form, save, it=it, sent=sent, restoring=restoring)
+    return _save_comment(
+        request, form, save, consultation=consultation, sent=sent, restoring=restoring
+    )
 
 
-def _get_comment(connection: Connection, request: PageRequest) -> Row[Any]:
-    own = _COLUMNS.id == parse_id(request.path["comment"]), _COLUMNS.state != State.ERASED
-    rows = queries.comments_on(connection, parse_id(request.path["id"]), *own)
-    return or_404(next(iter(rows), None))
+def _get_comment(connection: Connection, request: PageRequest) -> CommentWithAnswer:
+    """Return the comment that the address names, unless it is erased."""
+    conditions = _COLUMNS.id == parse_id(request.path["comment"]), _COLUMNS.state != State.ERASED
+    found = queries.comments_on(connection, parse_id(request.path["id"]), *conditions)
+    return or_404(next(iter(found), None))
 
 
 def _comment_form(
@@ -220,6 +255,7 @@ def _comment_form(
 def _save_comment(
     request: PageRequest, form: CommentForm, save: Callable[[Change], int], **values: object
 ) -> Response:
+    """Run `save` if the form is valid and its personal data confirmed; else show the form."""
     refusal = None
     if request.form and form.accepted():
         try:

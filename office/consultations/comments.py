@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import TYPE_CHECKING, NamedTuple
 
 from sqlalchemy import exists, select
 
@@ -10,7 +10,7 @@ from hub.clock import localtime
 from hub.errors import UserError
 from office.consultations import queries
 from office.consultations.rules import State, Verdict
-from office.consultations.tables import answers, comments
+from office.consultations.tables import StoredComment, answers, comments
 from office.privacy.detection import flagged_kinds, mask_flagged
 from office.privacy.redaction import Writer, mask_writer
 from office.submissions import store
@@ -19,7 +19,7 @@ from office.submissions.tables import submissions
 if TYPE_CHECKING:
     from collections.abc import Collection
 
-    from sqlalchemy import Connection, Row
+    from sqlalchemy import Connection
 
     from hub.settings import Settings
     from office.kit.changes import Change
@@ -41,16 +41,17 @@ class Wording(NamedTuple):
 
     @property
     def is_flagged(self) -> bool:
+        """Whether the text may hold personal data, or the author's line more than a name."""
         return self.masked != self.text or bool(set(flagged_kinds([self.author])) - {"name"})
 
 
 def receive(tx: Change, submission: int, consultation: int, part: str) -> None:
     """Queue a citizen's comment for moderation, if the period has not ended meanwhile."""
-    shown = queries.get(tx.connection, consultation, queries.SHOWN)
-    if shown is None or shown.stage(localtime(tx.now).date()) != "open":
+    public = queries.get(tx.connection, consultation, queries.SHOWN)
+    if public is None or public.stage(localtime(tx.now).date()) != "open":
         raise UserError("consultations.too_late")
-    own = {"consultation": consultation, "submission": submission, "part": part}
-    tx.connection.execute(comments.insert().values(**own, state=State.WAITING, at=tx.now))
+    columns = {"consultation": consultation, "submission": submission, "part": part}
+    tx.connection.execute(comments.insert().values(**columns, state=State.WAITING, at=tx.now))
 
 
 def enter(tx: Change, consultation: int, part: str, wording: Wording) -> int:
@@ -60,9 +61,9 @@ def enter(tx: Change, consultation: int, part: str, wording: Wording) -> int:
     return int(tx.connection.execute(new.returning(comments.c.id)).scalar_one())
 
 
-def original_of(connection: Connection, settings: Settings, row: Row[Any]) -> Wording:
+def original_of(connection: Connection, settings: Settings, comment: StoredComment) -> Wording:
     """Return what the citizen sent. It is empty for a paper, and once it is erased."""
-    sealed = connection.scalar(select(submissions.c.content).filter_by(id=row.submission))
+    sealed = connection.scalar(select(submissions.c.content).filter_by(id=comment.submission))
     if not sealed:
         return Wording("")
     content = store.unseal(store.key_of(settings), sealed)
@@ -71,30 +72,39 @@ def original_of(connection: Connection, settings: Settings, row: Row[Any]) -> Wo
     return Wording(content.text, private_name=content.name)
 
 
-def wording_of(connection: Connection, settings: Settings, row: Row[Any]) -> Wording:
+def wording_of(connection: Connection, settings: Settings, comment: StoredComment) -> Wording:
     """Return the words that were approved, or else those that were sent."""
-    return Wording(row.text, row.author) if row.text else original_of(connection, settings, row)
+    return (
+        Wording(comment.text, comment.author)
+        if comment.text
+        else original_of(connection, settings, comment)
+    )
 
 
-def approve(tx: Change, settings: Settings, row: Row[Any], part: str, wording: Wording) -> None:
+def approve(
+    tx: Change, settings: Settings, comment: StoredComment, part: str, wording: Wording
+) -> None:
+    """Make a comment public in this wording, and note whether it differs from what was sent."""
     if not wording.text:
         raise UserError("consultations.comment_gone")
-    sent = original_of(tx.connection, settings, row).text
+    sent = original_of(tx.connection, settings, comment).text
     if sent:
         edited = sent.split() != wording.text.split()
     else:
-        edited = row.edited or bool(row.submission and row.text != wording.text)
+        edited = comment.edited or bool(comment.submission and comment.text != wording.text)
     public = {"part": part, "text": wording.text, "author": wording.author, "edited": edited}
-    _decide(tx, row, **public, **_moderated(tx, State.APPROVED), reason="")
+    _decide(tx, comment, **public, **_moderated(tx, State.APPROVED), reason="")
 
 
-def reject(tx: Change, row: Row[Any], reason: str) -> None:
+def reject(tx: Change, comment: StoredComment, reason: str) -> None:
     """Keep a comment off the portal, or take it off. Its sender is told the reason."""
     if not reason:
         raise UserError("consultations.need_reason")
-    unpublished = {"text": "", "author": ""} if row.submission else {}
-    _decide(tx, row, **unpublished, **_moderated(tx, State.REJECTED), reason=reason, answer=None)
-    drop_unused_answers(tx.connection, row.consultation)
+    unpublished = {"text": "", "author": ""} if comment.submission else {}
+    _decide(
+        tx, comment, **unpublished, **_moderated(tx, State.REJECTED), reason=reason, answer=None
+    )
+    drop_unused_answers(tx.connection, comment.consultation)
 
 
 def answer(
@@ -104,8 +114,8 @@ def answer(
     new = answers.insert().values(consultation=consultation, verdict=verdict, text=text)
     new = new.values(person=tx.by.actor, at=tx.now).returning(answers.c.id)
     answer = tx.connection.execute(new).scalar_one()
-    own = comments.update().filter_by(consultation=consultation, state=State.APPROVED)
-    tx.connection.execute(own.where(comments.c.id.in_(ids)).values(answer=answer))
+    approved = comments.update().filter_by(consultation=consultation, state=State.APPROVED)
+    tx.connection.execute(approved.where(comments.c.id.in_(ids)).values(answer=answer))
     drop_unused_answers(tx.connection, consultation)
 
 
@@ -115,10 +125,12 @@ def drop_unused_answers(connection: Connection, consultation: int) -> None:
 
 
 def _moderated(tx: Change, state: State) -> dict[str, object]:
+    """Return the column values that record who gave a comment this state, and when."""
     return {"state": state, "moderator": tx.by.actor, "moderated_at": tx.now}
 
 
-def _decide(tx: Change, row: Row[Any], **values: object) -> None:
-    tx.connection.execute(comments.update().filter_by(id=row.id).values(values))
-    if row.submission:
-        store.close(tx.connection, row.submission, tx.now)
+def _decide(tx: Change, comment: StoredComment, **values: object) -> None:
+    """Store a moderator's decision, and close the citizen's submission if there is one."""
+    tx.connection.execute(comments.update().filter_by(id=comment.id).values(values))
+    if comment.submission:
+        store.close(tx.connection, comment.submission, tx.now)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
 from sqlalchemy import select
@@ -15,8 +15,9 @@ from office.consultations.queries import MAY_BE_PUBLIC
 from office.documents.access import select_versions
 from office.documents.redaction.remarks import warnings
 from office.documents.rules import Kind
-from office.documents.tables import documents, pages, renditions, versions
+from office.documents.tables import VersionDetails, documents, pages, renditions, versions
 from office.documents.word_files import load_docx
+from office.kit.database.records import fetch_all
 from office.kit.processes import apart
 from office.kit.word_text.gaps import PICTURE, gaps_in
 from office.official.document import Block, Picture
@@ -29,7 +30,7 @@ from office.record.resolutions.text.extraction import extract_draft, read_pages
 if TYPE_CHECKING:
     from collections.abc import Sequence
 
-    from sqlalchemy import Connection, Engine, Row
+    from sqlalchemy import Connection, Engine
 
     from hub.settings import Settings
     from hub.web.users import Site
@@ -44,10 +45,10 @@ _DRAFTS = (
 )
 
 
-def on_offer(site: Site, connection: Connection) -> dict[int, Row[Any]]:
+def on_offer(site: Site, connection: Connection) -> dict[int, VersionDetails]:
     """Return the versions of the drafts of the council's latest sessions, the newest first."""
     schedule = site.sessions.schedule()
-    own = {
+    council_sessions = {
         number
         for number, outline in schedule.outlines.items()
         if outline.host is None
@@ -55,10 +56,11 @@ def on_offer(site: Site, connection: Connection) -> dict[int, Row[Any]]:
         and number not in schedule.deleted
     }
     with_drafts = select(documents.c.session).filter_by(kind=Kind.DRAFT_RESOLUTION).distinct()
-    latest = sorted(own.intersection(connection.scalars(with_drafts)))[-MAX_SESSIONS:]
+    latest = sorted(council_sessions.intersection(connection.scalars(with_drafts)))[-MAX_SESSIONS:]
     query = select_versions(_DRAFTS & documents.c.session.in_(latest))
-    rows = connection.execute(query.order_by(documents.c.id.desc(), versions.c.number.desc()))
-    return {row.id: row for row in rows if not is_private(site, row.session, row.item)}
+    newest_first = query.order_by(documents.c.id.desc(), versions.c.number.desc())
+    drafts = fetch_all(connection, VersionDetails, newest_first)
+    return {draft.id: draft for draft in drafts if not is_private(site, draft.session, draft.item)}
 
 
 def is_private(site: Site, session: int, item: str) -> bool:
@@ -70,12 +72,13 @@ def is_private(site: Site, session: int, item: str) -> bool:
     return bool(sitting and sitting.closed)
 
 
-def title_of(version: Row[Any]) -> str:
-    own = title_in(version.title)
-    return text("vi", "consultations.draft_title", title=own[:1].lower() + own[1:])
+def title_of(version: VersionDetails) -> str:
+    """Return the title that is proposed for a consultation on this draft."""
+    title = title_in(version.title)
+    return text("vi", "consultations.draft_title", title=title[:1].lower() + title[1:])
 
 
-def read_text(office: Engine, settings: Settings, version: Row[Any]) -> list[Piece]:
+def read_text(office: Engine, settings: Settings, version: VersionDetails) -> list[Piece]:
     """Return a version's text without letterhead, signature and pictures."""
     with office.connect() as connection:
         if is_in_work(connection, version.rendition):
@@ -93,10 +96,12 @@ def read_text(office: Engine, settings: Settings, version: Row[Any]) -> list[Pie
     ]
 
 
-def read_word(office: Engine, settings: Settings, version: Row[Any]) -> list[Block]:
+def read_word(office: Engine, settings: Settings, version: VersionDetails) -> list[Block]:
     """Return the body of a version's Word file; nothing if its pages must be read instead."""
     may_leak = any(remark.key not in _LEFT_OUT_BY_READER for remark in warnings(version.remarks))
-    if may_leak or not (docx := load_docx(office, settings, version.source)):
+    if may_leak or not version.source:
+        return []
+    if not (docx := load_docx(office, settings, version.source)):
         return []
     try:
         return apart(tuple[list[Block], list[Block]], read_draft, docx)[0]
@@ -107,7 +112,10 @@ def read_word(office: Engine, settings: Settings, version: Row[Any]) -> list[Blo
 
 
 def gaps_of(parts: Sequence[Part]) -> list[tuple[int, Part, str]]:
-    """Return what was not carried over from the file, each with its part and that one's number."""
+    """Return the pictures, equations and the like that were not carried over from the file.
+
+    Each comes after the number of its part and the part itself.
+    """
     return [
         (number, part, gap)
         for number, part in enumerate(parts, 1)

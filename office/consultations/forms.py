@@ -18,6 +18,7 @@ MAX_COMMENT = 5000
 
 
 def _check_last_day(field: Field, today: date) -> None:
+    """Refuse a last day in the past, unless it is the one that is already stored."""
     if field.data < today and field.data != field.object_data:
         raise Invalid(field, "consultations.day_past")
 

@@ -16,7 +16,7 @@ from office.consultations.tables import comments, consultations, texts
 from office.documents.tables import documents
 from office.kit.notices import notify
 from office.kit.rights.actors import people_in_units
-from office.kit.rights.tables import unit
+from office.kit.rights.tables import Unit, unit
 from office.kit.unit_merge import reassign_rows
 from office.record.resolutions.text.pieces import Piece, parse_blocks
 from office.submissions import store
@@ -32,7 +32,7 @@ if TYPE_CHECKING:
 
 
 class Details(Struct, frozen=True, kw_only=True):
-    """What the clerk says of a consultation. `drafter` is the name of `unit`, or the council's."""
+    """The details that the clerk enters. `drafter` is the name of `unit`, or the council's."""
 
     title: str
     drafter: str
@@ -42,7 +42,10 @@ class Details(Struct, frozen=True, kw_only=True):
 
 
 def create(tx: Change, version: int, details: Details, pieces: Sequence[Piece]) -> int:
-    """Keep a copy of the text, so that no later version moves a comment."""
+    """Create a consultation on a document's version, and return its id.
+
+    It keeps a copy of the text, so that no later version moves a comment.
+    """
     if queries.consultations_where(tx.connection, consultations.c.version == version):
         raise UserError("consultations.exists")
     id: int = tx.insert(consultations, version=version, unit=details.unit, closes=details.closes)
@@ -54,6 +57,7 @@ def create(tx: Change, version: int, details: Details, pieces: Sequence[Piece]) 
 
 
 def update(tx: Change, consultation: Consultation, details: Details) -> None:
+    """Save the details. If a published consultation gets another drafter, notify that one."""
     tx.update(consultations, consultation.id, unit=details.unit, closes=details.closes)
     words = {"title": details.title, "drafter": details.drafter, "about": details.about}
     tx.connection.execute(texts.update().filter_by(id=consultation.id).values(words))
@@ -73,8 +77,8 @@ def rewrite_part(tx: Change, consultation: Consultation, index: int, words: str)
     if not pieces:
         raise UserError("consultations.no_text")
     keyed = [Piece(f"p{at}", piece.block, piece.annex) for at, piece in enumerate(pieces)]
-    own = texts.update().filter_by(id=consultation.id)
-    tx.connection.execute(own.values(pieces=to_builtins(keyed)))
+    update_text = texts.update().filter_by(id=consultation.id)
+    tx.connection.execute(update_text.values(pieces=to_builtins(keyed)))
 
 
 def confirm_pairs(tx: Change, consultation: int, outcome: Outcome, pairs: dict[str, str]) -> None:
@@ -83,7 +87,7 @@ def confirm_pairs(tx: Change, consultation: int, outcome: Outcome, pairs: dict[s
 
 
 def publish(tx: Change, consultation: Consultation) -> None:
-    """Put it on the portal, or back there. The period starts with the first publication."""
+    """Put a consultation on the portal, or back there. Its period starts the first time."""
     today = localtime(tx.now).date()
     if not consultation.may_be_public:
         raise UserError("consultations.not_public")
@@ -97,15 +101,19 @@ def publish(tx: Change, consultation: Consultation) -> None:
 
 
 def withdraw(tx: Change, consultation: Consultation) -> None:
-    """Nobody is reminded of its waiting comments any more, so their retention period starts."""
+    """Take a consultation off the portal.
+
+    Nobody is reminded of its waiting comments any more, so their retention period starts.
+    """
     tx.update(consultations, consultation.id, withdrawn=True)
-    for row in queries.comments_on(
-        tx.connection, consultation.id, comments.c.state == State.WAITING
-    ):
-        store.close(tx.connection, row.submission, tx.now)
+    is_waiting = comments.c.state == State.WAITING
+    for comment in queries.comments_on(tx.connection, consultation.id, is_waiting):
+        assert comment.submission is not None  # a comment from paper never waits
+        store.close(tx.connection, comment.submission, tx.now)
 
 
 def delete(tx: Change, consultation: Consultation) -> None:
+    """Delete a consultation that has never been published."""
     if consultation.published_at:
         raise UserError("changed_meanwhile")
     tx.connection.execute(texts.delete().filter_by(id=consultation.id))
@@ -120,8 +128,9 @@ def withdraw_session(tx: Change, session: int) -> None:
 
 def hand_over(tx: Change, merged: Row[Any], successor: Row[Any]) -> dict[str, int]:
     """Let a merged unit's successor answer. The drafter's name stays as it was published."""
-    own = consultations.c.unit == merged.id
-    return {"consultations.moved": reassign_rows(tx, consultations, {"unit": successor.id}, own)}
+    old, new = Unit.from_row(merged), Unit.from_row(successor)
+    of_old = consultations.c.unit == old.id
+    return {"consultations.moved": reassign_rows(tx, consultations, {"unit": new.id}, of_old)}
 
 
 def _notify_drafter(tx: Change, id: int, drafter: int | None) -> None:

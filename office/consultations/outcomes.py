@@ -4,19 +4,20 @@ from __future__ import annotations
 
 from difflib import SequenceMatcher
 from functools import cached_property
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from msgspec import Struct
-from sqlalchemy import Row, select
+from sqlalchemy import select
 
 from hub.catalogue import text
 from office.consultations.queries import name_of
 from office.consultations.rules import Fate, Part, adopted_parts, fates
 from office.documents.tables import versions
+from office.kit.database.records import Record, fetch_all
 from office.kit.fingerprints import fingerprint_of
 from office.publishing import editions
 from office.publishing.resolutions import public as public_resolutions
-from office.publishing.resolutions.shapes import Resolution
+from office.publishing.resolutions.shapes import PublishedResolution
 from office.publishing.sessions import public as public_sessions
 from office.record.resolutions.decided import title_in
 from office.record.resolutions.tables import resolutions, texts
@@ -31,13 +32,24 @@ if TYPE_CHECKING:
 SAME_TITLE = 0.8  # an item may hold several drafts, so its resolution need not be this one's
 
 
+class _Adoption(Record, frozen=True):
+    """A resolution of the record, with the document of the draft that it was made from."""
+
+    item: str
+    title: str
+    document: int | None
+
+
 class Outcome(Struct, frozen=True):
-    """`kind` is adopted, rejected or annulled. An adopted text may be published only later."""
+    """What the council did with a draft: `kind` is adopted, rejected or annulled.
+
+    An adopted text may be published only later.
+    """
 
     kind: str
     at: int
     path: str
-    resolution: Resolution | None = None
+    resolution: PublishedResolution | None = None
     pairing: dict[str, dict[str, str]] | None = None
 
     @property
@@ -52,10 +64,11 @@ class Outcome(Struct, frozen=True):
 
     @property
     def pairs(self) -> dict[str, str] | None:
-        """What the clerk confirmed, unless the adopted text has changed since."""
+        """The adopted part of each consulted one, as the clerk confirmed for this adopted text."""
         return self.pairing.get(self.fingerprint) if self.pairing else None
 
     def fates(self, parts: Sequence[Part]) -> dict[str, Fate]:
+        """Return by key what became of each part, once the clerk has confirmed the pairs."""
         return fates(parts, self.parts, pairs) if (pairs := self.pairs) else {}
 
     def describe(self, language: str) -> str:
@@ -77,24 +90,29 @@ class Outcomes:
 
     def __init__(self, connection: Connection, now: int) -> None:
         self._connection, self._now = connection, now
-        self._adopted: dict[int, Sequence[Row[*tuple[Any, ...]]]] = {}  # by session
+        self._adopted: dict[int, list[_Adoption]] = {}  # by session
 
     @cached_property
-    def _resolutions(self) -> dict[tuple[int | None, str], Resolution]:
+    def _resolutions(self) -> dict[tuple[int | None, str], PublishedResolution]:
         published = public_resolutions.resolutions(
             self._connection, self._now, imported=False, tasks=False
         )
         return {(resolution.session, resolution.item): resolution for resolution in published}
 
     def of(self, consultation: Consultation) -> Outcome | None:
+        """Return a draft's outcome from its published resolution, or else its published vote."""
         item = self._adopted_under(consultation)
         return self._issued(consultation, item) or self._voted(consultation, item)
 
     def issued(self, consultation: Consultation) -> Outcome | None:
+        """Return a draft's outcome only if its resolution is published."""
         return self._issued(consultation, self._adopted_under(consultation))
 
     def _issued(self, consultation: Consultation, item: str) -> Outcome | None:
-        """A resolution is public only while the decision that adopted it stands."""
+        """Return the outcome that an item's published resolution gives.
+
+        A resolution is public only while the decision that adopted it stands.
+        """
         if item and (found := self._resolutions.get((consultation.session, item))):
             return Outcome("adopted", found.published_at, found.path, found, consultation.pairing)
         return None
@@ -109,18 +127,21 @@ class Outcomes:
             .order_by(resolutions.c.id)
         )
         if consultation.session not in self._adopted:
-            self._adopted[consultation.session] = self._connection.execute(query).all()
-        rows = self._adopted[consultation.session]
-        same_document = [row for row in rows if row.document == consultation.document]
-        same_item = [
-            row
-            for row in rows
-            if row.item == consultation.item
-            and (row.document is None or _alike(row.title, consultation.title))
+            self._adopted[consultation.session] = fetch_all(self._connection, _Adoption, query)
+        adoptions = self._adopted[consultation.session]
+        same_document = [
+            adoption for adoption in adoptions if adoption.document == consultation.document
         ]
-        return next((row.item for row in (*same_document, *same_item)), "")
+        same_item = [
+            adoption
+            for adoption in adoptions
+            if adoption.item == consultation.item
+            and (adoption.document is None or _titles_match(adoption.title, consultation.title))
+        ]
+        return next((adoption.item for adoption in (*same_document, *same_item)), "")
 
     def _voted(self, consultation: Consultation, adopted_under: str) -> Outcome | None:
+        """Return the outcome that the published session gives, if it has a vote on the draft."""
         connection, key = self._connection, str(consultation.session)
         shape = public_sessions.Session
         edition = editions.one(connection, public_sessions.SESSIONS, key, self._now, shape)
@@ -128,17 +149,19 @@ class Outcomes:
         if edition is None or session is None:
             return None
         decided = [item for item in edition.content.agenda if item.vote]
-        own = [item for item in decided if item.id == (adopted_under or consultation.item)]
-        own += [item for item in decided if title_in(item.title) == title_in(consultation.title)]
-        if not own:
+        matching = [item for item in decided if item.id == (adopted_under or consultation.item)]
+        matching += [
+            item for item in decided if title_in(item.title) == title_in(consultation.title)
+        ]
+        if not matching:
             return None
         # The edition names the vote as it was published; the session only if it still stands.
-        vote = session.vote_by_id.get(session.item_by_id[own[0].id].vote)
+        vote = session.vote_by_id.get(session.item_by_id[matching[0].id].vote)
         if vote is None:
             return Outcome("annulled", edition.shows_at, session.path)
         return Outcome("adopted" if vote.passed else "rejected", edition.shows_at, vote.path)
 
 
-def _alike(first: str, second: str) -> bool:
+def _titles_match(first: str, second: str) -> bool:
     one, other = (title_in(title).lower().split() for title in (first, second))
     return SequenceMatcher(None, one, other).ratio() >= SAME_TITLE

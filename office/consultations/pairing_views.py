@@ -23,17 +23,18 @@ MAX_FIELDS = 1000  # one for each article
 
 
 def show(request: PageRequest, refusal: UserError | None = None) -> Response:
+    """Show the confirmed pairs of consulted and adopted parts, or else proposed ones."""
     with request.site.office.connect() as connection:
-        it = get_consultation(connection, request)
-        parts = [part for part in queries.parts_of(connection, it.id) if part.key]
-        outcome = Outcomes(connection, request.now).issued(it)
+        consultation = get_consultation(connection, request)
+        parts = [part for part in queries.parts_of(connection, consultation.id) if part.key]
+        outcome = Outcomes(connection, request.now).issued(consultation)
     if outcome is None or not (adopted := outcome.parts):
-        return page(request, "pairing", it=it, adopted=[], refusal=refusal)
+        return page(request, "pairing", consultation=consultation, adopted=[], refusal=refusal)
     confirmed = outcome.pairs
     return page(
         request,
         "pairing",
-        it=it,
+        consultation=consultation,
         parts=parts,
         adopted=adopted,
         confirmed=confirmed is not None,
@@ -44,17 +45,19 @@ def show(request: PageRequest, refusal: UserError | None = None) -> Response:
 
 
 def confirm(request: PageRequest) -> Response:
+    """Save the pairs, unless the adopted text or the stored pairs have changed meanwhile."""
+
     def save(tx: Change) -> int:
-        it = get_consultation(tx.connection, request)
-        outcome, form = Outcomes(tx.connection, request.now).issued(it), request.form
+        consultation = get_consultation(tx.connection, request)
+        outcome, form = Outcomes(tx.connection, request.now).issued(consultation), request.form
         if not outcome or form.get("seen") != fingerprint_of((outcome.fingerprint, outcome.pairs)):
             raise UserError("changed_meanwhile")
-        keys = (part.key for part in queries.parts_of(tx.connection, it.id) if part.key)
+        keys = (part.key for part in queries.parts_of(tx.connection, consultation.id) if part.key)
         pairs = {key: form.get(f"became-{key}", "missing") for key in keys}
         if not set(pairs.values()) <= {"", *(part.key for part in outcome.parts)}:
             raise UserError("changed_meanwhile")
-        operations.confirm_pairs(tx, it.id, outcome, pairs)
-        return it.id
+        operations.confirm_pairs(tx, consultation.id, outcome, pairs)
+        return consultation.id
 
     try:
         return request.redirect(f"{PATH}/{run_idempotent(request, save)}/pairing")

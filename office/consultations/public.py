@@ -23,6 +23,8 @@ _APPROVED = comments.c.state == State.APPROVED
 
 
 class Comment(Struct, frozen=True, kw_only=True):
+    """An approved comment as the portal shows it."""
+
     id: int
     author: str  # empty unless the citizen chose to be named
     text: str
@@ -34,7 +36,7 @@ class Comment(Struct, frozen=True, kw_only=True):
 
 
 def consultations(connection: Connection, now: int) -> list[Consultation]:
-    """Return the public ones with their events, the latest first."""
+    """Return the public consultations with their events, the latest first."""
     outcomes, result = Outcomes(connection, now), []
     for entry in listed(connection):
         events = [Event("opened", entry.published_at or 0)]
@@ -47,15 +49,14 @@ def consultations(connection: Connection, now: int) -> list[Consultation]:
 
 
 def listed(connection: Connection) -> list[Consultation]:
-    """Return the public ones without their events, in one query."""
+    """Return the public consultations without their events, in one query."""
     return queries.consultations_where(connection, SHOWN)
 
 
 def open_on(connection: Connection, day: date) -> list[Consultation]:
-    """Return those that take comments, the one that ends first at the top."""
-    return queries.consultations_where(connection, SHOWN, tables.consultations.c.closes >= day)[
-        ::-1
-    ]
+    """Return the consultations that take comments on a day, the one that ends first at the top."""
+    not_closed = tables.consultations.c.closes >= day
+    return queries.consultations_where(connection, SHOWN, not_closed)[::-1]
 
 
 def consultation(connection: Connection, id: int) -> Consultation | None:
@@ -69,16 +70,17 @@ def comment_counts(connection: Connection, id: int) -> dict[str, int]:
 
 
 def comments_on(connection: Connection, id: int, part: str) -> list[Comment]:
+    """Return the approved comments on one part, the oldest first."""
     return [
         Comment(
-            id=row.id,
-            author=row.author,
-            text=row.text,
-            day=localtime(row.at).date(),
-            edited=row.edited,
-            on_paper=row.submission is None,
-            verdict=row.verdict or "",
-            answer=row.answer_text or "",
+            id=comment.id,
+            author=comment.author,
+            text=comment.text,
+            day=localtime(comment.at).date(),
+            edited=comment.edited,
+            on_paper=comment.submission is None,
+            verdict=comment.verdict or "",
+            answer=comment.answer_text or "",
         )
-        for row in queries.comments_on(connection, id, _APPROVED, comments.c.part == part)
+        for comment in queries.comments_on(connection, id, _APPROVED, comments.c.part == part)
     ]

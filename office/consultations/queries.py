@@ -3,25 +3,26 @@
 from __future__ import annotations
 
 from datetime import date
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from msgspec import Struct, convert
 from sqlalchemy import exists, func, select
 
 from hub.catalogue import text
 from office.consultations.rules import WHOLE_DRAFT, Part, State, split
-from office.consultations.tables import answers, comments, consultations, texts
-from office.documents.access import SHELF
+from office.consultations.tables import StoredComment, answers, comments, consultations, texts
+from office.documents.access import SHELF, select_versions
 from office.documents.redaction.tables import public_copies
 from office.documents.rules import State as VersionState
-from office.documents.tables import documents, renditions, versions
+from office.documents.tables import VersionDetails, documents, versions
+from office.kit.database.records import fetch_all, fetch_first
 from office.record.resolutions.sources import KEPT
 from office.record.resolutions.text.pieces import Piece
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
 
-    from sqlalchemy import ColumnElement, Connection, Row
+    from sqlalchemy import ColumnElement, Connection
 
 _ANY_VERSION = versions.alias("any_version")
 # The text is read from the original, so it would show what a public copy blacks out.
@@ -55,14 +56,33 @@ _CONSULTATIONS = (
 )
 
 
+class CommentWithAnswer(StoredComment, frozen=True):
+    """A comment with the drafter's answer. The three fields are None until it has one."""
+
+    verdict: str | None
+    answer_text: str | None
+    answered_at: int | None
+
+
+class SummaryFiles(VersionDetails, frozen=True):
+    """The document version under which a summary is filed. Its `source` is the summary's PDF."""
+
+    docx: str | None
+
+
 class Event(Struct, frozen=True):
-    """`kind` is opened, summary, adopted, rejected or annulled; `at` is when it became public."""
+    """A step in a consultation's public life.
+
+    `kind` is opened, summary, adopted, rejected or annulled; `at` is when it became public.
+    """
 
     kind: str
     at: int
 
 
 class Consultation(Struct, frozen=True, kw_only=True):
+    """A consultation with its words and the facts of its draft's document."""
+
     id: int
     title: str
     drafter: str
@@ -87,6 +107,7 @@ class Consultation(Struct, frozen=True, kw_only=True):
         return f"/drafts/{self.id}"
 
     def stage(self, today: date) -> str:
+        """Return hidden, withdrawn, draft, open or closed."""
         if not self.may_be_public:
             return "hidden"
         if self.withdrawn:
@@ -97,7 +118,7 @@ class Consultation(Struct, frozen=True, kw_only=True):
 
 
 def consultations_where(connection: Connection, *where: ColumnElement[bool]) -> list[Consultation]:
-    """Return those whose draft is no state secret, the latest first."""
+    """Return the matching consultations, the latest first, unless the draft is a state secret."""
     rows = connection.execute(_CONSULTATIONS.where(*where))
     return [Consultation(**row._asdict()) for row in rows]
 
@@ -107,19 +128,22 @@ def get(connection: Connection, id: int, *where: ColumnElement[bool]) -> Consult
 
 
 def pieces_of(connection: Connection, id: int) -> list[Piece]:
+    """Return the paragraphs and tables of a consultation's copy of the draft."""
     return convert(connection.scalar(select(texts.c.pieces).filter_by(id=id)) or [], list[Piece])
 
 
 def parts_of(connection: Connection, id: int) -> list[Part]:
+    """Return a consultation's text, split into articles and annexes."""
     return split(pieces_of(connection, id))
 
 
 def by_key(parts: Sequence[Part]) -> dict[str, Part]:
-    """Return all that can be commented on, the whole draft first."""
+    """Return by key the parts that take comments, the whole draft first."""
     return {part.key: part for part in (WHOLE_DRAFT, *parts) if part.key}
 
 
 def name_of(language: str, part: Part) -> str:
+    """Return a part's label: its article's number, its annex's first line, or "whole draft"."""
     if part.article:
         key = "consultations.annex_article" if part.annex else "consultations.article"
         return text(language, key, number=part.article)
@@ -128,8 +152,17 @@ def name_of(language: str, part: Part) -> str:
     return text(language, "consultations.whole_draft")
 
 
-def comments_on(connection: Connection, id: int, *where: ColumnElement[bool]) -> list[Row[Any]]:
-    return list(connection.execute(COMMENTS.where(comments.c.consultation == id, *where)))
+def comments_on(
+    connection: Connection, id: int, *where: ColumnElement[bool]
+) -> list[CommentWithAnswer]:
+    """Return a consultation's matching comments, the oldest first."""
+    query = COMMENTS.where(comments.c.consultation == id, *where)
+    return fetch_all(connection, CommentWithAnswer, query)
+
+
+def find_comment_by_submission(connection: Connection, submission: int) -> CommentWithAnswer | None:
+    query = COMMENTS.where(comments.c.submission == submission)
+    return fetch_first(connection, CommentWithAnswer, query)
 
 
 def count_comments(connection: Connection, id: int, *where: ColumnElement[bool]) -> int:
@@ -137,11 +170,8 @@ def count_comments(connection: Connection, id: int, *where: ColumnElement[bool])
     return connection.scalar(query) or 0
 
 
-def summary_of(connection: Connection, consultation: Consultation) -> Row[Any] | None:
+def summary_of(connection: Connection, consultation: Consultation) -> SummaryFiles | None:
     """Return the published summary's files and states, unless its document may not be public."""
     docx = select(texts.c.summary_docx).filter_by(id=consultation.id).scalar_subquery()
-    query = select(*versions.c["id", "document", "state"], docx.label("docx")).add_columns(
-        renditions.c.source.label("pdf"), renditions.c.state.label("rendition_state")
-    )
-    own = versions.c.id == consultation.summary
-    return connection.execute(query.select_from(SHELF).where(own, MAY_BE_PUBLIC)).first()
+    query = select_versions((versions.c.id == consultation.summary) & MAY_BE_PUBLIC)
+    return fetch_first(connection, SummaryFiles, query.add_columns(docx.label("docx")))

@@ -95,6 +95,7 @@ def split(pieces: Sequence[Piece]) -> list[Part]:
 
 
 def _runs(pieces: Sequence[Piece]) -> Iterator[tuple[str, list[Piece]]]:
+    """Group consecutive pieces by article or annex. Yield each group after its article's number."""
     units = units_of(pieces)
     article, run = "", list[Piece]()
     for piece in pieces:
@@ -113,7 +114,10 @@ def _runs(pieces: Sequence[Piece]) -> Iterator[tuple[str, list[Piece]]]:
 
 
 def _begins_annex(piece: Piece, before: Sequence[Piece]) -> bool:
-    """An annex's title follows its label, if it has one."""
+    """Return whether a piece is an annex's label, its title, or the signature below it.
+
+    A title that follows a label begins nothing new.
+    """
     labelled = before and _ANNEX_LABEL.fullmatch(before[-1].text)
     titled = _ANNEX_TITLE.match(piece.text) and not labelled
     signed = piece.text.startswith(_RECIPIENTS)
@@ -121,6 +125,7 @@ def _begins_annex(piece: Piece, before: Sequence[Piece]) -> bool:
 
 
 def _is_annex(run: Sequence[Piece]) -> bool:
+    """Return whether a group is a real annex, and not only headings or the list of recipients."""
     return not (run[0].text.startswith(_RECIPIENTS) or all(map(_is_heading, run)))
 
 
@@ -134,6 +139,7 @@ def _is_heading(piece: Piece) -> bool:
 
 
 def adopted_parts(paper: Official) -> list[Part]:
+    """Split an adopted resolution and its annexes into parts, in the same way as a draft."""
     blocks = [(block, False) for block in paper.blocks]
     for annex in paper.annexes:
         heads = (Paragraph(words, Style.CENTRED) for words in ("Phụ lục", annex.title))
@@ -145,28 +151,29 @@ def propose_pairs(draft: Sequence[Part], adopted: Sequence[Part]) -> dict[str, s
     """Pair the parts' keys by heading and wording, in any order, the likeliest first."""
     old, new = _weighed_words(draft), _weighed_words(adopted)
     scored = [
-        (_likeness(words, others) + (heading == other != ""), was == now, was, now)
-        for was, heading, words in old
-        for now, other, others in new
+        (_likeness(words, others) + (heading == other != ""), old_key == new_key, old_key, new_key)
+        for old_key, heading, words in old
+        for new_key, other, others in new
     ]
     pairs: dict[str, str] = {}
-    for score, _, was, now in sorted(scored, reverse=True):
-        if score >= _LEAST_LIKENESS and was not in pairs and now not in pairs.values():
-            pairs[was] = now
+    for score, _, old_key, new_key in sorted(scored, reverse=True):
+        if score >= _LEAST_LIKENESS and old_key not in pairs and new_key not in pairs.values():
+            pairs[old_key] = new_key
     return pairs
 
 
 def _weighed_words(parts: Sequence[Part]) -> list[tuple[str, str, dict[str, float]]]:
     """Return each part's key, heading and words. A word that several parts share weighs little."""
     words = [(part, set(re.findall(r"\w+", part.wording.lower()))) for part in parts if part.key]
-    uses = Counter(word for _, own in words for word in own)
+    uses = Counter(word for _, vocabulary in words for word in vocabulary)
     return [
-        (part.key, part.heading, {word: 1 / uses[word] ** 2 for word in sorted(own)})
-        for part, own in words
+        (part.key, part.heading, {word: 1 / uses[word] ** 2 for word in sorted(vocabulary)})
+        for part, vocabulary in words
     ]
 
 
 def _likeness(first: Mapping[str, float], second: Mapping[str, float]) -> float:
+    """Return the share of two parts' word weights that they have in common, from 0 to 1."""
     shared = sum(first[word] + second[word] for word in first if word in second)
     return shared / (sum(first.values()) + sum(second.values()) or 1)
 
@@ -174,6 +181,7 @@ def _likeness(first: Mapping[str, float], second: Mapping[str, float]) -> float:
 def fates(
     draft: Sequence[Part], adopted: Sequence[Part], pairs: Mapping[str, str]
 ) -> dict[str, Fate]:
+    """Return by key what became of each part of a draft. `pairs` gives its adopted part's key."""
     new = {part.key: part for part in adopted if part.key}
     return {part.key: _fate(part, new.get(pairs.get(part.key, ""))) for part in draft if part.key}
 

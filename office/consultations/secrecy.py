@@ -29,16 +29,21 @@ if TYPE_CHECKING:
 
 
 def on_made_secret(tx: Change, session: int, items: Collection[str]) -> None:
-    _forget_where(tx, (documents.c.session == session) & documents.c.item.in_(items))
+    """Erase the consultations on the drafts of items that have become state secrets."""
+    _erase_where(tx, (documents.c.session == session) & documents.c.item.in_(items))
 
 
 def on_erased(tx: Change) -> None:
-    """The comments go with an erased summary too, since it was made of them."""
+    """Erase the consultations whose draft or summary was erased.
+
+    The comments go with an erased summary too, since it was made of them.
+    """
     erased = select(versions.c.id).select_from(SHELF).where(renditions.c.state == "erased")
-    _forget_where(tx, ~KEPT | consultations.c.summary.in_(erased.correlate(None)))
+    _erase_where(tx, ~KEPT | consultations.c.summary.in_(erased.correlate(None)))
 
 
-def _forget_where(tx: Change, condition: ColumnElement[bool]) -> None:
+def _erase_where(tx: Change, condition: ColumnElement[bool]) -> None:
+    """Erase the text, comments and answers of some consultations, and withdraw their summaries."""
     query = select(*consultations.c["id", "summary"], texts.c.summary_docx).select_from(WITH_DRAFT)
     for row in tx.connection.execute(query.where(condition)).all():
         id, docx = row.id, row.summary_docx

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, NamedTuple
 
 from hub.meeting.sitting.names import fold
 from office.consultations.comments import original_of
@@ -11,36 +11,55 @@ from office.privacy.redaction import Writer, mask_writer
 if TYPE_CHECKING:
     from collections.abc import Iterable
 
-    from sqlalchemy import Connection, Row
+    from sqlalchemy import Connection
 
     from hub.settings import Settings
+    from office.consultations.queries import CommentWithAnswer
+
+
+class _SenderName(NamedTuple):
+    comment: int
+    answer: int | None
+    name: str
+    folded: str
 
 
 class Senders:
     """The citizens behind some comments, whether or not they chose to be named."""
 
     def __init__(
-        self, connection: Connection, settings: Settings, rows: Iterable[Row[Any]]
+        self, connection: Connection, settings: Settings, comments: Iterable[CommentWithAnswer]
     ) -> None:
-        self._names: list[tuple[int, int | None, str, str]] = []
-        for row in (row for row in rows if row.submission):
-            sent = original_of(connection, settings, row)
-            for name in sorted({row.author, sent.author, sent.private_name} - {""}):
-                self._names.append((row.id, row.answer, name, fold(name)))
+        self._names: list[_SenderName] = []
+        for comment in comments:
+            if not comment.submission:
+                continue
+            sent = original_of(connection, settings, comment)
+            for name in sorted({comment.author, sent.author, sent.private_name} - {""}):
+                self._names.append(_SenderName(comment.id, comment.answer, name, fold(name)))
 
-    def comment(self, row: Row[Any]) -> str:
-        return self._mask(row.text, [name for id, _, name, _ in self._names if id == row.id])
+    def mask_comment(self, comment: CommentWithAnswer) -> str:
+        """Return a comment's text without the senders' names."""
+        names = [sender.name for sender in self._names if sender.comment == comment.id]
+        return self._mask(comment.text, names)
 
-    def answer(self, row: Row[Any]) -> str:
-        own = [name for _, answer, name, _ in self._names if answer == row.answer]
-        return self._mask(row.answer_text, own)
+    def mask_answer(self, comment: CommentWithAnswer) -> str:
+        """Return the answer to a comment without the senders' names."""
+        assert comment.answer_text is not None  # callers pass only answered comments
+        names = [sender.name for sender in self._names if sender.answer == comment.answer]
+        return self._mask(comment.answer_text, names)
 
-    def _mask(self, text: str, own: list[str]) -> str:
-        """Other senders count only by a whole name: two syllables may be an ordinary word."""
+    def _mask(self, text: str, names: list[str]) -> str:
+        """Mask the given names, and the whole name of any other sender that the text holds.
+
+        Other senders count only with three syllables or more: two may be an ordinary word.
+        """
         folded = fold(text)
         others = [
-            name for _, _, name, bare in self._names if bare.count(" ") > 1 and bare in folded
+            sender.name
+            for sender in self._names
+            if sender.folded.count(" ") > 1 and sender.folded in folded
         ]
-        for name in dict.fromkeys([*others, *own]):
+        for name in dict.fromkeys([*others, *names]):
             text = mask_writer(Writer(name=name), text)
         return text

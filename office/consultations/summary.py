@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from msgspec import Struct
 from sqlalchemy import select
@@ -11,7 +11,7 @@ from sqlalchemy import select
 from hub.clock import localtime
 from hub.errors import UserError
 from office.consultations import queries
-from office.consultations.queries import Consultation
+from office.consultations.queries import CommentWithAnswer, Consultation
 from office.consultations.rules import State, Verdict
 from office.consultations.senders import Senders
 from office.consultations.tables import comments, consultations, texts
@@ -34,7 +34,7 @@ if TYPE_CHECKING:
     from collections.abc import Iterator, Sequence
     from datetime import date
 
-    from sqlalchemy import Connection, Row
+    from sqlalchemy import Connection
 
     from hub.settings import Settings
 
@@ -70,6 +70,7 @@ class Summary(Struct, frozen=True):
         return None
 
     def paper(self, council: str, mark: str, now: int) -> Printout:
+        """Return the summary as a paper, marked unfinished while it cannot be published."""
         today, title = localtime(now).date(), self.consultation.title
         place = place_of(council)
         return Printout(
@@ -85,31 +86,40 @@ class Summary(Struct, frozen=True):
 
 
 def summarise(connection: Connection, settings: Settings, consultation: Consultation) -> Summary:
+    """Build the summary of a consultation's approved comments and their answers."""
     id = consultation.id
-    rows = queries.comments_on(connection, id, comments.c.state == State.APPROVED)
+    approved = queries.comments_on(connection, id, comments.c.state == State.APPROVED)
     parts = queries.by_key(queries.parts_of(connection, id))
     names = {key: queries.name_of("vi", part) for key, part in parts.items()}
     rejected = queries.count_comments(connection, id, comments.c.state == State.REJECTED)
     heads = tuple(say(f"consultations.head_{name}") for name in ("part", "who", "text", "answer"))
-    senders = Senders(connection, settings, rows)
-    table = Table(heads, tuple(_table_rows(names, rows, senders)), (25, 28, 56, 56))
-    results = (Paragraph(say("consultations.paper_results")), table) if rows else ()
+    senders = Senders(connection, settings, approved)
+    table = Table(heads, tuple(_table_rows(names, approved, senders)), (25, 28, 56, 56))
+    results = (Paragraph(say("consultations.paper_results")), table) if approved else ()
     return Summary(
         consultation,
-        (*map(Paragraph, _introduction(consultation, rows, rejected)), *results),
+        (*map(Paragraph, _introduction(consultation, approved, rejected)), *results),
         waiting=queries.count_comments(connection, id, comments.c.state == State.WAITING),
-        unanswered=sum(row.answer is None for row in rows),
+        unanswered=sum(comment.answer is None for comment in approved),
     )
 
 
-def _introduction(it: Consultation, rows: Sequence[Row[Any]], rejected: int) -> Iterator[str]:
-    period = {"first": format_value(it.opens), "last": format_value(it.closes)}
-    yield say("consultations.paper_period", drafter=it.drafter, title=it.title, **period)
-    on_paper = sum(row.submission is None for row in rows)
-    online = len(rows) - on_paper
-    yield say("consultations.paper_total", count=len(rows), online=online, paper=on_paper)
-    verdicts = Counter(row.verdict for row in rows)
-    for verdict in Verdict if rows else ():
+def _introduction(
+    consultation: Consultation, approved: Sequence[CommentWithAnswer], rejected: int
+) -> Iterator[str]:
+    """Yield the opening paragraphs: the period, and the comments by channel and verdict."""
+    period = {"first": format_value(consultation.opens), "last": format_value(consultation.closes)}
+    yield say(
+        "consultations.paper_period",
+        drafter=consultation.drafter,
+        title=consultation.title,
+        **period,
+    )
+    on_paper = sum(comment.submission is None for comment in approved)
+    online = len(approved) - on_paper
+    yield say("consultations.paper_total", count=len(approved), online=online, paper=on_paper)
+    verdicts = Counter(comment.verdict for comment in approved)
+    for verdict in Verdict if approved else ():
         name = say(f"consultations.verdict_{verdict}")
         yield say("consultations.paper_count", name=name, count=verdicts[verdict])
     if rejected:
@@ -117,21 +127,28 @@ def _introduction(it: Consultation, rows: Sequence[Row[Any]], rejected: int) -> 
 
 
 def _table_rows(
-    names: dict[str, str], rows: Sequence[Row[Any]], senders: Senders
+    names: dict[str, str], approved: Sequence[CommentWithAnswer], senders: Senders
 ) -> Iterator[tuple[str, ...]]:
-    """The paper is kept for good, so it names no citizen. A shared answer is printed once."""
+    """Yield the table's rows: part, sender, comment and answer.
+
+    The paper is kept for good, so it names no citizen. A shared answer is printed once.
+    """
     order = {key: at for at, key in enumerate(names)}
     first_with: dict[int, int] = {}
-    ordered = sorted(rows, key=lambda row: (order[row.part], row.answer or 0, row.id))
-    for number, row in enumerate(ordered, 1):
-        if row.answer is None:
+    ordered = sorted(
+        approved, key=lambda comment: (order[comment.part], comment.answer or 0, comment.id)
+    )
+    for number, comment in enumerate(ordered, 1):
+        if comment.answer is None:
             answer = say("consultations.view_unanswered")
-        elif (first := first_with.setdefault(row.answer, number)) < number:
+        elif (first := first_with.setdefault(comment.answer, number)) < number:
             answer = say("consultations.paper_as_above", number=first)
         else:
-            answer = f"{say(f'consultations.verdict_{row.verdict}')}: {senders.answer(row)}"
-        who = say("consultations.citizen") if row.submission else row.author
-        yield names[row.part], who, f"({number}) {senders.comment(row)}", answer
+            answer = (
+                f"{say(f'consultations.verdict_{comment.verdict}')}: {senders.mask_answer(comment)}"
+            )
+        who = say("consultations.citizen") if comment.submission else comment.author
+        yield names[comment.part], who, f"({number}) {senders.mask_comment(comment)}", answer
 
 
 def is_published(connection: Connection, summary: Summary) -> bool:
@@ -143,24 +160,24 @@ def is_published(connection: Connection, summary: Summary) -> bool:
 
 def publish(tx: Change, summary: Summary, pdf: str, docx: str) -> None:
     """Show the files on the portal, and queue the PDF for the tablets."""
-    it, today = summary.consultation, localtime(tx.now).date()
+    consultation, today = summary.consultation, localtime(tx.now).date()
     if obstacle := summary.obstacle(today):
         raise obstacle
     rendition = start_rendition(tx.connection, pdf, f"{FILE_NAME}.pdf", None)
-    document = tx.connection.scalar(select(versions.c.document).filter_by(id=it.summary))
+    document = tx.connection.scalar(select(versions.c.document).filter_by(id=consultation.summary))
     facts = documents.Facts(
-        session=it.session,
-        item=it.item,
+        session=consultation.session,
+        item=consultation.item,
         kind=Kind.RESPONSE,
         title=say("consultations.summary_title"),
         day=today,
-        body=it.drafter,
+        body=consultation.drafter,
     )
     _, version = file_version(tx, facts, rendition, document, say("consultations.updated"))
-    tx.update(consultations, it.id, summary=version, summary_at=tx.now)
-    own = texts.update().filter_by(id=it.id)
-    tx.connection.execute(own.values(summary_docx=docx, summary_mark=summary.fingerprint))
-    enqueue(tx.connection, ISSUE, IssueArgs(it.id), at=queue_time(tx.connection))
+    tx.update(consultations, consultation.id, summary=version, summary_at=tx.now)
+    update_text = texts.update().filter_by(id=consultation.id)
+    tx.connection.execute(update_text.values(summary_docx=docx, summary_mark=summary.fingerprint))
+    enqueue(tx.connection, ISSUE, IssueArgs(consultation.id), at=queue_time(tx.connection))
 
 
 def _issue(job: Job[IssueArgs]) -> None:

@@ -30,16 +30,22 @@ def show(request: PageRequest, refusal: UserError | None = None) -> Response:
         summary = _get_summary(connection, request)
         filed = queries.summary_of(connection, summary.consultation)
         current = is_published(connection, summary)
-    values = {"it": summary.consultation, "summary": summary, "filed": filed, "current": current}
+    values = {
+        "consultation": summary.consultation,
+        "summary": summary,
+        "filed": filed,
+        "current": current,
+    }
     return page(request, "summary", refusal=refusal, **values)
 
 
 def as_file(request: PageRequest) -> Response:
+    """Download the summary as it would read now, in the format that the address names."""
     if (kind := request.path["format"]) not in MAKERS:
         raise NotFound
     with request.site.office.connect() as connection:
         summary = _get_summary(connection, request)
-    return download(request, _make(request, summary, kind), f"{FILE_NAME}.{kind}")
+    return download(request, _make_file(request, summary, kind), f"{FILE_NAME}.{kind}")
 
 
 def publish_summary(request: PageRequest) -> Response:
@@ -57,7 +63,9 @@ def publish_summary(request: PageRequest) -> Response:
         with office.connect() as connection:
             summary = _get_seen_summary(connection, request)
         files = {
-            kind: save_file(office, settings, BytesIO(_make(request, summary, kind)), request.now)
+            kind: save_file(
+                office, settings, BytesIO(_make_file(request, summary, kind)), request.now
+            )
             for kind in MAKERS
         }
         return request.redirect(f"{PATH}/{run_idempotent(request, work)}/summary")
@@ -73,6 +81,7 @@ def _get_summary(connection: Connection, request: PageRequest) -> Summary:
 
 
 def _get_seen_summary(connection: Connection, request: PageRequest) -> Summary:
+    """Return the summary if it can be published and is the one that the clerk has read."""
     summary = _get_summary(connection, request)
     if obstacle := summary.obstacle(request.today):
         raise obstacle
@@ -81,7 +90,7 @@ def _get_seen_summary(connection: Connection, request: PageRequest) -> Summary:
     return summary
 
 
-def _make(request: PageRequest, summary: Summary, kind: str) -> bytes:
+def _make_file(request: PageRequest, summary: Summary, kind: str) -> bytes:
     meeting = request.site.sessions.meeting(summary.consultation.session, OPEN_SECONDS)
     paper = summary.paper(meeting.session.council, paper_mark(meeting, "vi"), request.now)
     return make_file(MAKERS[kind], paper)

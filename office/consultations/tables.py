@@ -1,10 +1,14 @@
-"""What the office decides about a consultation is logged. No words are, so all can be erased."""
+"""The tables of consultations, their texts, comments and answers.
+
+What the office decides is logged. No words are, so that all of them can be erased.
+"""
 
 from sqlalchemy import JSON, BigInteger, Boolean, Column, Date, ForeignKey, Integer, Table, Text
 
 from db.tables import office
 from office.kit import citizen_words
 from office.kit.citizen_words import Part, Whose
+from office.kit.database.records import Record
 from office.kit.files.tables import files
 from office.kit.rights.tables import unit
 from office.submissions.tables import submissions
@@ -68,6 +72,27 @@ comments = Table(
     Column("moderated_at", BigInteger),
     sqlite_autoincrement=True,
 )
+
+
+class StoredComment(Record, frozen=True):
+    """A comment on one part of a draft, sent through the portal or typed in from paper."""
+
+    stored_in = comments
+
+    id: int
+    consultation: int
+    submission: int | None
+    part: str
+    state: str
+    author: str
+    text: str
+    edited: bool
+    reason: str
+    answer: int | None
+    at: int
+    moderator: str
+    moderated_at: int | None
+
 
 citizen_words.blanked(
     comments.c.submission, Whose.COMMENTER, Part.COMMENT, "author", "text", "reason", "answer"

@@ -10,12 +10,13 @@ from hub.clock import localtime
 from office.consultations import queries
 from office.consultations.comments import drop_unused_answers
 from office.consultations.outcomes import Outcomes, describe_fate
-from office.consultations.queries import COMMENTS, SHOWN
+from office.consultations.queries import SHOWN, CommentWithAnswer
 from office.consultations.rules import State
 from office.consultations.senders import Senders
 from office.consultations.summary import is_published, summarise
 from office.consultations.tables import answers, comments
 from office.kit.citizen_words import Whose, erase_rows
+from office.submissions.tables import Submission
 from office.submissions.tracks import Status, Step, Track
 
 if TYPE_CHECKING:
@@ -30,49 +31,59 @@ if TYPE_CHECKING:
 
 
 def _status(
-    connection: Connection, settings: Settings, submission: Row[Any], language: str, now: int
+    connection: Connection, settings: Settings, row: Row[Any], language: str, now: int
 ) -> Status:
+    """Return the state and the steps that a commenter reads under their code."""
+    submission = Submission.from_row(row)
     t = partial(text, language)
-    row = connection.execute(COMMENTS.where(comments.c.submission == submission.id)).first()
-    consultation = queries.get(connection, row.consultation, SHOWN) if row else None
-    if row is None or consultation is None:
+    comment = queries.find_comment_by_submission(connection, submission.id)
+    consultation = queries.get(connection, comment.consultation, SHOWN) if comment else None
+    if comment is None or consultation is None:
         received = Step(_day(submission.at), t("consultations.step_received"))
         return Status(t("consultations.status_taken_off"), [received])
     steps = [
-        *_own_steps(connection, consultation, row, language),
-        *_council_steps(connection, consultation, row.part, language, now),
+        *_comment_steps(connection, consultation, comment, language),
+        *_council_steps(connection, consultation, comment.part, language, now),
     ]
-    state = "answered" if row.answer else row.state
+    state = "answered" if comment.answer else comment.state
     waits = state in (State.WAITING, State.APPROVED)
     note = t(f"consultations.next_{state}") if waits else ""
-    part = queries.by_key(queries.parts_of(connection, consultation.id))[row.part]
+    part = queries.by_key(queries.parts_of(connection, consultation.id))[comment.part]
     subject = f"{queries.name_of(language, part)} · {consultation.title}"
     return Status(t(f"consultations.status_{state}"), steps, note, subject, subject_cleared=True)
 
 
-def _own_steps(
-    connection: Connection, consultation: Consultation, row: Row[Any], language: str
+def _comment_steps(
+    connection: Connection, consultation: Consultation, comment: CommentWithAnswer, language: str
 ) -> Iterator[Step]:
+    """Yield what happened to the comment itself: received, moderated and answered."""
     t = partial(text, language)
-    part = queries.by_key(queries.parts_of(connection, consultation.id))[row.part]
+    part = queries.by_key(queries.parts_of(connection, consultation.id))[comment.part]
     about = f"{consultation.title} · {queries.name_of(language, part)}"
-    page = f"{consultation.path}/{row.part}"
+    page = f"{consultation.path}/{comment.part}"
     cleared = partial(Step, cleared=True)
     label = t("consultations.read")
-    yield cleared(_day(row.at), t("consultations.step_received"), about, page, label)
-    if row.state == State.REJECTED:
-        yield Step(_day(row.moderated_at), t("consultations.step_rejected"), row.reason)
-    if row.state == State.APPROVED:
-        shown = t("consultations.step_edited" if row.edited else "consultations.step_approved")
-        yield cleared(_day(row.moderated_at), shown, row.text)
-    if row.answer:
-        verdict = t(f"consultations.verdict_{row.verdict}")
-        yield Step(_day(row.answered_at), f"{consultation.drafter}: {verdict}", row.answer_text)
+    yield cleared(_day(comment.at), t("consultations.step_received"), about, page, label)
+    if comment.state == State.REJECTED:
+        assert comment.moderated_at is not None  # set with the state
+        yield Step(_day(comment.moderated_at), t("consultations.step_rejected"), comment.reason)
+    if comment.state == State.APPROVED:
+        assert comment.moderated_at is not None  # set with the state
+        shown = t("consultations.step_edited" if comment.edited else "consultations.step_approved")
+        yield cleared(_day(comment.moderated_at), shown, comment.text)
+    if comment.answer:
+        assert comment.answered_at is not None  # both are joined from the answer
+        assert comment.answer_text is not None
+        verdict = t(f"consultations.verdict_{comment.verdict}")
+        yield Step(
+            _day(comment.answered_at), f"{consultation.drafter}: {verdict}", comment.answer_text
+        )
 
 
 def _council_steps(
     connection: Connection, consultation: Consultation, part: str, language: str, now: int
 ) -> Iterator[Step]:
+    """Yield the published summary, and what the council did with the draft and this part."""
     t = partial(text, language)
     if consultation.summary_at and queries.summary_of(connection, consultation):
         yield Step(
@@ -98,37 +109,48 @@ def _day(moment: int) -> date:
 
 
 def _erase(tx: Change, settings: Settings, submission: int) -> list[str]:
-    """A published summary is an official paper, and stays until the clerk replaces it."""
-    row = tx.connection.execute(COMMENTS.where(comments.c.submission == submission)).first()
-    if row is None:
+    """Erase a comment on request. Return the catalogue keys that say what went and what stays.
+
+    A published summary is an official paper, and stays until the clerk replaces it.
+    """
+    comment = queries.find_comment_by_submission(tx.connection, submission)
+    if comment is None:
         return []
-    kept = _kept(tx.connection, settings, row)
-    _mask_name(tx.connection, settings, row)
+    kept = _retention_notes(tx.connection, settings, comment)
+    _mask_name(tx.connection, settings, comment)
     erased = erase_rows(tx.connection, Whose.COMMENTER, [submission])
-    own = comments.update().filter_by(id=row.id)
-    tx.connection.execute(own.values(state=State.ERASED, moderated_at=tx.now))
-    drop_unused_answers(tx.connection, row.consultation)
+    update = comments.update().filter_by(id=comment.id)
+    tx.connection.execute(update.values(state=State.ERASED, moderated_at=tx.now))
+    drop_unused_answers(tx.connection, comment.consultation)
     return [*erased.parts, *kept]
 
 
-def _kept(connection: Connection, settings: Settings, row: Row[Any]) -> list[str]:
-    """Only a summary that reads as it would now is known to have its names masked."""
-    consultation = queries.get(connection, row.consultation)
-    if not (consultation and consultation.summary_at and row.moderated_at):
+def _retention_notes(
+    connection: Connection, settings: Settings, comment: CommentWithAnswer
+) -> list[str]:
+    """Return the catalogue key that says that a published summary keeps the comment, if it does.
+
+    Only a summary that reads as it would now is known to have its names masked.
+    """
+    consultation = queries.get(connection, comment.consultation)
+    if not (consultation and consultation.summary_at and comment.moderated_at):
         return []
     masked = is_published(connection, summarise(connection, settings, consultation))
     return ["consultations.kept_in_summary" if masked else "consultations.kept_in_old_summary"]
 
 
-def _mask_name(connection: Connection, settings: Settings, erased: Row[Any]) -> None:
-    """Shared answers and others' comments stay, and the name is not known afterwards."""
+def _mask_name(connection: Connection, settings: Settings, erased: CommentWithAnswer) -> None:
+    """Mask an erased comment's sender in the other comments and in the answers.
+
+    Those stay, and the name is not known afterwards.
+    """
     sender = Senders(connection, settings, [erased])
-    for row in queries.comments_on(connection, erased.consultation, comments.c.id != erased.id):
-        if (masked := sender.comment(row)) != row.text:
-            own = comments.update().filter_by(id=row.id)
-            connection.execute(own.values(text=masked, edited=True))
-        if row.answer and (masked := sender.answer(row)) != row.answer_text:
-            connection.execute(answers.update().filter_by(id=row.answer).values(text=masked))
+    for comment in queries.comments_on(connection, erased.consultation, comments.c.id != erased.id):
+        if (masked := sender.mask_comment(comment)) != comment.text:
+            update = comments.update().filter_by(id=comment.id)
+            connection.execute(update.values(text=masked, edited=True))
+        if comment.answer and (masked := sender.mask_answer(comment)) != comment.answer_text:
+            connection.execute(answers.update().filter_by(id=comment.answer).values(text=masked))
 
 
 NAME = "comment"

@@ -37,6 +37,7 @@ if TYPE_CHECKING:
 
 
 def page(request: PageRequest, template: str, **values: object) -> Response:
+    """Render one of this package's templates with the values that they all use."""
     shared = {
         "name_of": partial(queries.name_of, request.user.language),
         "written": format_value,
@@ -55,9 +56,10 @@ def index(request: PageRequest) -> Response:
 
 
 def new(request: PageRequest) -> Response:
+    """Show and save the form that opens a consultation on a draft resolution."""
     site, t = request.site, partial(text, request.user.language)
-    usual = None if request.form else {"closes": request.today + timedelta(days=USUAL_DAYS)}
-    form = NewForm(request.user.language, request.form or None, usual)
+    defaults = None if request.form else {"closes": request.today + timedelta(days=USUAL_DAYS)}
+    form = NewForm(request.user.language, request.form or None, defaults)
     with site.office.connect() as connection:
         offered = drafts.on_offer(site, connection)
         form.today, form.unit.choices = request.today, _units(connection, request)
@@ -65,11 +67,11 @@ def new(request: PageRequest) -> Response:
     form.version.choices = {
         str(id): t(
             "consultations.offer",
-            title=row.title,
-            number=row.number,
-            session=distinct_names(sessions)[row.session],
+            title=offer.title,
+            number=offer.number,
+            session=distinct_names(sessions)[offer.session],
         )
-        for id, row in offered.items()
+        for id, offer in offered.items()
     }
     if not (request.form and form.accepted()):
         return page(request, "new", form=form)
@@ -85,27 +87,41 @@ def new(request: PageRequest) -> Response:
 
 def edit(request: PageRequest) -> Response:
     with request.site.office.connect() as connection:
-        it = get_consultation(connection, request)
-        stored = {"title": it.title, "unit": str(it.unit or ""), "closes": it.closes}
+        consultation = get_consultation(connection, request)
+        stored = {
+            "title": consultation.title,
+            "unit": str(consultation.unit or ""),
+            "closes": consultation.closes,
+        }
         form = DetailsForm(
-            request.user.language, request.form or None, stored | {"about": it.about}
+            request.user.language, request.form or None, stored | {"about": consultation.about}
         )
-        form.today, form.unit.choices = request.today, _units(connection, request, it.unit)
-    words = [form.title.data, form.about.data] if it.published_at and request.form else []
+        form.today, form.unit.choices = (
+            request.today,
+            _units(connection, request, consultation.unit),
+        )
+    words = [form.title.data, form.about.data] if consultation.published_at and request.form else []
     if not (request.form and form.accepted()):
-        return page(request, "edit", it=it, form=form, words=words)
+        return page(request, "edit", consultation=consultation, form=form, words=words)
     try:
         require_confirmation(words, request.form)
         with change(request.site.office, request.acting_user, request.now) as tx:
             details = _details(request, form, form.title.data)
             operations.update(tx, get_consultation(tx.connection, request), details)
     except UserError as error:
-        return page(request, "edit", it=it, form=form, words=words, refusal=error)
-    return request.redirect(f"{PATH}/{it.id}/draft")
+        return page(
+            request, "edit", consultation=consultation, form=form, words=words, refusal=error
+        )
+    return request.redirect(f"{PATH}/{consultation.id}/draft")
 
 
-def _units(connection: Connection, request: PageRequest, own: int | None = None) -> dict[str, str]:
-    query = select(*unit.c["id", "name"]).where(covers(unit, request.today) | (unit.c.id == own))
+def _units(
+    connection: Connection, request: PageRequest, current: int | None = None
+) -> dict[str, str]:
+    """Return the units that can be the drafter: those that exist today, and the `current` one."""
+    query = select(*unit.c["id", "name"]).where(
+        covers(unit, request.today) | (unit.c.id == current)
+    )
     return {str(id): name for id, name in connection.execute(query.order_by(unit.c.name_order))}
 
 
@@ -122,13 +138,20 @@ def _details(request: PageRequest, form: NewForm | DetailsForm, title: str) -> o
 def draft(request: PageRequest, refusal: UserError | None = None) -> Response:
     """Show the text split into articles, as the public gets it."""
     with request.site.office.connect() as connection:
-        it = get_consultation(connection, request)
-        parts, words = queries.parts_of(connection, it.id), _public_words(connection, it)
-        version = version_of(connection, it.version)
+        consultation = get_consultation(connection, request)
+        parts, words = (
+            queries.parts_of(connection, consultation.id),
+            _public_words(connection, consultation),
+        )
+        version = version_of(connection, consultation.version)
     office, settings = request.site.office, request.site.auth.settings
-    from_pages = version and not it.published_at and not drafts.read_word(office, settings, version)
+    from_pages = (
+        version
+        and not consultation.published_at
+        and not drafts.read_word(office, settings, version)
+    )
     values = {
-        "it": it,
+        "consultation": consultation,
         "parts": parts,
         "words": words,
         "refusal": refusal,
@@ -139,69 +162,86 @@ def draft(request: PageRequest, refusal: UserError | None = None) -> Response:
 
 
 def act(request: PageRequest) -> Response:
-    name = request.form.get("act", "")
+    """Publish, withdraw or delete a consultation."""
+    action = request.form.get("act", "")
 
     def work(tx: Change) -> int:
-        it = get_consultation(tx.connection, request)
-        if name == "publish":
-            _check_publication(tx.connection, request, it)
-        STEPS[name](tx, it)
-        return it.id
+        consultation = get_consultation(tx.connection, request)
+        if action == "publish":
+            _check_publication(tx.connection, request, consultation)
+        STEPS[action](tx, consultation)
+        return consultation.id
 
-    if name not in STEPS:
+    if action not in STEPS:
         raise NotFound
-    if name == "publish":
+    if action == "publish":
         _refuse_private(request)
     try:
         id = run_idempotent(request, work)
     except UserError as error:
         return draft(request, error)
-    return request.redirect(PATH if name == "delete" else f"{PATH}/{id}")
+    return request.redirect(PATH if action == "delete" else f"{PATH}/{id}")
 
 
 def _refuse_private(request: PageRequest) -> None:
+    """Refuse a draft that belongs to a closed sitting or to a deleted session."""
     with request.site.office.connect() as connection:
-        it = get_consultation(connection, request)
-    if drafts.is_private(request.site, it.session, it.item):
+        consultation = get_consultation(connection, request)
+    if drafts.is_private(request.site, consultation.session, consultation.item):
         raise UserError("consultations.not_public")
 
 
-def _check_publication(connection: Connection, request: PageRequest, it: Consultation) -> None:
-    words = _public_words(connection, it)
+def _check_publication(
+    connection: Connection, request: PageRequest, consultation: Consultation
+) -> None:
+    """Refuse a text that changed after it was read, or has unconfirmed personal data or gaps."""
+    words = _public_words(connection, consultation)
     if request.form.get("seen") != fingerprint_of(words):
         raise UserError("changed_meanwhile")
     require_confirmation(words, request.form)
-    gaps = drafts.gaps_of(queries.parts_of(connection, it.id))
-    if gaps and not (it.published_at or request.form.get("with_gaps")):
+    gaps = drafts.gaps_of(queries.parts_of(connection, consultation.id))
+    if gaps and not (consultation.published_at or request.form.get("with_gaps")):
         raise UserError("consultations.gaps_unconfirmed")
 
 
-def _public_words(connection: Connection, it: Consultation) -> list[str]:
-    return [it.title, it.about, *(piece.text for piece in queries.pieces_of(connection, it.id))]
+def _public_words(connection: Connection, consultation: Consultation) -> list[str]:
+    """Return every text of a consultation that the portal would show."""
+    return [
+        consultation.title,
+        consultation.about,
+        *(piece.text for piece in queries.pieces_of(connection, consultation.id)),
+    ]
 
 
 def edit_part(request: PageRequest) -> Response:
     """Correct one part before publication: a scan's misreadings, or personal data."""
     index, refusal = parse_id(request.path["number"]) - 1, None
     with request.site.office.connect() as connection:
-        it = get_consultation(connection, request)
-        parts = queries.parts_of(connection, it.id)
+        consultation = get_consultation(connection, request)
+        parts = queries.parts_of(connection, consultation.id)
     if not 0 <= index < len(parts):
         raise NotFound
 
     def save(tx: Change) -> int:
-        if request.form.get("seen") != fingerprint_of(queries.parts_of(tx.connection, it.id)):
+        if request.form.get("seen") != fingerprint_of(
+            queries.parts_of(tx.connection, consultation.id)
+        ):
             raise UserError("changed_meanwhile")
         words = request.form.get("text", "")
         operations.rewrite_part(tx, get_consultation(tx.connection, request), index, words)
-        return it.id
+        return consultation.id
 
     if request.form:
         try:
             return request.redirect(f"{PATH}/{run_idempotent(request, save)}/draft")
         except UserError as error:
             refusal = error
-    values = {"it": it, "parts": parts, "part": parts[index], "refusal": refusal}
+    values = {
+        "consultation": consultation,
+        "parts": parts,
+        "part": parts[index],
+        "refusal": refusal,
+    }
     return page(request, "part", **values)
 
 
