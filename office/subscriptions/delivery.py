@@ -7,26 +7,27 @@ a failure. Nobody has two open digests, so an outage does not end in a pile of t
 from __future__ import annotations
 
 from time import monotonic
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from sqlalchemy import select
 
 from db.engine import write
 from hub.clock import localtime
 from hub.errors import UserError
+from office.kit.database.records import fetch_all, fetch_first
 from office.kit.jobs import Retry
 from office.kit.notices.sender import RETRY_INTERVAL, RETRY_PERIOD, UNREACHABLE
 from office.kit.zalo.outbox import delivery_of, send_to_citizen
 from office.publishing.editions import stamp
 from office.subscriptions import mail, rules, store
 from office.subscriptions.sending import is_due, open_channels
-from office.subscriptions.tables import Channel, State, digests, subscribers
+from office.subscriptions.tables import Channel, Digest, State, Subscriber, digests, subscribers
 from office.subscriptions.timeline import Timelines
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
 
-    from sqlalchemy import Connection, Row
+    from sqlalchemy import Connection
 
     from office.kit.jobs import Job
     from office.subscriptions.events import Event
@@ -35,6 +36,8 @@ BATCH_SECONDS = 30  # then other jobs get their turn, and what is public is read
 
 
 class Batch:
+    """One run of sending digests. It stops using a channel whose server is unreachable."""
+
     def __init__(self, job: Job) -> None:
         self._job = job
         self._timelines = Timelines(job.office, job.now)
@@ -42,7 +45,10 @@ class Batch:
         self.used_zalo = False
 
     def send(self) -> bool:
-        """Return whether more may be due."""
+        """Send due digests until time is up or what is public changes.
+
+        Return whether more may be due.
+        """
         job, deadline = self._job, monotonic() + BATCH_SECONDS
         with job.office.connect() as connection:
             published = stamp(connection, job.now)
@@ -57,14 +63,18 @@ class Batch:
             self._send(digest)
         return not self._halted
 
-    def _next(self, connection: Connection) -> Row[Any] | None:
+    def _next(self, connection: Connection) -> Digest | None:
+        """Return the first digest that is due on a channel that can still send."""
         shares = rules.DIGEST_SHARE, rules.DIGEST_MAIL_SHARE
         channels = set(open_channels(connection, self._job, *shares)) - self._halted
         due = select(digests).join(subscribers).where(subscribers.c.channel.in_(channels))
         due = due.where(digests.c.next_at >= 0, is_due(digests.c.next_at, self._job.now))
-        return connection.execute(due.order_by(digests.c.next_at, digests.c.id).limit(1)).first()
+        return fetch_first(
+            connection, Digest, due.order_by(digests.c.next_at, digests.c.id).limit(1)
+        )
 
-    def _send(self, digest: Row[Any]) -> None:
+    def _send(self, digest: Digest) -> None:
+        """Compose a digest, and mail it or queue it for Zalo. Drop it if it has no event left."""
         job, key = self._job, store.key_of(self._job.settings)
         with job.office.connect() as connection:
             subscriber = store.get(connection, digest.subscriber)
@@ -86,7 +96,8 @@ class Batch:
         if events and subscriber.channel == Channel.MAIL:
             self._mail(digest, subscriber, events)
 
-    def _mail(self, digest: Row[Any], subscriber: Row[Any], events: Sequence[Event]) -> None:
+    def _mail(self, digest: Digest, subscriber: Subscriber, events: Sequence[Event]) -> None:
+        """Mail a digest and record the result. After a passing failure it stays for another try."""
         job = self._job
         sent_at: int | None = job.now
         try:
@@ -105,7 +116,7 @@ class Batch:
 def settle_zalo(job: Job) -> None:
     """Close the digests that have left Zalo's queue."""
     with job.office.connect() as connection:
-        queued = connection.execute(select(digests).filter_by(state=State.QUEUED)).all()
+        queued = fetch_all(connection, Digest, select(digests).filter_by(state=State.QUEUED))
         deliveries = [
             (digest, delivery_of(connection, *_zalo_names(digest), job.now)) for digest in queued
         ]
@@ -115,20 +126,21 @@ def settle_zalo(job: Job) -> None:
                 _close(connection, digest, delivery.sent_at)
 
 
-def _zalo_names(digest: Row[Any]) -> tuple[str, str]:
+def _zalo_names(digest: Digest) -> tuple[str, str]:
+    """Return the recipient and the occasion by which Zalo's queue knows a digest."""
     return store.zalo_recipient(digest.subscriber), f"digest {digest.id}"
 
 
-def _queue_for_zalo(connection: Connection, digest: Row[Any], own_page: str) -> None:
+def _queue_for_zalo(connection: Connection, digest: Digest, private_page: str) -> None:
     recipient, occasion = _zalo_names(digest)
-    if send_to_citizen(connection, recipient, f"{own_page}/{digest.id}", occasion):
+    if send_to_citizen(connection, recipient, f"{private_page}/{digest.id}", occasion):
         queued = digests.update().filter_by(id=digest.id)
         connection.execute(queued.values(state=State.QUEUED, next_at=None))
     else:
         _close(connection, digest, None)
 
 
-def _close(connection: Connection, digest: Row[Any], sent_at: int | None) -> None:
+def _close(connection: Connection, digest: Digest, sent_at: int | None) -> None:
     """Record that a digest was sent, or without a time that it has failed."""
     state = State.FAILED if sent_at is None else State.SENT
     closed = digests.update().filter_by(id=digest.id, state=digest.state)

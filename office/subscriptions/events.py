@@ -14,14 +14,20 @@ from hub.catalogue import text
 from hub.clock import localtime
 from office.consultations.public import consultations
 from office.feedback.public import ViewerKind, is_open_to, public_head
-from office.feedback.tables import cases
+from office.feedback.tables import FeedbackCase, cases
 from office.kit.council.profile import module_on
+from office.kit.database.records import fetch_all
 from office.kit.tables.cells import format_value
 from office.news.public import articles
 from office.places.queries import gazetteer
 from office.publishing import updates
 from office.publishing.meetings.public import meetings
-from office.publishing.petitions.public import Course, petitions, returned_answers, statuses_by_key
+from office.publishing.petitions.public import (
+    PetitionProgress,
+    petitions,
+    returned_answers,
+    statuses_by_key,
+)
 from office.publishing.promises.public import promises
 from office.publishing.resolutions.public import resolutions
 from office.publishing.sessions.public import current_delegates, sessions
@@ -40,7 +46,10 @@ RECENT_CASES = timedelta(days=60)  # there are too many reports to read them all
 
 
 class Event(NamedTuple):
-    """`key` is the same in every language. Followed words are looked for in `words`."""
+    """One piece of news, with the subjects that it concerns.
+
+    `key` is the same in every language. Followed words are looked for in `words`.
+    """
 
     key: str
     path: str
@@ -55,6 +64,7 @@ def _key(*parts: object) -> str:
 
 
 def _from_news(news: News, subjects: Iterable[Subject], words: str, *more: object) -> Event:
+    """Make an event of a feed's entry. A change in `more` makes it a new event."""
     key = _key(news.path, news.event, *more)
     return Event(key, news.path, news.title, news.summary, tuple(subjects), words)
 
@@ -82,48 +92,70 @@ class PublicEvents:
             yield from self._session(session)
 
     def present_subject(self, subject: Subject) -> Subject:
-        """A subscription outlives the merger of its commune."""
+        """Return a subject, with a merged commune replaced by its successor.
+
+        A subscription outlives the merger of its commune.
+        """
         commune = subject.kind == Kind.COMMUNE and self._gazetteer.by_id.get(int(subject.key))
         if not commune:
             return subject
         return Subject(Kind.COMMUNE, str(self._gazetteer.on(commune, self._today).id))
 
     def _communes(self, *places: str) -> Iterator[Subject]:
+        """Yield the present communes that some addresses name."""
         for commune in filter(None, map(self._commune_in, places)):
             yield self.present_subject(Subject(Kind.COMMUNE, str(commune.id)))
 
     def _petitions(self) -> Iterator[Event]:
+        """Yield each public petition, its later steps and its returned answers."""
         public = petitions(self._connection, self._now)
         statuses = statuses_by_key(self._connection, public)
         returned = returned_answers(self._connection)
         for petition in (entry for entry in public if entry.key in statuses):
             codes = {petition.key, *(origin.code for origin in petition.origins)}
-            own = tuple(Subject(Kind.PETITION, code) for code in codes)
+            petition_subjects = tuple(Subject(Kind.PETITION, code) for code in codes)
             places = self._communes(petition.place, *(origin.place for origin in petition.origins))
-            subjects = (*own, *places, Subject(Kind.FIELD, petition.field))
+            subjects = (*petition_subjects, *places, Subject(Kind.FIELD, petition.field))
             yield _from_news(updates.of_petition(petition, self._language), subjects, petition.text)
             status = statuses[petition.key]
-            course = Course(
+            course = PetitionProgress(
                 **status, petition=petition, answers=(), places=(), tasks=(), questions=()
             )
             for name, summary in self._steps(course):
-                yield Event(_key(petition.path, name), petition.path, petition.title, summary, own)
-            for index in (at for at, was in enumerate(returned.get(petition.key, ())) if was):
-                yield self._correction(course, index, subjects, own)
+                yield Event(
+                    _key(petition.path, name),
+                    petition.path,
+                    petition.title,
+                    summary,
+                    petition_subjects,
+                )
+            for index in (
+                at for at, was_returned in enumerate(returned.get(petition.key, ())) if was_returned
+            ):
+                yield self._correction(course, index, subjects, petition_subjects)
 
     def _correction(
-        self, course: Course, index: int, subjects: tuple[Subject, ...], own: tuple[Subject, ...]
+        self,
+        course: PetitionProgress,
+        index: int,
+        subjects: tuple[Subject, ...],
+        petition_subjects: tuple[Subject, ...],
     ) -> Event:
-        """Tell of a returned answer. If it was published, all who may have read it are told."""
+        """Return the event that a petition's answer was returned to its body.
+
+        If the answer was published, it goes to all who may have read it.
+        """
         petition, published = course.petition, course.petition.answers[index:]
         body = published[0].body if published else course.body
         key = _key(petition.path, "returned", index)
         summary = self._t("lookup.answer_returned", body=body)
-        event = Event(key, petition.path, petition.title, summary, own)
+        event = Event(key, petition.path, petition.title, summary, petition_subjects)
         return event._replace(subjects=subjects, words=petition.text) if published else event
 
-    def _steps(self, course: Course) -> Iterator[tuple[str, str]]:
-        """Yield what a petition's page shows without a new publication."""
+    def _steps(self, course: PetitionProgress) -> Iterator[tuple[str, str]]:
+        """Yield a name and a summary for each step that a petition's page shows without a new
+        edition.
+        """
         day = course.answered_on
         if course.answered and all(answer.day != day for answer in course.petition.answers):
             answered = self._t("lookup.answer", body=course.body)
@@ -154,6 +186,7 @@ class PublicEvents:
             yield _from_news(news, subjects, promise.text)
 
     def _drafts(self) -> Iterator[Event]:
+        """Yield each consultation's opening or closing, its summary and its outcome."""
         for draft in consultations(self._connection, self._now):
             subjects = (Subject(Kind.DRAFT, str(draft.id)),)
             period = "closed" if draft.closes < self._today else "opened"
@@ -182,10 +215,15 @@ class PublicEvents:
             yield Event(key, article.path, article.title, short(article.summary), subjects, words)
 
     def _meetings(self) -> Iterator[Event]:
-        serving = [who for who in current_delegates(self._connection, self._now) if who.in_office]
+        """Yield the coming meetings, for the followers of their communes and delegates."""
+        serving = [
+            delegate
+            for delegate in current_delegates(self._connection, self._now)
+            if delegate.in_office
+        ]
         for meeting in meetings(self._connection, self._now):
             if meeting.day >= self._today:
-                hosts = (who.key for who in serving if updates.attends(who, meeting))
+                hosts = (delegate.key for delegate in serving if updates.attends(delegate, meeting))
                 subjects = [*self._communes(meeting.place)]
                 subjects += (Subject(Kind.DELEGATE, key) for key in hosts)
                 news = updates.of_meeting(meeting, self._language)
@@ -193,12 +231,13 @@ class PublicEvents:
                 yield _from_news(news, subjects, meeting.title, *plan)
 
     def _cases(self) -> Iterator[Event]:
+        """Yield the citizens' public reports that have moved lately."""
         if not module_on("feedback"):
             return
         recent = select(cases).where(cases.c.public, cases.c.moved_on >= self._today - RECENT_CASES)
-        for row in self._connection.execute(recent).mappings():
-            if is_open_to(row, ViewerKind.PUBLIC):
-                case = public_head(row, self._today, ViewerKind.PUBLIC)
+        for stored in fetch_all(self._connection, FeedbackCase, recent):
+            if is_open_to(stored, ViewerKind.PUBLIC):
+                case = public_head(stored, self._today, ViewerKind.PUBLIC)
                 place = self.present_subject(Subject(Kind.COMMUNE, str(case.commune or 0)))
                 news = updates.of_case(case, self._language)
                 yield _from_news(news, [place], case.title, case.published_on)
@@ -213,17 +252,21 @@ class PublicEvents:
             yield Event(_key(question.path, key), question.path, title, summary, subjects, title)
         spoke = Counter(speech.delegate for speech in session.speeches)
         voted = Counter(
-            who
+            delegate
             for vote in session.votes
-            for who, choice in (vote.names or {}).items()
+            for delegate, choice in (vote.names or {}).items()
             if choice not in ("absent", "not_voted")
         )
-        for who in session.delegates:
-            subjects = (Subject(Kind.DELEGATE, who.key),)
+        for delegate in session.delegates:
+            subjects = (Subject(Kind.DELEGATE, delegate.key),)
             for key, counts in (("subscriptions.spoke", spoke), ("subscriptions.voted", voted)):
-                if count := counts[who.key]:
-                    title = self._t(key, name=who.name, count=count)
-                    name = _key(session.path, who.key, key, count)
+                if count := counts[delegate.key]:
+                    title = self._t(key, name=delegate.name, count=count)
+                    name = _key(session.path, delegate.key, key, count)
                     yield Event(
-                        name, who.path, title, joined(session.cited_name, session.mark), subjects
+                        name,
+                        delegate.path,
+                        title,
+                        joined(session.cited_name, session.mark),
+                        subjects,
                     )

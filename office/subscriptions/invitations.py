@@ -2,22 +2,23 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from sqlalchemy import select
 
 from db.engine import write
 from hub.errors import UserError
+from office.kit.database.records import fetch_first
 from office.kit.jobs import Retry
 from office.kit.notices.sender import RETRY_INTERVAL, UNREACHABLE
 from office.kit.zalo.outbox import send_to_citizen
 from office.subscriptions import mail, rules, store
 from office.subscriptions.sending import is_due, open_channels
-from office.subscriptions.tables import Channel, subscribers
+from office.subscriptions.tables import Channel, Subscriber, subscribers
 from office.subscriptions.timeline import last_event, number_new_events
 
 if TYPE_CHECKING:
-    from sqlalchemy import Connection, Row
+    from sqlalchemy import Connection
 
     from office.kit.jobs import Job
 
@@ -46,16 +47,17 @@ def send_invitations(job: Job) -> bool:
     return not halted
 
 
-def _next(connection: Connection, job: Job, *halted: Channel) -> Row[Any] | None:
+def _next(connection: Connection, job: Job, *halted: Channel) -> Subscriber | None:
+    """Return the first subscriber whose invitation is due on a channel that can still send."""
     shares = rules.INVITATION_SHARE, rules.INVITATION_MAIL_SHARE
     channels = set(open_channels(connection, job, *shares)) - set(halted)
     due = select(subscribers).where(
         is_due(subscribers.c.invite_at, job.now), subscribers.c.channel.in_(channels)
     )
-    return connection.execute(due.order_by(subscribers.c.invite_at).limit(1)).first()
+    return fetch_first(connection, Subscriber, due.order_by(subscribers.c.invite_at).limit(1))
 
 
-def _claim(connection: Connection, job: Job, subscriber: Row[Any]) -> None:
+def _claim(connection: Connection, job: Job, subscriber: Subscriber) -> None:
     """Lease a mail, so that other workers skip it. A Zalo message goes to its own queue."""
     is_queued = subscriber.channel == Channel.ZALO and send_to_citizen(
         connection,
@@ -68,8 +70,8 @@ def _claim(connection: Connection, job: Job, subscriber: Row[Any]) -> None:
     )
 
 
-def _mail(job: Job, subscriber: Row[Any]) -> bool:
-    """Return whether the server works."""
+def _mail(job: Job, subscriber: Subscriber) -> bool:
+    """Mail an invitation and record the result. Return whether the mail server works."""
     failures = subscriber.failures
     try:
         mail.send_invitation(job, store.key_of(job.settings), subscriber)

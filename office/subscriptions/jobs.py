@@ -31,6 +31,7 @@ def _invite(job: Job) -> None:
 
 
 def _send(job: Job) -> None:
+    """Send the due invitations, plan today's digests and send them."""
     more_invitations = send_invitations(job)
     settle_zalo(job)
     plan_digests(job)
@@ -42,7 +43,10 @@ def _send(job: Job) -> None:
 
 
 def _next_message(connection: Connection, settings: Settings, _now: int) -> int | None:
-    """New digests are planned at the hour at which a sleeping council wakes anyway."""
+    """Return when the next invitation or digest is due, if any waits.
+
+    New digests are planned at the hour at which a sleeping council wakes anyway.
+    """
     reachable = subscribers.c.channel.in_(store.channels(connection, settings))
     invitation = select(func.min(subscribers.c.invite_at))
     digest = select(func.min(digests.c.next_at)).join_from(digests, subscribers)
@@ -51,6 +55,7 @@ def _next_message(connection: Connection, settings: Settings, _now: int) -> int 
 
 
 def _clean_up(job: Job) -> None:
+    """Erase expired requests, unreachable subscribers and old digests."""
     with write(job.office) as connection:
         expired = store.expire_requests(connection, job.now)
         for ids in chunked(expired):
@@ -64,7 +69,10 @@ def _clean_up(job: Job) -> None:
 
 
 def _next_expiry(connection: Connection, _settings: Settings, _now: int) -> int | None:
-    """Wait one period, as a running hub may, so that one wake erases many requests."""
+    """Return when the clean-up has to run for the oldest unconfirmed request.
+
+    It waits one more period, as a running hub may, so that one wake erases many requests.
+    """
     oldest = connection.scalar(select(func.min(subscriptions.c.at)).where(store.PENDING))
     kept = rules.UNCONFIRMED_DAYS * DAY + microseconds(CLEAN_UP_PERIOD)
     return None if oldest is None else oldest + kept

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from functools import partial
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 from urllib.parse import quote
 
 from hub.catalogue import text
@@ -17,17 +17,19 @@ from office.subscriptions.sending import count_mail
 if TYPE_CHECKING:
     from collections.abc import Sequence
 
-    from sqlalchemy import Row
-
     from hub.auth.keys import Key
     from office.kit.jobs import Job
     from office.subscriptions.events import Event
+    from office.subscriptions.tables import Subscriber
 
 MAX_LINES = 30  # the digest's page has the rest
 
 
-def send_invitation(job: Job, key: Key, subscriber: Row[Any]) -> None:
-    """It quotes nothing from the form, or a stranger could send their words in our name."""
+def send_invitation(job: Job, key: Key, subscriber: Subscriber) -> None:
+    """Mail the link with which a subscriber confirms.
+
+    It quotes nothing from the form, or a stranger could send their words in our name.
+    """
     t = partial(text, subscriber.language)
     body = t(
         "subscriptions.invitation_body",
@@ -39,17 +41,17 @@ def send_invitation(job: Job, key: Key, subscriber: Row[Any]) -> None:
 
 
 def send_digest(
-    job: Job, key: Key, subscriber: Row[Any], digest: int, events: Sequence[Event]
+    job: Job, key: Key, subscriber: Subscriber, digest: int, events: Sequence[Event]
 ) -> None:
     t, origin = partial(text, subscriber.language), job.settings.portal_url
-    own = origin + store.path_of(key, subscriber)
+    private_url = origin + store.path_of(key, subscriber)
     paragraphs = [
         "\n".join(filter(None, (event.title, event.summary, origin + quote(event.path, "/#?="))))
         for event in events[:MAX_LINES]
     ]
     if more := len(events[MAX_LINES:]):
-        paragraphs.append(t("subscriptions.more", count=more, url=f"{own}/{digest}"))
-    paragraphs.append(f"-- \n{t('subscriptions.footer', url=own)}")
+        paragraphs.append(t("subscriptions.more", count=more, url=f"{private_url}/{digest}"))
+    paragraphs.append(f"-- \n{t('subscriptions.footer', url=private_url)}")
     council = _council(subscriber.language)
     subject = t("subscriptions.digest_subject", council=council, count=len(events))
     _send(job, key, subscriber, subject, "\n\n".join(paragraphs), f"digest {digest}")
@@ -59,8 +61,11 @@ def _council(language: str) -> str:
     return current_profile().name or text(language, "opendata.council")
 
 
-def _send(job: Job, key: Key, subscriber: Row[Any], subject: str, body: str, name: str) -> None:
-    """Raise `Retry(UNREACHABLE)` for any fault of the server, which is not held against anybody."""
+def _send(job: Job, key: Key, subscriber: Subscriber, subject: str, body: str, name: str) -> None:
+    """Send one mail with the headers for unsubscribing, and count it.
+
+    Raise `Retry(UNREACHABLE)` for any fault of the server, which is not held against anybody.
+    """
     from office.kit.notices.mail_check import server_failure  # loads the mail libraries
 
     # A crash between sending and recording repeats a mail. Mailboxes merge those with one id.

@@ -37,5 +37,6 @@ def counts(connection: Connection, channel: Channel) -> Counts:
 
 
 def counts_by_kind(connection: Connection) -> dict[str, int]:
+    """Count the confirmed subscriptions to each kind of subject."""
     query = select(subscriptions.c.kind, func.count()).where(~store.PENDING)
     return {row[0]: row[1] for row in connection.execute(query.group_by(subscriptions.c.kind))}

@@ -25,4 +25,5 @@ def mailbox_of(address: str) -> str:
 
 
 def may_invite(unanswered: int, last_at: int, now: int) -> bool:
+    """Return whether a mailbox with so many unanswered invitations may get another now."""
     return not unanswered or (unanswered < MAX_INVITATIONS and abs(now - last_at) >= INVITATION_GAP)

@@ -22,7 +22,10 @@ if TYPE_CHECKING:
 
 
 def is_due(next_at: ColumnElement[int], now: int) -> ColumnElement[bool]:
-    """A time far ahead was set by a clock that has since been put back."""
+    """Return the condition that the time of the next attempt has come.
+
+    A time far ahead was set by a clock that has since been put back.
+    """
     return (next_at <= now) | (next_at > now + 2 * RETRY_INTERVAL)
 
 
@@ -45,11 +48,15 @@ def is_mail_used_up(connection: Connection, settings: Settings, now: int, share:
 
 
 def count_mail(job: Job) -> None:
+    """Record a sent mail for the daily limit, and forget those that no longer count."""
     with write(job.office) as connection:
         connection.execute(sent_mails.delete().where(~_in_last_day(job.now)))
         connection.execute(sent_mails.insert().values(at=job.now))
 
 
 def _in_last_day(now: int) -> ColumnElement[bool]:
-    """A time far ahead was set by a clock that has since been put back."""
+    """Return the condition that a mail was sent in the last 24 hours.
+
+    A time far ahead was set by a clock that has since been put back.
+    """
     return (sent_mails.c.at > now - DAY) & (sent_mails.c.at < now + DAY)

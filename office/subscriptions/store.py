@@ -6,7 +6,7 @@ import hmac
 from collections import defaultdict
 from collections.abc import Sequence
 from contextlib import suppress
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import TYPE_CHECKING, NamedTuple
 
 from msgspec import Struct, json
 from sqlalchemy import exists, func, select
@@ -15,19 +15,20 @@ from hub.auth.service import DAY
 from hub.clock import localtime
 from hub.errors import UserError
 from office.kit.citizen_words import Whose, erase_rows
+from office.kit.database.records import fetch_first, fetch_one
 from office.kit.files.encryption import key_for
 from office.kit.formats import parse_id
 from office.kit.forms.fields import normalize_email
 from office.kit.zalo import consent
 from office.subscriptions import rules
 from office.subscriptions.subjects import Subject
-from office.subscriptions.tables import Channel, subscribers, subscriptions
+from office.subscriptions.tables import Channel, Subscriber, subscribers, subscriptions
 from office.subscriptions.timeline import last_event
 
 if TYPE_CHECKING:
     from collections.abc import Collection
 
-    from sqlalchemy import Connection, Row
+    from sqlalchemy import Connection
 
     from hub.auth.keys import Key
     from hub.settings import Settings
@@ -36,8 +37,8 @@ PATH = "/subscribe"
 ZALO_PREFIX = "subscriber:"
 BLOCK = 128  # bytes; the length of a row must not tell the length of an address
 PENDING = subscriptions.c.since.is_(None)
-_OWN = exists().where(subscriptions.c.subscriber == subscribers.c.id)
-IS_CONFIRMED = _OWN.where(~PENDING)
+_HAS_SUBSCRIPTION = exists().where(subscriptions.c.subscriber == subscribers.c.id)
+IS_CONFIRMED = _HAS_SUBSCRIPTION.where(~PENDING)
 
 
 class Subscription(NamedTuple):
@@ -56,6 +57,7 @@ class Request(Struct, frozen=True, kw_only=True):
 
 
 def key_of(settings: Settings) -> Key:
+    """Return the encryption key that seals addresses and subjects, and signs private links."""
     return key_for(settings, "subscriptions")
 
 
@@ -64,7 +66,7 @@ def channel_of(address: str) -> Channel:
 
 
 def channels(connection: Connection, settings: Settings) -> list[Channel]:
-    """Return those that are set up."""
+    """Return the channels that are set up for sending."""
     has_zalo = settings.uses_zalo and consent.has_account(connection)
     return [Channel.MAIL] * settings.sends_mail + [Channel.ZALO] * has_zalo
 
@@ -76,32 +78,35 @@ def parse_address(raw_value: str) -> str:
 
 
 def zalo_recipient(subscriber: int) -> str:
+    """Return the name under which Zalo's queue and consents know a subscriber."""
     return f"{ZALO_PREFIX}{subscriber}"
 
 
-def read_address(key: Key, subscriber: Row[Any]) -> str:
+def read_address(key: Key, subscriber: Subscriber) -> str:
+    """Return a subscriber's address unsealed. Raise `UserError` if it has another key."""
     try:
         return key.unseal(subscriber.address).decode().rstrip()
     except ValueError as error:
         raise UserError("letters.other_key") from error
 
 
-def get(connection: Connection, subscriber: int) -> Row[Any] | None:
-    return connection.execute(select(subscribers).filter_by(id=subscriber)).first()
+def get(connection: Connection, subscriber: int) -> Subscriber | None:
+    return fetch_first(connection, Subscriber, select(subscribers).filter_by(id=subscriber))
 
 
-def find_by_address(connection: Connection, key: Key, address: str) -> Row[Any] | None:
+def find_by_address(connection: Connection, key: Key, address: str) -> Subscriber | None:
     hashes = [each.digest("address", address.encode()) for each in key.with_fallbacks]
     query = select(subscribers).where(subscribers.c.address_hash.in_(hashes))
-    return connection.execute(query).first()
+    return fetch_first(connection, Subscriber, query)
 
 
-def path_of(key: Key, subscriber: Row[Any]) -> str:
+def path_of(key: Key, subscriber: Subscriber) -> str:
     """Return the private page on which a subscriber confirms and stops."""
     return f"{PATH}/{_token(key, subscriber)}"
 
 
-def find_by_token(connection: Connection, key: Key, token: str) -> Row[Any] | None:
+def find_by_token(connection: Connection, key: Key, token: str) -> Subscriber | None:
+    """Return the subscriber whose private link has this token, or None if it is not valid."""
     subscriber = get(connection, parse_id(token.partition("-")[0]))
     if subscriber is None or not token.isascii():
         return None
@@ -109,7 +114,8 @@ def find_by_token(connection: Connection, key: Key, token: str) -> Row[Any] | No
     return subscriber if any(is_valid) else None
 
 
-def _token(key: Key, subscriber: Row[Any]) -> str:
+def _token(key: Key, subscriber: Subscriber) -> str:
+    """Return the token of a subscriber's private link: the id and a keyed digest."""
     # Not of the id alone: after a restore, an id may be given to somebody else.
     return f"{subscriber.id}-{key.digest('link', subscriber.address).hex()[:32]}"
 
@@ -128,6 +134,7 @@ def subscriptions_of(
 
 
 def is_repeated(connection: Connection, key: Key, request: Request) -> bool:
+    """Return whether this very form was stored before."""
     query = select(subscriptions.c.id).filter_by(request_hash=_request_hash(key, request))
     return connection.scalar(query.limit(1)) is not None
 
@@ -140,21 +147,25 @@ def add_request(connection: Connection, settings: Settings, request: Request, no
     key = key_of(settings)
     if is_repeated(connection, key, request):
         return False
-    if (
-        connection.execute(select(func.count()).where(PENDING)).scalar_one()
-        >= rules.MAX_PENDING_IN_ALL
-    ):
+    pending = connection.execute(select(func.count()).where(PENDING)).scalar_one()
+    if pending >= rules.MAX_PENDING_IN_ALL:
         raise UserError("kit.busy")
-    subscriber = find_by_address(connection, key, request.address) or _add(
+    subscriber = find_by_address(connection, key, request.address) or _add_subscriber(
         connection, key, request, now
     )
-    own = subscriptions_of(connection, key, [subscriber.id])[subscriber.id]
-    others = [it.id for it in own if it.since is None and it.subject not in request.subjects]
+    existing = subscriptions_of(connection, key, [subscriber.id])[subscriber.id]
+    others = [
+        subscription.id
+        for subscription in existing
+        if subscription.since is None and subscription.subject not in request.subjects
+    ]
     kept = others[::-1][: rules.MAX_PENDING - len(request.subjects)]
     replaced = subscriptions.delete().filter_by(subscriber=subscriber.id)
     connection.execute(replaced.where(PENDING, subscriptions.c.id.not_in(kept)))
     row = {"subscriber": subscriber.id, "request_hash": _request_hash(key, request), "at": now}
-    rows = [row | {"kind": it.kind, "key": _seal(key, it.key)} for it in request.subjects]
+    rows = [
+        row | {"kind": subject.kind, "key": _seal(key, subject.key)} for subject in request.subjects
+    ]
     connection.execute(subscriptions.insert(), rows)
     if not _may_invite(connection, subscriber, now):
         return False
@@ -165,7 +176,7 @@ def add_request(connection: Connection, settings: Settings, request: Request, no
     return True
 
 
-def _add(connection: Connection, key: Key, request: Request, now: int) -> Row[Any]:
+def _add_subscriber(connection: Connection, key: Key, request: Request, now: int) -> Subscriber:
     added = subscribers.insert().values(
         channel=channel_of(request.address),
         address=_seal(key, request.address),
@@ -174,10 +185,11 @@ def _add(connection: Connection, key: Key, request: Request, now: int) -> Row[An
         language=request.language,
         checked_on=localtime(now).date(),
     )
-    return connection.execute(added.returning(subscribers)).one()
+    return fetch_one(connection, Subscriber, added.returning(subscribers))
 
 
-def _may_invite(connection: Connection, subscriber: Row[Any], now: int) -> bool:
+def _may_invite(connection: Connection, subscriber: Subscriber, now: int) -> bool:
+    """Return whether another invitation may go to the mailbox, under any of its spellings."""
     query = select(func.sum(subscribers.c.invitations), func.max(subscribers.c.invited_at))
     unanswered, last_at = connection.execute(
         query.filter_by(mailbox_hash=subscriber.mailbox_hash)
@@ -193,11 +205,15 @@ def confirm(
     declined: Collection[int] = (),
 ) -> None:
     """Start some unconfirmed subscriptions and drop others. Those asked for meanwhile stay."""
-    own = subscriptions_of(connection, key, [subscriber])[subscriber]
-    if not any(it.id in chosen for it in own):
+    existing = subscriptions_of(connection, key, [subscriber])[subscriber]
+    if not any(subscription.id in chosen for subscription in existing):
         raise UserError("subscriptions.changed")
-    followed = {it.subject for it in own if it.since is not None}
-    new = [it.id for it in own if it.id in chosen and it.subject not in followed]
+    followed = {subscription.subject for subscription in existing if subscription.since is not None}
+    new = [
+        subscription.id
+        for subscription in existing
+        if subscription.id in chosen and subscription.subject not in followed
+    ]
     if len(followed) + len(new) > rules.MAX_SUBSCRIPTIONS:
         raise UserError("subscriptions.too_many", count=rules.MAX_SUBSCRIPTIONS)
     started = subscriptions.update().where(subscriptions.c.id.in_(new))
@@ -235,10 +251,13 @@ def expire_requests(connection: Connection, now: int) -> Sequence[int]:
     )
     connection.execute(invited.values(invitations=0, invite_at=None))
     unreachable = subscribers.c.failures >= rules.MAX_FAILURES
-    return connection.scalars(select(subscribers.c.id).where(~_OWN | unreachable)).all()
+    return connection.scalars(
+        select(subscribers.c.id).where(~_HAS_SUBSCRIPTION | unreachable)
+    ).all()
 
 
 def _seal(key: Key, value: str) -> bytes:
+    """Encrypt a text, padded to whole blocks so that its length does not show."""
     line = value.encode()
     return key.seal(line + b" " * (-len(line) % BLOCK))
 

@@ -41,6 +41,8 @@ class Kind(StrEnum):
 
 
 class Subject(NamedTuple):
+    """Something that can be followed, such as a petition by its code or some words."""
+
     kind: str
     key: str
 
@@ -74,7 +76,7 @@ class Directory:
         return f"{kind}: {self.name(subject) or text(self._language, 'subscriptions.not_public')}"
 
     def name(self, subject: Subject) -> str:
-        """Return "" for what is not public."""
+        """Return a subject's name, or "" if it is not public."""
         key = subject.key
         match subject.kind:
             case Kind.PETITION:
@@ -107,7 +109,9 @@ class Directory:
 
     @cached_property
     def delegates(self) -> dict[str, Delegate]:
-        return {who.key: who for who in current_delegates(self._connection, self._now)}
+        return {
+            delegate.key: delegate for delegate in current_delegates(self._connection, self._now)
+        }
 
     @cached_property
     def _gazetteer(self) -> Gazetteer:

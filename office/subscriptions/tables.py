@@ -1,5 +1,6 @@
 """Subscribers and their digests. No table is logged, so that an address can be erased."""
 
+from datetime import date
 from enum import StrEnum, auto
 
 from sqlalchemy import BigInteger, Column, Date, ForeignKey, Integer, LargeBinary, Table, Text
@@ -7,6 +8,7 @@ from sqlalchemy import BigInteger, Column, Date, ForeignKey, Integer, LargeBinar
 from db.tables import office
 from office.kit import citizen_words
 from office.kit.citizen_words import Whose
+from office.kit.database.records import Record
 
 
 class Channel(StrEnum):
@@ -39,6 +41,27 @@ subscribers = Table(
     Column("failures", Integer, nullable=False, default=0),  # undeliverable digests in a row
     sqlite_autoincrement=True,
 )
+
+
+class Subscriber(Record, frozen=True):
+    """An e-mail address or a Zalo number that follows some subjects."""
+
+    stored_in = subscribers
+
+    id: int
+    channel: str
+    address: bytes
+    address_hash: bytes
+    mailbox_hash: bytes
+    language: str
+    invitations: int
+    invited_at: int
+    invite_at: int | None
+    last_event: int
+    checked_on: date | None
+    sent_on: date | None
+    failures: int
+
 
 subscriptions = Table(
     "subscription",
@@ -74,6 +97,21 @@ digests = Table(
     Column("next_at", BigInteger, index=True),  # while it waits
     sqlite_autoincrement=True,
 )
+
+
+class Digest(Record, frozen=True):
+    """A message to one subscriber about the events between two numbers."""
+
+    stored_in = digests
+
+    id: int
+    subscriber: int
+    first_event: int
+    last_event: int
+    state: str
+    at: int
+    next_at: int | None
+
 
 # One row for each mail of the last 24 hours, because providers count over such a window.
 sent_mails = Table(

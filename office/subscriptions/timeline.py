@@ -28,10 +28,12 @@ if TYPE_CHECKING:
 
 
 def last_event(connection: Connection) -> int:
+    """Return the highest number that an event has been given."""
     return connection.scalar(select(func.max(events.c.id))) or 0
 
 
 def number_new_events(office: Engine, now: int) -> None:
+    """Give a number to each public event that has none yet."""
     with office.connect() as connection:
         known = set(connection.scalars(select(events.c.key)))
         public = dict.fromkeys(event.key for event in PublicEvents(connection, now, LANGUAGES[0]))
@@ -58,7 +60,10 @@ class Timeline:
         self._words = cache(lambda number, fold: fold(self._events[number].words))
 
     def between(self, first: int, last: int, followed: Iterable[Subscription]) -> list[Event]:
-        """Return each event once, in the order of the subscriptions."""
+        """Return the events from number `first` to `last` that concern some subscriptions.
+
+        Each comes once, in the order of the subscriptions.
+        """
         numbers = dict.fromkeys(
             number
             for subscription in followed
@@ -68,6 +73,7 @@ class Timeline:
         return [self._events[number] for number in numbers]
 
     def _find(self, subject: Subject, first: int, last: int) -> list[int]:
+        """Return the numbers of a subject's events from `first` to `last`."""
         if subject.kind != Kind.WORDS:
             return _within(self._by_subject.get(self._present(subject), []), first, last)
         # Accents count if the subscriber typed any: `cầu` is not `câu`.

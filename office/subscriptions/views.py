@@ -37,6 +37,7 @@ def overview(request: PageRequest, refusal: UserError | None = None) -> Response
 
 
 def erase(request: PageRequest) -> Response:
+    """Erase the address that the clerk has typed, with all that it follows."""
     address = store.parse_address(request.form.get("address", ""))
     if not address:
         return overview(request, UserError("subscriptions.bad_address"))
@@ -50,6 +51,7 @@ def erase(request: PageRequest) -> Response:
 
 
 def send_now(request: PageRequest) -> Response:
+    """Check at once for news for all who have had no digest today."""
     with write(request.site.office) as connection:
         check_again(connection, request.today)
         run_now(connection, SEND)
