@@ -50,6 +50,7 @@ def pages(request: PortalRequest) -> Response:
 
 
 def article(kind: str, request: PortalRequest) -> Response:
+    """Show an article or a standing page. An address with an older title is redirected."""
     with request.office.connect() as connection:
         found = or_404(public.article(connection, kind, request.path["slug"], request.now))
         if found.slug != request.path["slug"]:
@@ -79,15 +80,20 @@ def photo(kind: str, request: PortalRequest) -> Response:
 
 
 def style(request: PortalRequest) -> Response:
-    """The office's preview uses the same file, so that both look alike."""
+    """Serve the articles' stylesheet. The office's preview uses the same file."""
     headers = {"cache-control": f"max-age={YEAR}"}  # links to it include its digest
     return Response((STATIC / "article.css").read_bytes(), headers=headers, media_type="text/css")
 
 
 def feed(data: PublicData) -> bytes:
-    """An entry has the short address, which stays the same if its title is corrected."""
+    """Return the news as an Atom feed.
+
+    An entry has the short address, which stays the same if its title is corrected.
+    """
     articles = public.articles(data.connection, data.now)
     entries = (
-        News(f"/{NEWS}/{it.key}", it.title, it.description, it.time) for it in articles if it.time
+        News(f"/{NEWS}/{article.key}", article.title, article.description, article.time)
+        for article in articles
+        if article.time
     )
-    return as_feed(data, data.visit.t("articles.news"), f"/{NEWS}", entries)
+    return as_feed(data, data.request.t("articles.news"), f"/{NEWS}", entries)

@@ -1,4 +1,7 @@
-"""Gives a player its seat, its HLS playlist and its segments. Nothing here may be cached."""
+"""Serves a player its seat, its HLS playlist and its segments. Nothing here may be cached.
+
+A seat is one of the limited places in the audience.
+"""
 
 from __future__ import annotations
 
@@ -33,23 +36,24 @@ def seats_of(request: PortalRequest) -> Seats:
 
 def seat(request: PortalRequest) -> Response:
     """Take or keep a seat, and learn what is on air and in which mode."""
-    shelf, seats, own = shelf_of(request), seats_of(request), request.form.get("seat", "")
+    shelf, seats, sent_key = shelf_of(request), seats_of(request), request.form.get("seat", "")
     if not shelf.is_offered():
         return JSONResponse({"state": "off"})
     key = (
-        own
-        if seats.use(own, monotonic())
+        sent_key
+        if seats.use(sent_key, monotonic())
         else seats.take(address_key(request.address), monotonic())
     )
     if key is None:
         return JSONResponse({"state": "full"})
     shelf.want()
-    sees = seats.lend_picture(key, monotonic(), wanted=request.form.get("mode") != "audio")
-    mode = "video" if sees else "audio"
+    has_picture = seats.lend_picture(key, monotonic(), wanted=request.form.get("mode") != "audio")
+    mode = "video" if has_picture else "audio"
     return JSONResponse({"seat": key, "mode": mode} | _state(request, shelf.listing()))
 
 
 def _state(request: PortalRequest, listing: Listing | None) -> dict[str, object]:
+    """Return what the player should show: on, starting, off, lost, closed or suspended."""
     if listing is None:
         return {"state": "lost"}
     if not listing.run:  # a state secret is not named as the cause
@@ -65,6 +69,7 @@ def _state(request: PortalRequest, listing: Listing | None) -> dict[str, object]
 
 
 def playlist(request: PortalRequest) -> Response:
+    """Serve the playlist of the current run to a player that has a seat."""
     shelf, mode = shelf_of(request), request.path["mode"]
     listing = shelf.listing()
     seated = seats_of(request).use(request.path["seat"], monotonic())
@@ -82,6 +87,7 @@ def playlist(request: PortalRequest) -> Response:
 
 
 def segment(request: PortalRequest) -> Response:
+    """Serve a segment to a player that has a seat; a video one only if the seat has the picture."""
     seats, key, name = seats_of(request), request.path["seat"], request.path["name"]
     seated = seats.use(key, monotonic(), segments=1)
     allowed = seated and ("-audio-" in name or seats.has_picture(key))

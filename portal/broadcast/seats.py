@@ -10,7 +10,7 @@ from msgspec import Struct
 
 IDLE_SECONDS = 30.0
 BURST = 30  # segments; then one a second, twice what a player needs, so a seat can't be shared out
-ONE_HOUSE = 8
+MIN_PER_ADDRESS = 8
 
 
 class Seat(Struct):
@@ -21,19 +21,21 @@ class Seat(Struct):
 
 
 class Seats:
-    """One address gets a quarter at most: a mobile network puts many people behind it.
+    """The limited places in the audience.
 
-    Every seat has the sound. Only so many `pictures` are lent, because one costs ten times as much.
+    One address gets a quarter at most: a mobile network puts many people behind it. Every seat has
+    the sound. Only so many `pictures` are lent, because one costs ten times as much.
     """
 
     def __init__(self, most: int, pictures: int) -> None:
         self._pictures = pictures  # that are free
-        self._most, self._share = most, max(ONE_HOUSE, most // 4)
+        self._most, self._share = most, max(MIN_PER_ADDRESS, most // 4)
         self._seats: OrderedDict[str, Seat] = OrderedDict()
         self._taken: Counter[str] = Counter()
         self._lock = Lock()
 
     def take(self, address: str, now: float) -> str | None:
+        """Return the key of a new seat, or None if none is left for this address."""
         with self._lock:
             self._vacate(now)
             if len(self._seats) >= self._most or self._taken[address] >= self._share:
@@ -44,6 +46,7 @@ class Seats:
             return key
 
     def use(self, key: str, now: float, segments: int = 0) -> bool:
+        """Keep a seat alive, and charge it for some segments. Return whether that is allowed."""
         with self._lock:
             if (seat := self._seats.get(key)) is None:
                 return False
@@ -55,7 +58,7 @@ class Seats:
             return True
 
     def lend_picture(self, key: str, now: float, *, wanted: bool) -> bool:
-        """Return whether the seat has the picture from now on."""
+        """Give a seat video if it wants it and one is free. Return whether it now has it."""
         with self._lock:
             self._vacate(now)
             if (seat := self._seats.get(key)) is None:
@@ -70,6 +73,7 @@ class Seats:
         return seat is not None and seat.picture
 
     def _vacate(self, now: float) -> None:
+        """Free the seats that have been idle for too long."""
         while self._seats and now - next(iter(self._seats.values())).used > IDLE_SECONDS:
             _, seat = self._seats.popitem(last=False)
             self._taken -= Counter([seat.address])

@@ -21,7 +21,10 @@ LISTED, KEPT = 10, 21  # a segment outlives the last playlist that named it (RFC
 
 
 class Listing(msgspec.Struct, frozen=True):
-    """Without a `run` nothing is on air. `unheard` and `unseen` say since when, if at all."""
+    """What the hub has on air. Without a `run` it is nothing.
+
+    `unheard` and `unseen` say since when sound or picture is missing, if at all.
+    """
 
     delay: int
     seconds: float  # of a segment
@@ -32,9 +35,11 @@ class Listing(msgspec.Struct, frozen=True):
     written: float = 0
 
     def name(self, mode: str, number: int) -> str:
+        """Return the file name of a segment."""
         return f"{self.run}-{mode}-{number}.ts"
 
     def last(self, most: int) -> range:
+        """Return the numbers of the latest segments."""
         return range(max(0, self.count - most), self.count)
 
     @property
@@ -43,6 +48,8 @@ class Listing(msgspec.Struct, frozen=True):
 
 
 class Shelf:
+    """The broadcast's folder, which the hub writes and the portal reads."""
+
     def __init__(self, folder: Path) -> None:
         self._folder = folder
         self._listing, self._wanted = folder / "listing.json", folder / "wanted"
@@ -53,11 +60,12 @@ class Shelf:
         return self._listing.exists()
 
     def want(self) -> None:
+        """Tell the hub that somebody is watching."""
         with suppress(OSError):  # then no listing comes, and the page says so
             self._wanted.touch()
 
     def listing(self) -> Listing | None:
-        """Return what a hub vouches for just now."""
+        """Return the hub's listing, or None if it is missing or its lease has run out."""
         with suppress(OSError, msgspec.DecodeError):
             listing = msgspec.json.decode(self._listing.read_bytes(), type=Listing)
             return listing if abs(time.time() - listing.written) < LEASE_SECONDS else None
@@ -73,7 +81,7 @@ class Shelf:
 
     @contextmanager
     def locked(self) -> Iterator[None]:
-        """Raise BlockingIOError if another hub has the folder."""
+        """Lock the folder for this hub. Raise BlockingIOError if another hub has it."""
         self._folder.mkdir(mode=0o700, exist_ok=True)
         with (self._folder / "lock").open("w") as lock:
             fcntl.flock(lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
@@ -85,11 +93,15 @@ class Shelf:
         return False
 
     def put(self, listing: Listing, **modes: bytes) -> None:
+        """Write the next segment in each of the given modes."""
         for mode, data in modes.items():
             (self._folder / listing.name(mode, listing.count)).write_bytes(data)
 
     def show(self, listing: Listing) -> None:
-        """Delete what it does not name. That comes first, because it works on a full disk."""
+        """Publish a listing, and delete the segments that it does not name.
+
+        Deleting comes first, because it works on a full disk.
+        """
         for name in {path.name for path in self._folder.glob("*.ts")} - listing.files:
             (self._folder / name).unlink(missing_ok=True)
         draft = self._listing.with_suffix(".new")
@@ -97,6 +109,7 @@ class Shelf:
         draft.replace(self._listing)
 
     def remove(self) -> None:
+        """Delete the listing and its segments, so that pages no longer offer the player."""
         with suppress(OSError):
             if self.is_offered():
                 with self.locked():

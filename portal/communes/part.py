@@ -31,7 +31,10 @@ def page(request: PortalRequest) -> Response:
 
 
 def _matches(typed: str, name: str) -> bool:
-    """Also find "HĐND xã Lộc Khê", "p. Lộc Khê" and "lockhe"."""
+    """Return whether a search finds a commune, also as "HĐND xã Lộc Khê", "p.
+
+    Lộc Khê" or "lockhe".
+    """
     _, place = parse_name(typed)
     joined = fold(place).replace(" ", "")
     if matches_name(typed, name) or matches_name(place, name):

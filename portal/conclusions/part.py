@@ -18,13 +18,13 @@ if TYPE_CHECKING:
     from portal.kit.requests import PortalRequest
 
 
-def every(request: PortalRequest) -> Response:
+def index(request: PortalRequest) -> Response:
     with request.office.connect() as connection:
         conclusions = public.conclusions(connection, request.now)
     return render_page(request, "conclusions/every.html", paged=Paged(request, conclusions))
 
 
-def one(request: PortalRequest) -> Response:
+def show(request: PortalRequest) -> Response:
     key = request.path["key"]
     version = parse_id(request.query.get("version", ""))
     with request.office.connect() as connection:
@@ -41,4 +41,4 @@ def one(request: PortalRequest) -> Response:
     )
 
 
-ROUTES = [Page("/conclusions", every, cache=10), Page("/conclusions/{key}", one, cache=10)]
+ROUTES = [Page("/conclusions", index, cache=10), Page("/conclusions/{key}", show, cache=10)]

@@ -1,1 +1,1 @@
-"""The one way in: "What do you want to tell us?", and the forms for petitions and complaints."""
+"""The contact page, "What do you want to tell us?", and the forms for petitions and complaints."""

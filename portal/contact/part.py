@@ -1,4 +1,4 @@
-"""Registers the way in and its forms."""
+"""Registers the contact page and its forms."""
 
 from functools import partial
 

@@ -1,4 +1,4 @@
-"""The choice of a way, and the forms that go to the clerk's inbox."""
+"""The choice of how to contact the council, and the forms that go to the clerk's inbox."""
 
 from __future__ import annotations
 
@@ -40,7 +40,11 @@ def start(request: PortalRequest) -> Response:
 
 
 def form(kind: Kind, request: PortalRequest, error: UserError | None = None) -> Response:
-    """While the switch is off the page says how to write on paper, and keeps what was typed."""
+    """Show the form for a kind of submission.
+
+    While submissions are switched off, the page says how to write on paper and keeps what was
+    typed.
+    """
     with request.office.connect() as connection:
         values = {
             "taking": takes_submissions(connection),
@@ -71,7 +75,10 @@ def _complaint_kind(request: PortalRequest) -> Kind:
 
 
 def _read(request: PortalRequest, kind: Kind) -> Content:
-    """The kind is among the details, so that a form sent again as another kind counts as new."""
+    """Read and check the form's content.
+
+    The kind is among the details, so that a form sent again as another kind counts as new.
+    """
     with request.office.connect() as connection:
         communes = commune_names(connection)
     chosen = next(iter(communes)) if len(communes) == 1 else parse_id(request.form.get("place", ""))
@@ -85,6 +92,7 @@ def _read(request: PortalRequest, kind: Kind) -> Content:
 
 
 def _record(request: PortalRequest, kind: Kind, tx: Change, submission: int) -> None:
+    """Add a stored submission to the clerk's inbox, unless submissions were switched off."""
     if not takes_submissions(tx.connection):
         raise UserError("contact.not_taking")
     operations.receive(tx, request.settings, submission, kind)

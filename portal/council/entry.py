@@ -6,14 +6,17 @@ from datetime import date
 from msgspec import Struct
 
 from office.kit.search.sources import joined
-from office.publishing.outcomes.work import Task
+from office.publishing.outcomes.work import PublishedTask
 from office.record.life.relation import Limit
 
 Kind = str  # a part's `search.py` names its own in `KINDS = {kind: the key of its label}`
 
 
 class Entry(Struct, frozen=True):
-    """`about` is the line below the title. A result shows the matching excerpt of `text`."""
+    """Something that the search can find.
+
+    `about` is the line below the title. A result shows the matching excerpt of `text`.
+    """
 
     kind: Kind
     title: str
@@ -44,7 +47,7 @@ class Entry(Struct, frozen=True):
         return self.path.partition("#")[0]
 
 
-def with_tasks(text: str, tasks: Iterable[Task]) -> str:
+def with_tasks(text: str, tasks: Iterable[PublishedTask]) -> str:
     """Add the published words of the tasks that a page shows."""
-    said = (joined(task.title, task.report.text if task.report else "") for task in tasks)
-    return joined(text, *said)
+    task_texts = (joined(task.title, task.report.text if task.report else "") for task in tasks)
+    return joined(text, *task_texts)

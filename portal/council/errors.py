@@ -24,7 +24,10 @@ TEMPLATE = "council/refused.html"
 
 
 def render_error_page(request: PortalRequest, error: UserError) -> Response:
-    """Only a 404 queries the database, since other errors may be rendered on the event loop."""
+    """Render an error in the council's layout, or in the plain one of the feedback pages.
+
+    Only a 404 queries the database, since other errors may be rendered on the event loop.
+    """
     return call_with_profile(last_profile(request.office), _render, request, error)
 
 

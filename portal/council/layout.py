@@ -60,7 +60,10 @@ last_layout_state: WeakKeyDictionary[Portal, LayoutState] = WeakKeyDictionary()
 def render_page(
     request: PortalRequest, /, template: str, status: int = 200, **values: object
 ) -> Response:
-    """Like `render`; the template also gets `look`, `written`, `weekday` and `word_result`."""
+    """Render a template with the council's header and footer.
+
+    Beyond what `render` gives, it gets `look`, `written`, `weekday` and `word_result`.
+    """
     with request.office.connect() as connection:
         state = last_layout_state[request.portal] = LayoutState(
             look_of(connection), takes_reports(connection), has_commune_portals(connection)
@@ -75,7 +78,7 @@ def render_in_layout(
     state: LayoutState,
     values: dict[str, object],
 ) -> Response:
-    """Render without a query."""
+    """Render a page with a header and footer from `state`, without a query."""
     look, accepts_reports, has_communes = state
     contents = {
         path: label

@@ -33,8 +33,5 @@ def url_with(request: PortalRequest, **changes: object) -> str:
     """Return the current URL with parameters set, or removed if empty. `page` resets to 1."""
     path, _, query = request.url.partition("?")
     unchanged = [pair for pair in parse_qsl(query) if pair[0] not in ("page", *changes)]
-    return (
-        f"{path}?{urlencode([pair for pair in (*unchanged, *changes.items()) if pair[1]])}".rstrip(
-            "?"
-        )
-    )
+    parameters = [(name, value) for name, value in (*unchanged, *changes.items()) if value]
+    return f"{path}?{urlencode(parameters)}".rstrip("?")

@@ -11,37 +11,54 @@ from hub.errors import UserError
 from office.centre.periodic.snapshot import ReportRow, decode_report
 from office.centre.periodic.tables import reports as stored
 from office.centre.periods import parse_period
+from office.kit.database.records import Record, fetch_all, fetch_first
 from office.kit.formats import parse_id
 from portal.data_api.queries import MOST, figure_of
 from portal.data_api.shapes import Owed, Report, ReportHead, ReportLine
 
 if TYPE_CHECKING:
-    from sqlalchemy import Connection, RowMapping
+    from sqlalchemy import Connection
 
     from portal.kit.requests import PortalRequest
 
 _HEAD = ("id", "code", "title", "period", "scope")
 
 
+class _StoredHead(Record, frozen=True):
+    id: int
+    code: str
+    title: str
+    period: str
+    scope: str
+    at: int
+
+
+class _StoredReport(_StoredHead, frozen=True):
+    frozen: str  # as `decode_report` reads it
+
+
 def reports(request: PortalRequest, connection: Connection) -> list[ReportHead]:
+    """List the frozen reports, the newest first, of one period if the query names it."""
     query = select(*stored.c[_HEAD], stored.c.at).order_by(stored.c.id.desc())
     if raw_value := request.query.get("period"):
         query = query.where(stored.c.period == str(parse_period(raw_value, request.today)))
-    return [ReportHead(**_head(row)) for row in connection.execute(query.limit(MOST)).mappings()]
+    return [
+        ReportHead(**_head(head)) for head in fetch_all(connection, _StoredHead, query.limit(MOST))
+    ]
 
 
 def report(request: PortalRequest, connection: Connection) -> Report:
     query = select(stored).filter_by(id=parse_id(request.path["id"]))
-    if (row := connection.execute(query).mappings().first()) is None:
+    if (found := fetch_first(connection, _StoredReport, query)) is None:
         raise UserError("data_api.not_found")
-    frozen = decode_report(row["frozen"])
+    frozen = decode_report(found.frozen)
     return Report(
-        **_head(row), is_over=frozen.is_over, lines=[_line(line) for line in frozen.lines]
+        **_head(found), is_over=frozen.is_over, lines=[_line(line) for line in frozen.lines]
     )
 
 
-def _head(row: RowMapping) -> dict[str, Any]:
-    return {value: row[value] for value in _HEAD} | {"taken_at": localtime(row["at"])}
+def _head(head: _StoredHead) -> dict[str, Any]:
+    return {name: getattr(head, name) for name in _HEAD} | {"taken_at": localtime(head.at)}
 
 
 def _line(line: ReportRow) -> ReportLine:

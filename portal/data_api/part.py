@@ -18,8 +18,9 @@ from portal.kit.requests import PortalRequest
 
 
 def _answer(operation: Operation, request: PortalRequest) -> Response:
+    """Check the key and the arguments, and answer an operation as JSON."""
     with request.office.connect() as connection:
-        _admit(request, connection)
+        _require_key(request, connection)
         # A misspelt argument would give the figures of another period.
         known = [
             argument for argument in operation.arguments if f"{{{argument}}}" not in operation.path
@@ -31,6 +32,7 @@ def _answer(operation: Operation, request: PortalRequest) -> Response:
 
 
 def _refusing(request: PortalRequest, error: UserError) -> Response:
+    """Return an error as the API's JSON, with the headers that a client needs."""
     problem = Problem(error.reason, request.t(error.reason, **error.values))
     if error.reason == "data_api.no_key":
         return _json(problem, 401, {"www-authenticate": "Bearer"})
@@ -39,24 +41,27 @@ def _refusing(request: PortalRequest, error: UserError) -> Response:
     return _json(problem, 404 if error.reason == "data_api.not_found" else status_of(error))
 
 
-def _nothing(_: PortalRequest) -> Response:
+def _not_found(_: PortalRequest) -> Response:
     raise UserError("data_api.not_found")
 
 
-def _admit(request: PortalRequest, connection: Connection) -> None:
-    """A key in the address would end up in logs, so only headers count."""
+def _require_key(request: PortalRequest, connection: Connection) -> None:
+    """Refuse a request without a valid key, or beyond its key's hourly limit.
+
+    A key in the address would end up in logs, so only headers count.
+    """
     bearer = request.headers.get("authorization", "").rpartition(" ")[2]
     key = keys.valid(connection, request.headers.get("x-api-key") or bearer, keys.Purpose.DATA)
     if key is None:
         raise UserError("data_api.no_key")
     try:
-        request.portal.limits.take("data", key["an_hour"], str(key["id"]), request.now)
+        request.portal.limits.take("data", key.an_hour, str(key.id), request.now)
     except UserError:
-        seconds = ceil(3600 / key["an_hour"])
-        raise UserError("data_api.too_many", limit=key["an_hour"], seconds=seconds) from None
+        seconds = ceil(3600 / key.an_hour)
+        raise UserError("data_api.too_many", limit=key.an_hour, seconds=seconds) from None
 
 
-def _described(request: PortalRequest) -> Response:
+def _openapi_file(request: PortalRequest) -> Response:
     return _json(description(request.settings.portal_url))
 
 
@@ -65,10 +70,10 @@ def _json(content: object, status: int = 200, headers: dict[str, str] | None = N
 
 
 ROUTES = [
-    Page(f"{PATH}/openapi.json", _described, cache=3600, for_apps=True),
+    Page(f"{PATH}/openapi.json", _openapi_file, cache=3600, for_apps=True),
     *(
         Page(f"{PATH}{operation.path}", partial(_answer, operation), refusing=_refusing)
         for operation in OPERATIONS
     ),
-    *(Page(f"{PATH}{value}", _nothing, refusing=_refusing) for value in ("", "/", "/{other}")),
+    *(Page(f"{PATH}{value}", _not_found, refusing=_refusing) for value in ("", "/", "/{other}")),
 ]

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from datetime import date
 from typing import TYPE_CHECKING, Any, TypeVar
 
 from sqlalchemy import func
@@ -12,6 +13,7 @@ from office.centre.figures import Figures
 from office.centre.periods import parse_period, scope_in
 from office.centre.rules import Count, Klass, Work
 from office.centre.work_kinds import shape_of
+from office.kit.database.records import Record, fetch_all
 from office.kit.formats import parse_id
 from office.places.queries import commune_on, gazetteer
 from portal.data_api.shapes import Case, CaseList, Commune, Figure, FigureTable
@@ -19,7 +21,7 @@ from portal.data_api.shapes import Case, CaseList, Commune, Figure, FigureTable
 if TYPE_CHECKING:
     from collections.abc import Iterable, Mapping
 
-    from sqlalchemy import Connection, RowMapping
+    from sqlalchemy import Connection
 
     from office.centre.periods import Period
     from portal.kit.requests import PortalRequest
@@ -31,16 +33,32 @@ _COLUMNS = ("id", "code", "commune", "state", "received_on", "due", "stopped_on"
 _ENDINGS = ("done_on", "open", "proven", "extended")
 
 
+class _CaseFacts(Record, frozen=True):
+    """The columns that all kinds of work have. SQLite gives the three flags as numbers."""
+
+    id: int
+    code: str | None
+    body: str
+    commune: int | None
+    state: str
+    received_on: date | None
+    due: date | None
+    stopped_on: date | None
+    done_on: date | None
+    open: int | None
+    proven: int | None
+    extended: int | None
+
+
 def totals(request: PortalRequest, connection: Connection) -> FigureTable:
     figures, period = _get_figures(request, connection)
     return _table(request, figures, period, figures.totals(period))
 
 
 def grouped(request: PortalRequest, connection: Connection) -> FigureTable:
-    (figures, period), work = (
-        _get_figures(request, connection),
-        _one_of("work", request.path["work"], Work),
-    )
+    """Return one kind of work's figures by month, body or commune."""
+    figures, period = _get_figures(request, connection)
+    work = _one_of("work", request.path["work"], Work)
     by = _one_of("by", request.query.get("by") or GROUPS[0], GROUPS)
     if work not in figures.works:
         return _table(request, figures, period, {})
@@ -51,30 +69,27 @@ def grouped(request: PortalRequest, connection: Connection) -> FigureTable:
 
 
 def cases(request: PortalRequest, connection: Connection) -> CaseList:
-    (figures, period), work = (
-        _get_figures(request, connection),
-        _one_of("work", request.path["work"], Work),
-    )
-    klass = _one_of("figure", request.query.get("figure") or Klass.RECEIVED, Klass)
-    shape, most = (
-        shape_of(work, request.today),
-        _number(request, "limit", USUAL, range(1, MOST + 1)),
-    )
+    """Return one page of the cases behind a figure."""
+    figures, period = _get_figures(request, connection)
+    work = _one_of("work", request.path["work"], Work)
+    figure = _one_of("figure", request.query.get("figure") or Klass.RECEIVED, Klass)
+    shape = shape_of(work, request.today)
+    limit = _number(request, "limit", USUAL, range(1, MOST + 1))
     columns = [getattr(shape, value).label(value) for value in (*_COLUMNS, *_ENDINGS)]
     columns.append(figures.body(work, period).label("body"))
     # "+ 0" keeps the database on the period's index, instead of walking through all ids.
     place, after = shape.id + 0, _number(request, "after", 0, range(10**9))
-    query = figures.cases(work, period, klass, *columns).where(place > after).order_by(place)
-    rows = connection.execute(query.limit(most + 1)).mappings().all()
+    query = figures.cases(work, period, figure, *columns).where(place > after).order_by(place)
+    found = fetch_all(connection, _CaseFacts, query.limit(limit + 1))
     return CaseList(
         taken_at=localtime(request.now),
         work=work,
         period=str(period),
-        figure=klass,
+        figure=figure,
         scope=str(figures.scope),
-        total=connection.scalar(figures.cases(work, period, klass, func.count())) or 0,
-        cases=[_case(work, row) for row in rows[:most]],
-        next_after=rows[most - 1]["id"] if len(rows) > most else None,
+        total=connection.scalar(figures.cases(work, period, figure, func.count())) or 0,
+        cases=[_case(work, facts) for facts in found[:limit]],
+        next_after=found[limit - 1].id if len(found) > limit else None,
     )
 
 
@@ -105,20 +120,25 @@ def _table(
     return FigureTable(localtime(request.now), str(period), *period.days, str(of.scope), figures)
 
 
-def _case(work: Work, row: RowMapping) -> Case:
-    same = ("id", "body", "commune", "state", "received_on", "stopped_on")
+def _case(work: Work, facts: _CaseFacts) -> Case:
     return Case(
-        **{value: row[value] for value in same},
-        code=None if work is Work.LETTERS else row["code"],
-        first_due=row["due"],
-        done_on=None if row["open"] else row["done_on"],
-        open=bool(row["open"]),
-        proven=bool(row["proven"] and not row["open"]),
-        extended=bool(row["extended"]),
+        id=facts.id,
+        code=None if work is Work.LETTERS else facts.code,
+        body=facts.body,
+        commune=facts.commune,
+        state=facts.state,
+        received_on=facts.received_on,
+        first_due=facts.due,
+        stopped_on=facts.stopped_on,
+        done_on=None if facts.open else facts.done_on,
+        open=bool(facts.open),
+        proven=bool(facts.proven and not facts.open),
+        extended=bool(facts.extended),
     )
 
 
 def _one_of(name: str, raw_value: str, known: Iterable[Word]) -> Word:
+    """Return the known value that an argument names, or raise an error that lists them."""
     for word in known:
         if word == raw_value:
             return word
@@ -126,6 +146,7 @@ def _one_of(name: str, raw_value: str, known: Iterable[Word]) -> Word:
 
 
 def _number(request: PortalRequest, name: str, usual: int, allowed: range) -> int:
+    """Return a query's number, `usual` if it is absent. Refuse one that is not allowed."""
     raw_value = request.query.get(name) or str(usual)
     if str(parse_id(raw_value)) != raw_value or parse_id(raw_value) not in allowed:
         raise UserError("data_api.bad_number", name=name, least=allowed[0], most=allowed[-1])

@@ -13,7 +13,7 @@ from portal.council.paging import Paged
 from portal.feeds import calendars
 from portal.kit.spelling import matches_name
 from portal.opendata.published import PublicData
-from portal.sessions.context import requested_version, show_worded
+from portal.sessions.context import render_with_helpers, requested_version
 from portal.sessions.delegate_search import LONGEST
 
 if TYPE_CHECKING:
@@ -31,11 +31,12 @@ def upcoming_meetings(request: PortalRequest) -> list[Meeting]:
         return public.meetings_not_over(connection, request.now)
 
 
-def attended_by(who: Delegate, meetings: Iterable[Meeting]) -> list[Meeting]:
-    return [meeting for meeting in meetings if who.in_office and attends(who, meeting)]
+def attended_by(delegate: Delegate, meetings: Iterable[Meeting]) -> list[Meeting]:
+    return [meeting for meeting in meetings if delegate.in_office and attends(delegate, meeting)]
 
 
-def every(request: PortalRequest) -> Response:
+def index(request: PortalRequest) -> Response:
+    """List the coming meetings, narrowed to a commune, venue or host if one is typed."""
     raw_value = request.query.get("place", "").strip()[:LONGEST]
     with request.office.connect() as connection:
         meant = public.communes_meant(connection, raw_value, request.today)
@@ -48,14 +49,16 @@ def every(request: PortalRequest) -> Response:
             for text in (meeting.place, meeting.venue, *meeting.hosts.split(","))
         )
     ]
-    return show_worded(
+    return render_with_helpers(
         request, "delegates/meetings.html", paged=Paged(request, rows), typed=raw_value
     )
 
 
-def one(request: PortalRequest) -> Response:
+def show(request: PortalRequest) -> Response:
     meeting, newest = _get_meeting(request, requested_version(request)), _get_meeting(request)
-    return show_worded(request, "delegates/meeting.html", meeting=meeting, newest=newest.version)
+    return render_with_helpers(
+        request, "delegates/meeting.html", meeting=meeting, newest=newest.version
+    )
 
 
 def calendar(request: PortalRequest) -> Response:
@@ -64,6 +67,7 @@ def calendar(request: PortalRequest) -> Response:
 
 
 def as_file(request: PortalRequest, meetings: Iterable[Meeting], name: str) -> Response:
+    """Return some meetings as an iCalendar download."""
     with request.office.connect() as connection:
         content = calendars.meetings(PublicData(request, connection), name, meetings)
     return file_response(content, f"{name}.ics")

@@ -16,14 +16,16 @@ if TYPE_CHECKING:
     from portal.kit.requests import PortalRequest
 
 
-def entries(visit: PortalRequest) -> Iterator[Entry]:
-    for who in published_delegates(visit):
-        about = joined(who.title, group_title(who.group))
-        yield Entry("delegate", who.name, who.path, about, ", ".join(who.constituency))
-    with visit.office.connect() as connection:
-        published = meetings(connection, visit.now)
+def entries(request: PortalRequest) -> Iterator[Entry]:
+    for delegate in published_delegates(request):
+        about = joined(delegate.title, group_title(delegate.group))
+        yield Entry(
+            "delegate", delegate.name, delegate.path, about, ", ".join(delegate.constituency)
+        )
+    with request.office.connect() as connection:
+        published = meetings(connection, request.now)
     for meeting in published:
-        cancelled = visit.t("delegates.cancelled") if meeting.cancelled else ""
+        cancelled = request.t("delegates.cancelled") if meeting.cancelled else ""
         about = joined(cancelled, f"{meeting.day:%d/%m/%Y}", meeting.starts, meeting.venue)
         text = joined(meeting.hosts, group_title(meeting.group))
         kind = "reception" if meeting.kind == "reception" else "meeting"

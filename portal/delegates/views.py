@@ -10,7 +10,7 @@ from office.publishing.promises.public import promises
 from office.publishing.sessions.public import by_term, current_term, record_of, terms_of
 from portal.council.paging import Paged
 from portal.delegates.meetings import as_file, attended_by, upcoming_meetings
-from portal.sessions.context import published_delegates, published_sessions, show_worded
+from portal.sessions.context import published_delegates, published_sessions, render_with_helpers
 from portal.sessions.delegate_search import search_delegates
 
 if TYPE_CHECKING:
@@ -20,7 +20,8 @@ if TYPE_CHECKING:
     from portal.kit.requests import PortalRequest
 
 
-def every(request: PortalRequest) -> Response:
+def index(request: PortalRequest) -> Response:
+    """List the serving delegates by group, first the groups that the visitor's search finds."""
     sessions = published_sessions(request)
     serving = [entry for entry in published_delegates(request) if entry.in_office]
     groups: dict[str, list[Delegate]] = {}
@@ -30,8 +31,8 @@ def every(request: PortalRequest) -> Response:
     delegate_search = search_delegates(request, serving)
     near = {person.group for people in delegate_search.found.values() for person in people}
     record = record_of(by_term(sessions), _term(request))
-    counted_at = next((it.published for it in record.sessions if it.delegates), None)
-    return show_worded(
+    counted_at = next((held.published for held in record.sessions if held.delegates), None)
+    return render_with_helpers(
         request,
         "delegates/list.html",
         latest={"term": record.term, "published": counted_at},
@@ -44,43 +45,46 @@ def every(request: PortalRequest) -> Response:
     )
 
 
-def one(request: PortalRequest) -> Response:
-    who, every_term = _get_delegate(request), by_term(published_sessions(request))
-    terms = terms_of(every_term, record_of(every_term, _term(request)), who)
+def show(request: PortalRequest) -> Response:
+    """Show a delegate's attendance, votes, speeches and questions in one term."""
+    delegate, every_term = _get_delegate(request), by_term(published_sessions(request))
+    terms = terms_of(every_term, record_of(every_term, _term(request)), delegate)
     chosen = request.query.get("term")
-    record = truthy_or_404(next((it for it in terms if not chosen or it.term == chosen), None))
+    record = truthy_or_404(
+        next((term for term in terms if not chosen or term.term == chosen), None)
+    )
     sessions = record.sessions
-    rolls = [session for session in sessions if who.key in session.delegate_by_key]
+    rolls = [session for session in sessions if delegate.key in session.delegate_by_key]
     votes = [
         (session, vote)
         for session in sessions
         for vote in session.votes[::-1]
-        if who.key in (vote.names or ())
+        if delegate.key in (vote.names or ())
     ]
-    said = [
+    speeches = [
         (session, speech)
         for session in sessions
         for speech in session.speeches[::-1]
-        if speech.delegate == who.key
+        if speech.delegate == delegate.key
     ]
     asked = {
         (question.session, question.id)
         for session in sessions
         for question in session.questions
-        if question.delegate == who.key
+        if question.delegate == delegate.key
     }
     with request.office.connect() as connection:
         followed, writable = promises(connection, request.now), takes_messages(connection)
-    return show_worded(
+    return render_with_helpers(
         request,
         "delegates/delegate.html",
-        who=who,
+        who=delegate,
         rolls=rolls,
         terms=terms,
         record=record,
         votes=Paged(request, votes),
-        speeches=Paged(request, said),
-        minutes=round(sum(speech.seconds for _, speech in said) / 60),
+        speeches=Paged(request, speeches),
+        minutes=round(sum(speech.seconds for _, speech in speeches) / 60),
         questions=len(asked),
         promises=sum(
             (session.id, promise.question) in asked
@@ -89,13 +93,13 @@ def one(request: PortalRequest) -> Response:
         ),
         followed=followed,
         takes_messages=writable,
-        meetings=attended_by(who, upcoming_meetings(request)),
+        meetings=attended_by(delegate, upcoming_meetings(request)),
     )
 
 
 def calendar(request: PortalRequest) -> Response:
-    who = _get_delegate(request)
-    return as_file(request, attended_by(who, upcoming_meetings(request)), who.name)
+    delegate = _get_delegate(request)
+    return as_file(request, attended_by(delegate, upcoming_meetings(request)), delegate.name)
 
 
 def _get_delegate(request: PortalRequest) -> Delegate:

@@ -40,15 +40,18 @@ def index(request: PortalRequest) -> Response:
 
 def draft(request: PortalRequest) -> Response:
     with request.office.connect() as connection:
-        it = _get_consultation(connection, request)
-        parts = queries.parts_of(connection, it.id)
-        outcome = Outcomes(connection, request.now).of(it)
-        counts, files = public.comment_counts(connection, it.id), queries.summary_of(connection, it)
+        consultation = _get_consultation(connection, request)
+        parts = queries.parts_of(connection, consultation.id)
+        outcome = Outcomes(connection, request.now).of(consultation)
+        counts, files = (
+            public.comment_counts(connection, consultation.id),
+            queries.summary_of(connection, consultation),
+        )
     fates = outcome.fates(parts) if outcome else {}
     return _page(
         request,
         "draft",
-        it=it,
+        it=consultation,
         parts=parts,
         outcome=outcome,
         counts=counts,
@@ -58,26 +61,35 @@ def draft(request: PortalRequest) -> Response:
 
 
 def article(request: PortalRequest) -> Response:
+    """Show one part of a draft with its comments, and what became of it."""
     with request.office.connect() as connection:
-        it = _get_consultation(connection, request)
-        parts = queries.parts_of(connection, it.id)
+        consultation = _get_consultation(connection, request)
+        parts = queries.parts_of(connection, consultation.id)
         part = or_404(queries.by_key(parts).get(request.path["part"]))
-        paged = Paged(request, public.comments_on(connection, it.id, part.key))
-        outcome = Outcomes(connection, request.now).of(it)
+        paged = Paged(request, public.comments_on(connection, consultation.id, part.key))
+        outcome = Outcomes(connection, request.now).of(consultation)
     fate = outcome.fates(parts).get(part.key) if outcome else None
-    return _page(request, "article", it=it, part=part, paged=paged, outcome=outcome, fate=fate)
+    return _page(
+        request, "article", it=consultation, part=part, paged=paged, outcome=outcome, fate=fate
+    )
 
 
 def form(request: PortalRequest, refusal: UserError | None = None) -> Response:
-    it, part = _get_part(request)
-    values = {"it": it, "part": part, "key": form_key(request), "track": TRACK, "refusal": refusal}
+    consultation, part = _get_part(request)
+    values = {
+        "it": consultation,
+        "part": part,
+        "key": form_key(request),
+        "track": TRACK,
+        "refusal": refusal,
+    }
     return _page(request, "form", status_of(refusal) if refusal else 200, **values)
 
 
 def send(request: PortalRequest) -> Response:
-    it, part = _get_part(request)
+    consultation, part = _get_part(request)
     named = "yes" if request.form.get("named") else ""
-    record = partial(comments.receive, consultation=it.id, part=part.key)
+    record = partial(comments.receive, consultation=consultation.id, part=part.key)
     try:
         content = read_content(request, named=named)
         if named and not content.name:
@@ -89,9 +101,11 @@ def send(request: PortalRequest) -> Response:
 
 
 def summary(kind: str, request: PortalRequest) -> Response:
+    """Send the published summary of comments as a PDF or a Word file."""
     with request.office.connect() as connection:
         files = or_404(queries.summary_of(connection, _get_consultation(connection, request)))
-    digest = files.pdf if kind == "pdf" else files.docx
+    digest = files.source if kind == "pdf" else files.docx
+    assert digest is not None  # both files are stored when the summary is published
     content = stored_content(request.settings, digest)
     return file_response(content, f"{FILE_NAME}.{kind}", inline=kind == "pdf")
 
@@ -102,9 +116,9 @@ def _get_consultation(connection: Connection, request: PortalRequest) -> Consult
 
 def _get_part(request: PortalRequest) -> tuple[Consultation, Part]:
     with request.office.connect() as connection:
-        it = _get_consultation(connection, request)
-        parts = queries.by_key(queries.parts_of(connection, it.id))
-    return it, or_404(parts.get(request.path["part"]))
+        consultation = _get_consultation(connection, request)
+        parts = queries.by_key(queries.parts_of(connection, consultation.id))
+    return consultation, or_404(parts.get(request.path["part"]))
 
 
 def _page(request: PortalRequest, template: str, status: int = 200, **values: object) -> Response:

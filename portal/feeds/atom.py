@@ -25,8 +25,11 @@ NEVER = datetime(2026, 1, 1, tzinfo=UTC)  # an empty feed needs a date, and must
 
 
 def _in_order(news: Iterable[News]) -> list[News]:
-    """Return the newest first. Readers sort by time, so those of one moment stand a tick apart."""
-    newest, results = sorted(news, key=lambda element: element.at, reverse=True), list[News]()
+    """Return entries with the newest first.
+
+    Readers sort by time, so entries of the same moment are set a tick apart.
+    """
+    newest, results = sorted(news, key=lambda item: item.at, reverse=True), list[News]()
     for entry in reversed(newest):
         results.append(
             replace(entry, at=max(entry.at, results[-1].at + TICK)) if results else entry
@@ -35,7 +38,10 @@ def _in_order(news: Iterable[News]) -> list[News]:
 
 
 def _text(parent: Element, name: str, words: str) -> None:
-    """Some readers take plain text for HTML. Escaped and declared, all show it as it was typed."""
+    """Add a text element, as escaped HTML if it has special characters.
+
+    Some readers take plain text for HTML. This way all show it as it was typed.
+    """
     if (escaped := escape(words, quote=False)) == words:
         add(parent, name, words)
     else:
@@ -43,21 +49,22 @@ def _text(parent: Element, name: str, words: str) -> None:
 
 
 def as_feed(public: PublicData, title: str, page: str, news: Iterable[News]) -> bytes:
+    """Return the newest entries as an Atom feed. `page` is the path of the page that it follows."""
     newest = _in_order(news)[:NEWEST]
-    own, language = public.url(public.visit.url.partition("?")[0]), public.visit.language
+    feed_url, language = public.url(public.request.url.partition("?")[0]), public.request.language
     feed = Element("feed", {"xmlns": "http://www.w3.org/2005/Atom", "xml:lang": language})
-    add(feed, "id", own)
+    add(feed, "id", feed_url)
     _text(feed, "title", f"{title} · {public.council}")
     add(feed, "updated", (newest[0].at if newest else NEVER).isoformat())
-    add(feed, "link", rel="self", type="application/atom+xml", href=own)
+    add(feed, "link", rel="self", type="application/atom+xml", href=feed_url)
     add(feed, "link", type="text/html", href=public.url(page))
     add(add(feed, "author"), "name", public.council)
-    for element in newest:
-        entry, url = add(feed, "entry"), public.url(element.path)
-        add(entry, "id", f"{url}#{element.event}" if element.event else url)
-        _text(entry, "title", element.title)
-        add(entry, "updated", element.at.isoformat())
+    for item in newest:
+        entry, url = add(feed, "entry"), public.url(item.path)
+        add(entry, "id", f"{url}#{item.event}" if item.event else url)
+        _text(entry, "title", item.title)
+        add(entry, "updated", item.at.isoformat())
         add(entry, "link", type="text/html", href=url)
-        _text(entry, "summary", element.summary or element.title)
+        _text(entry, "summary", item.summary or item.title)
     xml = NOT_IN_XML.sub(" ", tostring(feed, "unicode"))
     return f'<?xml version="1.0" encoding="utf-8"?>\n{xml}\n'.encode()

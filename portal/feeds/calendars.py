@@ -22,7 +22,7 @@ def sittings(public: PublicData) -> bytes:
     events = (
         appointment for session in public.sessions for appointment in _sittings(public, session)
     )
-    return _calendar(public, public.visit.t("feeds.sittings"), events)
+    return _calendar(public, public.request.t("feeds.sittings"), events)
 
 
 def meetings(public: PublicData, title: str, some: Iterable[Meeting]) -> bytes:
@@ -34,13 +34,16 @@ def _calendar(public: PublicData, title: str, events: Iterable[Appointment]) -> 
 
 
 def _sittings(public: PublicData, session: Session) -> Iterator[Appointment]:
-    """Until a sitting has a time, the session stands in the calendar as a whole."""
+    """Yield an event for each of a session's sittings that has a time.
+
+    Until a sitting has a time, the session stands in the calendar as a whole.
+    """
     whole = _event(public, session, session.cited_name, session.starts, session.ends)
     timed = [entry for entry in session.sittings if entry.starts or entry.opened_at]
     if session.starts and not timed:
         yield whole
     for sitting in timed:
-        title = public.visit.t("feeds.closed") if sitting.closed else sitting.title
+        title = public.request.t("feeds.closed") if sitting.closed else sitting.title
         yield replace(
             whole,
             uid=public.url(f"{session.path}#sitting-{sitting.id}"),
@@ -51,7 +54,10 @@ def _sittings(public: PublicData, session: Session) -> Iterator[Appointment]:
 
 
 def _end_of(sitting: Sitting) -> str:
-    """A planned start has its planned end, or else the actual one if that fell on its day."""
+    """Return when a sitting ends, as ISO text; empty if that is unknown.
+
+    A planned start has its planned end, or else the actual one if that fell on its day.
+    """
     closed = _iso(sitting.closed_at)
     if not sitting.starts:
         return closed
@@ -63,24 +69,24 @@ def _meeting(public: PublicData, meeting: Meeting) -> Appointment:
     event = _event(
         public, meeting, meeting.title, starts, meeting.ends and f"{meeting.day}T{meeting.ends}"
     )
-    online = public.visit.t("feeds.online") if meeting.online else ""
+    online = public.request.t("feeds.online") if meeting.online else ""
     where = meeting.venue, "" if meeting.place in meeting.venue else meeting.place, online
     return replace(event, place=", ".join(filter(None, where)), cancelled=meeting.cancelled)
 
 
 def _event(
-    public: PublicData, one: Session | Meeting, title: str, starts: str, ends: str
+    public: PublicData, published: Session | Meeting, title: str, starts: str, ends: str
 ) -> Appointment:
-    assert one.published
+    assert published.published
     return Appointment(
-        uid=public.url(one.path),
-        sequence=one.version,
-        changed_at=int(one.published.timestamp()) * SECOND,
+        uid=public.url(published.path),
+        sequence=published.version,
+        changed_at=int(published.published.timestamp()) * SECOND,
         summary=title,
         starts=starts,
         ends=ends,
-        place=one.venue,
-        link=public.url(one.path),
+        place=published.venue,
+        link=public.url(published.path),
     )
 
 

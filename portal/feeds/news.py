@@ -1,4 +1,4 @@
-"""What each feed tells."""
+"""The entries of each feed."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ if TYPE_CHECKING:
 
 def resolutions(public: PublicData) -> Iterator[News]:
     for resolution in public.resolutions:
-        yield updates.of_resolution(resolution, public.visit.language, public.today)
+        yield updates.of_resolution(resolution, public.request.language, public.today)
 
 
 def sessions(public: PublicData) -> Iterator[News]:
@@ -35,25 +35,25 @@ def sessions(public: PublicData) -> Iterator[News]:
             session.published,
         )
         for vote in session.votes:
-            form = notice(public.visit.language) if vote.box_code else ""
-            result = word_result(public.visit.language, session, vote)
+            form = notice(public.request.language) if vote.box_code else ""
+            result = word_result(public.request.language, session, vote)
             summary = joined(session.mark, result.summary, session.cited_name, form)
             yield News(vote.path, vote.title, summary, vote.at)
 
 
 def promises(public: PublicData) -> Iterator[News]:
     for promise in public.promises:
-        yield updates.of_promise(promise, public.visit.language, public.today)
+        yield updates.of_promise(promise, public.request.language, public.today)
 
 
 def overdue(public: PublicData) -> Iterator[News]:
     for promise in public.promises:
         if promise.judgement(public.today).days_late and not promise.kept_on:
-            yield updates.of_promise(promise, public.visit.language, public.today)
+            yield updates.of_promise(promise, public.request.language, public.today)
 
 
 def of_place(public: PublicData, place: Place) -> Iterator[News]:
-    language = public.visit.language
+    language = public.request.language
     for promise in public.promises:
         if place.among(*promise.places):
             yield updates.of_promise(promise, language, public.today)

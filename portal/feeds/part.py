@@ -14,24 +14,24 @@ def _feed(path: str, title: str, page: str, read: Callable[[PublicData], Iterabl
     return data_page(
         path,
         lambda public_data: as_feed(
-            public_data, public_data.visit.t(title), page, read(public_data)
+            public_data, public_data.request.t(title), page, read(public_data)
         ),
     )
 
 
 def _meetings(public: PublicData) -> bytes:
-    return calendars.meetings(public, public.visit.t("feeds.meetings"), public.meetings)
+    return calendars.meetings(public, public.request.t("feeds.meetings"), public.meetings)
 
 
 def _place_news(public: PublicData) -> bytes:
     place = Place(public)
-    title = public.visit.t("feeds.place", place=place.commune.title)
+    title = public.request.t("feeds.place", place=place.commune.title)
     return as_feed(public, title, "/", news.of_place(public, place))
 
 
 def _place_meetings(public: PublicData) -> bytes:
     place = Place(public)
-    title = f"{public.visit.t('feeds.meetings')}, {place.commune.title}"
+    title = f"{public.request.t('feeds.meetings')}, {place.commune.title}"
     meetings = (meeting for meeting in public.meetings if place.among(meeting.place))
     return calendars.meetings(public, title, meetings)
 

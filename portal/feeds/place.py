@@ -16,11 +16,12 @@ if TYPE_CHECKING:
 class Place:
     def __init__(self, public: PublicData) -> None:
         self._known, self._today = gazetteer(public.connection), public.today
-        commune = truthy_or_404(self._known.by_id.get(parse_id(public.visit.path["place"])))
+        commune = truthy_or_404(self._known.by_id.get(parse_id(public.request.path["place"])))
         self.commune = self._known.on(commune, self._today)
         self._is_called = cache(self._answers_to)
 
     def among(self, *names: str) -> bool:
+        """Return whether one of some names or addresses means this commune."""
         return any(map(self._is_called, names))
 
     def _answers_to(self, name: str) -> bool:

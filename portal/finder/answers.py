@@ -40,6 +40,7 @@ class Answers(NamedTuple):
 
 
 def find_answers(request: PortalRequest, question: Question, *, only_acts: bool = False) -> Answers:
+    """Return the results of a search: exact phrases first, then ranked passages, then the rest."""
     query = Search(question.text).query
     if not query.phrases:
         return Answers([])
@@ -54,7 +55,9 @@ def find_answers(request: PortalRequest, question: Question, *, only_acts: bool 
     passages = [match.passage for match in matches or () if match.passage]
     with request.office.connect() as connection:
         loaded = load_provisions(connection, passages, request.today)
-    ranked = {it.entry: loaded.get(it.passage) if it.passage else None for it in matches or ()}
+    ranked = {
+        found.entry: loaded.get(found.passage) if found.passage else None for found in matches or ()
+    }
     # A long text has all the words by chance, unless it has them in that order.
     phrase = f" {' '.join(query.words)} "
     first = list(takewhile(lambda entry: phrase in indexed.get(entry, phrase), exact))
@@ -70,7 +73,10 @@ def find_answers(request: PortalRequest, question: Question, *, only_acts: bool 
 
 
 def _has_typed_word(query: Query, entry: Entry, indexed: dict[Entry, str]) -> bool:
-    """Syllables that are scattered, or have other diacritics, belong to other words."""
+    """Return whether an entry has a word of the query as it was typed.
+
+    Syllables that are scattered, or have other diacritics, belong to other words.
+    """
     terms = indexed.get(entry) or terms_of(entry.title, f"{entry.cited} {entry.about} {entry.text}")
     others = {fold(word) for word in query.accented if f" {word} " not in terms}
     # People leave out a middle name, and add a year or a number to a word.
@@ -82,7 +88,10 @@ def _has_typed_word(query: Query, entry: Entry, indexed: dict[Entry, str]) -> bo
 
 
 def _merge(query: Query, first: list[Entry], ranked: list[Entry], last: list[Entry]) -> list[Entry]:
-    """An exact match gives its place to its best passage, unless it was sought by its name."""
+    """Join three lists of results in their order, without repeating a source.
+
+    An exact match gives its place to its best passage, unless it was sought by its name.
+    """
     best = {_source(entry): entry for entry in reversed(ranked)}
     entries = [
         best[entry.path]
@@ -104,7 +113,7 @@ def _source(entry: Entry) -> str:
 def _rank(
     request: PortalRequest, question: Question, indexed: dict[Entry, str], *, loosely: bool
 ) -> list[Match] | None:
-    """Return None if too many are asking."""
+    """Return the best matches, or None if too many searches are running."""
     if not _admitted.acquire(blocking=False):
         return None
     try:
@@ -119,6 +128,7 @@ def _rank(
 
 
 def _best(ranking: Ranking, *, loosely: bool) -> list[Match]:
+    """Return the matches that fit well enough, the best first and only a few from each source."""
     matches = [*ranking.acts(meaning=loosely), *ranking.pages()]
     if loosely:
         matches += ranking.entries()
@@ -134,14 +144,19 @@ def _best(ranking: Ranking, *, loosely: bool) -> list[Match]:
 
 
 def _with_status(entry: Entry, provision: Provision | None, acts: dict[str, Entry]) -> Entry:
-    """A clause can be repealed while its act is in force. Only the public `acts` are named."""
+    """Return an entry with the status of its own clause, and the acts that changed it.
+
+    A clause can be repealed while its act is in force. Only the public `acts` are named.
+    """
     if provision is None:
         return entry
     force = provision.force
-    changes = ((it.kind, acts[it.source]) for it in force.changes if it.source in acts)
+    changes = (
+        (change.kind, acts[change.source]) for change in force.changes if change.source in acts
+    )
     fates = [
-        (f"{it.part} {it.label}".strip(), f"resolutions.by_{it.kind}", entry.number)
-        for it in provision.repeals[:MAX_REPEALED]
+        (f"{change.part} {change.label}".strip(), f"resolutions.by_{change.kind}", entry.number)
+        for change in provision.repeals[:MAX_REPEALED]
     ]
     return replace(
         entry,

@@ -23,7 +23,7 @@ def path_of(query: Query) -> str:
 
 
 def feed(public: PublicData) -> bytes:
-    request = public.visit
+    request = public.request
     raw_value = clean_query(request.path["words"].replace("_", " "))
     news = (
         News(

@@ -35,7 +35,10 @@ FRESH = 10 * SECOND  # a part may also hide something or change its state withou
 
 
 class Index:
-    """Of one language. It follows what is published, and works out only new terms."""
+    """The public entries of one language, with their search terms.
+
+    It follows what is published, and computes only the terms of new entries.
+    """
 
     def __init__(self) -> None:
         self._lock = Lock()
@@ -44,6 +47,7 @@ class Index:
         self.begun: Begun = []
 
     def terms(self, request: PortalRequest) -> dict[Entry, str]:
+        """Return every entry with its search terms, read anew if the public data may differ."""
         if not self._lock.acquire(timeout=WAIT_SECONDS):
             raise UserError("kit.busy")
         try:
@@ -72,19 +76,23 @@ class Index:
 
 
 def _terms_begun(every: list[Entry]) -> Begun:
+    """Return the council's terms of office with their first days, from the sessions' entries."""
     held = ((entry.day, entry.term) for entry in every if entry.kind == "session" and entry.day)
     return sorted({(_begun_by(day, term), term) for day, term in held}, reverse=True)
 
 
 def _in_term(entry: Entry, begun: Begun) -> Entry:
-    """What no session holds belongs to the last term that had begun by its day."""
+    """Return an entry with its term of office, by default the last to begin by its day."""
     if entry.term or not entry.day:
         return entry
     return replace(entry, term=next((term for first, term in begun if first <= entry.day), EARLIER))
 
 
 def _begun_by(session: date, term: str) -> date:
-    """Councils are elected in spring, so a term that names its years has begun by that July."""
+    """Return a day by which a session's term had begun.
+
+    Councils are elected in spring, so a term that names its years has begun by that July.
+    """
     years = re.search(r"\b(20[0-9]{2})\W+20[0-9]{2}\b", term)
     return min(session, date(int(years[1]), 7, 1)) if years else session
 
@@ -102,14 +110,17 @@ class Found(NamedTuple):
 
 
 def search_entries(request: PortalRequest, query: Query) -> Found:
-    """Ask this index, and each part that keeps its own and has `find(request, query)`."""
+    """Return the entries that match a query exactly, the closest first.
+
+    It asks this index, and each part that keeps its own and has `find(request, query)`.
+    """
     index = index_of(request)
-    hits = [(entry, its) for entry, its in index.terms(request).items() if query.matches(its)]
+    hits = [(entry, terms) for entry, terms in index.terms(request).items() if query.matches(terms)]
     cut = False
     for part in (module for module in _search_modules() if hasattr(module, "find")):
-        own = list(islice(part.find(request, query), MOST_OF_A_PART + 1))
-        hits += [(_in_term(entry, index.begun), its) for entry, its in own[:MOST_OF_A_PART]]
-        cut = cut or len(own) > MOST_OF_A_PART
+        found = list(islice(part.find(request, query), MOST_OF_A_PART + 1))
+        hits += [(_in_term(entry, index.begun), terms) for entry, terms in found[:MOST_OF_A_PART]]
+        cut = cut or len(found) > MOST_OF_A_PART
     hits.sort(key=lambda hit: (query.rank(hit[1]), hit[0].day or date.max), reverse=True)
     return Found([entry for entry, _ in hits], cut)
 

@@ -44,7 +44,10 @@ class Match(NamedTuple):
 
 
 class Ranking:
-    """`indexed` has the public entries with their terms. Nothing else can be a result."""
+    """Scores public content against one question.
+
+    `indexed` has the public entries with their terms. Nothing else can be a result.
+    """
 
     def __init__(
         self, request: PortalRequest, question: Question, indexed: dict[Entry, str]
@@ -54,6 +57,7 @@ class Ranking:
         self._scorer = Scorer.among(normalize_question(question), sample)
 
     def acts(self, *, meaning: bool) -> Iterator[Match]:
+        """Yield the matching passages of acts in the library; with `meaning` also similar ones."""
         acts = {entry.act: entry for entry in self._indexed if entry.in_library}
         settings = self._request.settings if meaning else None
         with self._request.office.connect() as connection:
@@ -64,6 +68,7 @@ class Ranking:
                 yield self._quoted(match) if acts[passage.act].parts else match
 
     def pages(self) -> Iterator[Match]:
+        """Yield the matching pages of published documents."""
         request = self._request
         papers = {entry.path: entry for entry in self._indexed if entry.kind == "document"}
         if not papers:
@@ -77,7 +82,10 @@ class Ranking:
                 yield from self._match(replace(paper, path=path, about=about, text=place.text))
 
     def entries(self) -> Iterator[Match]:
-        """An act gives its best article. One whose text only the library has is left to `acts`."""
+        """Yield the matching entries of the index; of an act, only its best article.
+
+        An act whose text only the library has is left to `acts`.
+        """
         for entry in self._candidates():
             if entry.parts:
                 parts = (replace(part, term=entry.term) for part in entry.parts)
@@ -87,6 +95,7 @@ class Ranking:
                 yield from self._match(entry)
 
     def _candidates(self) -> list[Entry]:
+        """Return the entries that hold most of the question's phrases, to be scored in full."""
         weights = self._scorer.weights
         pairs = nlargest(
             MAX_SCANS, filter(lambda term: JOINT in term, weights), weights.__getitem__
@@ -100,6 +109,7 @@ class Ranking:
         return nlargest(MAX_CANDIDATES, filter(scores.get, scores), scores.__getitem__)
 
     def _match(self, entry: Entry) -> Iterator[Match]:
+        """Yield an entry's match if it fits the question."""
         terms = self._indexed.get(entry) or _cached_terms(
             entry.title, f"{entry.about} {entry.text}"
         )
@@ -108,7 +118,7 @@ class Ranking:
             yield self._quoted(Match(exact, self._scorer.is_close(terms, score), score, entry))
 
     def _quoted(self, match: Match) -> Match:
-        """Begin an article at its paragraph that fits best."""
+        """Return an act's match with a passage that begins at the paragraph that fits best."""
         entry = match.entry
         if not entry.act:
             return match

@@ -1,4 +1,7 @@
-"""What a reporter does with the key. The key is posted, so it stands in no address and no cache."""
+"""What a reporter can do with their case's key.
+
+The key is posted, so it stands in no address and no cache.
+"""
 
 from __future__ import annotations
 
@@ -17,7 +20,7 @@ from office.feedback.links import holder, key_in
 from office.feedback.photos.storage import store_photo
 from office.feedback.public import ViewerKind, public_case
 from office.feedback.rules import GROUNDS, RATINGS, State, Verdict, check_state
-from office.feedback.tables import reporters
+from office.feedback.tables import FeedbackCase, Reporter, reporters
 from office.kit.changes import change
 from office.kit.formats import parse_id
 from office.kit.zalo.consent import agree, stop
@@ -26,7 +29,6 @@ from portal.following.rendering import case_page, draw, get_case, may_judge, rep
 if TYPE_CHECKING:
     from collections.abc import Callable
 
-    from sqlalchemy import RowMapping
     from starlette.responses import Response
 
     from office.kit.changes import Change
@@ -36,72 +38,75 @@ ACTS_AN_HOUR = 120  # from one address
 
 
 def act(request: PortalRequest) -> Response:
-    """Without an act it opens the reporter's own page."""
-    key, name = key_in(request.form.get("key", "")), request.form.get("act", "")
+    """Run the action that a reporter's form names. Without one, show the reporter's own page."""
+    key, action = key_in(request.form.get("key", "")), request.form.get("act", "")
     with request.office.connect() as connection:
-        row = get_case(connection, request.path["code"])
-        reporter = holder(connection, identity.key_of(request.settings), row["id"], key)
+        case = get_case(connection, request.path["code"])
+        reporter = holder(connection, identity.key_of(request.settings), case.id, key)
     if reporter is None:
-        return case_page(request, row, ViewerKind.PUBLIC, UserError("following.wrong_key"))
-    if name in ("zalo_agree", "zalo_stop"):
-        return _choose_zalo(request, reporter, key, name)
-    if name and not reporter["decides"]:
+        return case_page(request, case, ViewerKind.PUBLIC, UserError("following.wrong_key"))
+    if action in ("zalo_agree", "zalo_stop"):
+        return _choose_zalo(request, reporter, key, action)
+    if action and not reporter.decides:
         return reporter_page(request, reporter, key, UserError("following.only_first"))
-    if name == "doubt" and may_judge(row):
-        return _objection_page(request, row, reporter, key)
-    if name == "add":
+    if action == "doubt" and may_judge(case):
+        return _objection_page(request, case, reporter, key)
+    if action == "add":
         return _add(request, reporter, key)
     try:
-        message = _do(request, row, name) if name in ACTS else ""
+        message = _run_action(request, case, action) if action in ACTS else ""
     except UserError as error:
-        if name == "object" and error.reason != "feedback.moved_on":
-            return _objection_page(request, row, reporter, key, error)
+        if action == "object" and error.reason != "feedback.moved_on":
+            return _objection_page(request, case, reporter, key, error)
         return reporter_page(request, reporter, key, error)
-    return reporter_page(request, reporter, key, told=message)
+    return reporter_page(request, reporter, key, done=message)
 
 
-def _add(request: PortalRequest, reporter: RowMapping, key: str) -> Response:
-    case = reporter["feedback"]
+def _add(request: PortalRequest, reporter: Reporter, key: str) -> Response:
+    """Add the reporter's further words and photos to their case."""
+    case_id = reporter.feedback
     try:
         request.limit("acting", ACTS_AN_HOUR)
         if request.photos:  # or a refused photo would still fill the disk
             with request.office.connect() as connection:
-                additions.check_room(connection, case)
+                additions.check_room(connection, case_id)
         photos = _store_photos(request)
         with change(request.office, CITIZEN, request.now) as tx:
-            additions.add(tx, case, request.form.get("words", ""), photos)
+            additions.add(tx, case_id, request.form.get("words", ""), photos)
     except UserError as error:
         return reporter_page(request, reporter, key, error)
-    return reporter_page(request, reporter, key, told="add")
+    return reporter_page(request, reporter, key, done="add")
 
 
-def _choose_zalo(request: PortalRequest, reporter: RowMapping, key: str, name: str) -> Response:
-    recipient = identity.zalo_recipient(reporter["id"])
+def _choose_zalo(request: PortalRequest, reporter: Reporter, key: str, action: str) -> Response:
+    """Start or stop the reporter's messages by Zalo."""
+    recipient = identity.zalo_recipient(reporter.id)
     phone = request.form.get("phone", "")
     try:
         request.limit("acting", ACTS_AN_HOUR)
         with write(request.office) as connection:
-            if name == "zalo_stop":
+            if action == "zalo_stop":
                 stop(connection, [recipient])
             else:
                 agree(connection, request.settings, recipient, phone, request.now)
     except UserError as error:
         return reporter_page(request, reporter, key, error)
-    return reporter_page(request, reporter, key, told=name)
+    return reporter_page(request, reporter, key, done=action)
 
 
-def _do(request: PortalRequest, row: RowMapping, name: str) -> str:
+def _run_action(request: PortalRequest, case: FeedbackCase, action: str) -> str:
+    """Run one of `ACTS`, store the photos that come with it, and return its name."""
     request.limit("acting", ACTS_AN_HOUR)
     within(request.form.get("words", ""), LONGEST_WORDS)
     photos: tuple[str, ...] = ()
-    if name == "object" and may_judge(row):
-        _ground(request.form)
+    if action == "object" and may_judge(case):
+        _read_ground(request.form)
         photos = _store_photos(request)
     with change(request.office, CITIZEN, request.now) as tx:
-        if ACTS[name](tx, request.form, store.read(tx.connection, row["id"])):
-            add_photos(tx, row["id"], photos)
-    request.portal.cache.forget(f"/feedback/{row['code']}")
-    return name
+        if ACTS[action](tx, request.form, store.read(tx.connection, case.id)):
+            add_photos(tx, case.id, photos)
+    request.portal.cache.forget(f"/feedback/{case.code}")
+    return action
 
 
 def _store_photos(request: PortalRequest) -> tuple[str, ...]:
@@ -114,50 +119,56 @@ def _store_photos(request: PortalRequest) -> tuple[str, ...]:
 
 
 # Each act returns False if it was done before: a form may be sent twice.
-def _reply(tx: Change, form: dict[str, str], row: RowMapping) -> bool:
+def _reply(tx: Change, form: dict[str, str], case: FeedbackCase) -> bool:
+    """Save the reporter's reply to the office's question, and resume the case."""
     words = form.get("words", "").strip()
     if not words:
         raise UserError("following.no_reply")
-    before = select(reporters.c.reply).filter_by(feedback=row["id"], decides=True)
-    if row["state"] != State.ASKING and tx.connection.scalar(before) == clean_input(words):
+    before = select(reporters.c.reply).filter_by(feedback=case.id, decides=True)
+    if case.state != State.ASKING and tx.connection.scalar(before) == clean_input(words):
         return False
-    dispatch.resume(tx, row["id"], words)
+    dispatch.resume(tx, case.id, words)
     return True
 
 
-def _confirm(tx: Change, form: dict[str, str], row: RowMapping) -> bool:
-    if row["verdict"] == Verdict.SOLVED:
+def _confirm(tx: Change, form: dict[str, str], case: FeedbackCase) -> bool:
+    """Record that the reporter considers the case solved."""
+    if case.verdict == Verdict.SOLVED:
         return False
-    if _is_of_first_answer(form, row):
+    if _is_about_first_answer(form, case):
         raise UserError("feedback.moved_on")
-    answers.confirm(tx, row["id"])
+    answers.confirm(tx, case.id)
     return True
 
 
-def _object(tx: Change, form: dict[str, str], row: RowMapping) -> bool:
-    if row["verdict"] == Verdict.UNSOLVED or _is_of_first_answer(form, row):
+def _object(tx: Change, form: dict[str, str], case: FeedbackCase) -> bool:
+    """Record that the reporter considers the case unsolved, and why."""
+    if case.verdict == Verdict.UNSOLVED or _is_about_first_answer(form, case):
         return False
-    answers.object_to(tx, row["id"], _ground(form), form.get("words", "").strip())
+    answers.object_to(tx, case.id, _read_ground(form), form.get("words", "").strip())
     return True
 
 
-def _rate(tx: Change, form: dict[str, str], row: RowMapping) -> bool:
-    """One rating for a case, after the reporter's word, whichever it was."""
+def _rate(tx: Change, form: dict[str, str], case: FeedbackCase) -> bool:
+    """Save the reporter's rating. A case gets one, after they have confirmed or objected."""
     rating = parse_id(form.get("rating", ""))
-    check_state(row, State.ANSWERED, State.DECLINED)
-    if not row["verdict"] or rating not in RATINGS:
+    check_state(case, State.ANSWERED, State.DECLINED)
+    if not case.verdict or rating not in RATINGS:
         raise UserError("feedback.moved_on")
-    if row["rating"] is None:
-        store.amend(tx, row["id"], rating=rating)
-    return row["rating"] is None
+    if case.rating is None:
+        store.amend(tx, case.id, rating=rating)
+    return case.rating is None
 
 
-def _is_of_first_answer(form: dict[str, str], row: RowMapping) -> bool:
-    """A page from before the reopening must not judge the second answer."""
-    return bool(row["reopened_on"]) and form.get("round") != "2"
+def _is_about_first_answer(form: dict[str, str], case: FeedbackCase) -> bool:
+    """Return whether the form was drawn before the case was reopened.
+
+    A page from before the reopening must not judge the second answer.
+    """
+    return bool(case.reopened_on) and form.get("round") != "2"
 
 
-def _ground(form: dict[str, str]) -> str:
+def _read_ground(form: dict[str, str]) -> str:
     if form.get("ground") not in GROUNDS:
         raise UserError("following.no_ground")
     return form["ground"]
@@ -165,21 +176,21 @@ def _ground(form: dict[str, str]) -> str:
 
 def _objection_page(
     request: PortalRequest,
-    row: RowMapping,
-    reporter: RowMapping,
+    case: FeedbackCase,
+    reporter: Reporter,
     key: str,
     error: UserError | None = None,
 ) -> Response:
     with request.office.connect() as connection:
         due = Deadlines(connection).due("case_again", request.today).day
         reader = reader_of_report(connection, request.settings, reporter)
-        case = checked_case(
-            reader, public_case(connection, row, request.today, ViewerKind.REPORTER)
+        shown = checked_case(
+            reader, public_case(connection, case, request.today, ViewerKind.REPORTER)
         )
-    return draw(request, "reopen", error, case=case, own={"key": key}, due=due, grounds=GROUNDS)
+    return draw(request, "reopen", error, case=shown, own={"key": key}, due=due, grounds=GROUNDS)
 
 
-ACTS: dict[str, Callable[[Change, dict[str, str], RowMapping], bool]] = {
+ACTS: dict[str, Callable[[Change, dict[str, str], FeedbackCase], bool]] = {
     "reply": _reply,
     "confirm": _confirm,
     "object": _object,

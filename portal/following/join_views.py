@@ -31,22 +31,23 @@ def page(request: PortalRequest, refusal: UserError | None = None) -> Response:
 
 
 def join(request: PortalRequest) -> Response:
+    """Add the visitor to a public case as a further reporter, and show them their own page."""
     key = request.form.get("key", "")
     with request.office.connect() as connection:
-        row = get_case(connection, request.path["code"])
-    if not row["public"]:
+        case = get_case(connection, request.path["code"])
+    if not case.public:
         return page(request)
     try:
         report = Report(key=key, contact=_contact(request), language=request.language)
-        request.portal.intake.join(request, row["id"], report)
+        request.portal.intake.join(request, case.id, report)
     except UserError as error:
         return page(request, error)
-    request.portal.cache.forget(f"/feedback/{row['code']}")
+    request.portal.cache.forget(f"/feedback/{case.code}")
     with request.office.connect() as connection:
         reporter = identity.reporter_by(connection, key)
     assert reporter is not None
-    response = reporter_page(request, reporter, key, told="join")
-    remember_report(request, response, row["code"], key)
+    response = reporter_page(request, reporter, key, done="join")
+    remember_report(request, response, case.code, key)
     return response
 
 

@@ -1,4 +1,4 @@
-"""Draws a case. Its templates get no row, only what `office.feedback.public` lets out."""
+"""Renders a case. Its templates get only what `office.feedback.public` makes public."""
 
 from __future__ import annotations
 
@@ -25,32 +25,38 @@ from portal.kit.rendering import render, status_of
 if TYPE_CHECKING:
     from datetime import date, datetime
 
-    from sqlalchemy import Connection, RowMapping
+    from sqlalchemy import Connection
     from starlette.responses import Response
 
     from office.feedback.public import PublicCase
     from office.feedback.public_history import PublicEvent
-    from office.feedback.rules import Case
+    from office.feedback.tables import FeedbackCase, Reporter
     from office.submissions.tracks import Status
     from portal.kit.requests import PortalRequest
 
 
-def get_case(connection: Connection, raw_value: str) -> RowMapping:
+def get_case(connection: Connection, raw_value: str) -> FeedbackCase:
+    """Return the case of a typed code or link, or raise `UserError`."""
     code = code_of(raw_value)
-    if row := store.by_code(connection, code):
-        return row
+    if case := store.by_code(connection, code):
+        return case
     raise UserError("following.unknown", code=format_code(code))
 
 
-def may_judge(row: RowMapping) -> bool:
-    return row["state"] in (State.ANSWERED, State.DECLINED) and not row["verdict"]
+def may_judge(case: FeedbackCase) -> bool:
+    """Return whether the reporter can still confirm or object to the case's answer."""
+    return case.state in (State.ANSWERED, State.DECLINED) and not case.verdict
 
 
 def draw(
     request: PortalRequest, name: str, error: UserError | None = None, **values: object
 ) -> Response:
-    def day(it: date) -> str:
-        return f"{it.day}/{it.month}" + ("" if it.year == request.today.year else f"/{it.year}")
+    """Render one of this part's templates, with the status that an error calls for."""
+
+    def day(value: date) -> str:
+        return f"{value.day}/{value.month}" + (
+            "" if value.year == request.today.year else f"/{value.year}"
+        )
 
     values |= {
         "day": day,
@@ -65,19 +71,20 @@ def draw(
 
 def case_page(
     request: PortalRequest,
-    row: Case,
+    stored: FeedbackCase,
     viewer: ViewerKind,
     error: UserError | None = None,
-    reporter: RowMapping | None = None,
+    reporter: Reporter | None = None,
     **more: object,
 ) -> Response:
+    """Render a case as the public, its reporter or a previewing clerk may see it."""
     with request.office.connect() as connection:
         reader = receipts.reader_of_report(connection, request.settings, reporter)
-        case = receipts.checked_case(reader, public_case(connection, row, request.today, viewer))
-        story = receipts.checked_events(reader, public_history(connection, row, viewer))
-        moved = _moved(connection, request, row, viewer)
-        remark = row["remark"] if viewer == ViewerKind.REPORTER else ""
-        main = row["same_as"] and main_case(connection, store.read(connection, row["same_as"]))
+        case = receipts.checked_case(reader, public_case(connection, stored, request.today, viewer))
+        story = receipts.checked_events(reader, public_history(connection, stored, viewer))
+        moved = _moved(connection, request, stored, viewer)
+        remark = stored.remark if viewer == ViewerKind.REPORTER else ""
+        main = stored.same_as and main_case(connection, store.read(connection, stored.same_as))
         values = {
             "case": case,
             "story": story,
@@ -88,32 +95,37 @@ def case_page(
             "remark": reader.checked(remark, cleared=True),
             "joinable": case.public and case.state in OPEN and switches.takes_reports(connection),
         }
-    seen = ""
+    photo_pass = ""
     # The photos of a public case are fetched once, not again for its reporter.
-    if viewer == ViewerKind.PREVIEW or (viewer == ViewerKind.REPORTER and not case.public):
-        seen = "/" + new_pass(identity.key_of(request.settings), row["id"], viewer, request.now)
-    values |= {"eyes": viewer, "seen": seen, "own": None, "ratings": RATINGS} | more
+    shows_private_case = viewer == ViewerKind.REPORTER and not case.public
+    if viewer == ViewerKind.PREVIEW or shows_private_case:
+        photo_pass = "/" + new_pass(
+            identity.key_of(request.settings), stored.id, viewer, request.now
+        )
+    values |= {"eyes": viewer, "seen": photo_pass, "own": None, "ratings": RATINGS} | more
     return draw(request, "case", error, **values)
 
 
 def _moved(
-    connection: Connection, request: PortalRequest, row: Case, viewer: ViewerKind
+    connection: Connection, request: PortalRequest, case: FeedbackCase, viewer: ViewerKind
 ) -> Status | None:
-    if row["state"] != State.REJECTED:
+    """Return the status of a rejected case that was moved to another kind of handling."""
+    if case.state != State.REJECTED:
         return None
-    own = viewer == ViewerKind.REPORTER
+    is_reporter = viewer == ViewerKind.REPORTER
     return status_of_moved_case(
-        connection, row["id"], request.language, request.now, for_reporter=own
+        connection, case.id, request.language, request.now, for_reporter=is_reporter
     )
 
 
 def _screening(connection: Connection, case: PublicCase, now: int) -> datetime | None:
-    """A time that has passed is no promise."""
+    """Return by when a new case will be screened, unless that time has passed."""
     due = due_by(connection, case.received_at) if case.state == State.RECEIVED else None
     return due if due and due >= localtime(now) else None
 
 
 def _reply_by(connection: Connection, case: PublicCase, story: list[PublicEvent]) -> date | None:
+    """Return the last day for the reporter's reply, while the case waits for one."""
     asked = [
         public_event.on
         for public_event in story
@@ -124,29 +136,32 @@ def _reply_by(connection: Connection, case: PublicCase, story: list[PublicEvent]
 
 def reporter_page(
     request: PortalRequest,
-    reporter: RowMapping,
+    reporter: Reporter,
     key: str,
     error: UserError | None = None,
-    told: str = "",
+    done: str = "",
 ) -> Response:
-    """Whoever has only joined a case sees what is public."""
+    """Render a case for the holder of a key. `done` names the action that has just succeeded.
+
+    Whoever has only joined a case sees what is public.
+    """
     with request.office.connect() as connection:
-        row = store.read(connection, reporter["feedback"])
-        zalo = summarize(connection, request.settings, identity.zalo_recipient(reporter["id"]))
-    own = {"key": key, "decides": reporter["decides"], "told": told, "zalo": zalo}
-    if not reporter["decides"]:
-        return case_page(request, row, ViewerKind.PUBLIC, error, own=own)
-    own |= {value: row[value] for value in ("reason", "verdict", "rating")}
-    own |= {"may_judge": may_judge(row), "may_add": row["state"] in OPEN}
+        case = store.read(connection, reporter.feedback)
+        zalo = summarize(connection, request.settings, identity.zalo_recipient(reporter.id))
+    own = {"key": key, "decides": reporter.decides, "told": done, "zalo": zalo}
+    if not reporter.decides:
+        return case_page(request, case, ViewerKind.PUBLIC, error, own=own)
+    own |= {"reason": case.reason, "verdict": case.verdict, "rating": case.rating}
+    own |= {"may_judge": may_judge(case), "may_add": case.state in OPEN}
     own |= {"most_additions": MOST_ADDITIONS, "longest_remark": LONGEST_REMARK}
-    return case_page(request, row, ViewerKind.REPORTER, error, reporter, own=own)
+    return case_page(request, case, ViewerKind.REPORTER, error, reporter, own=own)
 
 
 def open_case(request: PortalRequest, raw_value: str) -> Response:
     """Open the case of a typed code, or its reporter's page if a whole link was typed."""
     with request.office.connect() as connection:
-        row = get_case(connection, raw_value)
-        reporter = holder(connection, identity.key_of(request.settings), row["id"], raw_value)
+        case = get_case(connection, raw_value)
+        reporter = holder(connection, identity.key_of(request.settings), case.id, raw_value)
     if reporter:
         return reporter_page(request, reporter, key_in(raw_value))
-    return request.redirect(f"/feedback/{row['code']}")
+    return request.redirect(f"/feedback/{case.code}")

@@ -16,7 +16,7 @@ _LOOK_ALIKE = str.maketrans("OoIl", "0011")
 
 
 def code_of(raw_value: str) -> str:
-    """Take `mã 48.21 93-7`, `48 2l 93 7` or a link, or say what is wrong with it."""
+    """Return the code in `mã 48.21 93-7`, `48 2l 93 7` or a link, or raise what is wrong."""
     plain = unicodedata.normalize("NFKC", raw_value[:500])
     linked = re.search(r"/feedback/([0-9]+)", plain)
     plain = linked[1] if linked else plain

@@ -16,7 +16,8 @@ from hub.catalogue import LANGUAGES, text
 from hub.errors import UserError
 from office.feedback import store
 from office.feedback.public import public_cases
-from office.feedback.tables import answers, cases
+from office.feedback.tables import FeedbackCase, answers, cases
+from office.kit.database.records import fetch_all
 from office.kit.database.tables import changed_rows, changes, redactions
 from office.kit.search.sources import joined
 from portal.council.entry import Entry
@@ -65,6 +66,7 @@ class ReportIndex:
             self._lock.release()
 
     def _catch_up(self, connection: Connection, today: date) -> None:
+        """Read again the reports that have changed since the index was last brought up to date."""
         change, redaction = connection.execute(_POSITION).one()
         if (change, redaction) == self._position:
             return
@@ -84,7 +86,10 @@ def _day(row: tuple[Entry, str]) -> tuple[date | None, str]:
 
 
 def _changed_cases(connection: Connection, change: int, redaction: int) -> set[int]:
-    """A redaction overwrites a row in place, and logs only the changes that held its words."""
+    """Return the cases that were changed or redacted after a position in the log.
+
+    A redaction overwrites a row in place, and logs only the changes that held its words.
+    """
     redacted = select(redactions.c.change).where(redactions.c.id > redaction)
     logged = select(changed_rows.c.table_name, changed_rows.c.row_id)
     since = logged.where(changed_rows.c.change > change).union(
@@ -100,12 +105,13 @@ def _changed_cases(connection: Connection, change: int, redaction: int) -> set[i
 def _read(
     connection: Connection, ids: Collection[int], today: date
 ) -> Iterator[tuple[int, tuple[Entry, str]]]:
+    """Yield by id the entry and terms of those of some cases that are public."""
     for some in chunked(sorted(ids)):
         query = select(cases).where(cases.c.id.in_(some), _PUBLIC)
-        rows = connection.execute(query).mappings().all()
+        rows = fetch_all(connection, FeedbackCase, query)
         for row, case in zip(rows, public_cases(connection, rows, today), strict=True):
             entry = _entry(case)
-            yield row["id"], (entry, terms_of(entry.title, f"{entry.about} {entry.text}"))
+            yield row.id, (entry, terms_of(entry.title, f"{entry.about} {entry.text}"))
 
 
 def _entry(case: PublicCase) -> Entry:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from msgspec.structs import replace
 from starlette.responses import RedirectResponse, Response
 
 from hub.errors import NotFound, UserError
@@ -17,9 +18,9 @@ from office.kit.shortcuts import or_404
 from portal.following.rendering import case_page, draw, get_case
 
 if TYPE_CHECKING:
-    from sqlalchemy import Connection, RowMapping
+    from sqlalchemy import Connection
 
-    from office.feedback.rules import Case
+    from office.feedback.tables import FeedbackCase
     from portal.kit.requests import PortalRequest
 
 
@@ -27,25 +28,25 @@ def case(request: PortalRequest) -> Response:
     raw_value = request.path["code"]
     try:
         with request.office.connect() as connection:
-            row = get_case(connection, raw_value)
+            stored = get_case(connection, raw_value)
     except UserError as error:
         missing = draw(request, "look_up", error, typed=raw_value[:40])
         missing.status_code = 404
         return missing
-    if raw_value != row["code"]:
-        return RedirectResponse(f"/feedback/{row['code']}", 303)
-    return case_page(request, row, ViewerKind.PUBLIC)
+    if raw_value != stored.code:
+        return RedirectResponse(f"/feedback/{stored.code}", 303)
+    return case_page(request, stored, ViewerKind.PUBLIC)
 
 
 def photo(request: PortalRequest) -> Response:
-    """Only a photo that the page shows to these eyes, and only its covered copy."""
+    """Serve the covered copy of a photo, if the case's page shows it to this viewer."""
     with request.office.connect() as connection:
-        row = or_404(store.by_code(connection, request.path["code"]))
-        viewer = _viewer_kind(request, row["id"], request.path.get("pass", ""))
-        shown = public_case(connection, row, request.today, viewer)
+        stored = or_404(store.by_code(connection, request.path["code"]))
+        viewer = _viewer_kind(request, stored.id, request.path.get("pass", ""))
+        shown = public_case(connection, stored, request.today, viewer)
     for entry in (
         *shown.photos,
-        *(element for answer in shown.answers for element in answer.photos),
+        *(answer_photo for answer in shown.answers for answer_photo in answer.photos),
     ):
         if entry.id == parse_id(request.path["id"]):
             return Response(
@@ -55,24 +56,30 @@ def photo(request: PortalRequest) -> Response:
 
 
 def preview(request: PortalRequest) -> Response:
+    """Show a clerk who has a valid pass how a case will look in public."""
     id = parse_id(request.path["id"])
     if _viewer_kind(request, id, request.query.get("pass", "")) != ViewerKind.PREVIEW:
         raise UserError("following.preview_over")
     with request.office.connect() as connection:
-        row = _as_published(connection, store.read(connection, id), request)
-    return case_page(request, row, ViewerKind.PREVIEW)
+        stored = _as_published(connection, store.read(connection, id), request)
+    return case_page(request, stored, ViewerKind.PREVIEW)
 
 
-def _as_published(connection: Connection, row: RowMapping, request: PortalRequest) -> Case:
-    sent = answers.last_answer(connection, row["id"], AnswerState.SENT)
-    if sent is None or row["state"] != State.REVIEWING:
-        return row
-    state = State.DECLINED if sent["declines"] else State.ANSWERED
-    days = {"done_on": sent["day"], "published_on": request.today, "stopped_on": None}
-    return {**row, **days, "state": state}
+def _as_published(
+    connection: Connection, stored: FeedbackCase, request: PortalRequest
+) -> FeedbackCase:
+    """Return a case as it would be if its answer under review were published today."""
+    sent = answers.last_answer(connection, stored.id, AnswerState.SENT)
+    if sent is None or stored.state != State.REVIEWING:
+        return stored
+    state = State.DECLINED if sent.declines else State.ANSWERED
+    return replace(
+        stored, state=state, done_on=sent.day, published_on=request.today, stopped_on=None
+    )
 
 
 def _viewer_kind(request: PortalRequest, case: int, given: str) -> ViewerKind:
+    """Return who is looking, from the pass in the address; without one, the public."""
     if not given:
         return ViewerKind.PUBLIC
     return get_viewer_kind(identity.key_of(request.settings), case, given, request.now)

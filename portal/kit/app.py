@@ -101,6 +101,7 @@ class PortalApp:
         self._stream_pool.close()
 
     async def _stream(self, request: Request, key: CacheKey, send: Send) -> None:
+        """Serve a page's updates as server-sent events."""
         page = self._stream_pages[key.path]
         portal_request = replace(build_request(self._portal, request, key), query={}, large=False)
         address = address_key(with_client_details(portal_request, request).address)
@@ -118,6 +119,7 @@ class PortalApp:
             await Response(None, 503, self._headers)(request.scope, request.receive, send)
 
     async def _dispatch(self, request: Request, key: CacheKey) -> Response | EncodedResponse:
+        """Route a request that the cache could not answer to its page's handler."""
         page = self._match(request)
         shared = replace(build_request(self._portal, request, key), refusing=page and page.refusing)
         shared = replace(shared, refusal_page=self._error_page)
@@ -172,9 +174,8 @@ class PortalApp:
 
     def _finalize(self, response: Response, page: Page | None) -> Response | EncodedResponse:
         """Add the default headers, and encode the response unless it is streamed."""
-        for name, value in (
-            self._headers | (CORS_HEADERS if page and page.for_apps else {})
-        ).items():
+        defaults = self._headers | (CORS_HEADERS if page and page.for_apps else {})
+        for name, value in defaults.items():
             response.headers.setdefault(name, value)
         return encode_response(response) if hasattr(response, "body") else response
 

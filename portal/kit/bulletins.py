@@ -19,7 +19,7 @@ MAX_CAPTIONS = 4
 
 
 class Snapshot(NamedTuple):
-    """`captions` are the latest of the speech under way, and `age` is in seconds."""
+    """The last bulletin. `captions` are the latest of the current speech; `age` is in seconds."""
 
     bulletin: Bulletin
     captions: tuple[Caption, ...]
@@ -42,6 +42,7 @@ class BulletinStore:
         self.changes = 0
 
     def take(self, bulletin: Bulletin) -> None:
+        """Store a bulletin that has just arrived."""
         previous = self.last
         continues = previous.bulletin.session == bulletin.session and not previous.stale
         captions = _update_captions(previous.captions if continues else (), bulletin)
@@ -53,6 +54,7 @@ class BulletinStore:
         self._last = bulletin, (), self._clock() - max(age, SILENT_SECONDS)
 
     def fresh(self) -> Bulletin | None:
+        """Return the last bulletin, or None if the hub has been silent for too long."""
         last = self.last
         return None if last.stale else last.bulletin
 

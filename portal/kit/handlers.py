@@ -86,9 +86,8 @@ class FormBudget:
             size = len(message.get("body", b""))
             received += size
             self._used += size
-            if self._used > (
-                self._max_bytes if received <= SMALL_FORM_BYTES else self._max_bytes // 2
-            ):
+            limit = self._max_bytes if received <= SMALL_FORM_BYTES else self._max_bytes // 2
+            if self._used > limit:
                 raise UserError("kit.busy")
             return message
 

@@ -29,12 +29,13 @@ if TYPE_CHECKING:
     from collections.abc import Callable, Iterator, Sequence
     from contextlib import AbstractContextManager
 
-    from sqlalchemy import Connection, Engine, RowMapping
+    from sqlalchemy import Connection, Engine
 
     from hub.auth.keys import Key
     from hub.settings import Settings
     from office.feedback.intake import Report
     from office.feedback.switches import Switches
+    from office.feedback.tables import FeedbackCase
     from office.kit.changes import Change
     from office.submissions.store import Content, NewSubmission, SealedFile
     from portal.kit.requests import PortalRequest
@@ -59,7 +60,7 @@ class PendingSubmission(NamedTuple):
 
 
 class PreviousReport(NamedTuple):
-    case: RowMapping
+    case: FeedbackCase
     at: int
     decides: bool  # false for somebody who has joined the case
 
@@ -75,15 +76,16 @@ def read_key_status(connection: Connection, key: str) -> KeyStatus:
     sent = None
     if reporter := identity.reporter_by(connection, key):
         sent = PreviousReport(
-            store.read(connection, reporter["feedback"]), reporter["at"], reporter["decides"]
+            store.read(connection, reporter.feedback), reporter.at, reporter.decides
         )
     return KeyStatus(sent, switches.read(connection))
 
 
 class Intake:
-    """`report`, `join` and `submit` return once their work is committed.
+    """Stores citizens' reports and submissions.
 
-    All are idempotent: a repeated key returns its first result and counts against no rate limit.
+    `report`, `join` and `submit` return once their work is committed. All are idempotent: a
+    repeated key returns its first result and counts against no rate limit.
     """
 
     def __init__(self, office: Engine, settings: Settings) -> None:
@@ -98,7 +100,7 @@ class Intake:
         photos: Sequence[bytes] = (),
         limits: LimitRules = (),
         found: KeyStatus | None = None,
-    ) -> RowMapping:
+    ) -> FeedbackCase:
         """Open a case for a report.
 
         `limits` replaces the default rate limits, for an app with an API key. A caller that has
@@ -109,7 +111,7 @@ class Intake:
 
     def join(
         self, request: PortalRequest, case: int, report: Report, photos: Sequence[bytes] = ()
-    ) -> RowMapping:
+    ) -> FeedbackCase:
         """Add a report to an existing case."""
         return self._existing_case(report.key, None) or self._accept(
             request, report, photos, case, ()
@@ -183,7 +185,10 @@ class Intake:
     def _submit(
         self, connection: Connection, group: list[PendingSubmission]
     ) -> list[tuple[int, bool]]:
-        """Return each submission's id, and whether it is new."""
+        """Store a group of submissions in one change.
+
+        Return each one's id, and whether it is new.
+        """
         seal = submissions.key_of(self._settings)
         now = max(pending.new.at for pending in group)
         results = []
@@ -199,13 +204,14 @@ class Intake:
     def _take_back(
         self, request: PortalRequest, rules: LimitRules, sealed: Sequence[SealedFile]
     ) -> None:
-        """A form that stored nothing costs no allowance and leaves no file."""
+        """Refund the rate limits and delete the files of a form that stored nothing."""
         for rule in rules:
             request.portal.limits.give_back(*rule)
         if sealed:
             discard(self._office, self._settings, [file.digest for file in sealed])
 
-    def _existing_case(self, key: str, status: KeyStatus | None) -> RowMapping | None:
+    def _existing_case(self, key: str, status: KeyStatus | None) -> FeedbackCase | None:
+        """Return the case that a key has already made. Refuse a new key while reports are off."""
         if not KEY.fullmatch(key):
             raise UserError("kit.bad_key")
         if status is None:
@@ -222,7 +228,8 @@ class Intake:
         photos: Sequence[bytes],
         case: int | None,
         limits: LimitRules,
-    ) -> RowMapping:
+    ) -> FeedbackCase:
+        """Check the limits, store the photos, and open a case or join `case`."""
         if len(photos) > intake.MOST_PHOTOS:
             raise UserError("kit.many_photos", most=intake.MOST_PHOTOS)
         self._consume_limits(request, limits or list(self._default_limits(request, report.key)))
@@ -243,6 +250,7 @@ class Intake:
     def _default_limits(
         self, request: PortalRequest, key: str, factor: int = 1
     ) -> Iterator[tuple[str, int, str]]:
+        """Yield the rate limits for a form. They are tighter without a valid proof of work."""
         settings = self._settings
         address = address_key(request.address)
         if not is_valid_proof(key, request.form.get("proof", ""), settings.portal_work_bits):
@@ -261,16 +269,16 @@ class Intake:
             io.BytesIO(prepare_photo(self._settings, photo, for_citizen=True)) for photo in photos
         ]
         facts = [inspect_file(file, now) for file in files]
-        self._writer.write(_announce, facts)
+        self._writer.write(_register_photos, facts)
         for file_facts, file in zip(facts, files, strict=True):
             put_file(self._settings, file_facts.digest, file)
         return tuple(dict.fromkeys(file_facts.digest for file_facts in facts))
 
-    def _receive(self, connection: Connection, group: list[PendingReport]) -> list[RowMapping]:
+    def _receive(self, connection: Connection, group: list[PendingReport]) -> list[FeedbackCase]:
         with _change_for(connection, group) as tx:
             return intake.receive_all(tx, self.seal, [pending.report for pending in group])
 
-    def _join(self, connection: Connection, group: list[PendingReport]) -> list[RowMapping]:
+    def _join(self, connection: Connection, group: list[PendingReport]) -> list[FeedbackCase]:
         with _change_for(connection, group) as tx:
             return [intake.join(tx, self.seal, pending.case, pending.report) for pending in group]
 
@@ -279,7 +287,7 @@ class Intake:
         return identity.key_of(self._settings)
 
 
-def _announce(connection: Connection, group: list[list[FileInfo]]) -> list[None]:
+def _register_photos(connection: Connection, group: list[list[FileInfo]]) -> list[None]:
     register_files(connection, chain(*group))
     return [None] * len(group)
 
@@ -287,6 +295,7 @@ def _announce(connection: Connection, group: list[list[FileInfo]]) -> list[None]
 def _change_for(
     connection: Connection, group: list[PendingReport]
 ) -> AbstractContextManager[Change]:
+    """Mark a group's photos as stored whole, and return the change that writes its reports."""
     if digests := [digest for pending in group for digest in pending.report.photos]:
         mark_intact(connection, *digests)
     return change_within(connection, intake.CITIZEN, max(pending.now for pending in group))

@@ -48,7 +48,10 @@ def link_on(path: str) -> bool:
 
 
 class ProfileCache:
-    """Reads the profile once a second at most. A slow database holds up only one request."""
+    """Holds the council's profile, and reads it once a second at most.
+
+    A slow database holds up only one request.
+    """
 
     def __init__(self, office: Engine, seconds: Callable[[], float]) -> None:
         self._office = office

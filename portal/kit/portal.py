@@ -21,7 +21,10 @@ if TYPE_CHECKING:
 
 
 class Portal:
-    """`now` is the wall clock in microseconds; `seconds` is a monotonic clock for expiry."""
+    """The database, settings, caches and limits of one portal process.
+
+    `now` is the wall clock in microseconds; `seconds` is a monotonic clock for expiry.
+    """
 
     def __init__(
         self,

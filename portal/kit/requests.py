@@ -24,7 +24,10 @@ if TYPE_CHECKING:
 
 
 class PortalRequest(Struct, frozen=True, kw_only=True):
-    """A cached page gets neither `address` nor `headers`, because its response is shared."""
+    """One request to the portal.
+
+    A cached page gets neither `address` nor `headers`, because its response is shared.
+    """
 
     portal: Portal
     now: int

@@ -28,6 +28,7 @@ def matches_name(raw_query: str, name: str) -> bool:
 
 
 def terms_of(title: str, text: str) -> str:
+    """Return the search terms of a title and a text, with spelling variants made equal."""
     return normalize_terms(rules.terms_of(title, text))
 
 

@@ -52,6 +52,7 @@ class Channel:
         self.task.add_done_callback(lambda _: self._updated.set())
 
     async def follow(self, send: Send) -> None:
+        """Send a client each update until the channel ends: the changes, or all after a lag."""
         sent_version = 0
         while not self.task.done():
             if sent_version == self._version:
@@ -76,6 +77,7 @@ class Channel:
             log.warning("open pages can't be drawn in time")
 
     def _publish(self, regions: dict[str, str]) -> None:
+        """Encode the next event and wake the clients, after a change or for a heartbeat."""
         changed = {name: html for name, html in regions.items() if self._regions.get(name) != html}
         if changed or monotonic() - self._published_at > HEARTBEAT_SECONDS:
             self._regions = regions
@@ -109,6 +111,10 @@ class Streams:
 
     @contextmanager
     def subscribe(self, key: Hashable, render: Render, address: str) -> Iterator[Channel]:
+        """Join the channel for a key, starting it if needed.
+
+        Refuse if there are too many clients.
+        """
         if not self._free or self._by_address[address] >= MAX_PER_ADDRESS:
             raise UserError("kit.busy")
         channel = self._channels.get(key)
@@ -130,6 +136,7 @@ class Streams:
             channel.task.cancel()
 
     async def serve(self, channel: Channel, receive: Receive, send: Send) -> None:
+        """Stream a channel to one client until it leaves or its lifetime ends."""
         await send({"type": "http.response.start", "status": 200, "headers": self._headers})
         tasks = (
             asyncio.create_task(channel.follow(send)),

@@ -19,13 +19,13 @@ if TYPE_CHECKING:
 
 def live(request: PortalRequest) -> Response:
     shown = get_live_view(request)
-    it = {
+    values = {
         "regions": regions(request, shown, PAGE),
         "drawn": shown.hour(request.now),
         "asks": takes_questions(request),
     }
     return render_page(
-        request, "live/page.html", it=it, mode=mode_of(request), sits=bool(shown.business)
+        request, "live/page.html", it=values, mode=mode_of(request), sits=bool(shown.business)
     )
 
 

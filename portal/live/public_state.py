@@ -24,7 +24,10 @@ FORGOTTEN_SECONDS = 12 * 3600  # a hub that was switched off in a break is not s
 
 
 class LiveView(Struct, frozen=True):
-    """`now` is when the hub last spoke, so all clocks stand while it is away."""
+    """What the public may see of the sitting just now.
+
+    `now` is when the hub last spoke, so all clocks stand while it is away.
+    """
 
     sitting: Sitting
     now: int
@@ -53,22 +56,29 @@ class LiveView(Struct, frozen=True):
         if not (self.business and self.business.coming):
             return []
         business, results = self.business, list[tuple[int, Topic | None]]()
-        at = free = self._free(business)
+        at = free = self._next_start(business)
         for topic in business.coming:
             results.append((at, topic))
             at += topic.minutes * MINUTE
         return [*results, (max(at, free + business.rest), None)]
 
     def minutes_late(self, business: Business) -> int:
-        """As the chair's desk counts: expected end less planned end, else what items overran."""
+        """Return by how many minutes the sitting is behind, as the chair's desk counts.
+
+        That is the expected end less the planned end, or without a plan what items overran.
+        """
         if business.planned_end is None:
-            return (business.delay + max(0, -self._left(business))) // MINUTE
-        return (self._free(business) + business.rest) // MINUTE - business.planned_end // MINUTE
+            return (business.delay + max(0, -self._time_left(business))) // MINUTE
+        return (
+            self._next_start(business) + business.rest
+        ) // MINUTE - business.planned_end // MINUTE
 
-    def _free(self, business: Business) -> int:
-        return max(self.now, business.resumes_at or 0) + max(0, self._left(business))
+    def _next_start(self, business: Business) -> int:
+        """Return when the next item can begin."""
+        return max(self.now, business.resumes_at or 0) + max(0, self._time_left(business))
 
-    def _left(self, business: Business) -> int:
+    def _time_left(self, business: Business) -> int:
+        """Return the time that the current item has left; negative once it overruns."""
         return business.left - (self.now - (business.running_since or self.now))
 
     def minutes_since(self, at: int) -> int:
@@ -80,6 +90,7 @@ class LiveView(Struct, frozen=True):
 
 
 def get_live_view(request: PortalRequest) -> LiveView:
+    """Return the hub's last bulletin without anything that is unpublished or secret."""
     last = request.portal.heard.last
     bulletin = last.bulletin
     if last.age > FORGOTTEN_SECONDS:
@@ -92,7 +103,7 @@ def get_live_view(request: PortalRequest) -> LiveView:
     bare = LiveView(bulletin.sitting, bulletin.now, last.stale)
     if bulletin.business is None:
         return bare
-    business = _without(secret, bulletin.business, session)
+    business = _public_business(secret, bulletin.business, session)
     if bulletin.sitting.standing == "open":
         bare = replace(bare, withheld=bool(bulletin.business.item and not business.item))
     else:
@@ -114,24 +125,29 @@ def takes_questions(request: PortalRequest) -> bool:
         return open_session(connection, request.now) is not None
 
 
-def _without(secret: set[str], business: Business, session: public.Session) -> Business:
-    """Keep only what belongs to published items: the office may have left some out."""
+def _public_business(secret: set[str], business: Business, session: public.Session) -> Business:
+    """Return a sitting's business with only what belongs to published items that are not secret.
+
+    The office may have left some items out.
+    """
     published = session.item_by_id
     allowed = published.keys() - secret
 
-    def open_vote(under: frozenset[str]) -> bool:
-        return under <= allowed if under else business.begun <= allowed and not secret
+    def is_public_vote(under: frozenset[str]) -> bool:
+        if under:
+            return under <= allowed
+        # A vote under no item could be about any that has begun.
+        return business.begun <= allowed and not secret
 
-    is_voting = business.voting is not None and open_vote(business.voting)
+    is_voting = business.voting is not None and is_public_vote(business.voting)
     coming = (topic for topic in business.coming if topic.under <= allowed)
+    item, speaker = business.item, business.speaker
     return replace(
         business,
-        item=business.item if business.item and business.item.under <= allowed else None,
-        speaker=business.speaker
-        if business.speaker and business.speaker.under <= allowed
-        else None,
+        item=item if item and item.under <= allowed else None,
+        speaker=speaker if speaker and speaker.under <= allowed else None,
         voting=business.voting if is_voting else None,
         motion=business.motion if is_voting else None,
-        results=tuple(result for result in business.results if open_vote(result.under)),
+        results=tuple(result for result in business.results if is_public_vote(result.under)),
         coming=tuple(replace(topic, title=published[topic.id].title) for topic in coming),
     )

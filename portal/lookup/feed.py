@@ -7,7 +7,7 @@ from hashlib import sha256
 from typing import TYPE_CHECKING
 
 from office.kit.shortcuts import truthy_or_404
-from office.publishing.petitions.public import Course, course
+from office.publishing.petitions.public import PetitionProgress, course
 from portal.feeds.atom import News, as_feed
 from portal.lookup.history import Event, events_of
 
@@ -19,21 +19,26 @@ if TYPE_CHECKING:
 
 
 def feed(public: PublicData) -> bytes:
-    request, key = public.visit, public.visit.path["key"]
-    it = truthy_or_404(course(public.connection, key, request.now))
+    request, key = public.request, public.request.path["key"]
+    progress = truthy_or_404(course(public.connection, key, request.now))
     promised, news = [promise for promise in public.promises if key in promise.petitions], []
-    for event in dict.fromkeys([*events_of(request, it, promised), *_missed(request, it)]):
-        at = datetime.combine(event.day or it.petition.received, time(), UTC)
+    for event in dict.fromkeys(
+        [*events_of(request, progress, promised), *_missed(request, progress)]
+    ):
+        at = datetime.combine(event.day or progress.petition.received, time(), UTC)
         name = sha256(f"{event.day} {event.what} {event.quoted}".encode()).hexdigest()[:12]
-        news.append(News(it.petition.path, event.what, event.quoted, at, name))
-    return as_feed(public, request.t("lookup.petition", code=key), it.petition.path, news)
+        news.append(News(progress.petition.path, event.what, event.quoted, at, name))
+    return as_feed(public, request.t("lookup.petition", code=key), progress.petition.path, news)
 
 
-def _missed(request: PortalRequest, it: Course) -> Iterator[Event]:
-    """The words stay the same from day to day, so that a reader is told once."""
+def _missed(request: PortalRequest, progress: PetitionProgress) -> Iterator[Event]:
+    """Yield an event for each deadline that a petition has missed.
+
+    Its words stay the same from day to day, so that a reader is told once.
+    """
     for days, what in (
-        (it.answer_late(request.today), "answer"),
-        (it.result_late(request.today), "result"),
+        (progress.answer_late(request.today), "answer"),
+        (progress.result_late(request.today), "result"),
     ):
         if days:
             yield Event(request.today - timedelta(days - 1), request.t(f"lookup.missed_{what}"))

@@ -9,8 +9,8 @@ if TYPE_CHECKING:
     from collections.abc import Iterator, Sequence
 
     from office.publishing.outcomes.proofs import Proof
-    from office.publishing.petitions.public import Course
-    from office.publishing.promises.public import Promise
+    from office.publishing.petitions.public import PetitionProgress
+    from office.publishing.promises.public import PublishedPromise
     from portal.kit.requests import PortalRequest
 
 
@@ -22,36 +22,42 @@ class Event(NamedTuple):
     proofs: tuple[Proof, ...] = ()
 
 
-def events_of(request: PortalRequest, course: Course, promised: Sequence[Promise]) -> list[Event]:
+def events_of(
+    request: PortalRequest, course: PetitionProgress, promised: Sequence[PublishedPromise]
+) -> list[Event]:
+    """Return all that has happened to a petition, the oldest first."""
     results = [*_raised(request, course), *_answered(request, course)]
     for promise in promised:
         text = request.t("lookup.promised", body=promise.body)
         results.append(Event(promise.day, text, promise.text, promise.path))
     for place in (entry for entry in course.places if entry.word):
         text = request.t(f"petitions.confirmation_{place.word}")
-        results.append(Event(place.day, _at(text, place.name), place.remark))
+        results.append(Event(place.day, _with_aside(text, place.name), place.remark))
     return sorted(results, key=lambda event: event.day or date.max)
 
 
-def _raised(request: PortalRequest, course: Course) -> Iterator[Event]:
+def _raised(request: PortalRequest, course: PetitionProgress) -> Iterator[Event]:
+    """Yield when and where a petition was raised, and when it was sent to a body."""
     for origin in course.petition.origins:
         key = "lookup.raised" if origin.code == course.petition.key else "lookup.raised_too"
-        yield Event(origin.received, _at(request.t(key, code=origin.code), origin.place))
+        yield Event(origin.received, _with_aside(request.t(key, code=origin.code), origin.place))
     if course.sent_on:
         yield Event(course.sent_on, request.t("lookup.sent", body=course.body))
 
 
-def _answered(request: PortalRequest, course: Course) -> Iterator[Event]:
-    """An answer that came after the last publication is told without its words."""
+def _answered(request: PortalRequest, course: PetitionProgress) -> Iterator[Event]:
+    """Yield a petition's answers. One that came after the last publication has no text."""
     published = dict(enumerate(course.petition.answers))
     for at, (day, returned) in enumerate(course.answers):
         key = "lookup.answer_returned" if returned else "lookup.answer"
         if (statement := published.get(at)) and statement.day == day:
-            what = _at(request.t(key, body=statement.body), statement.notation)
+            what = _with_aside(request.t(key, body=statement.body), statement.notation)
             yield Event(day, what, statement.text, proofs=statement.proofs)
         else:
-            yield Event(day, _at(request.t(key, body=course.body), request.t("lookup.words_later")))
+            yield Event(
+                day, _with_aside(request.t(key, body=course.body), request.t("lookup.words_later"))
+            )
 
 
-def _at(what: str, aside: str) -> str:
+def _with_aside(what: str, aside: str) -> str:
     return f"{what} ({aside})" if aside else what

@@ -37,7 +37,10 @@ UNKNOWN = ("lookup.no_petition", "lookup.no_letter", "following.unknown")
 
 
 def look_up(request: PortalRequest) -> Response:
-    """The form is posted, so that a letter's code or a report's key stays out of the history."""
+    """Show the look-up form, or what a typed code opens.
+
+    The form is posted, so that a letter's code or a report's key stays out of the history.
+    """
     raw_value = (request.form or request.query).get("code", "")[:500].strip()
     try:
         answer = _look_up(request, raw_value) if raw_value else _front(request, "", [])
@@ -59,6 +62,7 @@ def _look_up(request: PortalRequest, raw_value: str) -> Response:
 
 
 def _petitions(request: PortalRequest, raw_value: str, number: int) -> Response:
+    """Redirect to the petition with a number, or list the parts that it was split into."""
     with request.office.connect() as connection:
         petitions = public.under_number(connection, number, request.now)
     if not petitions:
@@ -71,7 +75,10 @@ def _petitions(request: PortalRequest, raw_value: str, number: int) -> Response:
 
 
 def _letter_or_submission(request: PortalRequest, raw_value: str, digits: str) -> Response:
-    """Each kind has a key of its own, so the digits decide, whatever prefix was typed."""
+    """Show the status of the submission or letter that has a secret code.
+
+    Each kind has a key of its own, so the digits decide, whatever prefix was typed.
+    """
     request.limit("letter", LETTERS_AN_HOUR)
     with request.office.connect() as connection:
         submission = submission_in(connection, request.settings, digits)
@@ -89,16 +96,18 @@ def _letter_or_submission(request: PortalRequest, raw_value: str, digits: str) -
 def _front(
     request: PortalRequest,
     raw_value: str,
-    parts: list[public.Petition],
+    parts: list[public.PublishedPetition],
     refusal: UserError | None = None,
 ) -> Response:
+    """Render the look-up form, with an error or the parts of a split petition."""
     status = 200 if not refusal else 404 if refusal.reason in UNKNOWN else status_of(refusal)
     return render_page(
         request, "lookup/front.html", status, typed=raw_value, split=parts, refusal=refusal
     )
 
 
-def every(request: PortalRequest) -> Response:
+def index(request: PortalRequest) -> Response:
+    """List the public petitions, of one place if the query names it."""
     with request.office.connect() as connection:
         petitions = public.petitions(connection, request.now)
     places = sorted(
@@ -125,12 +134,14 @@ def petition(request: PortalRequest, template: str = "lookup/petition.html") -> 
         held = sessions(connection, now) if course.questions else []
     questions = [
         question
-        for at in held
-        for question in at.questions
-        if (at.id, question.id) in course.questions
+        for session in held
+        for question in session.questions
+        if (session.id, question.id) in course.questions
     ]
     days = [
-        day_of(at.starts) for at in held if any(question in questions for question in at.questions)
+        day_of(session.starts)
+        for session in held
+        if any(question in questions for question in session.questions)
     ]
     asked_on = min(filter(None, [promise.day for promise in promised] or days), default=None)
     payload = {
@@ -147,7 +158,7 @@ def thread(request: PortalRequest) -> Response:
 
 ROUTES = [
     Page("/look-up", look_up, look_up),
-    Page("/petitions", every, cache=10),
+    Page("/petitions", index, cache=10),
     Page("/petitions/{key}", petition, cache=10),
     Page("/petitions/{key}/thread", thread, cache=10),
     data_page("/feeds/petitions/{key}.atom", feed),

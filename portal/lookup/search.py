@@ -13,12 +13,16 @@ if TYPE_CHECKING:
     from portal.kit.requests import PortalRequest
 
 
-def entries(visit: PortalRequest) -> Iterator[Entry]:
-    with visit.office.connect() as connection:
-        results = petitions(connection, visit.now)
+def entries(request: PortalRequest) -> Iterator[Entry]:
+    with request.office.connect() as connection:
+        results = petitions(connection, request.now)
     for petition in results:
         about = " · ".join(filter(None, (petition.key, petition.place)))
         answers = (statement.text for statement in petition.answers)
-        merged = (f"{one.code} {one.place}" for one in petition.origins if one.code != petition.key)
+        merged = (
+            f"{origin.code} {origin.place}"
+            for origin in petition.origins
+            if origin.code != petition.key
+        )
         words = with_tasks(" ".join((petition.text, *answers, *merged)), petition.tasks)
         yield Entry("petition", petition.title, petition.path, about, words, petition.received)

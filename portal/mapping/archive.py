@@ -28,7 +28,10 @@ def path_of(settings: Settings, digest: str) -> Path:
 
 
 def copy_of(store: Store, digest: str, folder: Path) -> Path:
-    """While one reader waits for the copy, the others are sent away: pages need the threads."""
+    """Return the path of the map's local copy, making it first if needed.
+
+    While one request waits for the copy, the others are refused: pages need the threads.
+    """
     target = folder / digest
     if target.exists():
         return target

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from starlette.responses import FileResponse, JSONResponse, Response
 
@@ -18,8 +18,7 @@ from portal.mapping.archive import path_of
 from portal.mapping.style import style_of
 
 if TYPE_CHECKING:
-    from sqlalchemy import Row
-
+    from office.maps.tables import MapSource
     from portal.kit.requests import PortalRequest
 
 INSET = "/map/islands.svg"
@@ -27,6 +26,7 @@ WORDS = ("title", "title_to_choose", "islands", "closer", "farther")
 
 
 def setup(request: PortalRequest) -> Response:
+    """Return as JSON the scripts, style and words that `map.js` needs."""
     source = _source(request)
     facts = source.facts
     about: dict[str, object] = {
@@ -49,7 +49,7 @@ def islands(_: PortalRequest) -> Response:
 
 
 def archive(request: PortalRequest) -> Response:
-    """Only the present map is served: the store holds much else."""
+    """Serve the present map's tiles. No other digest is served: the store holds much else."""
     digest = _source(request).file
     if request.path["digest"] != digest:
         raise NotFound
@@ -58,7 +58,7 @@ def archive(request: PortalRequest) -> Response:
     return FileResponse(path, headers=headers, media_type="application/vnd.pmtiles")
 
 
-def _source(request: PortalRequest) -> Row[Any]:
+def _source(request: PortalRequest) -> MapSource:
     with request.office.connect() as connection:
         source = source_of(connection, TILES)
     return or_404(source)

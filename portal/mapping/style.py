@@ -50,13 +50,14 @@ def style_of(facts: Json, path: str) -> Json:
 
 
 def _role(layer: str) -> str:
+    """Return the one of `ROLES` that a layer's name suggests, or ""."""
     return next(
         (role for role, names in ROLES.items() if re.search(names, normalize_text(layer))), ""
     )
 
 
 def _layers(role: str) -> Iterator[tuple[int, Json]]:
-    """Yield each with its place from the bottom."""
+    """Yield the style layers that draw a role, each after its place from the bottom."""
     if role == "water":
         yield 1, _fill(WATER)
         yield 1, _line(WATER, 1, 8)
@@ -70,6 +71,7 @@ def _layers(role: str) -> Iterator[tuple[int, Json]]:
 
 
 def _only(shape: str) -> list[Any]:
+    """Return the filter for one kind of geometry."""
     return ["match", ["geometry-type"], [shape, f"Multi{shape}"], True, False]
 
 
@@ -85,7 +87,10 @@ def _line(colour: str, far: float, near: float) -> Json:
 
 
 def _label(shape: str, words: list[Any], size: int) -> Json:
-    """Without `glyphs` MapLibre draws letters with the phone's own font."""
+    """Return a layer of names.
+
+    Without `glyphs` MapLibre draws letters with the phone's own font.
+    """
     along = "point" if shape == "Point" else "line"
     layout = {"text-field": words, "text-size": size, "text-font": ["sans-serif"]}
     placed = layout | {"symbol-placement": along}

@@ -54,6 +54,7 @@ def answering(
 
 
 def refusing(request: PortalRequest, refusal: UserError) -> Response:
+    """Return an error as the standard's list of errors, in the format that was asked for."""
     status, form = _STATUS.get(refusal.reason) or status_of(refusal), request.path.get("format", "")
     text = _localised(request).t(refusal.reason, **refusal.values)
     error = {"code": status, "description": text}
@@ -74,6 +75,7 @@ def _response(form: str, root: str, content: object, status: int) -> Response:
 
 
 def _element(name: str, value: object) -> str:
+    """Return a value as an XML element, with its dictionaries and lists as children."""
     if isinstance(value, str):  # a page has 15,000 of them, and few need a change
         inner = _NOT_IN_XML.sub("", escape(value)) if _SPECIAL.search(value) else value
     elif isinstance(value, dict):

@@ -32,7 +32,10 @@ _DAY_ALONE = len("2026-01-31")
 
 
 def build_query(request: PortalRequest) -> Select[Any]:
-    """The newest come first. Ids override every other argument, as the standard says."""
+    """Return the query for the cases that a request asks for, the newest first.
+
+    Ids override every other argument, as the standard says.
+    """
     order = cases.c.received_on.desc(), cases.c.received_at.desc(), cases.c.id.desc()
     if ids := _listed(request, "service_request_id"):
         codes = [code_in(value) for value in ids[:MOST]]
@@ -47,7 +50,10 @@ def build_query(request: PortalRequest) -> Select[Any]:
 
 
 def _days(request: PortalRequest) -> Iterator[ColumnElement[bool]]:
-    """An app that asks what has changed gets cases of any age. A change is known by its day."""
+    """Yield the conditions on when cases were received or changed.
+
+    An app that asks what has changed gets cases of any age. A change is known by its day.
+    """
     if _asks(request, UPDATED):
         start, end = _span(request, UPDATED)
         yield cases.c.moved_on.between(start.date(), end.date())
@@ -74,6 +80,10 @@ def _conditions(request: PortalRequest) -> Iterator[ColumnElement[bool]]:
 
 
 def _span(request: PortalRequest, names: tuple[str, str]) -> tuple[datetime, datetime]:
+    """Return the period that two arguments give.
+
+    It is at most `SPAN`, which fills a missing end.
+    """
     start, end = _moment(request, names[0], "00:00:00"), _moment(request, names[1], "23:59:59")
     end = end or (start + SPAN if start else localtime(request.now))
     start = start or end - SPAN
@@ -83,6 +93,7 @@ def _span(request: PortalRequest, names: tuple[str, str]) -> tuple[datetime, dat
 
 
 def _moment(request: PortalRequest, name: str, hour: str) -> datetime | None:
+    """Parse an argument as a time. A day alone gets `hour`."""
     if not (raw_value := request.query.get(name, "").strip()):
         return None
     # A plus that the app has not escaped arrives as a space.
@@ -99,7 +110,7 @@ def _moment(request: PortalRequest, name: str, hour: str) -> datetime | None:
 
 
 def _listed(request: PortalRequest, name: str) -> list[str]:
-    """An argument may hold several values, and may come several times."""
+    """Return an argument's distinct values. It may hold several, and may come several times."""
     values = (value for key, value in parse_qsl(request.url.partition("?")[2]) if key == name)
     return list(dict.fromkeys(filter(None, map(str.strip, ",".join(values).split(",")))))
 

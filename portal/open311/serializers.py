@@ -11,6 +11,8 @@ from hub.meeting.rules.day_count import HALL_ZONE
 from office.feedback import store
 from office.feedback.public import PublicCase, main_case, public_cases
 from office.feedback.rules import OPEN
+from office.feedback.tables import FeedbackCase
+from office.kit.database.records import fetch_all
 from office.kit.tables.cells import format_value
 from portal.open311.queries import build_query
 
@@ -18,7 +20,7 @@ if TYPE_CHECKING:
     from collections.abc import Iterator, Sequence
     from datetime import date
 
-    from sqlalchemy import Connection, RowMapping
+    from sqlalchemy import Connection
 
     from portal.kit.requests import PortalRequest
 
@@ -27,32 +29,37 @@ LONGEST = 4000  # characters of a description, by the standard
 
 def requests(request: PortalRequest) -> object:
     with request.office.connect() as connection:
-        return _shown(
-            request, connection, connection.execute(build_query(request)).mappings().all()
+        return _service_requests(
+            request, connection, fetch_all(connection, FeedbackCase, build_query(request))
         )
 
 
 def request(request: PortalRequest) -> object:
     with request.office.connect() as connection:
-        return _shown(request, connection, [_get_case(request, connection)])
+        return _service_requests(request, connection, [_get_case(request, connection)])
 
 
 def token(request: PortalRequest) -> object:
-    """Every service answers at once, so the id is its own token for an app that always asks."""
+    """Return the id for a token.
+
+    Every service answers at once, so the id is its own token, for an app that always asks.
+    """
     with request.office.connect() as connection:
-        code = _get_case(request, connection)["code"]
+        code = _get_case(request, connection).code
     return [{"service_request_id": code, "token": request.path["code"]}]
 
 
-def _get_case(request: PortalRequest, connection: Connection) -> RowMapping:
-    if row := store.by_code(connection, request.path["code"]):
-        return row
+def _get_case(request: PortalRequest, connection: Connection) -> FeedbackCase:
+    if case := store.by_code(connection, request.path["code"]):
+        return case
     raise UserError("open311.no_request", code=request.path["code"][:40])
 
 
-def _shown(request: PortalRequest, connection: Connection, rows: Sequence[RowMapping]) -> object:
-    mains = {row["code"]: main_case(connection, row)["code"] for row in rows if row["same_as"]}
-    shown = public_cases(connection, rows, request.today)
+def _service_requests(
+    request: PortalRequest, connection: Connection, cases: Sequence[FeedbackCase]
+) -> object:
+    mains = {case.code: main_case(connection, case).code for case in cases if case.same_as}
+    shown = public_cases(connection, cases, request.today)
     origin = request.settings.portal_url
     return [
         _what(request, public_case, mains.get(public_case.code, ""), origin)
@@ -63,21 +70,25 @@ def _shown(request: PortalRequest, connection: Connection, rows: Sequence[RowMap
 
 
 def _what(request: PortalRequest, case: PublicCase, main: str, origin: str) -> dict[str, object]:
-    said = dict.fromkeys(filter(None, (case.title, case.text)))
+    """Return the fields that say what was reported and how it stands."""
+    texts = dict.fromkeys(filter(None, (case.title, case.text)))
     return {
         "service_request_id": case.code,
         "status": "open" if case.state in OPEN else "closed",
         "status_notes": " ".join(_notes(request, case, main)),
         "service_name": request.t(f"feedback.kind_{case.kind}"),
         "service_code": case.kind,
-        "description": "\n".join(said)[:LONGEST] or None,
+        "description": "\n".join(texts)[:LONGEST] or None,
         "agency_responsible": case.body or None,
         "service_notice": notice(request, case.code, origin),
     }
 
 
 def _when(case: PublicCase) -> dict[str, object]:
-    """A closed request was last updated when it was closed, by the standard."""
+    """Return the fields with a request's times.
+
+    A closed request was last updated when it was closed, by the standard.
+    """
     received, moved = localtime(case.received_at), case.published_on or case.moved_on
     return {
         "requested_datetime": received.isoformat(),
@@ -99,7 +110,10 @@ def _where(case: PublicCase, origin: str) -> dict[str, object]:
 
 
 def _notes(request: PortalRequest, case: PublicCase, main: str) -> Iterator[str]:
-    """The standard knows only open and closed. The word in brackets is for programs."""
+    """Yield the sentences of `status_notes`.
+
+    The standard knows only open and closed. The word in brackets is for programs.
+    """
     yield f"[{case.mark}] {request.t(f'feedback.mark_{case.mark}')}."
     if main:
         yield request.t("open311.merged_into", code=main)

@@ -48,7 +48,7 @@ def services(request: PortalRequest) -> object:
 
 
 def definition(request: PortalRequest) -> object:
-    """No attribute is required, so an app that ignores them works."""
+    """Return a service's attributes. None is required, so an app that ignores them works."""
     kind = require_kind(request.path["code"])
     with request.office.connect() as connection:
         places = gazetteer(connection).by_id.values()

@@ -42,13 +42,13 @@ def send(request: PortalRequest) -> object:
     case = request.portal.intake.report(request, report, request.photos, limits)
     for form in ("", ".json", ".xml"):
         request.portal.cache.forget(f"{PATH}/requests{form}")
-    follow = notice(request, case["code"], request.settings.portal_url)
-    said = {"service_notice": follow, "account_id": None}
-    return [{"service_request_id": case["code"], **said}]
+    follow = notice(request, case.code, request.settings.portal_url)
+    fields = {"service_notice": follow, "account_id": None}
+    return [{"service_request_id": case.code, **fields}]
 
 
 def _limits(request: PortalRequest, connection: Connection) -> list[tuple[str, int, str]]:
-    """Without a key, the portal's own limits hold."""
+    """Return the rate limit of the request's API key; without a key none, so the portal's hold."""
     given = (
         request.form.get("api_key"),
         request.query.get("api_key"),
@@ -58,16 +58,14 @@ def _limits(request: PortalRequest, connection: Connection) -> list[tuple[str, i
         return []
     if not (key := keys.valid(connection, secret, keys.Purpose.OPEN311)):
         raise UserError("open311.bad_key")
-    return [("open311", key["an_hour"], f"key {key['id']}")]
+    return [("open311", key.an_hour, f"key {key.id}")]
 
 
 def _report(request: PortalRequest, connection: Connection, sender: str) -> Report:
     if not _line(request, "service_code"):
         raise UserError("open311.service_missing")
-    kind, text = (
-        require_kind(_line(request, "service_code")),
-        request.form.get("description", "").strip(),
-    )
+    kind = require_kind(_line(request, "service_code"))
+    text = request.form.get("description", "").strip()
     if len(text) > LONGEST:
         raise UserError("open311.too_long", most=LONGEST)
     at, address = _position(request), _line(request, "address_string")
@@ -90,13 +88,17 @@ def _report(request: PortalRequest, connection: Connection, sender: str) -> Repo
 
 
 def _key(request: PortalRequest, sender: str) -> str:
-    """The standard gives a request no id of its own, so the same words on one day are one case."""
+    """Return a key for the report that is derived from its sender, day and content.
+
+    The standard gives a request no id of its own, so the same words on one day are one case.
+    """
     photos = [(len(photo), crc32(photo)) for photo in request.photos]
-    said = msgspec.msgpack.encode((sender, request.today, sorted(request.form.items()), photos))
-    return request.portal.intake.seal.digest("open311", said).hex()[:48]
+    content = msgspec.msgpack.encode((sender, request.today, sorted(request.form.items()), photos))
+    return request.portal.intake.seal.digest("open311", content).hex()[:48]
 
 
 def _position(request: PortalRequest) -> Point | None:
+    """Return the reported position, or None if it is missing or outside Vietnam."""
     typed = _line(request, "lat"), _line(request, "long")
     if not any(typed):
         return None
@@ -112,6 +114,7 @@ def _position(request: PortalRequest) -> Point | None:
 
 
 def _commune(request: PortalRequest, connection: Connection, at: Point | None) -> Commune | None:
+    """Return the commune that was chosen, or else that of the position or the address."""
     chosen = parse_id(_line(request, "attribute[commune]") or _line(request, "address_id"))
     commune = commune_on(connection, chosen, request.today)
     commune = commune or commune_on(connection, at and commune_at(connection, at), request.today)
@@ -123,7 +126,7 @@ def _commune(request: PortalRequest, connection: Connection, at: Point | None) -
 
 
 def _contact(request: PortalRequest) -> Contact:
-    """A contact that can't be used does not cost the report."""
+    """Return the sender's contact. A phone or e-mail that can't be used is dropped, not refused."""
     name = f"{_line(request, 'last_name')} {_line(request, 'first_name')}".strip()
     email = _line(request, "email")
     usable = email.count("@") == 1 and " " not in email

@@ -29,14 +29,18 @@ PIECE = 1 << 16
 _LAST_REDACTION = select(func.max(redactions.c.id))
 
 
-class Shelf:
-    """Writes one file at a time, so that harvesters leave the processor to readers."""
+class FileCache:
+    """The latest version of each dataset's file.
+
+    It writes one file at a time, so that harvesters leave the processor to readers.
+    """
 
     def __init__(self) -> None:
         self._files: dict[str, tuple[object, EncodedResponse]] = {}
         self._writing = Lock()
 
     def file(self, path: str, write: Write, public: PublicData) -> EncodedResponse:
+        """Return a dataset's file, written anew if what is public may have changed."""
         redaction = public.connection.scalar(_LAST_REDACTION)  # an erasure must not wait
         state = stamp(public.connection, public.now), public.now // FRESH, redaction
         if not self._has(path, state):
@@ -53,17 +57,17 @@ class Shelf:
         return path in self._files and self._files[path][0] == state
 
 
-_SHELVES: WeakKeyDictionary[Portal, Shelf] = WeakKeyDictionary()
+_CACHES: WeakKeyDictionary[Portal, FileCache] = WeakKeyDictionary()
 
 
 def download(path: str, write: Write, request: PortalRequest) -> Response:
     request.limit("opendata", AN_HOUR)
     with open_public_data(request) as public:
-        encoded_response = _SHELVES.setdefault(request.portal, Shelf()).file(path, write, public)
-    accepts, has = (
+        encoded_response = _CACHES.setdefault(request.portal, FileCache()).file(path, write, public)
+    accepts, etag = (
         request.headers.get(value, "") for value in ("accept-encoding", "if-none-match")
     )
-    status, lines, body = encoded_response.negotiate(accepts.encode(), has.encode())
+    status, lines, body = encoded_response.negotiate(accepts.encode(), etag.encode())
     headers = {name.decode(): value.decode() for name, value in lines} | {
         "cache-control": "no-cache"
     }

@@ -19,7 +19,7 @@ from portal.opendata.formats import TYPES, ending
 if TYPE_CHECKING:
     from portal.opendata.published import PublicData
 
-    Said = dict[URIRef, URIRef | Literal | list[URIRef] | list[Literal]]
+    Properties = dict[URIRef, URIRef | Literal | list[URIRef] | list[Literal]]
 
 AUTHORITY = "http://publications.europa.eu/resource/authority"
 MEDIA_TYPES = "http://www.iana.org/assignments/media-types"
@@ -32,11 +32,11 @@ class Catalogue:
         self.graph, self._url = Graph(), public.url
         self._council = akoma.NOT_IN_XML.sub(" ", public.council)
         self._licence = self._node(self._url("/data#terms"), DCTERMS.LicenseDocument)
-        self._say(self._licence, {DCTERMS.description: self._words("opendata.terms")})
+        self._add(self._licence, {DCTERMS.description: self._words("opendata.terms")})
         self._page = self._node(self._url("/data"), FOAF.Document)
         publisher = self._node(self._url("/#council"), FOAF.Agent)
-        self._shared: Said = {
-            DCTERMS.publisher: self._say(publisher, {FOAF.name: Literal(self._council)}),
+        self._shared: Properties = {
+            DCTERMS.publisher: self._add(publisher, {FOAF.name: Literal(self._council)}),
             DCTERMS.language: self._term("language/VIE", DCTERMS.LinguisticSystem),
             DCTERMS.spatial: self._term("country/VNM", DCTERMS.Location),
         }
@@ -45,36 +45,36 @@ class Catalogue:
 
     def _catalogue(self) -> None:
         themes = self._term("data-theme", SKOS.ConceptScheme)
-        said: Said = {
+        properties: Properties = {
             DCTERMS.title: self._words("opendata.catalogue_title"),
             DCTERMS.description: self._words("opendata.catalogue_about"),
             DCTERMS.license: self._licence,
             FOAF.homepage: self._page,
-            DCAT.themeTaxonomy: self._say(themes, {DCTERMS.title: Literal("Data theme", "en")}),
+            DCAT.themeTaxonomy: self._add(themes, {DCTERMS.title: Literal("Data theme", "en")}),
             DCAT.dataset: [self._dataset(name) for name in DATASETS if kind_on(name)],
         }
-        self._say(self._node(self._url("/data#catalogue"), DCAT.Catalog), self._shared | said)
+        self._add(self._node(self._url("/data#catalogue"), DCAT.Catalog), self._shared | properties)
 
     def _dataset(self, name: str) -> URIRef:
         dataset = self._node(self._url(f"/data#{name}"), DCAT.Dataset)
         theme = self._term("data-theme/GOVE", SKOS.Concept)
-        said: Said = {
+        properties: Properties = {
             DCTERMS.identifier: Literal(str(dataset)),
             DCTERMS.title: self._words(f"opendata.set_{name}"),
             DCTERMS.description: self._words(f"opendata.about_{name}"),
             DCTERMS.accrualPeriodicity: self._term("frequency/UPDATE_CONT", DCTERMS.Frequency),
             DCTERMS.accessRights: self._term("access-right/PUBLIC", DCTERMS.RightsStatement),
             DCAT.keyword: self._words("opendata.council"),
-            DCAT.theme: self._say(theme, {SKOS.prefLabel: self._words("opendata.theme")}),
+            DCAT.theme: self._add(theme, {SKOS.prefLabel: self._words("opendata.theme")}),
             DCAT.landingPage: self._page,
             DCAT.contactPoint: self._contact,
             DCAT.distribution: [self._distribution(name, download) for download in DATASETS[name]],
         }
-        return self._say(dataset, self._shared | said)
+        return self._add(dataset, self._shared | properties)
 
     def _distribution(self, dataset: str, download: Download) -> URIRef:
         url, kind = self._node(self._url(download.path), RDFS.Resource), ending(download.path)
-        said: Said = {
+        properties: Properties = {
             DCTERMS.title: Literal(f"{download.path.rpartition('/')[2]} ({download.format})"),
             DCTERMS.license: self._licence,
             DCTERMS["format"]: self._term(f"file-type/{kind.upper()}", DCTERMS.MediaTypeOrExtent),
@@ -83,28 +83,35 @@ class Catalogue:
             DCAT.downloadURL: url,
         }
         if standard := STANDARDS.get(download.format):
-            said[DCTERMS.conformsTo] = self._node(standard, DCTERMS.Standard)
-        return self._say(self._node(f"{url}#{dataset}", DCAT.Distribution), said)
+            properties[DCTERMS.conformsTo] = self._node(standard, DCTERMS.Standard)
+        return self._add(self._node(f"{url}#{dataset}", DCAT.Distribution), properties)
 
     def _contact_point(self, email: str) -> URIRef:
-        said: Said = {VCARD.fn: Literal(self._council), VCARD.hasURL: URIRef(self._url("/"))}
+        properties: Properties = {
+            VCARD.fn: Literal(self._council),
+            VCARD.hasURL: URIRef(self._url("/")),
+        }
         if email:
-            said[VCARD.hasEmail] = URIRef(f"mailto:{quote(email, safe='@+')}")
-        return self._say(self._node(self._url("/#contact"), VCARD.Kind), said)
+            properties[VCARD.hasEmail] = URIRef(f"mailto:{quote(email, safe='@+')}")
+        return self._add(self._node(self._url("/#contact"), VCARD.Kind), properties)
 
     def _words(self, key: str) -> list[Literal]:
+        """Return a text of the catalogue in every language."""
         return [
             Literal(text(language, key, council=self._council), language) for language in LANGUAGES
         ]
 
     def _term(self, name: str, kind: URIRef) -> URIRef:
+        """Return a term of the EU's authority tables, declared with its class."""
         return self._node(f"{AUTHORITY}/{name}", kind)
 
     def _node(self, url: str, kind: URIRef) -> URIRef:
-        return self._say(URIRef(url), {RDF.type: kind})
+        """Add a resource of a class to the graph, and return it."""
+        return self._add(URIRef(url), {RDF.type: kind})
 
-    def _say(self, subject: URIRef, said: Said) -> URIRef:
-        for predicate, values in said.items():
+    def _add(self, subject: URIRef, properties: Properties) -> URIRef:
+        """Add a subject's properties to the graph, and return the subject."""
+        for predicate, values in properties.items():
             for value in values if isinstance(values, list) else [values]:
                 self.graph.add((subject, predicate, value))
         return subject

@@ -16,10 +16,10 @@ from portal.opendata.formats import build_zip, table
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterable
 
-    from portal.opendata.formats import Files, Record
+    from portal.opendata.formats import DataRecord, Files
     from portal.opendata.published import PublicData
 
-    Read = Callable[[PublicData], Iterable[Record]]
+    Read = Callable[[PublicData], Iterable[DataRecord]]
     Write = Callable[[PublicData], bytes]
 
 
@@ -44,6 +44,7 @@ def _csv(name: str, read: Read, columns: str, part: str = "", added: str = "") -
 
 
 def _both(name: str, read: Read, columns: str, added: str = "") -> list[Download]:
+    """Return a dataset's JSON and CSV downloads. `added` names columns that follow `url`."""
     return [_json(name, read), _csv(name, read, columns, added=added)]
 
 
@@ -51,7 +52,7 @@ def _zip(name: str, format: str, read: Callable[[PublicData], Files]) -> Downloa
     return Download(f"/data/{name}.zip", format, lambda public_data: build_zip(read(public_data)))
 
 
-def _object(file: str, format: str, read: Callable[[PublicData], Record]) -> Download:
+def _object(file: str, format: str, read: Callable[[PublicData], DataRecord]) -> Download:
     return Download(f"/data/{file}", format, lambda public_data: json.encode(read(public_data)))
 
 
@@ -110,6 +111,7 @@ WRITERS = {
 
 
 def everything(public: PublicData) -> bytes:
+    """Return all files of the modules that are on, as one archive."""
     return build_zip(
         {
             path.removeprefix("/data/"): write(public)

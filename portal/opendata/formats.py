@@ -15,7 +15,7 @@ from hub.record.question_tables import as_csv
 if TYPE_CHECKING:
     from collections.abc import Iterable
 
-Record = dict[str, Any]
+DataRecord = dict[str, Any]
 Files = dict[str, bytes]
 TYPES = {
     "atom": "application/atom+xml",
@@ -37,15 +37,17 @@ def ending(path: str) -> str:
 
 
 def answer(path: str, content: bytes) -> Response:
+    """Return a file's response, with the media type of its path's ending."""
     return Response(content, media_type=TYPES[ending(path)])
 
 
-def pick_fields(thing: object, fields: str) -> Record:
+def pick_fields(thing: object, fields: str) -> DataRecord:
     """Return the named fields only, so that a new field never changes a file unasked."""
     return {name: getattr(thing, name) for name in fields.split()}
 
 
-def table(columns: str, records: Iterable[Record]) -> bytes:
+def table(columns: str, records: Iterable[DataRecord]) -> bytes:
+    """Return records as CSV. `columns` has the names, separated by spaces."""
     heads = columns.split()
     return as_csv([heads, *([_cell(record[name]) for name in heads] for record in records)])
 

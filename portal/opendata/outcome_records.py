@@ -8,13 +8,13 @@ from typing import TYPE_CHECKING
 from office.official.document import Paragraph, Table
 from office.official.inline_styles import display_block
 from office.publishing.petitions.public import statuses_by_key
-from portal.opendata.formats import Record, pick_fields
+from portal.opendata.formats import DataRecord, pick_fields
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Iterator
 
     from office.official.document import Block
-    from office.publishing.resolutions.public import Resolution
+    from office.publishing.resolutions.public import PublishedResolution
     from portal.opendata.published import PublicData
 
 _RESOLUTION = "key notation title day normative effective expires force session item version"
@@ -29,19 +29,22 @@ PETITION = f"{_PETITION} {_STANDING}"
 CASE = "code kind title place body state mark received_on first_due due done_on days_late lat lon"
 
 
-def resolution(public: PublicData, one: Resolution) -> Record:
-    issued = one.official or next(iter(one.texts), None)
+def resolution(public: PublicData, published: PublishedResolution) -> DataRecord:
+    issued = published.official or next(iter(published.texts), None)
     articles = _by_article(issued.blocks)[1:] if issued else []
-    return public.record(one, f"{_RESOLUTION} kind issuer") | {
-        **{f"tasks_{name}": entry for name, entry in one.tally(public.today)._asdict().items()},
+    return public.record(published, f"{_RESOLUTION} kind issuer") | {
+        **{
+            f"tasks_{name}": entry
+            for name, entry in published.tally(public.today)._asdict().items()
+        },
         "articles": [
             {"number": number, "text": "\n".join(_words(display_block(block)) for block in blocks)}
             for number, blocks in articles
         ],
         "relations": [
-            pick_fields(relation, "kind passive notation since") for relation in one.relations
+            pick_fields(relation, "kind passive notation since") for relation in published.relations
         ],
-        "tasks": [pick_fields(task, _TASK) for task in one.tasks],
+        "tasks": [pick_fields(task, _TASK) for task in published.tasks],
     }
 
 
@@ -62,11 +65,11 @@ def _words(block: Block) -> str:
     return block.text if isinstance(block, Paragraph) else block.description
 
 
-def resolutions(public: PublicData) -> list[Record]:
+def resolutions(public: PublicData) -> list[DataRecord]:
     return [resolution(public, entry) for entry in public.resolutions]
 
 
-def promises(public: PublicData) -> Iterator[Record]:
+def promises(public: PublicData) -> Iterator[DataRecord]:
     for promise in public.promises:
         judgement = promise.judgement(public.today)
         yield public.record(promise, _PROMISE) | {
@@ -78,7 +81,7 @@ def promises(public: PublicData) -> Iterator[Record]:
         }
 
 
-def petitions(public: PublicData) -> Iterator[Record]:
+def petitions(public: PublicData) -> Iterator[DataRecord]:
     standing = statuses_by_key(public.connection, public.petitions)
     for petition in (entry for entry in public.petitions if entry.key in standing):
         answers = [
@@ -91,16 +94,16 @@ def petitions(public: PublicData) -> Iterator[Record]:
         )
 
 
-def feedback(public: PublicData) -> Iterator[Record]:
+def feedback(public: PublicData) -> Iterator[DataRecord]:
     for case in public.cases():
         yield pick_fields(case, CASE) | {"url": public.url(f"/feedback/{case.code}")}
 
 
-def feedback_map(public: PublicData) -> Record:
+def feedback_map(public: PublicData) -> DataRecord:
     return {"type": "FeatureCollection", "features": list(map(_feature, feedback(public)))}
 
 
-def _feature(case: Record) -> Record:
+def _feature(case: DataRecord) -> DataRecord:
     position = case["lon"], case["lat"]
     point = None if None in position else {"type": "Point", "coordinates": position}
     return {"type": "Feature", "id": case["code"], "geometry": point, "properties": case}

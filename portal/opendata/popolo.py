@@ -5,7 +5,7 @@ from __future__ import annotations
 from hashlib import sha256
 from typing import TYPE_CHECKING
 
-from portal.opendata.formats import Record, pick_fields
+from portal.opendata.formats import DataRecord, pick_fields
 from portal.opendata.session_records import box_of, candidates_of, described
 
 if TYPE_CHECKING:
@@ -20,7 +20,7 @@ OPTIONS = {"for": "yes", "against": "no", "not_voted": "not voting"}  # the othe
 RESULTS = {True: "pass", False: "fail", None: None}
 
 
-def popolo(public: PublicData) -> Record:
+def popolo(public: PublicData) -> DataRecord:
     groups = dict.fromkeys(delegate.group for delegate in _seated(public) if delegate.group)
     bodies = dict.fromkeys(session.body for session in public.sessions if session.body)
     council = {"id": COUNCIL, "name": public.council, "classification": "legislature"}
@@ -37,10 +37,13 @@ def popolo(public: PublicData) -> Record:
 
 def _seated(public: PublicData) -> list[Delegate]:
     """Return today's delegates, then those of each session from the latest back."""
-    return [*public.delegates, *(it for session in public.sessions for it in session.delegates)]
+    return [
+        *public.delegates,
+        *(delegate for session in public.sessions for delegate in session.delegates),
+    ]
 
 
-def persons(public: PublicData) -> list[Record]:
+def persons(public: PublicData) -> list[DataRecord]:
     return [
         {"id": delegate.key, "name": delegate.name, "summary": delegate.title}
         | _sourced(public, delegate.path)
@@ -48,18 +51,21 @@ def persons(public: PublicData) -> list[Record]:
     ]
 
 
-def posts(public: PublicData) -> list[Record]:
+def posts(public: PublicData) -> list[DataRecord]:
     """Return one post for each group of delegates: a constituency with several seats."""
     latest = {delegate.group: delegate for delegate in reversed(_seated(public))}
     return list(map(_post, latest.values()))
 
 
-def vote_events(public: PublicData) -> list[Record]:
+def vote_events(public: PublicData) -> list[DataRecord]:
     return [vote_event(public, session, vote) for session, vote in public.votes]
 
 
-def vote_event(public: PublicData, session: Session, vote: Vote) -> Record:
-    """Popolo has no words for a quorum or a list of candidates, so those fields are ours."""
+def vote_event(public: PublicData, session: Session, vote: Vote) -> DataRecord:
+    """Return a vote as Popolo's vote event.
+
+    Popolo has no words for a quorum or a list of candidates, so those fields are ours.
+    """
     counts = [
         {"option": OPTIONS.get(value, value), "value": count}
         for value, count in vote.counts.items()
@@ -92,13 +98,18 @@ def vote_event(public: PublicData, session: Session, vote: Vote) -> Record:
     }
 
 
-def _vote(who: Delegate, choice: str, unreached: str | None) -> Record:
-    option, voter = OPTIONS.get(choice, choice), {"name": who.name}
-    vote = {"voter_id": who.key, "voter": voter, "option": option, "group_id": _group_id(who.group)}
+def _vote(delegate: Delegate, choice: str, unreached: str | None) -> DataRecord:
+    option, voter = OPTIONS.get(choice, choice), {"name": delegate.name}
+    vote = {
+        "voter_id": delegate.key,
+        "voter": voter,
+        "option": option,
+        "group_id": _group_id(delegate.group),
+    }
     return {**vote, **({"unreached": unreached} if unreached else {})}
 
 
-def _motion(session: Session, vote: Vote) -> Record:
+def _motion(session: Session, vote: Vote) -> DataRecord:
     return {
         "id": f"motion-{vote.session}-{vote.id}",
         "organization_id": _organization_id(session.body),
@@ -110,7 +121,7 @@ def _motion(session: Session, vote: Vote) -> Record:
     }
 
 
-def _event(public: PublicData, session: Session) -> Record:
+def _event(public: PublicData, session: Session) -> DataRecord:
     return {
         "id": f"session-{session.id}",
         "name": session.name,
@@ -124,8 +135,11 @@ def _event(public: PublicData, session: Session) -> Record:
     } | _sourced(public, session.path)
 
 
-def _memberships(public: PublicData) -> Iterator[Record]:
-    """The day of leaving is not published, so a seat ends with the last session that lists it."""
+def _memberships(public: PublicData) -> Iterator[DataRecord]:
+    """Yield each delegate's membership of the council and of their group.
+
+    The day of leaving is not published, so a seat ends with the last session that lists it.
+    """
     last = {
         entry.key: session for session in reversed(public.sessions) for entry in session.delegates
     }
@@ -146,7 +160,7 @@ def _memberships(public: PublicData) -> Iterator[Record]:
             )
 
 
-def _post(holder: Delegate) -> Record:
+def _post(holder: Delegate) -> DataRecord:
     area = {"area": {"name": ", ".join(holder.constituency)}} if holder.constituency else {}
     return {
         "id": f"post-{_group_id(holder.group) or COUNCIL}",
@@ -157,11 +171,11 @@ def _post(holder: Delegate) -> Record:
     }
 
 
-def _group(name: str) -> Record:
+def _group(name: str) -> DataRecord:
     return {"id": _group_id(name), "name": name, "classification": "group", "parent_id": COUNCIL}
 
 
-def _body(name: str) -> Record:
+def _body(name: str) -> DataRecord:
     return {"id": _organization_id(name), "name": name, "classification": "committee"}
 
 
@@ -173,5 +187,5 @@ def _group_id(name: str) -> str | None:
     return f"group-{sha256(name.encode()).hexdigest()[:8]}" if name else None
 
 
-def _sourced(public: PublicData, path: str) -> Record:
+def _sourced(public: PublicData, path: str) -> DataRecord:
     return {"sources": [{"url": public.url(path)}]}

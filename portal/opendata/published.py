@@ -1,4 +1,4 @@
-"""What is public at the moment of one visit. Each kind is read once, when it is first needed."""
+"""What is public at the moment of one request. Each kind is read once, when it is first needed."""
 
 from __future__ import annotations
 
@@ -12,13 +12,14 @@ from sqlalchemy import func, select
 from hub.catalogue import text
 from office.feedback.public import PublicCase, ViewerKind, public_head
 from office.feedback.rules import UNCOUNTED
-from office.feedback.tables import cases
+from office.feedback.tables import FeedbackCase, cases
 from office.kit.council.profile import module_on
+from office.kit.database.records import fetch_all
 from office.publishing.look.public import Look, look_of
 from office.publishing.meetings.public import Meeting, meetings
-from office.publishing.petitions.public import Petition, petitions
-from office.publishing.promises.public import Promise, promises
-from office.publishing.resolutions.public import Resolution, resolutions
+from office.publishing.petitions.public import PublishedPetition, petitions
+from office.publishing.promises.public import PublishedPromise, promises
+from office.publishing.resolutions.public import PublishedResolution, resolutions
 from office.publishing.sessions.public import (
     Delegate,
     Session,
@@ -30,7 +31,7 @@ from office.publishing.sessions.public import (
     record_of,
     sessions,
 )
-from portal.opendata.formats import Record, pick_fields
+from portal.opendata.formats import DataRecord, pick_fields
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -49,13 +50,14 @@ class HasPath(Protocol):
 
 class PublicData:
     def __init__(self, request: PortalRequest, connection: Connection) -> None:
-        self.visit, self.connection = request, connection
+        self.request, self.connection = request, connection
         self.now, self.today, self._origin = request.now, request.today, request.settings.portal_url
 
     def url(self, path: str) -> str:
         return self._origin + quote(path, safe="/#?=")
 
-    def record(self, thing: HasPath, fields: str) -> Record:
+    def record(self, thing: HasPath, fields: str) -> DataRecord:
+        """Return the named fields of something public, with its `url`."""
         return pick_fields(thing, fields) | {"url": self.url(thing.path)}
 
     @cached_property
@@ -65,7 +67,7 @@ class PublicData:
     @cached_property
     def council(self) -> str:
         named = self.look.name or next((session.council for session in self.sessions), "")
-        return named or text(self.visit.settings.language, "opendata.council")
+        return named or text(self.request.settings.language, "opendata.council")
 
     @cached_property
     def sessions(self) -> list[Session]:
@@ -88,15 +90,15 @@ class PublicData:
         return record_of(self.terms, current_term(self.connection, self.now))
 
     @cached_property
-    def resolutions(self) -> list[Resolution]:
+    def resolutions(self) -> list[PublishedResolution]:
         return resolutions(self.connection, self.now)
 
     @cached_property
-    def promises(self) -> list[Promise]:
+    def promises(self) -> list[PublishedPromise]:
         return promises(self.connection, self.now)
 
     @cached_property
-    def petitions(self) -> list[Petition]:
+    def petitions(self) -> list[PublishedPetition]:
         return petitions(self.connection, self.now)
 
     @cached_property
@@ -104,14 +106,14 @@ class PublicData:
         return meetings(self.connection, self.now)
 
     def cases(self, commune: int | None = None, most: int | None = None) -> Iterator[PublicCase]:
-        """Yield citizens' feedback, first what has moved last."""
+        """Yield citizens' public reports, the one that changed last first."""
         if not module_on("feedback"):
             return
         wanted = select(cases).where(_PUBLIC_CASE)
         wanted = wanted.filter_by(commune=commune) if commune else wanted
         wanted = wanted.order_by(cases.c.moved_on.desc(), cases.c.id.desc()).limit(most)
-        for row in self.connection.execute(wanted).mappings():
-            yield public_head(row, self.today, ViewerKind.PUBLIC)
+        for case in fetch_all(self.connection, FeedbackCase, wanted):
+            yield public_head(case, self.today, ViewerKind.PUBLIC)
 
     def count_cases(self) -> int:
         return self.connection.scalar(select(func.count(cases.c.id)).where(_PUBLIC_CASE)) or 0

@@ -18,6 +18,8 @@ FRESH = 10  # seconds
 
 
 def data_page(path: str, write: Write) -> Page:
+    """Return a cached page that serves what `write` returns, to programs on any site."""
+
     def get(request: PortalRequest) -> Response:
         with open_public_data(request) as public:
             return answer(path, write(public))

@@ -8,7 +8,7 @@ from hub.catalogue import LANGUAGES
 from hub.meeting.kinds import Unreached
 from hub.verifiable.record import NOTICE
 from office.publishing.sessions.public import CHOICES, round_of, terms_of, word_result
-from portal.opendata.formats import Record, pick_fields
+from portal.opendata.formats import DataRecord, pick_fields
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -37,20 +37,20 @@ DELEGATE_ADDED = "term term_attended term_sittings"
 ACTIVITY = "delegate name term attended sittings speeches votes"
 
 
-def session(public: PublicData, one: Session) -> Record:
-    return public.record(one, SESSION) | {
-        "sittings": [pick_fields(sitting, _SITTING) for sitting in one.sittings],
-        "agenda": [public.record(item, ITEM) for item in one.agenda],
-        "documents": [public.record(document, _DOCUMENT) for document in one.documents],
-        "questions": [public.record(question, _QUESTION) for question in one.questions],
+def session(public: PublicData, held: Session) -> DataRecord:
+    return public.record(held, SESSION) | {
+        "sittings": [pick_fields(sitting, _SITTING) for sitting in held.sittings],
+        "agenda": [public.record(item, ITEM) for item in held.agenda],
+        "documents": [public.record(document, _DOCUMENT) for document in held.documents],
+        "questions": [public.record(question, _QUESTION) for question in held.questions],
     }
 
 
-def sessions(public: PublicData) -> list[Record]:
+def sessions(public: PublicData) -> list[DataRecord]:
     return [session(public, entry) for entry in public.sessions]
 
 
-def agenda(public: PublicData) -> list[Record]:
+def agenda(public: PublicData) -> list[DataRecord]:
     return [
         public.record(item, ITEM) | {"term": entry.term}
         for entry in public.sessions
@@ -58,7 +58,7 @@ def agenda(public: PublicData) -> list[Record]:
     ]
 
 
-def speeches(public: PublicData) -> list[Record]:
+def speeches(public: PublicData) -> list[DataRecord]:
     return [
         public.record(speech, SPEECH) | {"term": entry.term}
         for entry in public.sessions
@@ -66,23 +66,26 @@ def speeches(public: PublicData) -> list[Record]:
     ]
 
 
-def delegates(public: PublicData) -> Iterator[Record]:
+def delegates(public: PublicData) -> Iterator[DataRecord]:
     """Yield each delegate. `attended` and `sittings` count all terms, the others the last."""
-    for who in public.delegates:
-        last, *_ = terms_of(public.terms, public.current_term, who)
-        figures = {"term_attended": last.attended[who.key], "term_sittings": last.sittings[who.key]}
-        yield public.record(who, DELEGATE) | {"term": last.term} | figures
+    for delegate in public.delegates:
+        last, *_ = terms_of(public.terms, public.current_term, delegate)
+        figures = {
+            "term_attended": last.attended[delegate.key],
+            "term_sittings": last.sittings[delegate.key],
+        }
+        yield public.record(delegate, DELEGATE) | {"term": last.term} | figures
 
 
-def activity(public: PublicData) -> Iterator[Record]:
+def activity(public: PublicData) -> Iterator[DataRecord]:
     """Yield one record for each term of each delegate."""
-    for who in public.delegates:
-        for record in terms_of(public.terms, public.current_term, who):
-            own = {"delegate": who.key, "term": record.term}
-            yield public.record(who, "name") | own | _figures(record, who.key)
+    for delegate in public.delegates:
+        for record in terms_of(public.terms, public.current_term, delegate):
+            names = {"delegate": delegate.key, "term": record.term}
+            yield public.record(delegate, "name") | names | _figures(record, delegate.key)
 
 
-def _figures(record: TermRecord, key: str) -> Record:
+def _figures(record: TermRecord, key: str) -> DataRecord:
     return {
         "attended": record.attended[key],
         "sittings": record.sittings[key],
@@ -91,12 +94,12 @@ def _figures(record: TermRecord, key: str) -> Record:
     }
 
 
-def meetings(public: PublicData) -> list[Record]:
+def meetings(public: PublicData) -> list[DataRecord]:
     return [public.record(meeting, MEETING) for meeting in public.meetings]
 
 
-def votes(public: PublicData) -> Iterator[Record]:
-    for one, vote in public.votes:
+def votes(public: PublicData) -> Iterator[DataRecord]:
+    for held, vote in public.votes:
         counts = {count: vote.counts.get(count, 0) if vote.counts else None for count in _COUNTS}
         unreached = {why.value: vote.unreached.get(why, 0) for why in Unreached}
         box = dict.fromkeys(BOX.split()) | box_of(vote)
@@ -105,12 +108,12 @@ def votes(public: PublicData) -> Iterator[Record]:
             | counts
             | box
             | unreached
-            | {"term": one.term}
-            | described(one, vote)
+            | {"term": held.term}
+            | described(held, vote)
         )
 
 
-def described(one: Session, vote: Vote) -> Record:
+def described(held: Session, vote: Vote) -> DataRecord:
     """Return what a vote was on and whether it stands. Older editions do not know its kind."""
     description = vote.description
     return {
@@ -118,11 +121,11 @@ def described(one: Session, vote: Vote) -> Record:
         "items": list(description.items) if description else None,
         "round": round_of(description) or None,
         "status": "partly_replaced" if vote.partly_replaced else "stands",
-        "summary": word_result(LANGUAGES[0], one, vote).summary,
+        "summary": word_result(LANGUAGES[0], held, vote).summary,
     }
 
 
-def candidates_of(vote: Vote) -> Iterator[Record]:
+def candidates_of(vote: Vote) -> Iterator[DataRecord]:
     """Yield each person on a ballot; in an election, with the post stood for and its round."""
     lines = vote.description.lines if vote.description else ()
     for place, candidate in enumerate(vote.candidates):
@@ -130,38 +133,38 @@ def candidates_of(vote: Vote) -> Iterator[Record]:
         yield pick_fields(candidate, "name posts counts outcome") | stood
 
 
-def box_of(vote: Vote) -> Record:
-    """Return what only a verifiable vote has."""
+def box_of(vote: Vote) -> DataRecord:
+    """Return the fields that only a verifiable vote has."""
     return pick_fields(vote, "unissued box_code") | {"notice": NOTICE} if vote.box_code else {}
 
 
-def candidates(public: PublicData) -> Iterator[Record]:
-    for one, vote in public.votes:
+def candidates(public: PublicData) -> Iterator[DataRecord]:
+    for held, vote in public.votes:
         for candidate, record in zip(vote.candidates, candidates_of(vote), strict=True):
-            who = _of_vote(public, one, vote) | record
+            who = _of_vote(public, held, vote) | record
             yield from (
                 who | {"mark": mark, "count": count} for mark, count in candidate.counts.items()
             )
 
 
-def ballots_of(public: PublicData, one: Session, vote: Vote) -> Iterator[Record]:
-    """Yield nothing unless the names are public."""
-    shared = _of_vote(public, one, vote)
+def ballots_of(public: PublicData, held: Session, vote: Vote) -> Iterator[DataRecord]:
+    """Yield each delegate's choice in a vote; nothing unless the names are public."""
+    shared = _of_vote(public, held, vote)
     for key, choice in (vote.names or {}).items():
-        who = pick_fields(one.delegate_by_key[key], "name group")
+        who = pick_fields(held.delegate_by_key[key], "name group")
         own = {"delegate": key, "choice": choice, "unreached": vote.unreached_names.get(key)}
         yield shared | who | own
 
 
-def ballots(public: PublicData) -> Iterator[Record]:
-    for one, vote in public.votes:
-        yield from ballots_of(public, one, vote)
+def ballots(public: PublicData) -> Iterator[DataRecord]:
+    for held, vote in public.votes:
+        yield from ballots_of(public, held, vote)
 
 
-def _of_vote(public: PublicData, one: Session, vote: Vote) -> Record:
+def _of_vote(public: PublicData, held: Session, vote: Vote) -> DataRecord:
     return {
         "session": vote.session,
-        "term": one.term,
+        "term": held.term,
         "vote": vote.id,
         "url": public.url(vote.path),
     }

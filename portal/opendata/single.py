@@ -10,7 +10,7 @@ from msgspec.structs import replace
 from office.kit.formats import parse_id
 from office.kit.shortcuts import truthy_or_404
 from office.kit.tables.words import normalize_text
-from office.publishing.resolutions.public import Resolution, resolution
+from office.publishing.resolutions.public import PublishedResolution, resolution
 from office.publishing.sessions.public import Session, Vote, session
 from portal.opendata import outcome_records, popolo, session_records, texts
 from portal.opendata.formats import table
@@ -21,33 +21,38 @@ if TYPE_CHECKING:
 
 
 def _version(public: PublicData) -> int:
-    raw_value = public.visit.query.get("version")
+    raw_value = public.request.query.get("version")
     return truthy_or_404(parse_id(raw_value)) if raw_value else 0
 
 
 def _session(public: PublicData) -> Session:
-    id = public.visit.path["session"]
+    id = public.request.path["session"]
     return truthy_or_404(session(public.connection, id, public.now, _version(public)))
 
 
-def _resolution(public: PublicData) -> Resolution:
-    key = public.visit.path["key"]
+def _resolution(public: PublicData) -> PublishedResolution:
+    key = public.request.path["key"]
     return truthy_or_404(resolution(public.connection, key, public.now, _version(public)))
 
 
 def _vote(public: PublicData) -> tuple[Session, Vote]:
-    """`group` narrows the names, by a group's name or its number. The counts stay whole."""
+    """Return the session and the vote that the address names.
+
+    `group` narrows the names, by a group's name or its number. The counts stay whole.
+    """
     held = _session(public)
-    vote = truthy_or_404(held.vote_by_id.get(public.visit.path["vote"]))
-    if vote.names and (group := normalize_text(public.visit.query.get("group", ""))):
-        own = truthy_or_404(
+    vote = truthy_or_404(held.vote_by_id.get(public.request.path["vote"]))
+    if vote.names and (group := normalize_text(public.request.query.get("group", ""))):
+        members = truthy_or_404(
             {
                 delegate.key
                 for delegate in held.delegates
                 if f" {group} " in f" {normalize_text(delegate.group)} "
             }
         )
-        vote = replace(vote, names={key: name for key, name in vote.names.items() if key in own})
+        vote = replace(
+            vote, names={key: name for key, name in vote.names.items() if key in members}
+        )
     return held, vote
 
 
@@ -59,7 +64,7 @@ def _ballots(public: PublicData) -> bytes:
 def _captions(public: PublicData) -> bytes:
     held = _session(public)
     sittings = {sitting.id: sitting for sitting in held.sittings}
-    return texts.captions(held, truthy_or_404(sittings.get(public.visit.path["sitting"])))
+    return texts.captions(held, truthy_or_404(sittings.get(public.request.path["sitting"])))
 
 
 _SESSION, _RESOLUTION = "/data/sessions/{session}", "/data/resolutions/{key}"

@@ -21,7 +21,7 @@ if TYPE_CHECKING:
 
 
 def acts(public: PublicData) -> Files:
-    """A resolution that was entered by its number has no text."""
+    """Return the resolutions' XML files by name. One that was entered by its number has none."""
     return {
         f"{resolution.key}.xml": act(resolution.official)
         for resolution in public.resolutions
@@ -77,13 +77,14 @@ def _person(speech: Speech) -> str:
 
 
 def _sections(body: Element, session: Session) -> None:
+    """Add a section for each run of speeches and votes on the same item."""
     course: list[Speech | Vote] = [*session.speeches, *session.votes]
     course.sort(key=lambda element: element.at)
-    for number, (item, own) in enumerate(groupby(course, lambda element: element.item), 1):
+    for number, (item, entries) in enumerate(groupby(course, lambda element: element.item), 1):
         section = add(body, "debateSection", name="item", eId=f"dbsect_{number}")
         if item in session.item_by_id:
             add(section, "heading", session.item_by_id[item].title)
-        for entry in own:
+        for entry in entries:
             if isinstance(entry, Vote):
                 result = word_result(LANGUAGES[0], session, entry)
                 add(section, "narrative", result.sentence, eId=f"vote_{entry.id}")

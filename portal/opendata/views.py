@@ -53,6 +53,7 @@ def _counts(public: PublicData) -> dict[str, tuple[int, ...]]:
 
 
 def _holds(request: PortalRequest, name: str, count: int, more: int = 0) -> str:
+    """Return the sentence that says how much a dataset holds."""
     key = f"opendata.holds_{name}" if count else "opendata.nothing"
     return request.t(
         key,

@@ -24,17 +24,21 @@ from portal.phone.views import form_without_script
 from portal.receipts.cookies import remember_report
 
 if TYPE_CHECKING:
-    from sqlalchemy import Connection, RowMapping
+    from sqlalchemy import Connection
     from starlette.responses import Response
 
+    from office.feedback.tables import FeedbackCase
     from portal.kit.requests import PortalRequest
 
 
 def send(request: PortalRequest) -> Response:
-    """A key that has come before gets its receipt, whatever the form says now."""
+    """Store a report and answer with its receipt, as a page or as JSON for the script.
+
+    A key that has come before gets its receipt, whatever the form says now.
+    """
     scripted = "application/json" in request.headers.get("accept", "")
     try:
-        key_status, sent = _taken(request)
+        key_status, sent = _store_report(request)
     except UserError as error:
         if scripted:
             raise
@@ -47,37 +51,44 @@ def send(request: PortalRequest) -> Response:
     if scripted:
         html = bytes(response.body).decode()
         response = JSONResponse({"code": values["code"], "title": values["title"], "html": html})
-    remember_report(request, response, sent.case["code"], request.form["key"])
+    remember_report(request, response, sent.case.code, request.form["key"])
     return response
 
 
-def _taken(request: PortalRequest) -> tuple[KeyStatus, PreviousReport]:
+def _store_report(request: PortalRequest) -> tuple[KeyStatus, PreviousReport]:
+    """Open or join a case for the form, unless its key has done so before."""
     intake = request.portal.intake
     with request.office.connect() as connection:
         key_status = read_key_status(connection, request.form.get("key", ""))
         if key_status.sent:
             return key_status, key_status.sent
         report = _report(connection, request)
-        same = _joined(connection, request.form["same"]) if request.form.get("same") else None
+        same = _case_to_join(connection, request.form["same"]) if request.form.get("same") else None
     if not same:
         case = intake.report(request, report, request.photos, found=key_status)
-        return key_status, PreviousReport(case, case["received_at"], decides=True)
-    case = intake.join(request, same["id"], report, request.photos)
-    request.portal.cache.forget(f"/feedback/{same['code']}")
+        return key_status, PreviousReport(case, case.received_at, decides=True)
+    case = intake.join(request, same.id, report, request.photos)
+    request.portal.cache.forget(f"/feedback/{same.code}")
     return key_status, PreviousReport(case, request.now, decides=False)
 
 
-def _joined(connection: Connection, code: str) -> RowMapping:
-    """A report that waited on the phone may name a case that was merged or closed since."""
+def _case_to_join(connection: Connection, code: str) -> FeedbackCase:
+    """Return the open public case that a code leads to, or refuse.
+
+    A report that waited on the phone may name a case that was merged or closed since.
+    """
     named = store.by_code(connection, code)
-    row = main_case(connection, named) if named else None
-    if row is None or not row["public"] or row["state"] not in OPEN:
+    case = main_case(connection, named) if named else None
+    if case is None or not case.public or case.state not in OPEN:
         raise UserError("phone.over")
-    return row
+    return case
 
 
 def _report(connection: Connection, request: PortalRequest) -> Report:
-    """Only a listed village is kept: a case holds no reporter's own words."""
+    """Read and check the form's report.
+
+    Only a listed village is kept: a case holds no reporter's own words.
+    """
     form, at = request.form, point_in(request.form)
     landmark, village = form.get("landmark", "").strip(), form.get("village", "")
     named = parse_id(form.get("commune", "")) or (at and commune_at(connection, at))
@@ -102,7 +113,10 @@ def _report(connection: Connection, request: PortalRequest) -> Report:
 
 
 def _normalize_newlines(raw_value: str) -> str:
-    """A browser counts a line's end as one letter and sends two."""
+    """Return a text with plain line breaks, and refuse it if it is too long.
+
+    A browser counts a line's end as one letter and sends two.
+    """
     text = raw_value.replace("\r\n", "\n").strip()
     if len(text) > LONGEST_WORDS:
         raise UserError("phone.too_long", count=LONGEST_WORDS)
@@ -117,6 +131,7 @@ def _contact(raw_value: str) -> identity.Contact:
 
 
 def _receipt(request: PortalRequest, sent: PreviousReport) -> dict[str, object]:
+    """Return the values that the receipt's template shows."""
     case = public_head(
         sent.case, request.today, ViewerKind.REPORTER if sent.decides else ViewerKind.PUBLIC
     )

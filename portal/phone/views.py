@@ -57,7 +57,7 @@ def start(request: PortalRequest) -> Response:
 
 
 def form_without_script(request: PortalRequest, error: UserError | None = None) -> Response:
-    """It asks for the commune first, so that it can list the villages."""
+    """Show the plain form. It asks for the commune first, so that it can list the villages."""
     asked, key = request.form or request.query, request.form.get("key", "")
     with request.office.connect() as connection:
         if not (error or switches.takes_reports(connection)):
@@ -89,6 +89,7 @@ def villages(request: PortalRequest) -> Response:
 
 
 def _beside_its_field(request: PortalRequest, error: UserError | None) -> dict[str, str]:
+    """Return an error's message under the name of the field that it is about."""
     if error is None or error.reason not in FIELD_OF:
         return {}
     return {FIELD_OF[error.reason]: request.t(error.reason, count=LONGEST_WORDS)}

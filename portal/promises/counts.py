@@ -6,7 +6,7 @@ from collections import Counter
 from datetime import date
 from typing import TYPE_CHECKING
 
-from office.publishing.promises.public import Outcome, Promise, Verdict, count_verdicts
+from office.publishing.promises.public import Outcome, PublishedPromise, Verdict, count_verdicts
 
 if TYPE_CHECKING:
     from collections.abc import Iterable
@@ -14,19 +14,19 @@ if TYPE_CHECKING:
 _URGENCY = {Verdict.NOT_KEPT: 0, Verdict.OPEN: 1, Verdict.KEPT_LATE: 2, Verdict.KEPT: 2}
 
 
-def count_promises(some: Iterable[Promise], today: date) -> dict[Verdict, int]:
-    return count_verdicts(promise.judgement(today) for promise in some)
+def count_promises(promises: Iterable[PublishedPromise], today: date) -> dict[Verdict, int]:
+    return count_verdicts(promise.judgement(today) for promise in promises)
 
 
-def count_failures(some: Iterable[Promise], today: date) -> dict[Outcome, int]:
-    """Divide the promises that are not kept by why."""
-    counts = Counter(promise.outcome(today) for promise in some)
+def count_failures(promises: Iterable[PublishedPromise], today: date) -> dict[Outcome, int]:
+    """Count the promises that are not kept, by the reason."""
+    counts = Counter(promise.outcome(today) for promise in promises)
     failures = (Outcome.OVERDUE, Outcome.NOT_IMPLEMENTED, Outcome.INCOMPLETE)
     return {outcome: counts[outcome] for outcome in failures}
 
 
-def urgent_first(some: Iterable[Promise], today: date) -> list[Promise]:
+def urgent_first(promises: Iterable[PublishedPromise], today: date) -> list[PublishedPromise]:
     return sorted(
-        some,
+        promises,
         key=lambda promise: (_URGENCY[promise.judgement(today).verdict], promise.due or date.max),
     )

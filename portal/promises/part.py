@@ -24,7 +24,7 @@ if TYPE_CHECKING:
 FACETS = ("body", "field", "place")
 
 
-def every(request: PortalRequest) -> Response:
+def index(request: PortalRequest) -> Response:
     with request.office.connect() as connection:
         promises = urgent_first(public.promises(connection, request.now), request.today)
         held = {session.id: session for session in sessions(connection, request.now)}
@@ -58,7 +58,7 @@ def every(request: PortalRequest) -> Response:
     return render_page(request, "promises/every.html", 200, **values)
 
 
-def one(request: PortalRequest) -> Response:
+def show(request: PortalRequest) -> Response:
     key, now, version = request.path["key"], request.now, parse_id(request.query.get("version", ""))
     with request.office.connect() as connection:
         if not (promise := public.promise(connection, key, now, version)):
@@ -72,8 +72,8 @@ def one(request: PortalRequest) -> Response:
     return render_page(request, "promises/one.html", 200, it=promise, frozen=version, **values)
 
 
-def _values(promise: public.Promise, facet: str) -> tuple[str, ...]:
+def _values(promise: public.PublishedPromise, facet: str) -> tuple[str, ...]:
     return {"body": (promise.body,), "field": promise.fields, "place": promise.places}[facet]
 
 
-ROUTES = [Page("/promises", every, cache=10), Page("/promises/{key}", one, cache=10)]
+ROUTES = [Page("/promises", index, cache=10), Page("/promises/{key}", show, cache=10)]

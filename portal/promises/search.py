@@ -13,9 +13,9 @@ if TYPE_CHECKING:
     from portal.kit.requests import PortalRequest
 
 
-def entries(visit: PortalRequest) -> Iterator[Entry]:
-    with visit.office.connect() as connection:
-        results = promises(connection, visit.now)
+def entries(request: PortalRequest) -> Iterator[Entry]:
+    with request.office.connect() as connection:
+        results = promises(connection, request.now)
     for promise in results:
         yield Entry(
             "promise",

@@ -14,8 +14,9 @@ from office.citizen_inbox.status import status_of_moved_case
 from office.feedback.intake import CITIZEN
 from office.feedback.links import key_in
 from office.feedback.photos.metadata import clean_photo
-from office.feedback.tables import reporters
+from office.feedback.tables import Reporter, reporters
 from office.kit.changes import change
+from office.kit.database.records import fetch_one
 from office.kit.files.content import read_stored_file
 from office.kit.formats import parse_id
 from office.kit.shortcuts import or_404
@@ -28,7 +29,7 @@ from portal.following.rendering import reporter_page
 from portal.receipts.rendering import status_page
 
 if TYPE_CHECKING:
-    from sqlalchemy import Connection, RowMapping
+    from sqlalchemy import Connection
     from starlette.responses import Response
 
     from office.submissions.subjects import Subject
@@ -39,7 +40,10 @@ REQUESTS_AN_HOUR = 120  # from one address
 
 
 def act(request: PortalRequest) -> Response:
-    """`code` is a receipt's code or a report's link. It allows only what its own page offers."""
+    """Send a file of an answer, or record that the work is not done.
+
+    `code` is a receipt's code or a report's link. It allows only what its own page offers.
+    """
     request.limit("answer", REQUESTS_AN_HOUR)
     typed = request.form.get("code", "")[:500]
     with request.office.connect() as connection:
@@ -66,29 +70,40 @@ def _send_file(request: PortalRequest, subject: Subject) -> Response:
 
 
 def _say_not_done(request: PortalRequest, subject: Subject) -> None:
-    """It takes no words: the voters' remarks are logged for good, and read by the commune."""
+    """Record that the voters of a place deny that a petition was carried out.
+
+    It takes no words: the voters' remarks are logged for good, and read by the commune.
+    """
     with change(request.office, CITIZEN, request.now) as tx:
-        offered = {it.petition: it for it in _status(tx.connection, request, subject).disputable}
+        offered = {
+            entry.petition: entry for entry in _status(tx.connection, request, subject).disputable
+        }
         if chosen := offered.get(parse_id(request.form.get("not_done", ""))):
-            row = petitions.read(tx.connection, chosen.petition)
-            places = {place.id: place for place in places_of(tx.connection, row, request.today)}
-            said = {"word": Confirmation.NOT_DONE, "way": "receipt", "remark": ""}
-            voters.record(tx, row, places[chosen.place], request.today, **said)
+            petition = petitions.read(tx.connection, chosen.petition)
+            places = {
+                place.id: place for place in places_of(tx.connection, petition, request.today)
+            }
+            verdict = {"word": Confirmation.NOT_DONE, "way": "receipt", "remark": ""}
+            voters.record(tx, petition, places[chosen.place], request.today, **verdict)
 
 
 def _status(connection: Connection, request: PortalRequest, subject: Subject) -> Status:
+    """Return the status that a code's own page shows.
+
+    Of a case, only its first reporter gets it.
+    """
     language, now = request.language, request.now
     if subject.kind == subjects.SUBMISSION:
-        row = or_404(store.get(connection, subject.id))
-        return receipts.status_of(connection, request.settings, row, language, now)
+        submission = or_404(store.get(connection, subject.id))
+        return receipts.status_of(connection, request.settings, submission, language, now)
     reporter = _reporter(connection, subject)
-    if not reporter["decides"]:
+    if not reporter.decides:
         raise UserError("following.only_first")
-    case = reporter["feedback"]
+    case = reporter.feedback
     status = or_404(status_of_moved_case(connection, case, language, now, for_reporter=True))
     reader = receipts.reader_of_report(connection, request.settings, reporter)
     return receipts.checked_status(reader, status)
 
 
-def _reporter(connection: Connection, subject: Subject) -> RowMapping:
-    return connection.execute(select(reporters).filter_by(id=subject.id)).mappings().one()
+def _reporter(connection: Connection, subject: Subject) -> Reporter:
+    return fetch_one(connection, Reporter, select(reporters).filter_by(id=subject.id))

@@ -53,6 +53,7 @@ def forget(response: Response, cookie: str) -> None:
 
 
 def remembered(request: PortalRequest) -> list[Remembered]:
+    """Return the reports and submissions that the request's cookies name."""
     return [
         Remembered(name, match[1], match[2], value.removesuffix(_CHOSEN), value.endswith(_CHOSEN))
         for name, value in request.cookies.items()
@@ -61,6 +62,7 @@ def remembered(request: PortalRequest) -> list[Remembered]:
 
 
 def pending_keys(request: PortalRequest) -> list[str]:
+    """Return the keys of the forms that this phone sent without getting a receipt."""
     keys = (name.removeprefix(PENDING) for name in request.cookies if name.startswith(PENDING))
     return [key for key in keys if KEY.fullmatch(key)]
 

@@ -31,6 +31,7 @@ OTHER_FORMS = {"/feedback": "submissions.report_kept", "/subscribe": "subscribe.
 
 
 def page(request: PortalRequest, error: UserError | None = None) -> Response:
+    """Show how long each form's data is kept, and the deadlines for requests about it."""
     kept = {
         track.words: request.t("kit.kept", count=track.kept_days) for track in tracks().values()
     }
@@ -86,6 +87,7 @@ def manage_requests(request: PortalRequest) -> Response:
 
 
 def _save(request: PortalRequest, subject: Subject) -> None:
+    """Make or withdraw a request about personal data, if the form asks for that."""
     if withdrawn := request.form.get("withdraw"):
         with change(request.office, CITIZEN, request.now) as tx:
             data_requests.withdraw(tx, subject, data_requests.parse_kind(withdrawn))

@@ -32,10 +32,11 @@ def receipt(request: PortalRequest, submission: int) -> Response:
 
 
 def status_page(request: PortalRequest, submission: int, *, just_sent: bool = False) -> Response:
+    """Render a submission's code and status. If it was `just_sent`, let the phone remember it."""
     with request.office.connect() as connection:
-        row = or_404(store.get(connection, submission))
-        track = or_404(tracks().get(row.track))
-        status = status_of(connection, request.settings, row, request.language, request.now)
+        stored = or_404(store.get(connection, submission))
+        track = or_404(tracks().get(stored.track))
+        status = status_of(connection, request.settings, stored, request.language, request.now)
         name = subjects.name_of(subjects.SUBMISSION, submission)
         latest = data_requests.latest_by_kind(connection, name)
         reissued = reissue_times(connection, name)
@@ -51,8 +52,8 @@ def status_page(request: PortalRequest, submission: int, *, just_sent: bool = Fa
         reissued_on=localtime(reissued[-1]).date() if reissued else None,
         track=track,
         progress=status,
-        sent_at=format_timestamp(row.at),
-        erased_on=localtime(row.erased_at).date() if row.erased_at else None,
+        sent_at=format_timestamp(stored.at),
+        erased_on=localtime(stored.erased_at).date() if stored.erased_at else None,
         latest=latest,
         just_sent=just_sent,
     )

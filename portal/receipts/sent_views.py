@@ -79,6 +79,7 @@ def _arrived(request: PortalRequest) -> dict[str, Remembered]:
 
 
 def change_list(request: PortalRequest) -> Response:
+    """Add to the phone's list, or remove from it, as the form asks."""
     request.limit("sent", VIEWS_AN_HOUR)
     if "reports" in request.form:
         return _add_reports(request)
@@ -118,10 +119,10 @@ def _confidential_reports(request: PortalRequest) -> Response:
     seal, codes = identity.key_of(request.settings), []
     with request.office.connect() as connection:
         for code, _, key in pairs:
-            row = cases.by_code(connection, code_in(code))
-            is_own = row and holder(connection, seal, row["id"], key)
-            if row and is_own and follow_case(connection, row["id"]).letters:
-                codes.append(row["code"])
+            case = cases.by_code(connection, code_in(code))
+            is_own = case and holder(connection, seal, case.id, key)
+            if case and is_own and follow_case(connection, case.id).letters:
+                codes.append(case.code)
     return JSONResponse(codes)
 
 
@@ -130,7 +131,10 @@ def _render(request: PortalRequest, entries: list[Entry]) -> Response:
 
 
 def _entries(request: PortalRequest, remembered: list[Remembered]) -> list[Entry]:
-    """Browsers send their oldest cookies first."""
+    """Return the entries for what the phone remembers, the latest first.
+
+    Browsers send their oldest cookies first.
+    """
     with request.office.connect() as connection:
         entries = [
             (_report if item.kind == cookies.REPORT else _submission)(connection, request, item)
@@ -140,47 +144,53 @@ def _entries(request: PortalRequest, remembered: list[Remembered]) -> list[Entry
 
 
 def _submission(connection: Connection, request: PortalRequest, item: Remembered) -> Entry | None:
-    """A clerk may have moved it to a confidential track since the phone remembered it."""
-    row = store.get(connection, submission_in(connection, request.settings, item.secret))
-    track = tracks().get(row.track) if row else None
-    if row is None or track is None:
+    """Return a remembered submission's entry, or None if it is unknown or must not be listed.
+
+    A clerk may have moved it to a confidential track since the phone remembered it.
+    """
+    submission = store.get(connection, submission_in(connection, request.settings, item.secret))
+    track = tracks().get(submission.track) if submission else None
+    if submission is None or track is None:
         return None
-    if not item.chosen and (track.confidential or is_protected(connection, row.id)):
+    if not item.chosen and (track.confidential or is_protected(connection, submission.id)):
         return None
-    status = receipts.status_of(connection, request.settings, row, request.language, request.now)
+    status = receipts.status_of(
+        connection, request.settings, submission, request.language, request.now
+    )
     return Entry(
         remembered=item,
-        at=row.at,
+        at=submission.at,
         title=": ".join(filter(None, (request.t(f"{track.words}_title"), gist(status.subject)))),
-        code=current_code(connection, request.settings, row.id),
+        code=current_code(connection, request.settings, submission.id),
         state=status.headline,
         latest=data_requests.latest_by_kind(
-            connection, subjects.name_of(subjects.SUBMISSION, row.id)
+            connection, subjects.name_of(subjects.SUBMISSION, submission.id)
         ),
     )
 
 
 def _report(connection: Connection, request: PortalRequest, item: Remembered) -> Entry | None:
-    row = cases.by_code(connection, item.number) if link_on("/feedback") else None
-    if row is None:
+    """Return a remembered report's entry, or None if its key is wrong or it became a letter."""
+    stored = cases.by_code(connection, item.number) if link_on("/feedback") else None
+    if stored is None:
         return None
-    reporter = holder(connection, identity.key_of(request.settings), row["id"], item.secret)
-    if reporter is None or follow_case(connection, row["id"]).letters:
+    reporter = holder(connection, identity.key_of(request.settings), stored.id, item.secret)
+    if reporter is None or follow_case(connection, stored.id).letters:
         return None
-    viewer = ViewerKind.REPORTER if reporter["decides"] else ViewerKind.PUBLIC
+    viewer = ViewerKind.REPORTER if reporter.decides else ViewerKind.PUBLIC
     reader = receipts.reader_of_report(connection, request.settings, reporter)
-    case = receipts.checked_case(reader, public_head(row, request.today, viewer))
+    case = receipts.checked_case(reader, public_head(stored, request.today, viewer))
     what = case.title or request.t(f"feedback.kind_{case.kind}")
     moved = status_of_moved_case(
-        connection, row["id"], request.language, request.now, for_reporter=False
+        connection, stored.id, request.language, request.now, for_reporter=False
     )
     return Entry(
         remembered=item,
-        at=reporter["at"],
+        at=reporter.at,
         title=f"{request.t('submissions.report_title')}: {what}",
         code=format_code(case.code),
         state=moved.headline if moved else request.t(f"feedback.mark_{case.mark}"),
         latest=data_requests.latest_by_kind(
-            connection, subjects.name_of(subjects.REPORTER, reporter["id"])
+            connection, subjects.name_of(subjects.REPORTER, reporter.id)
         ),
     )

@@ -16,11 +16,14 @@ if TYPE_CHECKING:
     from collections.abc import Sequence
 
     from office.official.document import Block
-    from office.publishing.resolutions.shapes import Relation, Resolution, Wording
+    from office.publishing.resolutions.shapes import PublishedResolution, Relation, Wording
 
 
 class Part(NamedTuple):
-    """`number` is empty for what stands before, between and after the articles."""
+    """An article or an annex of a resolution's text.
+
+    `number` is empty for what stands before, between and after the articles.
+    """
 
     number: str
     heading: Passage | None
@@ -48,7 +51,10 @@ class Part(NamedTuple):
 
 
 def parts_of(texts: Sequence[Wording], *, marked: bool = True) -> list[Part]:
-    """Return the last of some consecutive texts, with what has changed since the first."""
+    """Split the last of some consecutive texts into articles and annexes.
+
+    If `marked`, its passages show what has changed since the first text.
+    """
     every = passages(texts) if texts else []
     if not marked:
         every = [
@@ -59,8 +65,10 @@ def parts_of(texts: Sequence[Wording], *, marked: bool = True) -> list[Part]:
     ]
     ends, results, seen = [*annexes, len(every)], [], {""}
     for number, run in groupby(every[: ends[0]], lambda passage: passage.place.article):
-        own = list(run)
-        results.append(Part("", None, own) if number in seen else _article(number, own))
+        in_article = list(run)
+        results.append(
+            Part("", None, in_article) if number in seen else _article(number, in_article)
+        )
         seen.add(number)
     spans = enumerate(zip(annexes, ends[1:], strict=True), 1)
     return results + [
@@ -82,20 +90,24 @@ def whole_text(texts: Sequence[Wording]) -> str:
     return " ".join(dict.fromkeys(text_of(block) for text in texts for block in text.blocks))
 
 
-def changed_places(resolution: Resolution, relation: Relation) -> list[Place]:
+def changed_places(resolution: PublishedResolution, relation: Relation) -> list[Place]:
+    """Return the articles and clauses of a resolution that an amendment has changed."""
     changes = resolution.changes_by(relation.key) if relation.passive else []
     return list(dict.fromkeys(passage.place for passage in changes if passage.place.article))
 
 
 def place_name(place: Place) -> str:
-    """Name it as the law does, in Vietnamese: "điểm a khoản 2 Điều 3"."""
+    """Name a place as the law does, in Vietnamese: "điểm a khoản 2 Điều 3"."""
     named = zip(("Điều", "khoản", "điểm"), place, strict=True)
     return " ".join(reversed([f"{name} {number}" for name, number in named if number]))
 
 
-def _article(number: str, own: list[Passage]) -> Part:
-    """An article without a title is headed by its number alone."""
-    first, *others = own
+def _article(number: str, in_article: list[Passage]) -> Part:
+    """Return an article with its heading split from its other passages.
+
+    An article without a title is headed by its number alone.
+    """
+    first, *others = in_article
     block = first.new or first.old
     if getattr(block, "style", None) is Style.HEADING or not mark_in(text_of(block))[1]:
         return Part(number, first, others)
@@ -105,6 +117,7 @@ def _article(number: str, own: list[Passage]) -> Part:
 
 
 def _cut(block: Block | None) -> tuple[Block | None, Block | None]:
+    """Split a paragraph into its leading number and the rest."""
     line = text_of(block)
     if mark := mark_in(line)[1]:
         return Paragraph(mark[0].strip(), key=_key(block)), Paragraph(line[mark.end() :])

@@ -17,7 +17,7 @@ from portal.resolutions.search import cited_as
 if TYPE_CHECKING:
     from collections.abc import Sequence
 
-    from office.publishing.resolutions.public import Resolution
+    from office.publishing.resolutions.public import PublishedResolution
     from portal.council.entry import Entry
     from portal.kit.requests import PortalRequest
 
@@ -32,7 +32,7 @@ class Choice(NamedTuple):
     ticked: bool
 
 
-def value_of(resolution: Resolution, facet: str) -> str:
+def value_of(resolution: PublishedResolution, facet: str) -> str:
     force = resolution.force if resolution.force in FORCES else "ended"
     force = "amended" if resolution.force in PARTLY else force
     return {"force": force, "field": resolution.field, "year": str(resolution.day.year)}[facet]
@@ -44,9 +44,12 @@ def _terms(title: str, cited: str) -> str:
 
 
 class Filters:
-    """Ticks within a facet widen the list; each further facet narrows it."""
+    """The search and the ticked facets of the list of resolutions.
 
-    def __init__(self, request: PortalRequest, every: Sequence[Resolution]) -> None:
+    Ticks within a facet widen the list; each further facet narrows it.
+    """
+
+    def __init__(self, request: PortalRequest, every: Sequence[PublishedResolution]) -> None:
         self.words, self._every = clean_query(request.query.get("q", "")), every
         self.question = read_question(request.query.get("q", ""))
         self.passages: dict[str, Entry] = {}  # by path, where no title or number matches
@@ -66,14 +69,16 @@ class Filters:
         ticked = [(name, value) for name, value in asked if name in FACETS and value.isprintable()]
         self.set = [("q", self.words)] * bool(self.words) + ticked[:MOST_SET]
 
-    def _ask(self, request: PortalRequest) -> list[Resolution]:
+    def _ask(self, request: PortalRequest) -> list[PublishedResolution]:
+        """Return the resolutions whose text answers the search, and keep their best passages."""
         entries, _, self.nearest = find_answers(request, self.question, only_acts=True)
         for entry in entries:
             self.passages.setdefault(entry.page, entry)
         by_path = {resolution.path: resolution for resolution in self._every}
         return [by_path[path] for path in self.passages if path in by_path]
 
-    def found(self, but: str = "") -> list[Resolution]:
+    def found(self, but: str = "") -> list[PublishedResolution]:
+        """Return the resolutions that pass all facets, ignoring the facet `but`."""
         facets = {name for name, _ in self.set} - {"q", but}
         return [
             resolution
@@ -82,6 +87,7 @@ class Filters:
         ]
 
     def choices(self, facet: str) -> list[Choice]:
+        """Return a facet's values, each with how many resolutions it would give."""
         counts = Counter(value_of(resolution, facet) for resolution in self.found(but=facet))
         return [
             Choice(value, counts[value], (facet, value) in self.set)
@@ -89,4 +95,5 @@ class Filters:
         ]
 
     def without(self, name: str, value: str) -> str:
+        """Return the list's address with one filter taken off."""
         return "/resolutions?" + urlencode([entry for entry in self.set if entry != (name, value)])

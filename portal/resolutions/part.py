@@ -35,7 +35,7 @@ DRAWING = {
 }
 
 
-def every(request: PortalRequest) -> Response:
+def index(request: PortalRequest) -> Response:
     with request.office.connect() as connection:
         resolutions = public.resolutions(connection, request.now)
     filters = Filters(request, resolutions)
@@ -49,7 +49,7 @@ def every(request: PortalRequest) -> Response:
     )
 
 
-def one(request: PortalRequest) -> Response:
+def show(request: PortalRequest) -> Response:
     with request.office.connect() as connection:
         resolution = _get_resolution(connection, request)
         values = _related(connection, resolution, request.now)
@@ -67,7 +67,7 @@ def one(request: PortalRequest) -> Response:
     values["statuses"] = Statuses(resolution.force, act, texts)
     in_force = (text for text in reversed(resolution.texts) if text.since <= request.today)
     # No one text applies if an amendment holds only in some places, or for some time.
-    is_uniform = not any(it.area or it.until for it in resolution.amendments)
+    is_uniform = not any(relation.area or relation.until for relation in resolution.amendments)
     values["applying"] = next(in_force, None) if resolution.force in PARTLY and is_uniform else None
     values["included"] = [text.key for text in texts if text.key]
     return render_page(request, "resolutions/one.html", 200, it=resolution, **DRAWING | values)
@@ -77,10 +77,11 @@ def _fates(connection: Connection, act: Act, now: int) -> list[tuple[str, str, s
     """Return what has become of the acts that this one amends, and of those that amend it."""
     force = act.force()
     published = public.resolutions(connection, now) if force.lapses or force.undone else ()
-    return describe_lapses(force, {it.act: it.notation for it in published if it.act})
+    return describe_lapses(force, {other.act: other.notation for other in published if other.act})
 
 
 def compare(request: PortalRequest) -> Response:
+    """Show what changed between two of a resolution's texts."""
     with request.office.connect() as connection:
         resolution = _get_resolution(connection, request)
         linked = _linked(connection, resolution, request.now)
@@ -105,8 +106,11 @@ def compare(request: PortalRequest) -> Response:
     )
 
 
-def _text_named(request: PortalRequest, resolution: public.Resolution, name: str) -> int:
-    """Texts count from 1, the one as issued; 0 if none is named."""
+def _text_named(request: PortalRequest, resolution: public.PublishedResolution, name: str) -> int:
+    """Return the number of the text that a query's argument names, or 0 if it names none.
+
+    Texts count from 1, the one as issued.
+    """
     if (number := parse_id(request.query.get(name, ""))) > len(resolution.texts):
         raise NotFound
     return number
@@ -122,15 +126,17 @@ def paper(request: PortalRequest) -> Response:
     )
 
 
-def _get_resolution(connection: Connection, request: PortalRequest) -> public.Resolution:
+def _get_resolution(connection: Connection, request: PortalRequest) -> public.PublishedResolution:
     version = parse_id(request.query.get("version", ""))
     if resolution := public.resolution(connection, request.path["key"], request.now, version):
         return resolution
     raise NotFound
 
 
-def _related(connection: Connection, resolution: public.Resolution, now: int) -> dict[str, object]:
-    """A link leads only to what is public itself."""
+def _related(
+    connection: Connection, resolution: public.PublishedResolution, now: int
+) -> dict[str, object]:
+    """Return the public session, vote, promises, conclusions and petitions of a resolution."""
     held = session(connection, resolution.session, now) if resolution.session else None
     item = held.item_by_id.get(resolution.item) if held else None
     promised = [
@@ -152,7 +158,8 @@ def _related(connection: Connection, resolution: public.Resolution, now: int) ->
     }
 
 
-def _linked(connection: Connection, resolution: public.Resolution, now: int) -> set[str]:
+def _linked(connection: Connection, resolution: public.PublishedResolution, now: int) -> set[str]:
+    """Return the keys of the related acts that are public, and so can be linked."""
     return {
         relation.key
         for relation in resolution.relations
@@ -161,8 +168,8 @@ def _linked(connection: Connection, resolution: public.Resolution, now: int) -> 
 
 
 ROUTES = [
-    Page("/resolutions", every, cache=10),
-    Page("/resolutions/{key}", one, cache=10),
+    Page("/resolutions", index, cache=10),
+    Page("/resolutions/{key}", show, cache=10),
     Page("/resolutions/{key}/compare", compare, cache=10),
     Page("/resolutions/{key}/pdf", paper),
 ]

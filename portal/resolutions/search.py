@@ -19,14 +19,14 @@ if TYPE_CHECKING:
     from collections.abc import Iterator
 
     from office.library.search.passages import Passage
-    from office.publishing.resolutions.public import Resolution
+    from office.publishing.resolutions.public import PublishedResolution
     from office.publishing.resolutions.shapes import Wording
     from portal.kit.requests import PortalRequest
 
 
-def entries(visit: PortalRequest) -> Iterator[Entry]:
-    with visit.office.connect() as connection:
-        results = resolutions(connection, visit.now)
+def entries(request: PortalRequest) -> Iterator[Entry]:
+    with request.office.connect() as connection:
+        results = resolutions(connection, request.now)
     for resolution in results:
         text = f"{whole_text(resolution.texts)} {resolution.title_en}".strip()
         cited = " ".join((cited_as(resolution), *other_numbers(resolution.title_en)))
@@ -42,7 +42,7 @@ def entries(visit: PortalRequest) -> Iterator[Entry]:
             limits=resolution.limits or (),
         )
         texts = resolution.texts
-        applying = [text for text in texts if text.since <= visit.today] or texts[:1]
+        applying = [text for text in texts if text.since <= request.today] or texts[:1]
         parts = _articles(entry, applying[-1]) if applying else ()
         yield replace(
             entry,
@@ -55,11 +55,14 @@ def entries(visit: PortalRequest) -> Iterator[Entry]:
 
 @lru_cache(maxsize=2048)
 def _articles(act: Entry, wording: Wording) -> tuple[Entry, ...]:
+    """Return an entry for each article and annex of an act's text."""
     return tuple(
         replace(
             act,
             path=f"{act.path}#{part.anchor}",
-            text="\n".join(text_of(one.new) for one in (part.heading, *part.passages) if one),
+            text="\n".join(
+                text_of(passage.new) for passage in (part.heading, *part.passages) if passage
+            ),
             article=part.number,
             annex=part.annex,
         )
@@ -79,7 +82,7 @@ def passage_of(act: Entry, passage: Passage) -> Entry | None:
 
 
 def other_numbers(english: str) -> Iterator[str]:
-    """The search takes whole words, so each is offered as a regular singular or plural too."""
+    """Yield the regular singular or plural of each English word: the search takes whole words."""
     for word in re.findall("[a-z]{4,}", english.lower()):
         if word.endswith("s"):
             yield re.sub("(?<=ss|ch|sh)es$|(?<=x)es$|s$", "", re.sub("ies$", "y", word))
@@ -87,8 +90,11 @@ def other_numbers(english: str) -> Iterator[str]:
             yield re.sub("(?<![aeiou])y$", "ie", word) + "s"
 
 
-def cited_as(resolution: Resolution) -> str:
-    """People cite a number with and without its year, whichever way it was issued."""
+def cited_as(resolution: PublishedResolution) -> str:
+    """Return the ways in which a resolution may be cited, for the search.
+
+    People cite a number with and without its year, whichever way it was issued.
+    """
     if resolution.kind != "resolution" or not resolution.notation:
         return f"{translate('vi', f'life.kind_{resolution.kind}')} số {resolution.notation}"
     number, year = resolution.notation.partition("/")[0], resolution.day.year

@@ -20,7 +20,10 @@ if TYPE_CHECKING:
 
 
 class Statuses:
-    """A frozen version has no `act`, and shows only a `force` that holds for all its articles."""
+    """Says which status to show beside each article and clause of a text.
+
+    A frozen version has no `act`, and shows only a `force` that holds for all its articles.
+    """
 
     def __init__(self, force: str, act: Act | None, texts: Sequence[Wording]) -> None:
         self._whole = "" if force in IN_FORCE else force

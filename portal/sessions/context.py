@@ -19,7 +19,7 @@ if TYPE_CHECKING:
 
 
 def requested_version(request: PortalRequest) -> int:
-    """Return 0 for the newest."""
+    """Return the version that the query names, or 0 for the newest."""
     return truthy_or_404(parse_id(request.query["version"])) if request.query.get("version") else 0
 
 
@@ -39,7 +39,8 @@ def get_session(request: PortalRequest) -> public.Session:
         return truthy_or_404(public.session(connection, id, request.now, version))
 
 
-def show_worded(request: PortalRequest, template: str, **values: object) -> Response:
+def render_with_helpers(request: PortalRequest, template: str, **values: object) -> Response:
+    """Render a page whose template uses the helpers of `texts.py` and the link maker `to`."""
     return render_page(
         request, template, 200, **FOR_TEMPLATES, to=partial(_link, request), **values
     )
@@ -48,13 +49,14 @@ def show_worded(request: PortalRequest, template: str, **values: object) -> Resp
 def show_session(
     request: PortalRequest, template: str, session: public.Session, **values: object
 ) -> Response:
+    """Render a page of a session, with the list of its versions."""
     with request.office.connect() as connection:
         versions = public.versions(connection, session.id, request.now)
-    return show_worded(request, template, session=session, versions=versions, **values)
+    return render_with_helpers(request, template, session=session, versions=versions, **values)
 
 
 def _link(request: PortalRequest, path: str, **arguments: str) -> str:
-    """Whoever reads one version stays in it."""
+    """Return a link that keeps the version which the visitor is reading."""
     path, hash, anchor = path.partition("#")
     given = arguments | {"version": request.query.get("version", "")}
     query = urlencode({name: value for name, value in given.items() if value})

@@ -28,6 +28,10 @@ class DelegateSearch(Struct, frozen=True):
 
 
 def search_delegates(request: PortalRequest, delegates: Sequence[Delegate]) -> DelegateSearch:
+    """Return the delegates for the commune or name in the query's `place`.
+
+    If nothing matches, it tries again without words such as "xã" or "ông".
+    """
     raw_value = request.query.get("place", "").strip()[:LONGEST]
     words = re.sub(r"[,.;]", " ", raw_value).strip()
     if not words:
@@ -56,6 +60,6 @@ def search_delegates(request: PortalRequest, delegates: Sequence[Delegate]) -> D
 
 
 def _mentions(raw_value: str, place: str) -> bool:
-    """Whether what is typed ends in the commune's name, with or without its spaces."""
+    """Return whether what is typed ends in a commune's name, with or without its spaces."""
     name = _UNIT.sub("", normalize_text(place))
     return bool(re.search(rf"\b{' ?'.join(map(re.escape, name.split()))}$", raw_value))

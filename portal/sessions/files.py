@@ -51,28 +51,34 @@ def all_documents(request: PortalRequest) -> Response:
     return file_response(_packed(open_store(request.settings), session), f"{session.name}.zip")
 
 
-class _Spout(BytesIO):
-    """Cannot say where it is, so that `ZipFile` never goes back to what has been sent."""
+class _ZipBuffer(BytesIO):
+    """A buffer from which an archive is streamed.
+
+    It cannot say where it is, so that `ZipFile` never goes back to what has been sent.
+    """
 
     def tell(self) -> int:
         raise OSError
 
-    def through(self, member: IO[bytes], chunks: Iterator[bytes]) -> Iterator[bytes]:
+    def copy(self, member: IO[bytes], chunks: Iterator[bytes]) -> Iterator[bytes]:
+        """Write chunks to a member of the archive, and yield the archive's bytes after each."""
         for chunk in chunks:
             member.write(chunk)
-            yield self.drained()
+            yield self.drain()
 
-    def drained(self) -> bytes:
+    def drain(self) -> bytes:
+        """Return what was written since the last call, and empty the buffer."""
         content = self.getvalue()
         self.truncate(self.seek(0))
         return content
 
 
 def _packed(store: Store, session: Session) -> Iterator[bytes]:
-    spout, result = _Spout(), truthy_or_404(session.published).timetuple()[:6]
-    with ZipFile(spout, "w") as archive:
+    """Yield a ZIP archive of a session's documents, piece by piece."""
+    buffer, published_at = _ZipBuffer(), truthy_or_404(session.published).timetuple()[:6]
+    with ZipFile(buffer, "w") as archive:
         for place, entry in enumerate(session.documents, 1):
             name = safe_name(f"{place:03} {entry.title[:TITLE_LETTERS]}.pdf")
-            with archive.open(ZipInfo(name, result), "w") as member:
-                yield from spout.through(member, store.read(storage_key(entry.file)))
-    yield spout.drained()
+            with archive.open(ZipInfo(name, published_at), "w") as member:
+                yield from buffer.copy(member, store.read(storage_key(entry.file)))
+    yield buffer.drain()

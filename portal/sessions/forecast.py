@@ -17,9 +17,10 @@ _TAKEN = (ItemStage.UNDER_WAY, ItemStage.FINISHED)
 
 
 def estimate_times(session: Session, live: LiveView | None = None) -> dict[str, str]:
-    """Return hours by item. After an item of unknown length, its sitting has no more.
+    """Return by item the hour at which it is expected to begin.
 
-    While the session sits, the hall's own forecast replaces the edition's for all that has begun.
+    After an item of unknown length, its sitting has no more estimates. While the session sits, the
+    hall's own forecast replaces the edition's for all that has begun.
     """
     coming = [
         sitting
@@ -37,9 +38,14 @@ def estimate_times(session: Session, live: LiveView | None = None) -> dict[str, 
 
 
 def _in_sitting(session: Session, sitting: Sitting) -> Iterator[tuple[str, str]]:
-    """An item within another takes its time from that one."""
-    own = (entry for entry in session.agenda if entry.sitting == sitting.id and not entry.parent)
-    items = [entry for entry in own if entry.stage is not ItemStage.DROPPED]
+    """Yield each coming item of a sitting with its expected hour.
+
+    An item within another takes its time from that one.
+    """
+    top_level = (
+        entry for entry in session.agenda if entry.sitting == sitting.id and not entry.parent
+    )
+    items = [entry for entry in top_level if entry.stage is not ItemStage.DROPPED]
     at = datetime.fromisoformat(sitting.starts) if sitting.starts[10:] else None
     if sitting.opened_at:
         at = now = session.published or sitting.opened_at

@@ -7,8 +7,8 @@ ONE = "/sessions/{session}"
 SECONDS = 5
 
 ROUTES = [
-    Page("/sessions", views.every, cache=SECONDS),
-    Page(ONE, views.one, cache=SECONDS),
+    Page("/sessions", views.index, cache=SECONDS),
+    Page(ONE, views.show, cache=SECONDS),
     Page(f"{ONE}/documents", views.documents, cache=SECONDS),
     Page(f"{ONE}/documents.zip", files.all_documents),
     Page(f"{ONE}/documents/{{document}}", files.document),

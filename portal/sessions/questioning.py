@@ -11,7 +11,7 @@ from office.kit.shortcuts import truthy_or_404
 from office.kit.tables.words import search_words
 from office.publishing.promises.public import promises
 from office.publishing.resolutions.public import resolutions
-from office.publishing.sessions.public import Promise, Question, Topic
+from office.publishing.sessions.public import Question, SpokenPromise, Topic
 from portal.promises.counts import count_promises
 from portal.sessions.context import get_session, show_session
 
@@ -30,7 +30,7 @@ class Issue(Struct, frozen=True):
 
     topic: Topic | None
     questions: list[Question]
-    promises: list[Promise]
+    promises: list[SpokenPromise]
 
 
 def issues(session: Session) -> dict[str, Issue]:
@@ -45,18 +45,22 @@ def issues(session: Session) -> dict[str, Issue]:
 
 
 def respondent(question: Question) -> str:
+    """Return the office and the body that answer a question, as one name."""
     holder = OfficeHolder(person="", office=question.office, body=question.body)
     return holder.in_one or f"{holder.office} {holder.body}".strip()
 
 
 def _as_asked(session: Session, questions: list[Question]) -> list[Question]:
-    """The record has them in the order in which they were registered."""
+    """Sort questions in the order in which they were asked, not registered."""
     turn = {speech.id: at for at, speech in enumerate(session.speeches)}
     return sorted(questions, key=lambda question: [turn.get(id, 0) for id in question.asked])
 
 
 def page(request: PortalRequest) -> Response:
-    """All questions are on one page, since each one's address is an anchor on it."""
+    """Show the questions of a session or of one topic.
+
+    All are on one page, since each one's address is an anchor on it.
+    """
     session = get_session(request)
     every, wanted = issues(session), request.query.get("topic")
     whole = Issue(None, list(session.questions), list(session.promises))

@@ -22,8 +22,8 @@ if TYPE_CHECKING:
     from portal.kit.requests import PortalRequest
 
 
-def entries(visit: PortalRequest) -> Iterator[Entry]:
-    for session in published_sessions(visit):
+def entries(request: PortalRequest) -> Iterator[Entry]:
+    for session in published_sessions(request):
         yield from (
             replace(entry, term=session.term)
             for entry in (*_prepared(session), *_session_entries(session))
@@ -31,6 +31,7 @@ def entries(visit: PortalRequest) -> Iterator[Entry]:
 
 
 def _prepared(session: Session) -> Iterator[Entry]:
+    """Yield the entries of the session itself, its minutes, items and documents."""
     name, day = session.cited_name, day_of(session.starts)
     notice = session.notice.number if session.notice else ""
     text = joined(notice, *(sitting.title for sitting in session.sittings))
@@ -47,10 +48,13 @@ def _prepared(session: Session) -> Iterator[Entry]:
 
 
 def _session_entries(session: Session) -> Iterator[Entry]:
+    """Yield the entries of a session's votes, speeches, topics and questions."""
     for vote in session.votes:
         names = ", ".join(candidate.name for candidate in vote.candidates)
         result = word_result(LANGUAGES[0], session, vote)
-        elected = result.people if any(it.outcome == "elected" for it in vote.candidates) else ()
+        elected = (
+            result.people if any(person.outcome == "elected" for person in vote.candidates) else ()
+        )
         about = joined(result.headline, *elected, *result.subjects[:1], session.cited_name)
         yield Entry("vote", vote.title, vote.path, about, names, vote.at.date())
     for speech in session.speeches:
@@ -65,5 +69,7 @@ def _session_entries(session: Session) -> Iterator[Entry]:
             joined(question.asker, respondent(question), session.cited_name),
             day_of(session.starts),
         )
-        text = joined(*(one.text for one in session.promises if one.question == question.id))
+        text = joined(
+            *(promise.text for promise in session.promises if promise.question == question.id)
+        )
         yield Entry("question", question.subject or question.asker, question.path, about, text, day)

@@ -32,7 +32,10 @@ def teaser(request: PortalRequest) -> dict[str, object]:
 
 
 def _next_start(session: Session, now: str) -> str:
-    """A time without an hour lies ahead for the whole of its day."""
+    """Return when a session's next sitting is planned to begin, or "".
+
+    A time without an hour lies ahead for the whole of its day.
+    """
     planned = [
         sitting.starts
         for sitting in session.sittings
@@ -45,6 +48,7 @@ def _next_start(session: Session, now: str) -> str:
 
 
 def _looking_back(last: Session | None) -> dict[str, object]:
+    """Return the teaser's values about the last session: its days and results."""
     if not last:
         return {"last": None}
     return {"last": last, "days": days(last.starts, last.ends), **count_verdicts(last)}
@@ -54,7 +58,9 @@ def count_verdicts(session: Session) -> dict[str, int]:
     """Count results, without amendments and the like. A list counts once for each draft."""
     drafts = Counter(item.vote for item in session.agenda)
     votes = (
-        it for it in session.votes if not (it.description and it.description.kind in INCIDENTAL)
+        result
+        for result in session.votes
+        if not (result.description and result.description.kind in INCIDENTAL)
     )
     verdicts = [vote.passed for vote in votes for _ in range(drafts[vote.id] or 1)]
     return {"adopted": verdicts.count(True), "rejected": verdicts.count(False)}

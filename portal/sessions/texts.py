@@ -27,6 +27,7 @@ def days(starts: str, ends: str = "") -> str:
 
 
 def lasting(seconds: int) -> str:
+    """Return a length of time in minutes and seconds."""
     return f"{seconds // 60}\u2032{seconds % 60:02}\u2033"
 
 

@@ -12,7 +12,12 @@ from office.kit.shortcuts import truthy_or_404
 from office.publishing.sessions.public import overturned_votes
 from portal.council.paging import Paged
 from portal.live.public_state import get_live_view, public_sitting
-from portal.sessions.context import get_session, published_sessions, show_session, show_worded
+from portal.sessions.context import (
+    get_session,
+    published_sessions,
+    render_with_helpers,
+    show_session,
+)
 from portal.sessions.forecast import estimate_times
 from portal.sessions.questioning import issues
 
@@ -21,21 +26,28 @@ if TYPE_CHECKING:
 
     from starlette.responses import Response
 
-    from office.publishing.sessions.public import Document, Item, Session, Sitting, Speech, Vote
+    from office.publishing.sessions.public import (
+        Item,
+        PublishedDocument,
+        Session,
+        Sitting,
+        Speech,
+        Vote,
+    )
     from portal.kit.requests import PortalRequest
     from portal.live.public_state import LiveView
 
 BEFORE, AFTER = 1, 3  # items that stay unfolded around the one under way
 
 
-def every(request: PortalRequest) -> Response:
+def index(request: PortalRequest) -> Response:
     sessions, year = published_sessions(request), request.query.get("year", "")
     years = Counter(session.starts[:4] for session in sessions if session.starts)
     paged = Paged(request, [session for session in sessions if session.starts.startswith(year)])
-    return show_worded(request, "sessions/list.html", paged=paged, years=years, year=year)
+    return render_with_helpers(request, "sessions/list.html", paged=paged, years=years, year=year)
 
 
-def one(request: PortalRequest) -> Response:
+def show(request: PortalRequest) -> Response:
     session = get_session(request)
     under_way = (item for item in reversed(session.agenda) if item.stage is ItemStage.UNDER_WAY)
     live = None if request.query.get("version") else get_live_view(request)
@@ -43,7 +55,7 @@ def one(request: PortalRequest) -> Response:
     current = heard or (next(under_way, None) if session.stage is not Stage.CLOSED else None)
     with request.office.connect() as connection:
         overturned = overturned_votes(connection, session, request.now)
-    lists: dict[str, Sequence[Document | Speech | Vote]]
+    lists: dict[str, Sequence[PublishedDocument | Speech | Vote]]
     lists = {"documents": session.documents, "speeches": session.speeches, "votes": session.votes}
     return show_session(
         request,
@@ -63,6 +75,7 @@ def one(request: PortalRequest) -> Response:
 
 
 def _items_decided_by(votes: Sequence[Vote]) -> set[str]:
+    """Return the agenda items that some votes decided. Incidental votes decide none."""
     items: set[str] = set()
     for vote in votes:
         if vote.description is None:
@@ -80,7 +93,10 @@ def _item_in_hall(session: Session, live: LiveView | None) -> Item | None:
 
 
 def _is_live(request: PortalRequest, session: Session) -> bool:
-    """An edition is frozen, so only the feed knows whether the council sits just now."""
+    """Return whether the hub says that this session is sitting.
+
+    An edition is frozen, so only the feed knows whether the council sits just now.
+    """
     heard = public_sitting(request)
     return session.stage is not Stage.CLOSED and heard.title.startswith(f"{session.name} · ")
 
@@ -124,8 +140,12 @@ def votes(request: PortalRequest) -> Response:
 
 
 def _listed(
-    request: PortalRequest, session: Session, what: str, rows: Sequence[Document | Speech | Vote]
+    request: PortalRequest,
+    session: Session,
+    what: str,
+    rows: Sequence[PublishedDocument | Speech | Vote],
 ) -> Response:
+    """Render a page of a session's documents, speeches or votes, of one item if it is named."""
     wanted = request.query.get("item")
     item = truthy_or_404(session.item_by_id.get(wanted)) if wanted else None
     paged = Paged(request, [row for row in rows if not item or row.item == item.id])

@@ -18,7 +18,7 @@ from portal.sessions.delegate_search import search_delegates
 if TYPE_CHECKING:
     from starlette.responses import Response
 
-    from office.publishing.resolutions.public import Resolution
+    from office.publishing.resolutions.public import PublishedResolution
     from office.publishing.sessions.public import Session, Vote
     from portal.kit.requests import PortalRequest
 
@@ -31,8 +31,11 @@ def page(request: PortalRequest) -> Response:
         return _annulled(request, session)
     names, roll = vote.names_apart, session.delegate_by_key
     voters = [roll[key] for key in names if key in roll]
-    own = {"not_voted": SILENT.get(vote.form, "words.silent_ballots"), "unissued": "boxed.unissued"}
-    own |= {why: f"words.unreached.{why}" for why in vote.unreached}
+    label_keys = {
+        "not_voted": SILENT.get(vote.form, "words.silent_ballots"),
+        "unissued": "boxed.unissued",
+    }
+    label_keys |= {why: f"words.unreached.{why}" for why in vote.unreached}
 
     def share(part: int, whole: int) -> str:
         written = as_percent(percent(part, whole))
@@ -47,7 +50,7 @@ def page(request: PortalRequest) -> Response:
         item=session.item_by_id.get(vote.item),
         share=share,
         names=names,
-        label=lambda choice: request.t(own.get(choice, f"words.{choice}")),
+        label=lambda choice: request.t(label_keys.get(choice, f"words.{choice}")),
         voters={
             value: [delegate for delegate in voters if names[delegate.key] == value]
             for value in vote.counts_apart
@@ -58,12 +61,14 @@ def page(request: PortalRequest) -> Response:
 
 
 def _annulled(request: PortalRequest, session: Session) -> Response:
+    """Answer 410 for a published vote that counts no longer, and 404 for any other."""
     with request.office.connect() as connection:
         truthy_or_404(was_annulled(connection, session.id, request.path["vote"], request.now))
     return render_page(request, "sessions/annulled.html", 410, session=session)
 
 
-def _issued(request: PortalRequest, vote: Vote) -> list[Resolution]:
+def _issued(request: PortalRequest, vote: Vote) -> list[PublishedResolution]:
+    """Return the public resolutions of a vote's item."""
     if not vote.item:
         return []
     with request.office.connect() as connection:

@@ -71,6 +71,7 @@ def sent(request: PortalRequest) -> Response:
 
 
 def _save(request: PortalRequest) -> Channel:
+    """Store the form's request unless it was sent before, and return its address's channel."""
     key = store.key_of(request.settings)
     with request.office.connect() as connection:
         directory = Directory(connection, request.now, request.language)
@@ -91,12 +92,13 @@ def _save(request: PortalRequest) -> Channel:
 
 
 def _linked(request: PortalRequest, directory: Directory) -> Subject | None:
-    """A link without a key leads to the choice."""
+    """Return the subject that the link names, or None if the visitor is to choose."""
     kind, key = request.query.get("kind", ""), request.query.get("key", "")
     return directory.find(kind, key) if key else None
 
 
 def _chosen(request: PortalRequest, directory: Directory) -> list[Subject]:
+    """Return the subjects that the form's fields name. At least one is required."""
     subjects = []
     for field in CHOICES:
         if key := read_line(request, field):
@@ -119,7 +121,10 @@ def _address(request: PortalRequest, channels: list[Channel]) -> str:
 
 
 def _limit(request: PortalRequest) -> None:
-    """Use only a part of the shared limits, so that following never keeps a complaint out."""
+    """Count the form against the rate limits.
+
+    It may use only a part of the shared ones, so that following never keeps a complaint out.
+    """
     settings, form = request.settings, request.form
     if not is_valid_proof(form.get("key", ""), form.get("proof", ""), settings.portal_work_bits):
         shared = settings.portal_plain_reports_hour

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 from weakref import WeakKeyDictionary
 
 from sqlalchemy import select
@@ -10,17 +10,18 @@ from sqlalchemy import select
 from db.engine import write
 from hub.errors import UserError
 from hub.meeting.base import SECOND
+from office.kit.database.records import fetch_first
 from office.kit.formats import parse_id
 from office.publishing.editions import stamp
 from office.subscriptions import rules, store
 from office.subscriptions.subjects import Directory
-from office.subscriptions.tables import digests
+from office.subscriptions.tables import Digest, Subscriber, digests
 from office.subscriptions.timeline import Timelines
 from portal.council.layout import render_page
 from portal.council.paging import Paged
 
 if TYPE_CHECKING:
-    from sqlalchemy import Connection, Row
+    from sqlalchemy import Connection
     from starlette.responses import Response
 
     from portal.kit.portal import Portal
@@ -36,7 +37,7 @@ def show(request: PortalRequest, refusal: UserError | None = None) -> Response:
     with request.office.connect() as connection:
         if (subscriber := _subscriber(connection, request)) is None:
             return _gone(request)
-        own = _subscriptions(connection, request, subscriber)
+        subscriptions = _subscriptions(connection, request, subscriber)
         return render_page(
             request,
             "subscribe/own.html",
@@ -46,14 +47,16 @@ def show(request: PortalRequest, refusal: UserError | None = None) -> Response:
             path=_own_path(request),
             channel=subscriber.channel,
             directory=Directory(connection, request.now, request.language),
-            pending=[it for it in own if it.since is None],
-            followed=[it for it in own if it.since is not None],
+            pending=[subscription for subscription in subscriptions if subscription.since is None],
+            followed=[
+                subscription for subscription in subscriptions if subscription.since is not None
+            ],
             rules=rules,
         )
 
 
 def change(request: PortalRequest) -> Response:
-    """Also answers a mail program's one-click request to stop (RFC 8058)."""
+    """Confirm or stop subscriptions. It also answers a mail program's one-click stop (RFC 8058)."""
     with request.office.connect() as connection:
         subscriber = _subscriber(connection, request)
     if subscriber is None:
@@ -74,13 +77,13 @@ def digest(request: PortalRequest) -> Response:
         if (subscriber := _subscriber(connection, request)) is None:
             return _gone(request)
         query = select(digests).filter_by(id=parse_id(request.path["digest"]))
-        row = connection.execute(query.filter_by(subscriber=subscriber.id)).first()
-        if row is None:
+        stored = fetch_first(connection, Digest, query.filter_by(subscriber=subscriber.id))
+        if stored is None:
             return show(request, UserError("subscribe.old_digest", count=rules.DIGEST_DAYS))
-        own = _subscriptions(connection, request, subscriber)
-        version = stamp(connection, request.now), row.last_event, request.now // FRESH
+        subscriptions = _subscriptions(connection, request, subscriber)
+        version = stamp(connection, request.now), stored.last_event, request.now // FRESH
     events = _timelines(request, version)[request.language].between(
-        row.first_event, row.last_event, own
+        stored.first_event, stored.last_event, subscriptions
     )
     return render_page(
         request, "subscribe/digest.html", paged=Paged(request, events), path=_own_path(request)
@@ -88,7 +91,10 @@ def digest(request: PortalRequest) -> Response:
 
 
 def _timelines(request: PortalRequest, version: object) -> Timelines:
-    """Share the reading of all that is public, because many open their digest at the same hour."""
+    """Return the public events, cached while `version` stays the same.
+
+    Many subscribers open their digest at the same hour.
+    """
     cached = _cache.get(request.portal)
     if cached is None or cached[0] != version:
         cached = _cache[request.portal] = version, Timelines(request.office, request.now)
@@ -96,6 +102,7 @@ def _timelines(request: PortalRequest, version: object) -> Timelines:
 
 
 def _apply(connection: Connection, request: PortalRequest, subscriber: int) -> str:
+    """Do what the form asks, and return the one of `OUTCOMES` to show."""
     form = request.form
     if form.get("stop") == "all" or form.get("List-Unsubscribe") == "One-Click":
         store.erase(connection, [subscriber])
@@ -115,12 +122,12 @@ def _apply(connection: Connection, request: PortalRequest, subscriber: int) -> s
     return "stopped_one"
 
 
-def _subscriber(connection: Connection, request: PortalRequest) -> Row[Any] | None:
+def _subscriber(connection: Connection, request: PortalRequest) -> Subscriber | None:
     return store.find_by_token(connection, store.key_of(request.settings), request.path["token"])
 
 
 def _subscriptions(
-    connection: Connection, request: PortalRequest, subscriber: Row[Any]
+    connection: Connection, request: PortalRequest, subscriber: Subscriber
 ) -> list[store.Subscription]:
     key = store.key_of(request.settings)
     return store.subscriptions_of(connection, key, [subscriber.id])[subscriber.id]

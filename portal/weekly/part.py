@@ -16,7 +16,7 @@ NEIGHBOURS = 4
 
 
 def show(request: PortalRequest) -> Response:
-    """Without a key, show this week, else the next that is published, else the last."""
+    """Show the week that the address names; else this week, the next published, or the last."""
     with request.office.connect() as connection:
         published = weeks(connection, request.now)
     if key := request.path.get("key"):

@@ -29,8 +29,8 @@ from tests.servers import wait_until
 def take(visit):
     intake, report = visit.portal.intake, Report(key=visit.form["key"])
     if "case" in visit.form:
-        return PlainTextResponse(intake.join(visit, int(visit.form["case"]), report)["code"])
-    return PlainTextResponse(intake.report(visit, report, visit.photos)["code"])
+        return PlainTextResponse(intake.join(visit, int(visit.form["case"]), report).code)
+    return PlainTextResponse(intake.report(visit, report, visit.photos).code)
 
 
 def sender(public, **settings):
@@ -134,10 +134,12 @@ def test_a_group_of_reports_makes_each_case_once_and_each_can_be_found(street):
         made = receive_all(tx, street.seal, group)
         indexed = select(*search_terms.c["row_id", "terms"]).filter_by(table_name=cases.name)
         terms = dict(tx.connection.execute(indexed).all())
-    assert [it["village"] for it in made][::2] == ["Thôn b", "Thôn c"]
-    assert (made[1]["code"], made[3]) == (before, made[0])
-    assert all(it["code"] in terms[it["id"]] for it in made)
+    assert [it.village for it in made][::2] == ["Thôn b", "Thôn c"]
+    assert (made[1].code, made[3]) == (before, made[0])
+    assert all(it.code in terms[it.id] for it in made)
     said = dict(street.house.rows(reporters, "feedback", "said"))
-    assert (len(said), said[made[0]["id"]], said[made[2]["id"]]) == (3, "b", "c")
+    assert (len(said), said[made[0].id], said[made[2].id]) == (3, "b", "c")
     with street.house.office.connect() as connection:
-        assert history(connection, cases, made[2]["id"])[0].after == dict(made[2])
+        words = connection.scalar(select(cases.c.words).filter_by(id=made[2].id))
+        logged = history(connection, cases, made[2].id)[0].after
+    assert logged == made[2].as_dict() | {"words": words}

@@ -51,7 +51,7 @@ def by_message(citizen, street) -> str:
 def by_report(citizen, street) -> str:
     case, clerk = street.reported(key=KEY, said=TEXT), street.house.clerk
     clerk.follow(fill(clerk, f"/office/feedback/{case}/petition?skip="))
-    return f"/feedback/{street.case(case)['code']}#k={KEY}"
+    return f"/feedback/{street.case(case).code}#k={KEY}"
 
 
 def accept_answer(street) -> list[str]:

@@ -43,7 +43,7 @@ def test_figures_and_their_cases_fit_the_description(public, street) -> None:
     done, _, _ = street.routed(), street.routed(), street.reported()
     street.answer(done)
     street.do(answers.publish, done)
-    year, key, browser = street.case(done)["first_due"].year, _key(street), public.guest().browser
+    year, key, browser = street.case(done).first_due.year, _key(street), public.guest().browser
     street.pass_days(40)
     get = _client(browser, key, year)
     total = get("/figures")["figures"][0]

@@ -16,7 +16,7 @@ from tests.portal.finder.test_search import hits
 @pytest.mark.slow
 def test_a_report_is_found_while_it_is_public_and_only_by_passed_words(public, street) -> None:
     citizen, case = public.guest(), street.routed(said="Hố sâu zzriêng")
-    page = [f"/feedback/{street.case(case)['code']}"]
+    page = [f"/feedback/{street.case(case).code}"]
     street.do(store.amend, case, public=False, text="Sụt lún trước số nhà 4718, gần chợ")
     assert hits(citizen, q="o ga") == hits(citizen, q="sut lun") == []
     street.do(store.amend, case, public=True)
@@ -37,7 +37,7 @@ def test_a_report_is_found_while_it_is_public_and_only_by_passed_words(public, s
 @pytest.mark.slow
 @pytest.mark.both_databases
 def test_of_very_many_reports_the_newest_are_shown_and_the_others_can_be_found(public, street):
-    citizen, first = public.guest(), dict(street.case(street.routed()))
+    citizen, first = public.guest(), street.case(street.routed()).as_dict()
     del first["id"]
     old = {"code": "1", "village": "Xóm Cũ", "received_on": street.today - timedelta(days=900)}
     with street.change() as tx:

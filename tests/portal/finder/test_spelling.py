@@ -5,7 +5,7 @@ from datetime import date
 
 import pytest
 
-from office.publishing.resolutions.public import Resolution
+from office.publishing.resolutions.public import PublishedResolution
 from portal.kit.spelling import Search, matches_name, terms_of
 from portal.resolutions.search import cited_as
 
@@ -14,7 +14,7 @@ DAY = date(2026, 12, 9)
 
 def cited(notation: str) -> str:
     facts = {"day": DAY, "effective": DAY, "expires": None, "normative": False, "force": ""}
-    return terms_of(cited_as(Resolution(key="", notation=notation, title="", **facts)), "")
+    return terms_of(cited_as(PublishedResolution(key="", notation=notation, title="", **facts)), "")
 
 
 @pytest.mark.parametrize("notation", ["119/NQ-HĐND", "119/2026/NQ-HĐND"])

@@ -67,7 +67,7 @@ def test_what_cannot_be_added_is_refused_and_its_words_are_kept(public, street):
 def test_an_addition_before_screening_can_make_a_report_urgent_and_is_not_lost(street):
     case, clerk = street.reported(said="Dây võng.\nGần chợ."), street.house.clerk
     street.do(additions.add, case, "Dây điện đứt rồi")
-    assert street.case(case)["urgent"]
+    assert street.case(case).urgent
     assert "Người báo bổ sung" in clerk.open(f"{PATH}/{case}/screen").text
     street.do(dispatch.route, case, street.health)
     relay = f"{PATH}/{case}/relay"

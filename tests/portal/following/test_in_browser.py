@@ -67,7 +67,7 @@ def test_in_large_text_on_a_narrow_phone_both_answers_are_whole_and_equal(public
         phone.set_default_timeout(PATIENCE_MS)
         page = phone.new_page()
         page.goto(f"{public.origin}/choose?large=1&back=/feedback")
-        page.goto(f"{public.origin}/feedback/{street.case(case)['code']}#k={'k' * 32}")
+        page.goto(f"{public.origin}/feedback/{street.case(case).code}#k={'k' * 32}")
         yes, no = (page.locator(f"[value={it}]").bounding_box() for it in ("confirm", "doubt"))
         assert (yes["width"], yes["height"]) == pytest.approx((no["width"], no["height"]), abs=1)
         assert page.evaluate("document.documentElement.scrollWidth") == 320

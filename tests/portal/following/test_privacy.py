@@ -22,7 +22,7 @@ def test_a_search_cannot_tell_two_houses_of_one_cell_apart(office_db):
             stored = {"lat": lat, "lon": lon, "public": True, "public_place": None}
             tx.insert(cases, **new_case(str(lat)) | days | stored | {"received_at": 0})
         found = [
-            [(far, row["id"]) for far, row in public_near(tx.connection, at, DAY, within=150)]
+            [(far, row.id) for far, row in public_near(tx.connection, at, DAY, within=150)]
             for at in (CENTRE, (16.413, 107.3), (16.407, 107.3), (16.4145, 107.3))
         ]
     assert found == [[(0, 2), (0, 1)], [(334, 2), (334, 1)], [(334, 2), (334, 1)], []]
@@ -60,7 +60,7 @@ def test_a_flagged_report_or_answer_is_published_only_once_confirmed(street):
     clerk.open(f"{PATH}/{case}/review")
     assert press(clerk, "/review", act="publish", text="da nhac ong tuan") == 400
     assert press(clerk, "/review", act="publish", confirmed=tick_on(clerk.page)) == 303
-    assert street.case(case)["state"] == "answered"
+    assert street.case(case).state == "answered"
 
 
 @pytest.mark.slow
@@ -72,5 +72,5 @@ def test_publishing_an_answered_case_checks_and_edits_its_answer(public, street)
     street.do(answers.publish, case)
     assert act(street, case, "words", public="yes") == 400
     assert act(street, case, "words", public="yes", team_1="Tổ hạ tầng") == 303
-    page = public.guest().open(f"/feedback/{street.case(case)['code']}").text
+    page = public.guest().open(f"/feedback/{street.case(case).code}").text
     assert [it in page for it in ("Đã vá", "Tổ hạ tầng", "Hùng")] == [True, True, False]

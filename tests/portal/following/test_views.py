@@ -14,7 +14,7 @@ from office.feedback.identity import Contact
 from office.feedback.links import link_url
 from office.feedback.previews import preview_url
 from office.feedback.rules import Mark, Reason, with_check_digit
-from office.feedback.tables import photos, reporters, steps
+from office.feedback.tables import photos, steps
 from tests.hub.auth.hall import CLERK, SON
 from tests.hub.web.guests import forms_of
 
@@ -29,7 +29,7 @@ PRIVATE = {
 
 
 def url_of(street, case: int) -> str:
-    return f"/feedback/{street.case(case)['code']}"
+    return f"/feedback/{street.case(case).code}"
 
 
 def own(public, case: int, key: str = KEY):
@@ -154,7 +154,7 @@ def test_a_reporter_reopens_once_and_rates_once_though_each_form_is_sent_twice(p
     twice(act="object", ground="again", round="2")
     twice(act="rate", rating="2")
     twice(act="rate", rating="5")
-    assert (street.mark(case), street.case(case)["rating"]) == (Mark.DISPUTED, 2)
+    assert (street.mark(case), street.case(case).rating) == (Mark.DISPUTED, 2)
 
 
 def test_only_the_first_reporter_decides_and_a_pasted_link_is_enough(public, street):
@@ -165,14 +165,14 @@ def test_only_the_first_reporter_decides_and_a_pasted_link_is_enough(public, str
     assert guest.send(f"{url}/join", contact="09 12").status_code == 400
     guest.send(f"{url}/join", contact="Lan@example.test")
     guest.browser.post(f"{url}/join", data=joined)
-    assert street.case(case)["people"] == 2
+    assert street.case(case).people == 2
     street.answer(case)
     street.do(answers.publish, case)
-    for key in (joined["key"], KEY, "", "é", street.case(case)["code"]):
+    for key in (joined["key"], KEY, "", "é", street.case(case).code):
         assert guest.browser.post(url, data={"key": key, "act": "confirm"}).status_code == 400
     with street.house.office.connect() as connection:
-        first = store.read(connection, 1, reporters)
-    link = link_url(public.portal.settings, street.case(case)["code"], first)
+        first = store.get_reporter(connection, 1)
+    link = link_url(public.portal.settings, street.case(case).code, first)
     guest.open("/feedback/look-up")
     guest.send("/feedback/look-up", code=f" {link}.")
     key = forms_of(guest.page)[url]["key"]

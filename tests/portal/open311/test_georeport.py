@@ -21,7 +21,7 @@ HOLE = {"service_code": "road", "lat": "16.41", "long": "107.3"}
 @pytest.fixture
 def codes(street) -> tuple[str, ...]:
     """An old case, one answered late, one that is not public, and a duplicate."""
-    old = street.case(street.reported())["code"]
+    old = street.case(street.reported()).code
     street.pass_days(100)
     done, private, twice = street.routed(), street.reported(kind="waste"), street.reported()
     street.do(dispatch.merge, twice, done)
@@ -30,7 +30,7 @@ def codes(street) -> tuple[str, ...]:
     street.pass_days(40)
     street.answer(done)
     street.do(answers.publish, done)
-    return old, *(street.case(it)["code"] for it in (done, private, twice))
+    return old, *(street.case(it).code for it in (done, private, twice))
 
 
 def test_another_client_reads_only_what_is_public(public, codes) -> None:
@@ -57,7 +57,7 @@ def test_requests_are_filtered_and_paged(public, street, codes) -> None:
     def found(**query: str) -> list[str]:
         return [it["service_request_id"] for it in client.get_service_requests(**query)]
 
-    at = localtime(street.case(1)["received_at"])
+    at = localtime(street.case(1).received_at)
     assert found(status="open") == found(service_code="waste,land") == [private]
     assert found(status="closed") == [twice, done]
     assert found(service_request_id=f"{old},1", status="closed") == [old]

@@ -121,8 +121,8 @@ def test_only_public_feedback_is_on_the_map_and_downloads_are_limited(public) ->
     case = street.case(street.routed())
     street.reported()
     [feature] = browser.get("/data/feedback.geojson").json()["features"]
-    assert feature["geometry"]["coordinates"] == [case["lon"], case["lat"]]
-    street.do(store.amend, case["id"], public=False)
+    assert feature["geometry"]["coordinates"] == [case.lon, case.lat]
+    street.do(store.amend, case.id, public=False)
     street.house.now += 60 * SECOND
     assert browser.get("/data/feedback.geojson").json()["features"] == []
     for _ in range(AN_HOUR - 1):

@@ -65,9 +65,9 @@ def test_the_script_reports_by_position_and_joins_what_is_public_and_open(public
     mine = send(village="nhà ông Ba", said="a\r\n" * 1000)
     assert mine["title"] == "Rác, ô nhiễm · xã Phúc Lĩnh"
     assert send("n" * 32, same=mine["code"])["reason"] == "phone.over"
-    code = street.case(other := street.routed())["code"]
+    code = street.case(other := street.routed()).code
     joined = send("j" * 32, same=code)
-    assert (joined["code"], street.case(other)["people"]) == (code, 2)
+    assert (joined["code"], street.case(other).people) == (code, 2)
     assert html.escape("Ổ gà <i>") in joined["html"]
     street.do(dispatch.reject, other, Reason.SPAM, "Tin rác")
     street.do(store.amend, other, public=True)

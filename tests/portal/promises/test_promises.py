@@ -9,8 +9,8 @@ from office.kit.jobs.worker import Worker
 from office.ledger.sync import follow
 from office.ledger.tables import promises
 from office.publishing.outcomes.erasure import FORGET
-from office.publishing.outcomes.work import Task
-from office.publishing.promises.public import Promise
+from office.publishing.outcomes.work import PublishedTask
+from office.publishing.promises.public import PublishedPromise
 from office.publishing.tables import editions
 from tests.office.ledger import hall
 from tests.portal.outcomes import give, publish, read
@@ -49,6 +49,8 @@ def test_a_promise_is_followed_until_it_becomes_a_secret(public, street):
 def test_the_promised_day_counts_to_its_end(due, kept, outcome):
     due, kept, today = (date(2026, 12, it) if it else None for it in (due, kept, 10))
     status = "done" if kept else "not_done"
-    task = Task(id=1, body="", status=status, due=today, first_due=today, done=kept)
-    promise = Promise(session=1, id="1", body="", text="", day=today, due=due, tasks=(task,))
+    task = PublishedTask(id=1, body="", status=status, due=today, first_due=today, done=kept)
+    promise = PublishedPromise(
+        session=1, id="1", body="", text="", day=today, due=due, tasks=(task,)
+    )
     assert promise.outcome(today) == outcome

@@ -127,7 +127,7 @@ def test_reports_in_the_browsers_storage_are_listed_and_forgotten(public, street
 def test_a_report_that_became_a_letter_leaves_the_reporting_pages_list(public, street, phone):
     keys, clerk = [secrets.token_hex(16) for _ in range(2)], street.house.clerk
     stored = [
-        {"code": street.case(street.routed(key=key))["code"], "key": key, "title": title}
+        {"code": street.case(street.routed(key=key)).code, "key": key, "title": title}
         for key, title in zip(keys, ("Bảo kê", "Ổ gà"), strict=True)
     ]
     typed = {"kind": "denunciation", "neutral": "Về một cán bộ."}

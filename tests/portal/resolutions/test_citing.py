@@ -12,7 +12,7 @@ from msgspec.structs import replace
 
 from office.official.document import Official
 from office.publishing import editions
-from office.publishing.resolutions.shapes import RESOLUTIONS, Resolution
+from office.publishing.resolutions.shapes import RESOLUTIONS, PublishedResolution
 from office.record.archive.akoma import NAMESPACE
 from office.record.resolutions.text.extraction import annexes_in, extract_draft
 from office.record.resolutions.text.pieces import parse_blocks
@@ -95,7 +95,7 @@ def test_the_page_links_to_each_unit_under_its_id(public, street) -> None:
     official, day = paper(parse_blocks(TEXT)), date(2025, 7, 15)
     facts = {"key": KEY, "notation": official.number, "title": official.title, "day": day}
     force = {"normative": False, "effective": day, "expires": None, "force": "in_force"}
-    content = Resolution(**facts, **force, session=1, item="a", official=official)
+    content = PublishedResolution(**facts, **force, session=1, item="a", official=official)
     with street.change() as tx:
         editions.publish(tx, RESOLUTIONS, KEY, editions.Draft(title="", day=day, content=content))
     page = html.fromstring(public.guest().open(PAGE).raise_for_status().text)
