@@ -1,4 +1,4 @@
-"""Who may read which version. Lists, pages, search and exports all ask here."""
+"""Decides who may read which version. Lists, pages, search and exports all use these conditions."""
 
 from __future__ import annotations
 
@@ -14,8 +14,17 @@ from hub.meeting.people import Role
 from hub.meeting.state.host_state import BodyKind
 from hub.web.access import InAnySession
 from office.documents.rules import FILE_KINDS, MAIN_TEXTS, Kind, State, item_behind_closed_doors
-from office.documents.tables import documents, paper_items, recipients, renditions, versions
+from office.documents.tables import (
+    VersionDetails,
+    VersionWithOutline,
+    documents,
+    paper_items,
+    recipients,
+    renditions,
+    versions,
+)
 from office.kit.council.cached_sql import cached_sql
+from office.kit.database.records import fetch_first
 from office.kit.formats import parse_id
 from office.kit.registry import slices
 from office.kit.rights.actors import post_in_force
@@ -27,7 +36,7 @@ from office.kit.shortcuts import or_404
 if TYPE_CHECKING:
     from collections.abc import Iterator
 
-    from sqlalchemy import ColumnElement, Connection, Row, Select
+    from sqlalchemy import ColumnElement, Connection, Select
 
     from hub.meeting.state.host_state import Host
     from hub.web.requests import PageRequest
@@ -39,12 +48,12 @@ MEMBERS = frozenset({Role.DELEGATE, Role.PRESIDIUM, Role.PRESIDING})  # all sess
 GUESTS = frozenset({Role.INVITEE, Role.BEHALF})  # the session they are invited to
 READERS = InAnySession(KEEPERS | MEMBERS | GUESTS)
 
-SHELF = versions.join(documents).join(renditions)
-_OWN = versions.alias("own_version")
+SHELF = versions.join(documents).join(renditions)  # every condition here applies to this join
+_SIBLING = versions.alias("own_version")
 # The number of the first version that left the office; readers know of none before it.
 FIRST_ISSUED = (
-    select(func.min(_OWN.c.number))
-    .where(_OWN.c.document == versions.c.document, _OWN.c.issued_at.is_not(None))
+    select(func.min(_SIBLING.c.number))
+    .where(_SIBLING.c.document == versions.c.document, _SIBLING.c.issued_at.is_not(None))
     .label("first_issued")
 )
 _MAIN = documents.alias("main_text")
@@ -55,7 +64,7 @@ _FROM_DRAFTING_BODY = exists().where(
     _MAIN.c.body == documents.c.body,
     _MAIN.c.body != "",
 )
-# The condition on `SHELF` that a version is of the file that its item's committee appraises.
+# The condition on `SHELF` that a version belongs to the papers that a committee appraises.
 IN_FILE = and_(
     documents.c.item != "",
     documents.c.kind.in_(FILE_KINDS)
@@ -65,15 +74,15 @@ IN_FILE = and_(
     # A withdrawal must not uncover the unissued versions before it.
     (versions.c.state == State.ISSUED)
     | ~exists().where(
-        _OWN.c.document == versions.c.document,
-        _OWN.c.number > versions.c.number,
-        _OWN.c.state == State.WITHDRAWN,
+        _SIBLING.c.document == versions.c.document,
+        _SIBLING.c.number > versions.c.number,
+        _SIBLING.c.state == State.WITHDRAWN,
     ),
 )
 
 
 class Reader(Struct, frozen=True, kw_only=True):
-    """A person with their roles on the council and in each session, and what is held back."""
+    """A person who reads documents, with their roles and what is withheld from them."""
 
     person: str
     roles: frozenset[Role]
@@ -87,17 +96,20 @@ class Reader(Struct, frozen=True, kw_only=True):
     day: date | None = None  # on which their posts in committees count; if None, none does
 
     def __hash__(self) -> int:
-        """For `cached_sql`. Dictionaries have no hash, but equality still compares all fields."""
+        """Hash two fields for `cached_sql`.
+
+        Dictionaries have no hash, but equality still compares all fields.
+        """
         return hash((self.person, self.session))
 
     def sessions_as(self, roles: frozenset[Role]) -> list[int]:
         """Return the sessions in which the reader has one of these roles."""
         held = self.by_session or {self.session or 0: self.roles}
-        return [number for number, own in held.items() if own & roles]
+        return [number for number, held_roles in held.items() if held_roles & roles]
 
 
 def closed_items(site: Site) -> frozenset[tuple[int, str]]:
-    """Return each session that sits in private now, with the item that it deals with."""
+    """Return each session that is in a closed sitting now, with the item under discussion."""
     return frozenset(
         (number, item)
         for number, meeting in site.sessions.meetings().items()
@@ -106,9 +118,14 @@ def closed_items(site: Site) -> frozenset[tuple[int, str]]:
 
 
 def reader_of(request: PageRequest) -> Reader:
-    """Return who asks for a page."""
-    named = parse_id(request.path.get("session") or request.query.get("session", ""))
-    session = None if named in request.user.hidden_meetings() else named or next_session(request)
+    """Return the user of a request as a reader, in the session that the address names.
+
+    Without one, it is their next session.
+    """
+    requested = parse_id(request.path.get("session") or request.query.get("session", ""))
+    session = (
+        None if requested in request.user.hidden_meetings() else requested or next_session(request)
+    )
     schedule = request.site.sessions.schedule()
     closed = dict(closed_items(request.site))
     by_session = request.user.roles_by_session()
@@ -132,9 +149,12 @@ def reader_of(request: PageRequest) -> Reader:
 
 
 def may_appraise(host: Host | None, roles: frozenset[Role]) -> bool:
-    """Say whether these roles in a body's meeting open the unissued files that it appraises."""
+    """Return whether these roles in a body's meeting give access to the unissued papers that the
+    body appraises.
+    """
     kinds = {body.kind for body in host.bodies} if host else set()
-    return bool(kinds & {BodyKind.COMMITTEE, BodyKind.STANDING} and roles & (MEMBERS | KEEPERS))
+    body_appraises = bool(kinds & {BodyKind.COMMITTEE, BodyKind.STANDING})
+    return body_appraises and bool(roles & (MEMBERS | KEEPERS))
 
 
 def readable(reader: Reader) -> ColumnElement[bool]:
@@ -144,13 +164,14 @@ def readable(reader: Reader) -> ColumnElement[bool]:
 
 @cached_sql
 def to_appraise(reader: Reader) -> ColumnElement[bool]:
-    """Return the condition on `SHELF` that the reader has a version, issued or not, to appraise.
+    """Return the condition on `SHELF` that the reader appraises a version, issued or not.
 
-    A document that the office has addressed to other people stays theirs.
+    A document that the office has addressed only to other people is excluded.
     """
+    subqueries = (query.subquery() for query in _items_to_appraise(reader))
     items = [
-        exists().where(it.c.plenary == documents.c.session, it.c.draft == documents.c.item)
-        for it in (query.subquery() for query in _items_to_appraise(reader))
+        exists().where(item.c.plenary == documents.c.session, item.c.draft == documents.c.item)
+        for item in subqueries
     ]
     return and_(
         or_(false(), *items),
@@ -162,18 +183,23 @@ def to_appraise(reader: Reader) -> ColumnElement[bool]:
 
 
 def _items_to_appraise(reader: Reader) -> Iterator[Select[*tuple[Any, ...]]]:
+    """Yield queries for the council's items that the reader appraises.
+
+    An item is either on the agenda of a meeting that they attend, or assigned to a unit in which
+    they hold a post.
+    """
     for entry in slices():
         if (linked := entry.appraised_items) is not None and reader.appraises_in:
             link = linked.selected_columns
             yield linked.where(link.opens_file, link.session.in_(reader.appraises_in))
         if (assigned := entry.assigned_items) is not None and reader.day:
-            held = post.c.person == reader.person, post_in_force(reader.day)
-            own = select(post.c.unit).join(unit).where(*held).correlate(None)
-            yield assigned.where(assigned.selected_columns.unit.in_(own))
+            holds_post = post.c.person == reader.person, post_in_force(reader.day)
+            units = select(post.c.unit).join(unit).where(*holds_post).correlate(None)
+            yield assigned.where(assigned.selected_columns.unit.in_(units))
 
 
 def readable_in_meeting(reader: Reader) -> ColumnElement[bool]:
-    """Return the condition on `SHELF` for a body's meeting: what is issued, or to be appraised."""
+    """Return the condition on `SHELF` that the reader may read or appraise a version."""
     return readable(reader) | to_appraise(reader)
 
 
@@ -184,56 +210,79 @@ def withdrawn_from(reader: Reader) -> ColumnElement[bool]:
 
 @cached_sql
 def findable(reader: Reader) -> ColumnElement[bool]:
-    """Return the condition on `SHELF` for the office's pages: its keepers see every state."""
-    keeps = reader.roles & KEEPERS
-    if keeps and not reader.private:
+    """Return the condition on `SHELF` that the reader may see a version on the office's pages.
+
+    Organizers see versions in every state, and approvers also see those submitted to them.
+    """
+    is_organizer = reader.roles & KEEPERS
+    if is_organizer and not reader.private:
         return in_the_open(reader)
-    if not (keeps or reader.sessions_as(KEEPERS | APPROVERS)):
+    if not (is_organizer or reader.sessions_as(KEEPERS | APPROVERS)):
         return readable_in_meeting(reader)
     submitted = versions.c.state.in_((State.SUBMITTED, State.APPROVED))
     to_approve = submitted & documents.c.session.in_(reader.sessions_as(APPROVERS))
-    condition: ColumnElement[bool] = documents.c.session.in_(reader.sessions_as(KEEPERS))
-    if keeps:
-        condition |= documents.c.session.not_in(reader.private)
-    return or_(readable_in_meeting(reader), and_(to_approve | condition, in_the_open(reader)))
+    organizes: ColumnElement[bool] = documents.c.session.in_(reader.sessions_as(KEEPERS))
+    if is_organizer:
+        organizes |= documents.c.session.not_in(reader.private)
+    return or_(readable_in_meeting(reader), and_(to_approve | organizes, in_the_open(reader)))
 
 
 def once_issued(reader: Reader, or_if: ColumnElement[bool]) -> ColumnElement[bool]:
-    """Return the condition on `SHELF` that the reader may have read a version. It shows nothing."""
+    """Return the condition on `SHELF` that the reader may have read a version at some time.
+
+    `or_if` is further proof of that. Never use this condition to show content.
+    """
     issued = versions.c.state.in_([State.ISSUED, State.WITHDRAWN])
-    had = (issued & _addressed(reader)) | to_appraise(reader) | or_if
-    return had & (renditions.c.state != "erased")
+    had_access = (issued & _addressed(reader)) | to_appraise(reader) | or_if
+    return had_access & (renditions.c.state != "erased")
 
 
 def select_versions(condition: ColumnElement[bool]) -> Select[Any]:
-    """Return the versions that meet a condition, with the facts of document and rendition."""
-    facts = documents.c["session", "item", "kind", "day", "title", "body", "to_all", "offline"]
-    result = renditions.c["name", "source", "pdf", "pages", "outline", "remarks"]
-    named = documents.c.number.label("document_number"), renditions.c.state.label("rendition_state")
+    """Select the versions that meet a condition, as `VersionDetails` or `VersionWithOutline`."""
+    of_document = documents.c[
+        "session", "item", "kind", "day", "title", "body", "to_all", "offline"
+    ]
+    of_rendition = renditions.c["name", "source", "pdf", "pages", "outline", "remarks"]
+    labelled = (
+        documents.c.number.label("document_number"),
+        renditions.c.state.label("rendition_state"),
+    )
     return (
-        select(versions, *facts, *result, *named, FIRST_ISSUED).select_from(SHELF).where(condition)
+        select(versions, *of_document, *of_rendition, *labelled, FIRST_ISSUED)
+        .select_from(SHELF)
+        .where(condition)
     )
 
 
-def version_for(connection: Connection, raw_value: str, condition: ColumnElement[bool]) -> Row[Any]:
-    """Return the version that an address names. One that is not allowed looks like none."""
-    return or_404(
-        connection.execute(
-            select_versions(condition & (versions.c.id == parse_id(raw_value)))
-        ).first()
-    )
+def version_for(
+    connection: Connection, raw_value: str, condition: ColumnElement[bool]
+) -> VersionWithOutline:
+    """Return the version with the id in `raw_value`. Raise NotFound if it fails the condition."""
+    query = select_versions(condition & (versions.c.id == parse_id(raw_value)))
+    return or_404(fetch_first(connection, VersionWithOutline, query))
 
 
-def version_in_office(connection: Connection, raw_value: str, reader: Reader) -> Row[Any]:
-    """Return the version for a page of the office; whoever has lost it is told why."""
+def version_in_office(connection: Connection, raw_value: str, reader: Reader) -> VersionWithOutline:
+    """Return the version for a page of the office, or raise NotFound.
+
+    A reader from whom it was withdrawn gets an error with the reason instead.
+    """
     lost = withdrawn_from(reader) & ~findable(reader) & (versions.c.id == parse_id(raw_value))
-    if gone := connection.execute(select_versions(lost)).first():
-        named = {"title": gone.title, "number": gone.number}
-        raise UserError("documents.was_withdrawn", because=gone.withdrawn_because, **named)
+    if withdrawn := fetch_first(connection, VersionDetails, select_versions(lost)):
+        raise UserError(
+            "documents.was_withdrawn",
+            because=withdrawn.withdrawn_because,
+            title=withdrawn.title,
+            number=withdrawn.number,
+        )
     return version_for(connection, raw_value, findable(reader))
 
 
 def _addressed(reader: Reader) -> ColumnElement[bool]:
+    """Return the condition that a document is addressed to the reader.
+
+    In a body's meeting only their roles in that meeting count.
+    """
     by_roles = _addressed_by_roles(reader)
     if not reader.private:
         return by_roles
@@ -242,16 +291,24 @@ def _addressed(reader: Reader) -> ColumnElement[bool]:
 
 
 def _addressed_by_roles(reader: Reader) -> ColumnElement[bool]:
+    """Return the condition that a document is for the reader, given their roles on the council.
+
+    Organizers get all documents. Members get those for everybody and those that name them. Others
+    get the same in the sessions that they attend, and guests also any that name them.
+    """
     if reader.roles & KEEPERS:
         return true()
-    condition = _is_recipient(reader)
-    addressed = or_(documents.c.to_all, condition)
+    is_recipient = _is_recipient(reader)
+    addressed = or_(documents.c.to_all, is_recipient)
     if not reader.roles & MEMBERS:
-        own = addressed & documents.c.session.in_(reader.sessions_as(MEMBERS | GUESTS))
-        addressed = own | condition if reader.roles & GUESTS else own
-    if kept := reader.sessions_as(KEEPERS):
-        addressed |= documents.c.session.in_(kept)
-    return addressed & documents.c.session.not_in(reader.deleted) if reader.deleted else addressed
+        addressed &= documents.c.session.in_(reader.sessions_as(MEMBERS | GUESTS))
+        if reader.roles & GUESTS:
+            addressed |= is_recipient
+    if organized_sessions := reader.sessions_as(KEEPERS):
+        addressed |= documents.c.session.in_(organized_sessions)
+    if reader.deleted:
+        addressed &= documents.c.session.not_in(reader.deleted)
+    return addressed
 
 
 def _is_recipient(reader: Reader) -> ColumnElement[bool]:

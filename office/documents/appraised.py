@@ -27,7 +27,7 @@ def appraised_items(connection: Connection, session: int) -> AppraisedItems:
 
 
 def listed_in(session: int, appraised: Iterable[tuple[int, str]]) -> ColumnElement[bool]:
-    """Return the condition that a document is a meeting's own, or one that it appraises."""
+    """Return the condition that a document belongs to a meeting or to an item that it appraises."""
     dossiers = (
         (documents.c.session == plenary) & (documents.c.item == item) for plenary, item in appraised
     )
@@ -35,27 +35,29 @@ def listed_in(session: int, appraised: Iterable[tuple[int, str]]) -> ColumnEleme
 
 
 def unreadable_items(connection: Connection, session: int, meeting: Meeting) -> AppraisedItems:
-    """Return the appraised items that have no file yet, or one that a member cannot read whole."""
+    """Return the appraised items that have no papers, or one that a member cannot read."""
     if not (appraised := appraised_items(connection, session)):
         return {}
     members = {person.id for person in meeting.people.values() if MEMBERS & {*person.roles}}
-    named = select(func.count()).where(
+    recipient_count = select(func.count()).where(
         recipients.c.document == documents.c.id, recipients.c.person.in_(members)
     )
-    reaches_all = documents.c.to_all | (named.scalar_subquery() == len(members))
-    opened = _opened_items(connection, session, meeting)
+    reaches_all = documents.c.to_all | (recipient_count.scalar_subquery() == len(members))
+    opened = _items_readable_before_issue(connection, session, meeting)
     reaches_all &= (versions.c.state == State.ISSUED) | listed_in(session, opened)
     facts = documents.c["id", "session", "item"]
     query = select(*facts, reaches_all.label("is_read")).select_from(SHELF)
     rows = connection.execute(query.where(IN_FILE, listed_in(session, appraised))).all()
-    read = {row.id for row in rows if row.is_read}
+    readable_ids = {row.id for row in rows if row.is_read}
     filed = {(row.session, row.item) for row in rows}
-    lacking = {(row.session, row.item) for row in rows if row.id not in read}
+    lacking = {(row.session, row.item) for row in rows if row.id not in readable_ids}
     return {key: item for key, item in appraised.items() if key in lacking or key not in filed}
 
 
-def _opened_items(connection: Connection, session: int, meeting: Meeting) -> set[tuple[int, str]]:
-    """Return the council's items whose files all members of a meeting read before the issue."""
+def _items_readable_before_issue(
+    connection: Connection, session: int, meeting: Meeting
+) -> set[tuple[int, str]]:
+    """Return the council's items whose unissued papers all members of a meeting may read."""
     units = [body.unit for body in meeting.host.bodies] if meeting.host else []
     queries = []
     for entry in slices():

@@ -1,4 +1,4 @@
-"""What a rendition holds. Places on a page are counted in 1/4096 of its width and height."""
+"""The types of a rendition's content. Positions are in 1/4096 of a page's width and height."""
 
 from collections.abc import Collection
 from enum import StrEnum, auto
@@ -29,7 +29,10 @@ class Area(NamedTuple):
     height: int
 
     def touches(self, word: Word) -> bool:
-        """Only a word's middle counts: its box reaches into the lines above and below."""
+        """Return whether the area covers part of a word.
+
+        Only the word's middle band counts, because its box reaches into the lines above and below.
+        """
         top, bottom = word.y + word.height / 3, word.y + word.height * 3 / 4
         across = self.x < word.x + word.width and word.x < self.x + self.width
         return across and self.y < bottom and top < self.y + self.height
@@ -47,7 +50,7 @@ class Hidden(StrEnum):
 
 
 class Findings(Struct, frozen=True):
-    """What the structure of a PDF tells, with numbers of pages."""
+    """What a check of a PDF's structure has found. The lists of integers are page numbers."""
 
     kinds: list[Hidden]
     signed: bool
@@ -66,7 +69,7 @@ class Heading(Struct, frozen=True):
 
 
 class Remark(Struct, frozen=True):
-    """What the clerk should know of a file, or why it failed: a key of the words, with values."""
+    """A message to the clerk about a file or its failure: a catalogue key with its values."""
 
     key: str
     values: dict[str, str | int] = {}

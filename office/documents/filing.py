@@ -14,7 +14,7 @@ from office.documents.operations import Facts, add_document, add_version, issue
 from office.documents.pipeline.erasure import discard
 from office.documents.pipeline.queue import start_rendition
 from office.documents.rules import State
-from office.documents.tables import documents
+from office.documents.tables import VersionDetails, documents
 from office.kit.changes import Change
 from office.kit.download import make_file
 from office.kit.files.content import save_file
@@ -28,15 +28,22 @@ from office.official.files import MAKERS
 class IssuedPaper(Protocol):
     """A row of the outgoing register that has its number and its signed file."""
 
-    title: str
-    notation: str
-    day: date | None
-    pdf: str
+    @property
+    def title(self) -> str: ...
+    @property
+    def notation(self) -> str: ...
+    @property
+    def day(self) -> date | None: ...
+    @property
+    def pdf(self) -> str | None: ...
 
 
 @contextmanager
 def typeset_draft(request: PageRequest, paper: Official, type: str = "pdf") -> Iterator[str]:
-    """Keep a paper's file and yield its digest. Delete it again unless the block files it."""
+    """Typeset and store a paper, and yield the file's digest.
+
+    The file is deleted again unless the `with` block files it.
+    """
     office, settings = request.site.office, request.site.auth.settings
     digest = save_file(office, settings, io.BytesIO(make_file(MAKERS[type], paper)), request.now)
     try:
@@ -49,7 +56,10 @@ def typeset_draft(request: PageRequest, paper: Official, type: str = "pdf") -> I
 def file_version(
     tx: Change, facts: Facts, rendition: int, document: int | None, reason: str, *changed: str
 ) -> tuple[int, int]:
-    """Add a version to `document`, which takes the `changed` facts, or else file a new document."""
+    """Add a version to `document`, or file a new document if there is none. Return both ids.
+
+    An existing document takes over the facts that `changed` names.
+    """
     if not document:
         return add_document(tx, facts, rendition)
     if changed:
@@ -61,14 +71,20 @@ def file_issued(
     tx: Change, paper: IssuedPaper, document: int | None = None, reason: str = "", **place: Any
 ) -> tuple[int, int]:
     """File a signed PDF under its title, number and day. `place` holds its other `Facts`."""
+    assert paper.pdf is not None  # a paper that the office made is issued with its signed file
     facts = Facts(title=paper.title, number=paper.notation, day=paper.day, **place)
     name = f"{paper.notation.replace('/', '-')}.pdf"
     rendition = start_rendition(tx.connection, paper.pdf, name, None)
     return file_version(tx, facts, rendition, document, reason, "title", "number", "day")
 
 
-def issue_when_ready(tx: Change, version: Row[Any] | None, job: JobKind[Args], args: Args) -> bool:
-    """Issue a draft version that has its pages, and say so. Until then, queue the job again."""
+def issue_when_ready(
+    tx: Change, version: VersionDetails | Row[Any] | None, job: JobKind[Args], args: Args
+) -> bool:
+    """Issue a draft version if its pages are ready, and return whether it was issued.
+
+    While they are still being made, queue the job again.
+    """
     if version and version.rendition_state == "working":
         enqueue(tx.connection, job, args, at=queue_time(tx.connection) + 2 * SECOND)
     elif version and (version.rendition_state, version.state) == ("ready", State.DRAFT):

@@ -1,4 +1,4 @@
-"""The changes that make a document, add a version to it, and move a version on."""
+"""Adds documents and versions, changes a version's state, and marks secret items."""
 
 from __future__ import annotations
 
@@ -45,36 +45,39 @@ def add_document(tx: Change, facts: Facts, rendition: int) -> tuple[int, int]:
 def add_version(tx: Change, document: int, rendition: int, reason: str = "") -> int:
     """Add a draft. Readers keep the earlier version until this one is issued."""
     last = tx.connection.scalar(select(func.max(versions.c.number)).filter_by(document=document))
-    result = {"author": tx.by.actor, "added_at": tx.now, "reason": reason, "state": State.DRAFT}
+    values = {"author": tx.by.actor, "added_at": tx.now, "reason": reason, "state": State.DRAFT}
     number = (last or 0) + 1
     version: int = tx.insert(
-        versions, document=document, number=number, rendition=rendition, **result
+        versions, document=document, number=number, rendition=rendition, **values
     )
     return version
 
 
 def move(tx: Change, version: int, state: State, reason: str = "") -> None:
-    """Take one step in a version's life. Whether this person may is for the page to say."""
+    """Change a version's state by one step. The caller checks the user's rights."""
     query = select(versions.c.state, versions.c.number, renditions.c.state).join_from(
         versions, renditions
     )
-    old, number, rendered = tx.connection.execute(query.where(versions.c.id == version)).one()
+    old, number, rendition_state = tx.connection.execute(
+        query.where(versions.c.id == version)
+    ).one()
     check_step(State(old), state, reason)
-    if state is State.ISSUED and rendered != "ready":
+    if state is State.ISSUED and rendition_state != "ready":
         raise UserError("documents.not_ready")
-    tx.update(versions, version, state=state, **_noted(state, tx.now, reason))
+    tx.update(versions, version, state=state, **_values_for_state(state, tx.now, reason))
     if state is State.ISSUED and number > 1:
         enqueue(tx.connection, COUNT_CHANGES, CountArgs(version))
 
 
-def _noted(state: State, now: int, reason: str) -> dict[str, object]:
+def _values_for_state(state: State, now: int, reason: str) -> dict[str, object]:
+    """Return the further columns to set when a version enters a state."""
     if state is State.ISSUED:
         return {"issued_at": now}
     return {"withdrawn_because": reason} if state is State.WITHDRAWN else {}
 
 
 def issue(tx: Change, version: int) -> None:
-    """Take the steps that remain up to the issue; the log shows each."""
+    """Issue a version, passing through each remaining state so that the log shows them all."""
     steps = [State.DRAFT, State.SUBMITTED, State.APPROVED, State.ISSUED]
     state = tx.connection.scalar(select(versions.c.state).filter_by(id=version))
     if state not in steps:
@@ -84,7 +87,7 @@ def issue(tx: Change, version: int) -> None:
 
 
 def address(tx: Change, document: int, people: Iterable[str] | None) -> None:
-    """Say whom a document is for: these people, or with None everybody."""
+    """Set a document's recipients to these people, or to everybody if `people` is None."""
     wanted = set(people or ())
     listed = select(recipients.c.person, recipients.c.id).filter_by(document=document)
     known = dict(tx.connection.execute(listed).all())
@@ -96,11 +99,14 @@ def address(tx: Change, document: int, people: Iterable[str] | None) -> None:
 
 
 def mark_paper_item(tx: Change, session: int, meeting: Meeting, item: str) -> int:
-    """Return the id of an item's mark. A new one makes every slice forget what it has of it."""
-    own = {"session": session, "item": item}
-    if known := tx.connection.scalar(select(paper_items.c.id).filter_by(**own)):
+    """Mark an item as a state secret that exists on paper only, and return the mark's id.
+
+    If the mark is new, every slice deletes what it holds of the item.
+    """
+    key = {"session": session, "item": item}
+    if known := tx.connection.scalar(select(paper_items.c.id).filter_by(**key)):
         return int(known)
-    mark: int = tx.insert(paper_items, **own)
+    mark: int = tx.insert(paper_items, **key)
     for entry in secrecy_slices():
         if entry.made_secret:
             entry.made_secret(tx, session, {item, *with_parts(meeting, item)})

@@ -27,9 +27,9 @@ def replace_tiles(
 
 def delete_tiles(connection: Connection, rendition: int, page: int | None = None) -> list[str]:
     """Delete the tiles of a page, or of all pages; return their digests."""
-    own = tiles.delete().filter_by(rendition=rendition)
-    own = own if page is None else own.filter_by(page=page)
-    return [*connection.scalars(own.returning(tiles.c.picture))]
+    statement = tiles.delete().filter_by(rendition=rendition)
+    statement = statement if page is None else statement.filter_by(page=page)
+    return [*connection.scalars(statement.returning(tiles.c.picture))]
 
 
 def tile_grids(connection: Connection, rendition: int) -> dict[int, dict[str, int]]:
@@ -40,12 +40,13 @@ def tile_grids(connection: Connection, rendition: int) -> dict[int, dict[str, in
 
 
 def tile_rows(connection: Connection, rendition: int, page: int) -> list[list[str]]:
+    """Return the digests of a page's tiles, row by row."""
     query = select(tiles).filter_by(rendition=rendition, page=page).order_by(tiles.c.y, tiles.c.x)
     rows = groupby(connection.execute(query), lambda tile: tile.y)
     return [[tile.picture for tile in row] for _, row in rows]
 
 
 def tile_digests(connection: Connection, rendition: int, page: int) -> dict[str, str]:
-    """Return a page's tiles by their names: "3-1" is the third of the first row."""
+    """Return the digests of a page's tiles by name. "3-1" is the third tile of the first row."""
     rows = connection.execute(select(tiles).filter_by(rendition=rendition, page=page))
     return {f"{tile.x}-{tile.y}": tile.picture for tile in rows}

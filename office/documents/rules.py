@@ -1,4 +1,4 @@
-"""The kinds of document, the life of a version, and what a closed sitting holds back."""
+"""The kinds of document, the states of a version, and what a closed sitting withholds."""
 
 from datetime import date
 from enum import StrEnum, auto
@@ -27,7 +27,7 @@ class Kind(StrEnum):
 
 
 class State(StrEnum):
-    """The life of a version. Only an issued one leaves the office."""
+    """The state of a version. Only an issued version leaves the office."""
 
     DRAFT = auto()
     SUBMITTED = auto()

@@ -1,4 +1,4 @@
-"""Registers the words that all parts of the documents share."""
+"""Registers the catalogue of texts that all sub-packages of the documents share."""
 
 from office.kit.slice import Slice
 

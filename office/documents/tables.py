@@ -1,7 +1,8 @@
-"""A document has versions; a version shows a rendition, the pages made of one file.
+"""The tables of documents. A document has versions, and each version shows one rendition.
 
-What people decide is logged. Content is not, so that a state secret is simply deleted.
-A session is its number, an item and a person are their ids in the live record.
+A rendition is the set of pages made from one file. People's decisions are logged. Content is not,
+so that a state secret can simply be deleted. A session is stored as its number, and an item or a
+person as its id in the live record.
 """
 
 from datetime import date
@@ -51,8 +52,8 @@ class Rendition(Record, frozen=True):
     pdf: str | None
     state: str
     pages: int
-    outline: Any
-    remarks: Any
+    outline: list[dict[str, Any]]  # each a `Heading`
+    remarks: list[dict[str, Any]]  # each a `Remark`
 
 
 pages = Table(
@@ -71,6 +72,24 @@ pages = Table(
     UniqueConstraint("rendition", "number"),
     sqlite_autoincrement=True,
 )
+
+
+class RenditionPage(Record, frozen=True):
+    """One page of a rendition, with its pictures and its words."""
+
+    stored_in = pages
+
+    id: int
+    rendition: int
+    number: int
+    width: int
+    height: int
+    picture: str
+    thumbnail: str
+    scanned: bool
+    text: str | None
+    paragraphs: list[list[list[Any]]]  # each innermost list holds the fields of a `Word`
+
 
 # A sharper picture of a page such as a map, in parts of one size. `x` and `y` count from 1.
 tiles = Table(
@@ -152,6 +171,33 @@ class DocumentVersion(Record, frozen=True):
     withdrawn_because: str
 
 
+class VersionDetails(DocumentVersion, frozen=True):
+    """A version with the facts of its document and rendition, from `access.select_versions`."""
+
+    session: int
+    item: str
+    kind: str
+    day: date | None
+    title: str
+    body: str
+    to_all: bool
+    offline: str
+    document_number: str
+    first_issued: int | None  # the number of the document's first issued version
+    name: str  # of the uploaded file
+    source: str | None
+    pdf: str | None
+    pages: int
+    remarks: list[dict[str, Any]]  # each a `Remark`
+    rendition_state: str
+
+
+class VersionWithOutline(VersionDetails, frozen=True):
+    """A version's details with its table of contents, which can be long."""
+
+    outline: list[dict[str, Any]]  # each a `Heading`
+
+
 # A group is stored as its members: its id may mean other people in another session.
 recipients = Table(
     "document_recipient",
@@ -174,7 +220,7 @@ paper_items = Table(
     sqlite_autoincrement=True,
 )
 
-# Whether, but never when, how long or which page.
+# Who has opened a version. It never records when, for how long or which page.
 openings = Table(
     "document_opening",
     office,

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
 from sqlalchemy import select
@@ -13,11 +13,12 @@ from hub.meeting.votes.texts import text_items, texts_are_fixed
 from office.documents.access import KEEPERS, SHELF, Reader, in_the_open
 from office.documents.rules import Kind, State, item_behind_closed_doors
 from office.documents.tables import documents, openings, recipients, versions
+from office.kit.database.records import Record, fetch_all
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
 
-    from sqlalchemy import Connection, Row
+    from sqlalchemy import Connection
 
     from hub.meeting.state.meeting import Meeting
     from hub.meeting.state.vote_state import Vote
@@ -32,80 +33,122 @@ _EVER_ISSUED = (
 )
 
 
+class _IssuedVersion(Record, frozen=True):
+    """A version that was issued at some time. It may have been withdrawn since."""
+
+    id: int
+    document: int
+    number: int
+    state: str
+    issued_at: int
+    item: str
+    kind: str
+    title: str
+    to_all: bool
+
+
 def find_texts(
     connection: Connection, session: int, meeting: Meeting, vote: Vote
 ) -> tuple[VoteText, ...]:
-    """Return what `RecordVoteTexts` should say of a vote now."""
-    rows = connection.execute(_EVER_ISSUED.where(documents.c.session == session)).all()
+    """Return the texts that a vote is on, with their current status, for `RecordVoteTexts`."""
+    ever_issued = fetch_all(
+        connection, _IssuedVersion, _EVER_ISSUED.where(documents.c.session == session)
+    )
     texts = vote.texts
     if not texts_are_fixed(vote):
         texts = tuple(
             VoteText(
                 item=item,
-                document=row.document,
-                version=row.id,
-                number=row.number,
-                annex=row.kind == Kind.ANNEX,
-                unopened=_is_unopened(connection, meeting, row),
+                document=version.document,
+                version=version.id,
+                number=version.number,
+                annex=version.kind == Kind.ANNEX,
+                unopened=_is_unopened(connection, meeting, version),
             )
             for item in text_items(meeting, vote)
-            for row in _choose(rows, meeting, vote, item)
+            for version in _versions_voted_on(ever_issued, meeting, vote, item)
         )
-    return tuple(_with_status(connection, meeting, rows, text) for text in texts)
+    return tuple(_with_status(connection, meeting, ever_issued, text) for text in texts)
 
 
 def dossiers_of(meeting: Meeting, item: str) -> list[str]:
-    """Return an item, then those under which the same draft is presented."""
-    own = meeting.items[item]
-    if plain(own.title).endswith("nghi quyet") and not own.resolution:  # it names no subject
+    """Return an item's id, followed by those of other items that present the same draft."""
+    wanted = meeting.items[item]
+    if plain(wanted.title).endswith("nghi quyet") and not wanted.resolution:  # it names no subject
         return [item]
     others = (
-        entry.id for entry in meeting.items.values() if entry is not own and same_draft(own, entry)
+        entry.id
+        for entry in meeting.items.values()
+        if entry is not wanted and same_draft(wanted, entry)
     )
     return [item, *others]
 
 
-def _choose(rows: Sequence[Row[Any]], meeting: Meeting, vote: Vote, item: str) -> list[Row[Any]]:
-    issued = [row for row in rows if row.state == State.ISSUED and row.kind in KINDS]
+def _versions_voted_on(
+    ever_issued: Sequence[_IssuedVersion], meeting: Meeting, vote: Vote, item: str
+) -> list[_IssuedVersion]:
+    """Return the newest issued draft resolutions and annexes of an item.
+
+    Versions issued after the vote opened do not count.
+    """
+    issued = [
+        version
+        for version in ever_issued
+        if version.state == State.ISSUED and version.kind in KINDS
+    ]
     if vote.opened_at is not None:
-        issued = [row for row in issued if row.issued_at <= meeting.hours.of(vote.opened_at)]
-    newest = {row.document: row for row in issued}.values()
+        issued = [
+            version for version in issued if version.issued_at <= meeting.hours.of(vote.opened_at)
+        ]
+    newest = {version.document: version for version in issued}.values()
     for dossier in dossiers_of(meeting, item):
-        own = [row for row in newest if row.item == dossier]
-        if drafts := [row for row in own if row.kind == Kind.DRAFT_RESOLUTION]:
+        in_dossier = [version for version in newest if version.item == dossier]
+        if drafts := [version for version in in_dossier if version.kind == Kind.DRAFT_RESOLUTION]:
             # One item may hold several drafts that are put to the vote one by one.
-            named = [row for row in drafts if plain(vote.title).endswith(_subject(row.title))]
-            return (named or drafts) + [row for row in own if row.kind == Kind.ANNEX]
+            named = [
+                version
+                for version in drafts
+                if plain(vote.title).endswith(_draft_subject(version.title))
+            ]
+            return (named or drafts) + [
+                version for version in in_dossier if version.kind == Kind.ANNEX
+            ]
     return []
 
 
-def _subject(title: str) -> str:
+def _draft_subject(title: str) -> str:
+    """Return a title in plain letters, without a leading "dự thảo" (draft)."""
     return plain(title).removeprefix("du thao ")
 
 
-def _is_unopened(connection: Connection, meeting: Meeting, row: Row[Any]) -> bool:
-    if row.item == item_behind_closed_doors(meeting):  # it is read on paper
+def _is_unopened(connection: Connection, meeting: Meeting, version: _IssuedVersion) -> bool:
+    """Return whether no delegate in office has opened a version."""
+    if version.item == item_behind_closed_doors(meeting):  # it is read on paper
         return False
-    opened = connection.scalars(select(openings.c.person).filter_by(version=row.id)).all()
+    opened = connection.scalars(select(openings.c.person).filter_by(version=version.id)).all()
     return not any(meeting.people[entry].mandate for entry in opened if entry in meeting.people)
 
 
 def _with_status(
-    connection: Connection, meeting: Meeting, rows: Sequence[Row[Any]], text: VoteText
+    connection: Connection, meeting: Meeting, ever_issued: Sequence[_IssuedVersion], text: VoteText
 ) -> VoteText:
-    own = {row.number: row for row in rows if row.document == text.document}
-    if (row := own.get(text.number)) is None:  # it has become a state secret
+    """Add to a vote's text whether it is withdrawn or has a newer version, and who may read it."""
+    by_number = {
+        version.number: version for version in ever_issued if version.document == text.document
+    }
+    if (version := by_number.get(text.number)) is None:  # it has become a state secret
         return replace(text, readers=())
-    later = (n for n, entry in own.items() if n > text.number and entry.state == State.ISSUED)
+    later = (n for n, entry in by_number.items() if n > text.number and entry.state == State.ISSUED)
     return replace(
         text,
         newer=max(later, default=None),
-        withdrawn=row.state == State.WITHDRAWN,
-        readers=None if row.to_all else _readers(connection, meeting, text.document),
+        withdrawn=version.state == State.WITHDRAWN,
+        readers=None if version.to_all else _readers(connection, meeting, text.document),
     )
 
 
 def _readers(connection: Connection, meeting: Meeting, document: int) -> tuple[str, ...]:
+    """Return the people who may read a restricted document: its recipients and the organizers."""
     named = set(connection.scalars(select(recipients.c.person).filter_by(document=document)))
     people = meeting.people.values()
     return tuple(

@@ -17,13 +17,13 @@ if TYPE_CHECKING:
 
 
 def is_docx(connection: Connection, digest: str) -> bool:
-    """Whether a stored file is a DOCX that is small enough to read."""
+    """Return whether a stored file is a DOCX that is small enough to read."""
     query = select(files.c.digest).filter_by(digest=digest, type="docx")
     return bool(connection.scalar(query.where(files.c.size <= FILE_LIMIT)))
 
 
 def load_docx(office: Engine, settings: Settings, digest: str) -> bytes:
-    """Return a stored file, or no bytes unless it `is_docx`."""
+    """Return the content of a stored DOCX, or empty bytes for any other or too large a file."""
     with office.connect() as connection:
         wanted = is_docx(connection, digest)
     return read_stored_file(settings, digest) if wanted else b""

@@ -17,28 +17,33 @@ class Paragraph(NamedTuple):
 
 
 def unbroken(texts: Sequence[str]) -> list[Paragraph]:
-    """Return the paragraphs of pages that have one a line; headers come last, on page 0."""
+    """Return the paragraphs of pages that have one on each line. Headers come last, on page 0."""
     pages, running = _body(texts)
     numbered = enumerate(_without_repeated_heads(pages), 1)
     return [Paragraph(number, line) for number, page in numbered for line in page] + running
 
 
 def _body(texts: Sequence[str]) -> tuple[list[list[str]], list[Paragraph]]:
+    """Return each page's lines without headers and page numbers, and the headers separately."""
     pages = [_lines(text) for text in texts]
     running = running_lines(pages)
     pages = [[line for line in page if line not in running] for page in pages]
     on_top = any(page[:1] == [str(number)] for number, page in enumerate(pages, 1))
-    bare = [_unnumbered(page, number, on_top) for number, page in enumerate(pages, 1)]
+    bare = [_without_page_number(page, number, on_top) for number, page in enumerate(pages, 1)]
     return bare, [Paragraph(0, line) for line in running]
 
 
 def _lines(page: str) -> list[str]:
+    """Return a page's lines without blank ones, rules and the label of a draft."""
     lines = (" ".join(line.split()) for line in page.splitlines() if line.strip())
     return [line for line in lines if not (DRAFT_LABEL.fullmatch(line) or RULE.fullmatch(line))]
 
 
 def running_lines(pages: Sequence[list[str]]) -> list[str]:
-    """Return the lines at the edge of every page. Of three or more, the first may go without."""
+    """Return the headers and footers: the lines at the edge of every page.
+
+    Of three or more pages, the first need not have them.
+    """
     edges = [
         {line for line in (*lines[:2], *lines[-2:]) if lines.count(line) == 1}
         for lines in (pages[1:] if pages[2:] else pages)
@@ -47,7 +52,7 @@ def running_lines(pages: Sequence[list[str]]) -> list[str]:
     return sorted(line for line in everywhere if len(line) >= SHORTEST_RUNNING)
 
 
-def _unnumbered(lines: list[str], number: int, on_top: bool) -> list[str]:
+def _without_page_number(lines: list[str], number: int, on_top: bool) -> list[str]:
     for edge, rest in ((lines[:1], lines[1:]), (lines[-1:], lines[:-1])):
         printed = PAGE_NUMBER.fullmatch("".join(edge))
         if printed and int(printed[1]) <= number:  # a higher one is a figure of a table
@@ -70,4 +75,5 @@ def _without_repeated_heads(pages: list[list[str]]) -> list[list[str]]:
 
 
 def _is_head(cells: list[str], seen: str) -> bool:
+    """Return whether these cells appear in the text `seen` so far, and end with words."""
     return any(map(str.isalpha, cells[-1])) and "\n{}\n".format("\n".join(cells)) in seen

@@ -25,6 +25,7 @@ class Place(NamedTuple):
 
     @property
     def level(self) -> int:
+        """The unit's depth: 1 for an article, 2 for a clause, 3 for a point, and 0 outside them."""
         return 3 if self.point else 2 if self.clause else 1 if self.article else 0
 
     @property
@@ -46,19 +47,22 @@ def clauses_of(paragraphs: Sequence[Paragraph]) -> list[Clause]:
     clauses: list[Clause] = []
     for page, paragraph in paragraphs:
         within = clauses[-1].place if clauses else Place()
-        place, text = _numbered(paragraph, within)
+        place, text = _split_number(paragraph, within)
         if not page:
             clauses.append(Clause(Place(), paragraph, clauses[-1].page if clauses else 1))
         elif place is not None:
             clauses.append(Clause(place, text, page))
-        elif within.level or (clauses and _goes_on(clauses[-1].text, text)):
+        elif within.level or (clauses and _continues_sentence(clauses[-1].text, text)):
             clauses[-1].text = f"{clauses[-1].text} {text}".strip()
         else:
             clauses.append(Clause(Place(), text, page))
     return clauses
 
 
-def _numbered(paragraph: str, within: Place) -> tuple[Place | None, str]:
+def _split_number(paragraph: str, within: Place) -> tuple[Place | None, str]:
+    """Return the place that a paragraph begins, or None if it begins none, and its
+    remaining text.
+    """
     if marked := ARTICLE_MARK.match(paragraph):
         return Place(marked[1]), paragraph[marked.end() :]
     if within.article and (marked := CLAUSE_MARK.match(paragraph)):
@@ -68,5 +72,5 @@ def _numbered(paragraph: str, within: Place) -> tuple[Place | None, str]:
     return Place() if _OUTSIDE.match(paragraph) else None, paragraph
 
 
-def _goes_on(before: str, text: str) -> bool:
+def _continues_sentence(before: str, text: str) -> bool:
     return text[0].islower() and not before.endswith((".", ";", ":", "!", "?"))

@@ -1,4 +1,4 @@
-"""All the text of a Word file, from the reader that drafts and resolutions use."""
+"""Extracts all text of a Word file, with the same reader as for drafts and resolutions."""
 
 from __future__ import annotations
 
@@ -38,7 +38,7 @@ class DocxText(NamedTuple):
 
 
 def read_docx_text(docx: bytes) -> DocxText | None:
-    """Return None for a file without text, or one that only LibreOffice can open."""
+    """Return a Word file's text, or None if it has none or only LibreOffice can open it."""
     try:
         text = read_with(docx, lambda package: _Reader(package).read())
     except UserError:
@@ -62,12 +62,16 @@ class _Reader:
         boxes = self._passages(self._boxes)
         letters = to_unicode([*body, *boxes, *notes, *margins])
         text = DocxText(
-            *(_lines(letters[one].text for one in part) for part in (body, boxes, notes, margins))
+            *(
+                _lines(letters[passage].text for passage in part)
+                for part in (body, boxes, notes, margins)
+            )
         )
         running = {line for line in text.margins if not _PAGE_LABEL.fullmatch(line)}
         return text._replace(margins=sorted(running))
 
     def _notes(self) -> list[Element]:
+        """Return the footnotes and endnotes that the text cites, in that order."""
         notes = {
             (f"{kind}Reference", note.get("id")): note
             for kind in ("footnote", "endnote")
@@ -77,6 +81,7 @@ class _Reader:
         return [notes[key] for key in cited if key in notes]
 
     def _passages(self, parts: list[Element]) -> list[Passage]:
+        """Return the paragraphs of some parts with their fonts, without struck text."""
         return [
             Passage(tuple(Run(text, font.name) for text, font in spans if not font.struck))
             for part in parts
@@ -84,6 +89,7 @@ class _Reader:
         ]
 
     def _spans(self, part: Element) -> Iterator[list[Span]]:
+        """Yield each paragraph's spans, and collect the text boxes and note references in it."""
         _clear_page_numbers(part)
         _mark_unread(part)
         for paragraph in find_nearest(part, "p"):
@@ -97,8 +103,11 @@ class _Reader:
 
 
 def _lines(paragraphs: Iterable[str]) -> list[str]:
+    """Split paragraphs into tidy lines, without blank ones, rules and the label of a draft."""
     lines = (
-        " ".join(line.split()) for one in paragraphs for line in clean_for_print(one).split("\n")
+        " ".join(line.split())
+        for paragraph in paragraphs
+        for line in clean_for_print(paragraph).split("\n")
     )
     return [line for line in lines if line and not _is_decoration(line)]
 
@@ -108,7 +117,10 @@ def _is_decoration(line: str) -> bool:
 
 
 def _mark_unread(part: Element) -> None:
-    """Unlike a draft's text, a comparison reads notes and text boxes, and keeps no picture."""
+    """Mark the content that cannot be read as text, such as pictures, with gaps.
+
+    Unlike a draft's text, a comparison reads notes and text boxes, so these get none.
+    """
     for run in part.iter("r"):  # a text box was marked with the part that holds it
         run[:] = [element for element in run if element.tag != "gap"]
     mark_gaps(part)
@@ -121,7 +133,10 @@ def _mark_unread(part: Element) -> None:
 
 
 def _clear_page_numbers(part: Element) -> None:
-    """Word stores the last result of a field, which changes with the layout."""
+    """Empty the page-number fields.
+
+    Word stores their last result, which changes with the layout.
+    """
     for field in part.iter("fldSimple"):
         if _PAGE_FIELD.match(field.get("instr", "")):
             field.clear()

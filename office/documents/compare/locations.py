@@ -12,8 +12,8 @@ from office.documents.compare.words import UNPRINTED, Token, Words, letters_of
 MOST_QUOTED = 60  # words of the old version
 
 
-class Place(Struct, frozen=True):
-    """One change, in numbers only. `hub/client/documents/shelf.ts` has its twin, `Change`."""
+class ChangeLocation(Struct, frozen=True):
+    """Where one change is printed. It is `Change` in `hub/client/documents/shelf.ts`."""
 
     fate: Fate
     boxes: list[tuple[int, int, int, int, int]]  # page, x, y, width, height; no width: a removal
@@ -31,7 +31,9 @@ class _Finder:
         self.start = self.end = 0
 
     def marked(self, pieces: Sequence[Piece]) -> Words:
-        """Move on to the clause that these pieces make; return the words of the marked ones."""
+        """Advance to the clause that these pieces form, and return the words of its
+        marked pieces.
+        """
         self.start = self.end = self._letters.index(_letters(pieces), self.end)
         tokens: Words = []
         for piece in pieces:
@@ -41,19 +43,21 @@ class _Finder:
         return list(dict.fromkeys(tokens))
 
     def word_before(self, offset: int) -> Token:
+        """Return the word that holds the letter before an offset."""
         return self._words[self._index(max(0, offset - 1))]
 
     def _index(self, offset: int) -> int:
+        """Return the index of the word that holds the letter at an offset."""
         return bisect_right(self._starts, offset) - 1
 
 
-def places_of(lines: Sequence[ClauseDiff], old: Words, new: Words) -> Iterator[Place]:
-    """Yield one place for each line that counts as a change."""
+def locate_changes(lines: Sequence[ClauseDiff], old: Words, new: Words) -> Iterator[ChangeLocation]:
+    """Yield the location of each clause difference that counts as a change."""
     was, now = _Finder(old), _Finder(new)
     for line in lines:
         moved = line.fate is Fate.MOVED
         gone = [] if moved else was.marked(line.before)
-        added = now.marked([(text, own or moved) for text, own in line.after])
+        added = now.marked([(text, differs or moved) for text, differs in line.after])
         if not line.counts:
             continue
         boxes = _boxes(added)
@@ -62,15 +66,16 @@ def places_of(lines: Sequence[ClauseDiff], old: Words, new: Words) -> Iterator[P
             last = now.word_before(now.start + len(kept))
             boxes = [(last.page, last.right, last.top, 0, last.bottom - last.top)]
         quoted = [(token.page, token.index) for token in gone if token.index != UNPRINTED]
-        yield Place(line.fate, boxes, quoted[:MOST_QUOTED])
+        yield ChangeLocation(line.fate, boxes, quoted[:MOST_QUOTED])
 
 
 def _letters(pieces: Sequence[Piece]) -> str:
+    """Return the text of some pieces without spaces."""
     return "".join("".join(text for text, _ in pieces).split())
 
 
 def _boxes(words: Words) -> list[tuple[int, int, int, int, int]]:
-    """Return one box for the neighbours in a line."""
+    """Return one box for each run of neighbouring words in a line."""
     runs: list[tuple[Token, Token]] = []
     for word in words:
         last = runs[-1][1] if runs else word

@@ -14,21 +14,24 @@ _AMOUNT = re.compile(r"\d+([.,]\d+)+|(?!19|20)\d{3,}")
 
 
 def repeated_heads(pages: Sequence[Words]) -> set[str]:
-    """Return the letters of the rows that top a page just as they stand on the page before."""
+    """Return the letters of repeated table heads: rows that begin a page and stand on the one
+    before.
+    """
     heads = set()
     for before, page in pairwise(filter(None, pages)):
         starts = (at for at, word in enumerate(before) if _is_copy(word, page[0]))
-        size = max((_copied(before[at : at + ROW_WORDS], page) for at in starts), default=0)
+        size = max((_count_copied(before[at : at + ROW_WORDS], page) for at in starts), default=0)
         if head := next(_whole_rows(page, size), None):
             heads.add(letters_of(head))
     return heads
 
 
 def _is_copy(first: Token, other: Token) -> bool:
+    """Return whether two words have the same text and left edge."""
     return first.text == other.text and abs(first.left - other.left) <= SLACK
 
 
-def _copied(original: Words, page: Words) -> int:
+def _count_copied(original: Words, page: Words) -> int:
     """Return how many words the page repeats. A row with an amount is data, never a head."""
     for at, (token, other) in enumerate(zip(original, page, strict=False)):
         is_unit = token.text == "1.000" and letters_of(page[at + 1 : at + 2]).startswith("đồng")
@@ -38,6 +41,9 @@ def _copied(original: Words, page: Words) -> int:
 
 
 def _whole_rows(page: Words, most: int) -> Iterator[Words]:
+    """Yield each start of a page, of up to `most` words, that forms whole table rows, longest
+    first.
+    """
     for size in range(most, 1, -1):
         head, rest = page[:size], page[size : size + ROW_WORDS]
         bottom = max(word.bottom for word in head)
@@ -48,12 +54,13 @@ def _whole_rows(page: Words, most: int) -> Iterator[Words]:
 
 
 def _starts_cell(before: Token, word: Token) -> bool:
+    """Return whether a word is far enough to the right of the one before to begin another cell."""
     gap = word.left - before.right
     return gap > ((word.bottom - word.top) // 2 if before.is_level_with(word) else 0)
 
 
 def without_heads(pages: Sequence[Words], heads: set[str]) -> list[Words]:
-    """Keep each head once. Both versions lose all other copies, wherever their pages break."""
+    """Remove all copies of each table head but the first, wherever the pages break."""
     words = [word for page in pages for word in page]
     letters = letters_of(words)
     offsets = accumulate((len(letters_of([word])) for word in words), initial=0)
@@ -69,14 +76,14 @@ def without_heads(pages: Sequence[Words], heads: set[str]) -> list[Words]:
 def with_whole_rows(old: Sequence[Words], new: Sequence[Words]) -> tuple[Words, Words]:
     """Return the words of both versions, with rows rejoined where that makes them more alike."""
     # Both may cut the same row, so neither is a sure guide to the other at first.
-    guess = _joined(new, letters_of(chain(*old)), always=True)
-    before = _joined(old, letters_of(chain(*new, guess)))
-    after = _joined(new, letters_of(before))
-    return _joined(old, letters_of(after)), after
+    guess = _join_pages(new, letters_of(chain(*old)), always=True)
+    before = _join_pages(old, letters_of(chain(*new, guess)))
+    after = _join_pages(new, letters_of(before))
+    return _join_pages(old, letters_of(after)), after
 
 
-def _joined(pages: Sequence[Words], other: str, *, always: bool = False) -> Words:
-    """Put the rest of each cut cell where the `other` version's letters have it.
+def _join_pages(pages: Sequence[Words], other: str, *, always: bool = False) -> Words:
+    """Join pages into one list of words, with each cut cell rejoined as the `other` version has it.
 
     Words only move past cells to their right, so rows or amounts that changed places still differ.
     """
@@ -95,6 +102,7 @@ def _joined(pages: Sequence[Words], other: str, *, always: bool = False) -> Word
 
 
 def _rejoined(tail: Words, top: Words, other: str) -> Words:
+    """Merge the end of one page and the top of the next, so that each cut cell is whole again."""
     done: Words = []
     while top and (at := _end_of_cell(tail, top, other)):
         done, tail = done + tail[:at], tail[at:]
@@ -117,6 +125,7 @@ def _end_of_cell(tail: Words, top: Words, other: str) -> int:
 
 
 def _may_end(tail: Words, at: int) -> bool:
+    """Return whether a cell may end before the word at this index."""
     return at == len(tail) or _starts_cell(tail[at - 1], tail[at])
 
 
@@ -137,7 +146,9 @@ def _rest_of_cell(top: Words, later_cells: Words, other: str) -> int:
 
 
 def _unknown_seams(order: Words, rival: Words, other: str) -> int:
-    """Count the joints that only this order has, and that the other version lacks."""
+    """Count the word pairs that `order` has and `rival` has not, and that the other
+    version lacks.
+    """
     shared = set(pairwise(rival))
     seams = (at for at, pair in enumerate(pairwise(order), 1) if pair not in shared)
     return sum(letters_of(order[max(0, at - 2) : at + 2]) not in other for at in seams)

@@ -27,13 +27,17 @@ if TYPE_CHECKING:
 def place_both(
     old: DocxText, old_pages: Pages, new: DocxText, new_pages: Pages
 ) -> tuple[VersionText, VersionText]:
-    """Return both versions. The files give every word, and the pages only its position."""
+    """Return the text of both versions.
+
+    The files give every word, and the pages only its position.
+    """
     was, now = ([_tokens(part) for part in text] for text in (old, new))
     break_alike(was[0], now[0])
     return _placed(was, old_pages), _placed(now, new_pages)
 
 
 def _tokens(paragraphs: list[str]) -> Words:
+    """Split paragraphs into words that have no position yet."""
     return [
         Token(word, 1, UNPRINTED, 0, 0, 0, 0, starts=not at)
         for paragraph in paragraphs
@@ -42,6 +46,7 @@ def _tokens(paragraphs: list[str]) -> Words:
 
 
 def _placed(parts: list[Words], pages: Pages) -> VersionText:
+    """Locate a file's words on its pages, and cut them into clauses. The first part is the body."""
     body, *asides = parts
     printed = _printed(pages, body)
     for words in parts:
@@ -65,26 +70,27 @@ def _locate(words: Words, printed: Words) -> Words:
     for (a, c), (b, d) in pairwise([(-1, -1), *pairs, (len(words), len(printed))]):
         # What is printed otherwise, such as an equation, takes the words between its neighbours.
         for at, other in zip(range(a + 1, b), range(c + 1, d), strict=False):
-            _move(words[at], printed[other])
+            _copy_position(words[at], printed[other])
     for at, other in pairs:
-        _move(words[at], printed[other])
+        _copy_position(words[at], printed[other])
     last = next((word for word in words if word.index != UNPRINTED), None)
     for word in words:
         if word.index != UNPRINTED:
             last = word
         elif last:
-            _move(word, last)
+            _copy_position(word, last)
             word.index, word.left = UNPRINTED, last.right
     taken = {other for _, other in pairs}
     return [word for at, word in enumerate(printed) if at not in taken]
 
 
-def _move(word: Token, to: Token) -> None:
+def _copy_position(word: Token, to: Token) -> None:
     word.page, word.index = to.page, to.index
     word.left, word.top, word.right, word.bottom = to.left, to.top, to.right, to.bottom
 
 
 def _paragraphs(words: Words) -> list[Paragraph]:
+    """Group words into paragraphs, each with the page on which it begins."""
     starts = [at for at, word in enumerate(words) if word.starts or not at]
     spans = pairwise([*starts, len(words)])
     return [Paragraph(words[start].page, text_of(words[start:end])) for start, end in spans]

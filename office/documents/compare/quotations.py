@@ -26,7 +26,7 @@ _NEXT_ORDER = re.compile(
 
 
 def quoted_positions(paragraphs: Sequence[str]) -> set[int]:
-    """Return the positions of the paragraphs that go on with a quotation opened above them."""
+    """Return the positions of the paragraphs that continue a quotation opened above them."""
     quoted: set[int] = set()
     article = 0
     for position, text in enumerate(paragraphs):
@@ -65,14 +65,17 @@ def blank_quotations(text: str) -> str:
 
 
 def _article_number(text: str) -> int:
+    """Return the number of the article that a paragraph begins, or 0."""
     return int(match[1]) if (match := _ARTICLE.match(text)) else 0
 
 
 def _balance(text: str) -> int:
+    """Return how many more quotation marks a text opens than it closes."""
     return sum(1 if mark["opening"] else -1 for mark in _MARK.finditer(text))
 
 
 def _opens(text: str) -> bool:
+    """Return whether a paragraph opens a quotation and leaves it open."""
     opening = _OPENING.search(text)
     return opening is not None and _balance(text[opening.end() - 1 :]) > 0
 
@@ -85,7 +88,9 @@ def _end(paragraphs: Sequence[str], start: int, article: int) -> int:
     numbers = {at: _article_number(paragraphs[at]) for at in range(start + 1, limit)}
     last_position = {number: at for at, number in numbers.items()}
     has_order = any(map(_NEXT_ORDER.match, paragraphs[start + 1 : limit]))
-    named = _named(" ".join(paragraphs[max(start - 1, 0) : start + 1]).partition(first)[0])
+    named = _amended_articles(
+        " ".join(paragraphs[max(start - 1, 0) : start + 1]).partition(first)[0]
+    )
     for position, number in numbers.items():
         if not closed and _NEXT_ORDER.match(paragraphs[position]):
             return position
@@ -95,7 +100,8 @@ def _end(paragraphs: Sequence[str], start: int, article: int) -> int:
         is_next = number == article + 1 and position == last_position[number]
         # Even a closing mark may be a stray one, further down in the act's own text.
         is_next &= not (has_order and str(number) in named)
-        if (is_next and not follows) if closed else (is_next or not follows):
+        ends_here = (is_next and not follows) if closed else (is_next or not follows)
+        if ends_here:
             return position
         last_quoted = number
     return limit
@@ -104,13 +110,13 @@ def _end(paragraphs: Sequence[str], start: int, article: int) -> int:
 def _unmarked_end(
     paragraphs: Sequence[str], lead_in: re.Match[str], start: int, article: int
 ) -> int:
-    """Return the position after the articles that an amendment words without enclosing them."""
+    """Return the position after the articles that an amendment quotes without quotation marks."""
     order = lead_in.string[: lead_in.start()]
-    named = _named(order)
+    named = _amended_articles(order)
     last = _label(lead_in.string[lead_in.end() :])
     if not (last or _begins_articles(paragraphs, start + 1)):
         return start + 1
-    limit, own_next = _next_order(paragraphs, start), str(article + 1)
+    limit, own_next = _next_instruction(paragraphs, start), str(article + 1)
     labels = {at: label for at in range(start + 1, limit) if (label := _label(paragraphs[at]))}
     if not (_AMENDING.search(order) or named & {last, *list(labels.values())[:1]}):
         return start + 1
@@ -135,18 +141,19 @@ def _unmarked_end(
     return limit
 
 
-def _named(order: str) -> set[str]:
-    """Return the articles that an order such as "Sửa đổi Điều 2 và Điều 5a" words anew."""
+def _amended_articles(order: str) -> set[str]:
+    """Return the articles that an instruction such as "Sửa đổi Điều 2 và Điều 5a" rewrites."""
     words = _HEADING.sub("", order, count=1) if _HEADING.match(order) else order
     return set(re.findall(r"\d+[a-zđ]?", " ".join(_NAMED.findall(words.lower()))))
 
 
 def _label(text: str) -> str:
+    """Return the label of the article that a paragraph begins, such as "5a", or ""."""
     return match[1] if (match := _HEADING.match(text)) else ""
 
 
 def _begins_articles(paragraphs: Sequence[str], position: int) -> bool:
-    """Whether an article or its chapter begins here, and no pair of marks encloses it."""
+    """Return whether an article or its chapter begins here, outside any quotation marks."""
     lines = paragraphs[position : position + 5]
     if not lines or not (_label(lines[0]) or _DIVISION.match(lines[0])):
         return False
@@ -156,8 +163,8 @@ def _begins_articles(paragraphs: Sequence[str], position: int) -> bool:
     return any(map(_label, lines)) and not any(text.endswith((".", ";")) for text in titles)
 
 
-def _next_order(paragraphs: Sequence[str], start: int) -> int:
-    """Return where the amending act evidently speaks again."""
+def _next_instruction(paragraphs: Sequence[str], start: int) -> int:
+    """Return the position at which the amending act's own text evidently resumes."""
     limit = min(start + LONGEST_UNMARKED, len(paragraphs))
     for position in range(start + 1, limit):
         text = paragraphs[position]

@@ -31,7 +31,10 @@ Pages = Sequence[StoredPage | str]
 
 
 def reflow(old: Pages, new: Pages) -> tuple[VersionText, VersionText]:
-    """Return both versions. A header or footer comes once, at the end."""
+    """Return the text of both versions without their layout.
+
+    A header or footer comes once, at the end.
+    """
     sides = [[read_page(*page) for page in enumerate(side, 1)] for side in (old, new)]
     headers = {text for side in sides for text in headers_of(side)}
     (was, was_headers), (now, now_headers) = (split_headers(side, headers) for side in sides)
@@ -42,6 +45,7 @@ def reflow(old: Pages, new: Pages) -> tuple[VersionText, VersionText]:
 
 
 def _reflowed(words: Words, headers: list[Words], glued: set[Token]) -> VersionText:
+    """Build a version's clauses from its words. A `glued` word is joined to the one before it."""
     results: list[tuple[int, list[str]]] = []
     for word in words:
         if word in glued:
@@ -56,7 +60,10 @@ def _reflowed(words: Words, headers: list[Words], glued: set[Token]) -> VersionT
 
 
 def break_alike(old: Words, new: Words) -> set[Token]:
-    """Keep only the paragraph breaks that both have; return the rests of words that were cut."""
+    """Keep only the paragraph breaks that both versions have.
+
+    Return the later pieces of cut words.
+    """
     glued: set[Token] = set()
     ends = 0, 0
     for a, b, c, d in match_words(old, new):
@@ -82,6 +89,7 @@ def match_words(old: Words, new: Words) -> Iterator[tuple[int, int, int, int]]:
 
 
 def _in_step(old: Words, new: Words, was: range, now: range) -> Iterator[tuple[int, int, int, int]]:
+    """Yield matching words from the start of two ranges, until one has no counterpart."""
     while was and now:
         if not (sizes := _same_word(old, new, was, now) or _replaced(old, new, was, now)):
             return
@@ -90,14 +98,17 @@ def _in_step(old: Words, new: Words, was: range, now: range) -> Iterator[tuple[i
 
 
 def _replaced(old: Words, new: Words, was: range, now: range) -> tuple[int, int] | None:
-    """Pair the next words where a few stand for as many others."""
+    """Return the next word's number of pieces in each version, if a few words replace as many
+    others.
+    """
     if max(len(was), len(now)) > MOST_REPLACED:
         return None
-    own, theirs = list(_sizes(old, was)), list(_sizes(new, now))
-    return (own[0], theirs[0]) if len(own) == len(theirs) else None
+    old_sizes, new_sizes = list(_sizes(old, was)), list(_sizes(new, now))
+    return (old_sizes[0], new_sizes[0]) if len(old_sizes) == len(new_sizes) else None
 
 
 def _sizes(words: Words, within: range) -> Iterator[int]:
+    """Yield each word's number of pieces: one, or more for an amount that a narrow cell has cut."""
     while within:
         amounts = (size for text, size in _mended(words, within) if _AMOUNT.fullmatch(text))
         yield (size := max(amounts, default=1))
@@ -108,11 +119,17 @@ def _same_word(old: Words, new: Words, was: range, now: range) -> tuple[int, int
     """Return in how many pieces each version has the next word, which a narrow cell may cut."""
     if old[was[0]].text == new[now[0]].text:
         return 1, 1
-    theirs = dict(_mended(new, now))
-    return next(((size, theirs[text]) for text, size in _mended(old, was) if text in theirs), None)
+    new_sizes = dict(_mended(new, now))
+    return next(
+        ((size, new_sizes[text]) for text, size in _mended(old, was) if text in new_sizes), None
+    )
 
 
 def _mended(words: Words, within: range) -> Iterator[tuple[str, int]]:
+    """Yield the first word, then each longer word that pieces on the next lines form with it.
+
+    Each comes with its number of pieces.
+    """
     text = words[within[0]].text
     yield text, 1
     for size, at in enumerate(within[1:ANCHOR], 2):
@@ -125,8 +142,8 @@ def _mended(words: Words, within: range) -> Iterator[tuple[str, int]]:
 
 def _anchors(old: list[str], new: list[str]) -> list[tuple[int, int]]:
     """Return the longest rising run of places that surely match, as patience diff does."""
-    theirs = _unique_runs(new)
-    pairs = [(at, theirs[run]) for run, at in _unique_runs(old).items() if run in theirs]
+    new_runs = _unique_runs(new)
+    pairs = [(at, new_runs[run]) for run, at in _unique_runs(old).items() if run in new_runs]
     ends: list[int] = []
     lengths = []
     for _, place in pairs:
@@ -140,6 +157,7 @@ def _anchors(old: list[str], new: list[str]) -> list[tuple[int, int]]:
 
 
 def _unique_runs(words: list[str]) -> dict[tuple[str, ...], int]:
+    """Return the position of each run of `ANCHOR` words that occurs only once."""
     runs = [tuple(words[at : at + ANCHOR]) for at in range(len(words))]
     counts = Counter(runs)
     return {run: at for at, run in enumerate(runs) if counts[run] == 1}

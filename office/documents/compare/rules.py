@@ -22,6 +22,8 @@ Pair = tuple[Clause | None, Clause | None]
 
 
 class Fate(StrEnum):
+    """What became of a clause between the old and the new version."""
+
     SAME = auto()
     RENUMBERED = auto()
     CHANGED = auto()
@@ -42,7 +44,7 @@ class ClauseDiff(Struct, frozen=True):
 
     @property
     def counts(self) -> bool:
-        """Whether a reader must look: a new number alone changes nothing."""
+        """Whether it counts as a change. A new number alone does not."""
         return self.fate not in (Fate.SAME, Fate.RENUMBERED)
 
 
@@ -56,13 +58,14 @@ def compare(old: Sequence[Clause], new: Sequence[Clause]) -> list[ClauseDiff]:
     left = {id(was) for was in moved.values()}
     seen: Counter[str] = Counter()
     return [
-        _line(moved.get(id(now), was), now, id(now) in moved, seen)
+        _diff_clause(moved.get(id(now), was), now, id(now) in moved, seen)
         for was, now in pairs
         if id(was) not in left
     ]
 
 
 def _aligned(old: Sequence[Clause], new: Sequence[Clause]) -> Iterator[Pair]:
+    """Yield the clauses in pairs, with None on the side that lacks one."""
     was, now = ([(clause.place.level, clause.text) for clause in side] for side in (old, new))
     for tag, a, b, c, d in SequenceMatcher(None, was, now, autojunk=False).get_opcodes():
         gap = old[a:b], new[c:d]
@@ -70,6 +73,7 @@ def _aligned(old: Sequence[Clause], new: Sequence[Clause]) -> Iterator[Pair]:
 
 
 def _paired(old: Sequence[Clause], new: Sequence[Clause]) -> Iterator[Pair]:
+    """Pair a stretch of differing clauses by likeness, and yield the others alone."""
     a = c = 0
     for b, d in _best_partners(old, new):
         yield from ((was, None) for was in old[a:b])
@@ -85,24 +89,27 @@ def _best_partners(old: Sequence[Clause], new: Sequence[Clause]) -> tuple[tuple[
     words = [set(clause.text.lower().split()) for clause in new]
     best: list[tuple[float, tuple[tuple[int, int], ...]]] = [(0.0, ())] * (len(new) + 1)
     for a, was in enumerate(old):
-        own, above, middle = set(was.text.lower().split()), best[:], a * len(new) // len(old)
+        old_words, above, middle = set(was.text.lower().split()), best[:], a * len(new) // len(old)
         for c in range(max(0, middle - REACH), len(new)):
             best[c + 1] = max(above[c + 1], best[c], key=lambda way: way[0])
             near = c <= middle + REACH and was.place.level == new[c].place.level
-            worth = _likeness(own, words[c], was, new[c]) if near else 0
+            worth = _likeness(old_words, words[c], was, new[c]) if near else 0
             if worth >= ALIKE and above[c][0] + worth > best[c + 1][0]:
                 best[c + 1] = above[c][0] + worth, (*above[c][1], (a, c))
     return best[-1][1]
 
 
-def _likeness(own: set[str], other: set[str], was: Clause, now: Clause) -> float:
+def _likeness(old_words: set[str], new_words: set[str], was: Clause, now: Clause) -> float:
+    """Score how alike two clauses are, by their shared words and their number."""
     if _FIGURE.fullmatch(was.text) and _FIGURE.fullmatch(now.text):
         return ALIKE  # a table's cell with another amount
-    shared = 2 * len(own & other) / (len(own) + len(other) or 1)
+    shared = 2 * len(old_words & new_words) / (len(old_words) + len(new_words) or 1)
     return shared + SAME_NUMBER * (bool(was.place.level) and was.place == now.place)
 
 
-def _line(old: Clause | None, new: Clause | None, moved: bool, seen: Counter[str]) -> ClauseDiff:
+def _diff_clause(
+    old: Clause | None, new: Clause | None, moved: bool, seen: Counter[str]
+) -> ClauseDiff:
     texts = old.text if old else "", new.text if new else ""
     digest = sha256("\n".join(texts).encode()).hexdigest()[:16]
     seen[digest] += 1
@@ -119,6 +126,7 @@ def _fate(old: Clause | None, new: Clause | None) -> Fate:
 
 
 def diff_words(old: str, new: str) -> tuple[list[Piece], list[Piece]]:
+    """Return both texts in pieces, each marked if the other text lacks it."""
     if old == new:
         return [(old, False)], [(new, False)]
     steps = _steps(old, new)
@@ -127,17 +135,20 @@ def diff_words(old: str, new: str) -> tuple[list[Piece], list[Piece]]:
 
 
 def merged_words(old: str, new: str) -> list[tuple[str, str]]:
-    """Return both in one line: stretches that are "removed", "added", or in both ("")."""
+    """Merge both texts into one list of stretches, each "removed", "added" or in both ("")."""
     results: list[tuple[str, str]] = []
     for was, now, differs in _steps(old, new):
         apart = f" {now.lstrip()}" if was and now else now
         sides = [(was, Fate.REMOVED), (apart, Fate.ADDED)] if differs else [(now, "")]
         for words, fate in sides:
-            results += [(text, fate if own else "") for text, own in _tidied([(words, differs)])]
+            results += [
+                (text, fate if marked else "") for text, marked in _tidied([(words, differs)])
+            ]
     return results
 
 
 def _steps(old: str, new: str) -> list[tuple[str, str, bool]]:
+    """Return the texts as matching stretches: the old one, the new one, and whether they differ."""
     tokens = _TOKEN.findall(old), _TOKEN.findall(new)
     was, now = ([token.strip() for token in side] for side in tokens)
     steps = SequenceMatcher(None, was, now, autojunk=len(now) > 2000).get_opcodes()
@@ -149,5 +160,7 @@ def _steps(old: str, new: str) -> list[tuple[str, str, bool]]:
 
 def _tidied(pieces: list[Piece]) -> list[Piece]:
     """Leave the space before a marked stretch unmarked, and drop what is empty."""
-    parts = (((text[: -len(text.lstrip())], False), (text.lstrip(), own)) for text, own in pieces)
+    parts = (
+        ((text[: -len(text.lstrip())], False), (text.lstrip(), marked)) for text, marked in pieces
+    )
     return [piece for both in parts for piece in both if piece[0]]

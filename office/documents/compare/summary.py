@@ -2,26 +2,27 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import TYPE_CHECKING, NamedTuple
 
 import msgspec
 from msgspec import Struct
 from sqlalchemy import select
 
 from db.engine import write
-from office.documents.compare.locations import Place, places_of
+from office.documents.compare.locations import ChangeLocation, locate_changes
 from office.documents.compare.placing import place_both
 from office.documents.compare.reflow import Pages, reflow
 from office.documents.compare.rules import ClauseDiff, compare
 from office.documents.compare.tables import version_changes
-from office.documents.tables import pages, renditions, versions
+from office.documents.tables import DocumentVersion, pages, renditions, versions
 from office.documents.word_files import load_docx
+from office.kit.database.records import fetch_first, fetch_one
 from office.kit.jobs import Job, JobKind, Retry, enqueue
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
 
-    from sqlalchemy import Connection, Engine, Row
+    from sqlalchemy import Connection, Engine
 
     from hub.settings import Settings
     from office.documents.compare.words import VersionText
@@ -39,7 +40,10 @@ class Source(NamedTuple):
 
 
 def changes_of(connection: Connection, wanted: Sequence[int]) -> dict[int, dict[str, int]]:
-    """Return `count`, first `page` and the number it is `against`, for versions that have them."""
+    """Return the stored summary of each version's changes, by its id.
+
+    It has their `count`, their first `page`, and the number of the version compared `against`.
+    """
     names = ("against", "count", "page")
     counted = select(*version_changes.c["id", *names]).where(version_changes.c.id.in_(wanted))
     rows = connection.execute(counted).mappings()
@@ -47,7 +51,9 @@ def changes_of(connection: Connection, wanted: Sequence[int]) -> dict[int, dict[
 
 
 def stored_places(office: Engine, version: int) -> object:
-    """Return the places of a version's changes. A count from before they were kept is redone."""
+    """Return the locations of a version's changes as JSON. If only an old count without locations
+    is stored, queue the comparison again and raise Retry.
+    """
     with office.connect() as connection:
         row = connection.execute(select(version_changes).filter_by(id=version)).mappings().first()
     if row is None or not row["count"]:
@@ -82,18 +88,23 @@ def lines_of(old: Pages, new: Pages) -> list[ClauseDiff]:
 
 
 def encoded_lines(old: Pages, new: Pages) -> bytes:
-    """Return `lines_of` as a child process hands it over."""
+    """Return the result of `lines_of` as JSON, for a child process to hand over."""
     return msgspec.json.encode(lines_of(old, new))
 
 
-def changes_between(old: Source, new: Source) -> list[Place]:
+def changes_between(old: Source, new: Source) -> list[ChangeLocation]:
+    """Return where the new version differs from the old one."""
     was, now, _ = _read(old, new)
     lines = compare(was.clauses, now.clauses)
-    return list(places_of(lines, was.words, now.words)) if now.words else []
+    return list(locate_changes(lines, was.words, now.words)) if now.words else []
 
 
 def _read(old: Source, new: Source) -> tuple[VersionText, VersionText, bool]:
-    """Read both alike: a Word file and a PDF of it would differ in each equation and footnote."""
+    """Return both texts, and whether they come from printed pages.
+
+    Word files are used only if both have one, because a Word file and its PDF differ in each
+    equation and footnote.
+    """
     if old.docx and new.docx:
         from office.documents.compare.docx_text import read_docx_text  # a hub need not load it
 
@@ -103,8 +114,11 @@ def _read(old: Source, new: Source) -> tuple[VersionText, VersionText, bool]:
 
 
 def _count(job: Job[CountArgs]) -> None:
+    """Compare a version with the one issued before it, and store the changes."""
     with job.office.connect() as connection:
-        new = connection.execute(select(versions).filter_by(id=job.args.version)).one()
+        new = fetch_one(
+            connection, DocumentVersion, select(versions).filter_by(id=job.args.version)
+        )
         if (old := _issued_before(connection, new)) is None:
             return
     sides = [load_source(job.office, job.settings, side.rendition) for side in (old, new)]
@@ -118,12 +132,14 @@ def _count(job: Job[CountArgs]) -> None:
         connection.execute(version_changes.insert(), row)
 
 
-def _issued_before(connection: Connection, new: Row[Any]) -> Row[Any] | None:
+def _issued_before(connection: Connection, new: DocumentVersion) -> DocumentVersion | None:
     earlier = (
         select(versions).filter_by(document=new.document).where(versions.c.number < new.number)
     )
     issued = earlier.where(versions.c.issued_at.is_not(None))
-    return connection.execute(issued.order_by(versions.c.number.desc()).limit(1)).first()
+    return fetch_first(
+        connection, DocumentVersion, issued.order_by(versions.c.number.desc()).limit(1)
+    )
 
 
 COUNT_CHANGES = JobKind("compare.counting", _count, args=CountArgs, heavy=True)

@@ -37,7 +37,7 @@ def fate_told(language: str, line: ClauseDiff) -> str:
 def stretches(
     lines: Sequence[ClauseDiff], answered: Container[str]
 ) -> list[tuple[bool, list[ClauseDiff]]]:
-    """Return the lines in runs, each with whether it can be folded away."""
+    """Group the lines into runs, each with whether it can be folded: unchanged and unanswered."""
     runs = groupby(lines, lambda line: line.fate is Fate.SAME and line.key not in answered)
     return [(folded, list(run)) for folded, run in runs]
 
@@ -49,7 +49,10 @@ def as_table(
     lines: Sequence[ClauseDiff],
     answers: Mapping[str, str],
 ) -> bytes:
-    """Return the DOCX of all that changed or was answered. For a child process."""
+    """Return a DOCX table of the clauses that changed or were answered.
+
+    Run it in a child process.
+    """
     from office.kit.export import Export, as_docx
 
     drafts = [text(language, "compare.draft", number=number) for number in numbers]
@@ -60,6 +63,7 @@ def as_table(
 
 
 def _cells(language: str, line: ClauseDiff) -> list[str | MarkedText]:
+    """Return a clause's cells: its place and fate, its old text, and its new text."""
     from office.kit.export import MarkedText
 
     places = (label(language, clause) for clause in (line.new, line.old) if clause)

@@ -13,7 +13,7 @@ version_changes = Table(
     Column("against", Integer, nullable=False),  # the number of the version issued before
     Column("count", Integer, nullable=False),
     Column("page", Integer, nullable=False),
-    Column("places", JSON(none_as_null=True)),  # of `Place`, as many as `count`
+    Column("places", JSON(none_as_null=True)),  # of `ChangeLocation`, as many as `count`
 )
 
 responses = Table(
@@ -21,7 +21,7 @@ responses = Table(
     office,
     Column("id", Integer, primary_key=True),
     Column("version", ForeignKey(versions.c.id), nullable=False),
-    Column("line", Text, nullable=False),  # `Line.key`
+    Column("line", Text, nullable=False),  # `ClauseDiff.key`
     Column("verdict", Text, nullable=False),
     Column("text", Text, nullable=False),
     UniqueConstraint("version", "line"),

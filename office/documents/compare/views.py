@@ -6,7 +6,7 @@ from functools import partial
 from typing import TYPE_CHECKING, Any
 
 from msgspec import Struct
-from sqlalchemy import Row, select
+from sqlalchemy import select
 
 from hub.catalogue import text
 from hub.errors import UserError
@@ -15,8 +15,9 @@ from office.documents.compare.rules import ClauseDiff
 from office.documents.compare.summary import compare_sources, load_source
 from office.documents.compare.table import as_table, fate_told, label, stretches
 from office.documents.compare.tables import responses
-from office.documents.tables import versions
+from office.documents.tables import VersionDetails, versions
 from office.kit.changes import change
+from office.kit.database.records import fetch_all
 from office.kit.download import download, make_file
 from office.kit.fingerprints import fingerprint_of
 from office.kit.formats import parse_id
@@ -34,19 +35,21 @@ LONGEST = 4000
 
 
 class VersionComparison(Struct, frozen=True):
-    """A version, the one it is held against, all it could be held against, and the result."""
+    """The comparison of two versions, with all earlier versions that could be chosen as the old
+    one.
+    """
 
-    new: Row[Any]
-    old: Row[Any]
-    earlier: list[Row[Any]]
+    new: VersionDetails
+    old: VersionDetails
+    earlier: list[VersionDetails]
     lines: list[ClauseDiff]
     from_pages: bool
-    answers: dict[str, tuple[str, str]]  # verdict and text, by `Line.key`
+    answers: dict[str, tuple[str, str]]  # verdict and text, by `ClauseDiff.key`
 
 
 def index(request: PageRequest, refusal: UserError | None = None) -> Response:
-    comparison, language = _compared(request), request.user.language
-    payload = {"label": partial(label, language), "fate_told": partial(fate_told, language)}
+    comparison, language = _load_comparison(request), request.user.language
+    payload = {"label": partial(label, language), "describe_fate": partial(fate_told, language)}
     form = {"verdicts": VERDICTS, "longest": LONGEST, "typed": request.form, "refusal": refusal}
     runs = stretches(comparison.lines, {*comparison.answers, request.form.get("line", "")})
     count = sum(line.counts for line in comparison.lines)
@@ -65,20 +68,21 @@ def index(request: PageRequest, refusal: UserError | None = None) -> Response:
 
 
 def respond(request: PageRequest) -> Response:
-    """Keep the response to one clause; an empty one is removed."""
-    comparison, key = _compared(request), request.form.get("line", "")
+    """Save the office's response to one clause. An empty one is removed."""
+    comparison, key = _load_comparison(request), request.form.get("line", "")
     answer = request.form.get("verdict", ""), request.form.get("text", "").strip()
     if answer[0] not in VERDICTS or all(line.key != key for line in comparison.lines):
         raise UserError("doors.form_expired")
     try:
-        _keep(request, {"version": comparison.new.id, "line": key}, answer)
+        _save_response(request, {"version": comparison.new.id, "line": key}, answer)
     except UserError as error:
         return index(request, error)
     return request.redirect(f"{_address(comparison)}#line-{key}")
 
 
 def table(request: PageRequest) -> Response:
-    comparison, language = _compared(request), request.user.language
+    """Download the comparison and the responses as a DOCX table."""
+    comparison, language = _load_comparison(request), request.user.language
     answers = {
         key: f"{text(language, f'compare.verdict_{verdict}')}: {words}"
         for key, (verdict, words) in comparison.answers.items()
@@ -90,12 +94,13 @@ def table(request: PageRequest) -> Response:
     )
 
 
-def _keep(request: PageRequest, own: dict[str, Any], answer: tuple[str, str]) -> None:
+def _save_response(request: PageRequest, key: dict[str, Any], answer: tuple[str, str]) -> None:
+    """Save or delete a response, unless a colleague has changed it since the form was shown."""
     verdict, words = answer
     if len(words) > LONGEST:
         raise UserError("compare.too_long", most=LONGEST)
     with change(request.site.office, request.acting_user, request.now) as tx:
-        existing = tx.connection.execute(select(responses).filter_by(**own)).first()
+        existing = tx.connection.execute(select(responses).filter_by(**key)).first()
         kept = (existing.verdict, existing.text) if existing else None
         if kept != answer and request.form.get("seen") != fingerprint_of(kept):
             raise UserError("compare.answered_meanwhile")
@@ -104,15 +109,18 @@ def _keep(request: PageRequest, own: dict[str, Any], answer: tuple[str, str]) ->
         elif existing:
             tx.delete(responses, existing.id)
         elif words:
-            tx.insert(responses, **own, verdict=verdict, text=words)
+            tx.insert(responses, **key, verdict=verdict, text=words)
 
 
-def _compared(request: PageRequest) -> VersionComparison:
+def _load_comparison(request: PageRequest) -> VersionComparison:
+    """Compare the version in the address with the one in `?with=`, or else the one before it."""
     allowed, wanted = findable(reader_of(request)), parse_id(request.query.get("with", ""))
     with request.site.office.connect() as connection:
         new = version_in_office(connection, request.path["version"], reader_of(request))
         before = allowed & (versions.c.document == new.document) & (versions.c.number < new.number)
-        earlier = list(connection.execute(select_versions(before).order_by(versions.c.number)))
+        earlier = fetch_all(
+            connection, VersionDetails, select_versions(before).order_by(versions.c.number)
+        )
         if not earlier:
             raise UserError("compare.first_version")
         old = next((row for row in earlier if row.number == wanted), earlier[-1])

@@ -84,6 +84,7 @@ def read_page(number: int, stored: StoredPage | str) -> list[Words]:
 
 
 def _page_number(number: int, page: list[Words]) -> Words:
+    """Return the words of the page number printed at the top or bottom of a page, if any."""
     words = [word for paragraph in page for word in paragraph]
     by_height = sorted(words, key=lambda word: word.middle)
     for edge in by_height[:1] + by_height[-1:]:
@@ -101,6 +102,7 @@ def _page_number(number: int, page: list[Words]) -> Words:
 
 
 def _is_decoration(words: Words, page: list[Words]) -> bool:
+    """Return whether a paragraph is a typed rule or the label of a draft."""
     text = text_of(words)
     if DRAFT_LABEL.fullmatch(text):
         return text != "Dự thảo" or _stands_alone(words, page)
@@ -112,6 +114,7 @@ def _in_margin(word: Token) -> bool:
 
 
 def _stands_alone(words: Words, page: list[Words]) -> bool:
+    """Return whether no other paragraph is printed beside this one."""
     others = (word for paragraph in page if paragraph is not words for word in paragraph)
     return not any(words[0].top <= word.middle <= words[-1].bottom for word in others)
 

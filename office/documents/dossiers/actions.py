@@ -1,4 +1,4 @@
-"""Submitting, approving and moving the chosen versions, all in one change."""
+"""Submits, approves and moves the chosen versions, all in one change."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ if TYPE_CHECKING:
     from starlette.responses import Response
 
     from hub.web.requests import PageRequest
-    from office.documents.dossiers.folders import Version
+    from office.documents.dossiers.folders import DossierVersion
     from office.kit.changes import Change
     from office.session.access import SessionContext
 
@@ -37,7 +37,7 @@ STEPS = {
 
 
 def act(request: PageRequest) -> Response:
-    """Do what the pressed key says. Issuing and moving ask for more first."""
+    """Run the action of the pressed button. Issuing and moving first ask for more details."""
     context, ids, back = get_session(request), chosen_ids(request), request.form.get("back")
     wanted = next((entry for entry in Act if entry == request.form.get("act")), None)
     if wanted is None or not may(context.roles, wanted):
@@ -48,9 +48,11 @@ def act(request: PageRequest) -> Response:
         return _ask_where(request, context)
 
     def work(tx: Change) -> int:
-        rows = selected_versions(tx.connection, request, context)
+        chosen = selected_versions(tx.connection, request, context)
         count = (
-            _move(tx, request, context, rows) if wanted is Act.MOVE else _advance(tx, wanted, rows)
+            _move(tx, request, context, chosen)
+            if wanted is Act.MOVE
+            else _advance(tx, wanted, chosen)
         )
         if count and wanted is Act.SUBMIT:
             _notify_approvers(tx, context, count)
@@ -63,7 +65,7 @@ def act(request: PageRequest) -> Response:
 
 
 def chosen_ids(request: PageRequest) -> list[int]:
-    """Return the ticked rows, or those that an address or a hidden field lists."""
+    """Return the ids of the ticked versions, or of those that the query or a hidden field lists."""
     listed = (request.query | request.form).get("versions", "").split(",")
     ids = sorted({*map(parse_id, (*listed, *request.form_lists.get("row", ())))} - {0})
     if not ids:
@@ -75,23 +77,29 @@ def chosen_ids(request: PageRequest) -> list[int]:
 
 def selected_versions(
     connection: Connection, request: PageRequest, context: SessionContext
-) -> list[Version]:
+) -> list[DossierVersion]:
     return versions_where(
         connection, in_session(request, context) & versions.c.id.in_(chosen_ids(request))
     )
 
 
-def _advance(tx: Change, wanted: Act, rows: list[Version]) -> int:
-    """Take the versions that are at the right step; a colleague may have moved the others on."""
-    ways = {row.id: STEPS.get((wanted, version_status(row)), ()) for row in rows}
-    for version, states in ways.items():
+def _advance(tx: Change, wanted: Act, chosen: list[DossierVersion]) -> int:
+    """Submit or approve the versions, and return how many.
+
+    Those that a colleague has already moved on are skipped.
+    """
+    steps = {version.id: STEPS.get((wanted, version_status(version)), ()) for version in chosen}
+    for id, states in steps.items():
         for state in states:
-            move(tx, version, state)
-    return sum(map(bool, ways.values()))
+            move(tx, id, state)
+    return sum(map(bool, steps.values()))
 
 
 def _notify_approvers(tx: Change, context: SessionContext, count: int) -> None:
-    """The chair has no "Việc hôm nay" to see it on."""
+    """Notify the approvers of submitted versions.
+
+    The chair has no "Việc hôm nay" that shows them.
+    """
     link = f"{paths.list_path(context.number)}?view=submitted"
     for person in context.meeting.people:
         if person != tx.by.actor and may(context.meeting.roles_of(person), Act.APPROVE):
@@ -99,17 +107,21 @@ def _notify_approvers(tx: Change, context: SessionContext, count: int) -> None:
 
 
 def _ask_where(request: PageRequest, context: SessionContext) -> Response:
+    """Show the form that asks for the item to move the chosen versions to."""
     with request.site.office.connect() as connection:
         places = places_in(request.user.language, folders_of(connection, request, context))
-        rows = selected_versions(connection, request, context)
-    return render_page(request, "move", context.roles, held=context, places=places, rows=rows)
+        chosen = selected_versions(connection, request, context)
+    return render_page(request, "move", context.roles, held=context, places=places, rows=chosen)
 
 
-def _move(tx: Change, request: PageRequest, context: SessionContext, rows: list[Version]) -> int:
+def _move(
+    tx: Change, request: PageRequest, context: SessionContext, chosen: list[DossierVersion]
+) -> int:
+    """File the versions' documents under the item in the form, and return their number."""
     if request.form["item"] not in places_in(
         request.user.language, folders_of(tx.connection, request, context)
     ):
         raise UserError("unknown_item")
-    for row in rows:
-        tx.update(documents, row.document, item=paths.item_in(request.form["item"]))
-    return len(rows)
+    for version in chosen:
+        tx.update(documents, version.document, item=paths.item_in(request.form["item"]))
+    return len(chosen)

@@ -1,4 +1,4 @@
-"""Whom a version was issued to, and which of them have opened it."""
+"""Finds whom a version was issued to, and which of them have opened it."""
 
 from __future__ import annotations
 
@@ -17,10 +17,12 @@ if TYPE_CHECKING:
 
     from hub.meeting.people import Group, Person
     from hub.meeting.state.meeting import Meeting
-    from office.documents.dossiers.folders import Folder, Version
+    from office.documents.dossiers.folders import DossierVersion, Folder
 
 
 class Reach(NamedTuple):
+    """How many of the people to whom a version was issued have opened it."""
+
     opened: int
     people: int
 
@@ -29,13 +31,15 @@ class Reach(NamedTuple):
         return self.people - self.opened
 
 
-def audience_of(connection: Connection, meeting: Meeting, row: Version) -> list[Person]:
+def audience_of(connection: Connection, meeting: Meeting, version: DossierVersion) -> list[Person]:
     """Return who should open a version: the delegates in office, or those who were named."""
-    named = set() if row.to_all else recipients_by_document(connection, [row])[row.document]
+    named = (
+        set() if version.to_all else recipients_by_document(connection, [version])[version.document]
+    )
     return [
         person
         for person in meeting.people.values()
-        if (person.mandate if row.to_all else person.id in named)
+        if (person.mandate if version.to_all else person.id in named)
     ]
 
 
@@ -43,29 +47,34 @@ def openers_of(connection: Connection, version: int) -> set[str]:
     return set(connection.scalars(select(openings.c.person).filter_by(version=version)))
 
 
-def reach_of(connection: Connection, meeting: Meeting, rows: Sequence[Version]) -> dict[int, Reach]:
-    """Count for many versions at once; every page of the office does so for "Việc hôm nay"."""
+def reach_of(
+    connection: Connection, meeting: Meeting, versions: Sequence[DossierVersion]
+) -> dict[int, Reach]:
+    """Count the readers and openers of many versions at once.
+
+    Every page of the office asks this for "Việc hôm nay".
+    """
     delegates = [person.id for person in meeting.people.values() if person.mandate]
-    for_all = [row.id for row in rows if row.to_all]
+    for_all = [version.id for version in versions if version.to_all]
     counted = select(openings.c.version, func.count()).group_by(openings.c.version)
     query = counted.where(openings.c.version.in_(for_all), openings.c.person.in_(delegates))
     opened: dict[int, int] = dict(connection.execute(query).all())
     reach = {id: Reach(opened.get(id, 0), len(delegates)) for id in for_all}
-    for row in rows:
-        if not row.to_all:
-            people = {person.id for person in audience_of(connection, meeting, row)}
-            reach[row.id] = Reach(len(people & openers_of(connection, row.id)), len(people))
+    for version in versions:
+        if not version.to_all:
+            people = {person.id for person in audience_of(connection, meeting, version)}
+            reach[version.id] = Reach(len(people & openers_of(connection, version.id)), len(people))
     return reach
 
 
-def before_votes(meeting: Meeting, folders: Iterable[Folder]) -> list[Version]:
-    """Return what delegates have yet to vote on: the first issued paper of each such item."""
+def before_votes(meeting: Meeting, folders: Iterable[Folder]) -> list[DossierVersion]:
+    """Return the first issued version of each item on which the delegates have yet to vote."""
     firsts = (
         next((paper.issued for paper in folder.papers if paper.issued), None)
         for folder in folders
         if folder.papers and awaits_vote(meeting, folder)
     )
-    return [row for row in firsts if row]
+    return [version for version in firsts if version]
 
 
 def by_group(meeting: Meeting, people: Iterable[Person]) -> list[tuple[Group | None, list[Person]]]:
@@ -75,4 +84,4 @@ def by_group(meeting: Meeting, people: Iterable[Person]) -> list[tuple[Group | N
     }
     for person in sorted(people, key=lambda entry: sort_key(entry.name)):
         members[meeting.groups.get(person.group or "")].append(person)
-    return [(group, own) for group, own in members.items() if own]
+    return [(group, in_group) for group, in_group in members.items() if in_group]

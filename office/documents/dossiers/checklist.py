@@ -1,4 +1,4 @@
-"""The documents on a session's checklist."""
+"""Adds the state of the documents to a session's checklist."""
 
 from collections.abc import Iterator
 from functools import partial
@@ -14,6 +14,7 @@ from office.session.access import SessionContext
 
 
 def checklist(request: PageRequest, context: SessionContext) -> Iterator[ChecklistItem]:
+    """Yield one line for organizers, which counts the issued, waiting and missing documents."""
     t = partial(text, request.user.language)
     if not context.roles & KEEPERS:
         return

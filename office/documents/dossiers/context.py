@@ -1,4 +1,4 @@
-"""What every template of the dossiers has at hand."""
+"""Renders the dossiers' templates with the values that they all use."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ if TYPE_CHECKING:
 
     from hub.meeting.people import Role
     from hub.web.requests import PageRequest
-    from office.documents.dossiers.folders import Folder, Paper, Version
+    from office.documents.dossiers.folders import DossierVersion, FiledDocument, Folder
 
 
 def render_page(
@@ -29,7 +29,7 @@ def render_page(
 ) -> Response:
     """Answer with a template of this slice."""
     language = request.user.language
-    at_hand = {
+    shared = {
         "paths": paths,
         "keeps": bool(roles & KEEPERS),
         "approves": bool(roles & APPROVERS),
@@ -37,9 +37,9 @@ def render_page(
         "name_of": partial(name_of, language),
         "remarks_of": partial(_remarks, language),
         "when": format_timestamp,
-        "told": _result_message(request),
+        "result_message": _result_message(request),
     }
-    return render(request, f"dossiers/{name}.html", **at_hand | values)
+    return render(request, f"dossiers/{name}.html", **shared | values)
 
 
 def name_of(language: str, folder: Folder) -> str:
@@ -52,7 +52,10 @@ def name_of(language: str, folder: Folder) -> str:
 
 
 def places_in(language: str, folders: Iterable[Folder], own: str = "") -> dict[str, str]:
-    """Return the folders that a document can be moved to, and its `own`, as a form offers them."""
+    """Return the choices of folder to move a document to.
+
+    `own` is its folder now, which is always offered.
+    """
     return {
         folder.id or paths.GENERAL: (f"{folder.number}. " if folder.number else "")
         + shorten(name_of(language, folder), 110, placeholder=" …")
@@ -61,24 +64,27 @@ def places_in(language: str, folders: Iterable[Folder], own: str = "") -> dict[s
     }
 
 
-def next_step_context(roles: frozenset[Role], papers: Collection[Paper]) -> dict[str, object]:
-    """Return the values of the strip that offers the next step for some documents."""
-    standings = {paper.latest.id: paper.standing for paper in papers}
-    unsent = [id for id, its in standings.items() if its in UNSENT]
+def next_step_context(
+    roles: frozenset[Role], papers: Collection[FiledDocument]
+) -> dict[str, object]:
+    """Return the template values for the bar that offers these documents' next step."""
+    statuses = {paper.latest.id: paper.standing for paper in papers}
+    unsent = [id for id, status in statuses.items() if status in UNSENT]
     return {
-        "step": next_act(roles, standings),
+        "step": next_act(roles, statuses),
         "unsent": unsent if may(roles, Act.ISSUE) else [],
         "partial": partly_sent(papers) if may(roles, Act.ISSUE) else [],
-        "submitted": list(standings.values()).count(VersionStatus.SUBMITTED),
+        "submitted": list(statuses.values()).count(VersionStatus.SUBMITTED),
     }
 
 
-def _remarks(language: str, version: Version) -> list[str]:
+def _remarks(language: str, version: DossierVersion) -> list[str]:
+    """Return a version's remarks in the user's language."""
     return [text(language, remark["key"], **remark.get("values", {})) for remark in version.remarks]
 
 
 def _result_message(request: PageRequest) -> str:
-    """Return what the act that led here has done, as `paths.after` says it."""
+    """Return the message about the last action, from the query that `paths.after` wrote."""
     key = f"dossiers.did_{request.query.get('did', '')}"
     count, left = (request.query.get(name, "0")[:5] for name in ("count", "left"))
     if key not in catalogue(request.user.language) or not (count + left).isdecimal():

@@ -1,4 +1,4 @@
-"""The dossier of an item. A question about one of its documents stands over it."""
+"""Shows the dossier of an item, also behind a dialog about one of its documents."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from office.documents.dossiers.context import next_step_context, render_page
 from office.documents.dossiers.folders import folder_of, in_session, papers_where
 from office.documents.dossiers.history import document_history
 from office.documents.dossiers.paths import item_in
-from office.documents.dossiers.timeline import life_of
+from office.documents.dossiers.timeline import timeline_of
 from office.documents.tables import documents, renditions, versions
 from office.kit.formats import parse_id
 from office.session.access import get_session
@@ -25,7 +25,7 @@ if TYPE_CHECKING:
     from starlette.responses import Response
 
     from hub.web.requests import PageRequest
-    from office.documents.dossiers.folders import Paper, Version
+    from office.documents.dossiers.folders import DossierVersion, FiledDocument
     from office.session.access import SessionContext
 
 
@@ -39,18 +39,21 @@ def show_dossier(
     """Answer with a dossier, or with a template that extends it."""
     with request.site.office.connect() as connection:
         folder = folder_of(connection, request, context, item)
-        rows = [row for paper in folder.papers for row in paper.versions]
-        sent = [row for row in rows if row.issued_at]
+        rows = [version for paper in folder.papers for version in paper.versions]
+        sent = [version for version in rows if version.issued_at]
         values = {
             "folder": folder,
             "reach": reach_of(connection, context.meeting, sent),
-            "changes": changes_of(connection, [row.id for row in rows]),
+            "changes": changes_of(connection, [version.id for version in rows]),
             "story": document_history(connection, folder.papers),
             "kept": _count_stored(connection, context.number, item)
             if folder.withheld == "paper"
             else 0,
         }
-    about = {"life": life_of(context.meeting, folder), "names": accounts.names(request.site.auth)}
+    about = {
+        "life": timeline_of(context.meeting, folder),
+        "names": accounts.names(request.site.auth),
+    }
     step = next_step_context(context.roles, folder.papers)
     return render_page(
         request, name, context.roles, held=context, **values, **about, **step, **more
@@ -59,23 +62,30 @@ def show_dossier(
 
 def get_version(
     connection: Connection, request: PageRequest, context: SessionContext
-) -> tuple[Paper, Version]:
-    """Return the version in the address, with its document."""
+) -> tuple[FiledDocument, DossierVersion]:
+    """Return the version in the address with its document, or raise NotFound."""
     wanted = parse_id(request.path["version"])
-    its = select(versions.c.document).filter_by(id=wanted).correlate(None).scalar_subquery()
-    for paper in papers_where(connection, in_session(request, context) & (documents.c.id == its)):
-        for row in paper.versions:
-            if row.id == wanted:
-                return paper, row
+    document = select(versions.c.document).filter_by(id=wanted).correlate(None).scalar_subquery()
+    for paper in papers_where(
+        connection, in_session(request, context) & (documents.c.id == document)
+    ):
+        for version in paper.versions:
+            if version.id == wanted:
+                return paper, version
     raise NotFound
 
 
 def select_unerased(session: int, item: str) -> Select[Any]:
     """Select an item's documents that still have content, though nobody may see them."""
-    own = documents.c.session == session, documents.c.item == item, renditions.c.state != "erased"
-    return select(documents.c.id).select_from(SHELF).where(*own).distinct()
+    conditions = (
+        documents.c.session == session,
+        documents.c.item == item,
+        renditions.c.state != "erased",
+    )
+    return select(documents.c.id).select_from(SHELF).where(*conditions).distinct()
 
 
 def _count_stored(connection: Connection, session: int, item: str) -> int:
+    """Count an item's documents that are not erased."""
     counted = select(func.count()).select_from(select_unerased(session, item).subquery())
     return connection.scalar(counted) or 0

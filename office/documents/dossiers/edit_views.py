@@ -1,18 +1,17 @@
-"""Correcting the facts of a document, and the item that it is filed under."""
+"""Edits the facts of a document, and the item that it is filed under."""
 
 from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
-
-from sqlalchemy import select
 
 from office.documents.dossiers import paths
 from office.documents.dossiers.context import places_in, render_page
 from office.documents.dossiers.dossier import get_version
 from office.documents.dossiers.folders import folders_of
 from office.documents.rules import Kind
-from office.documents.tables import documents
+from office.documents.tables import Document, documents
 from office.kit.acts import run_idempotent
+from office.kit.database.records import get_or_404
 from office.kit.forms import ChoiceField, DateField, Form, Invalid, TextField
 from office.session.access import get_session
 
@@ -23,7 +22,7 @@ if TYPE_CHECKING:
     from starlette.responses import Response
 
     from hub.web.requests import PageRequest
-    from office.documents.dossiers.folders import Version
+    from office.documents.dossiers.folders import DossierVersion
     from office.kit.changes import Change
     from office.session.access import SessionContext
 
@@ -31,7 +30,7 @@ KINDS = {kind.value: f"documents.kind_{kind}" for kind in Kind}
 
 
 class ItemField(TextField):
-    """A choice among a session's folders, whose names are no words of the catalogue."""
+    """A choice among a session's folders, whose names are not catalogue keys."""
 
     control = "select"
     choices: Mapping[str, str] = {}
@@ -56,21 +55,21 @@ class FactsForm(Form):
 def index(request: PageRequest) -> Response:
     context = get_session(request)
     with request.site.office.connect() as connection:
-        row, form = _form(connection, request, context)
+        version, form = _form(connection, request, context)
     if request.form:
         form.accepted()
-    return render_page(request, "edit", context.roles, held=context, version=row, form=form)
+    return render_page(request, "edit", context.roles, held=context, version=version, form=form)
 
 
 def save(request: PageRequest) -> Response:
     context = get_session(request)
 
     def work(tx: Change) -> str | None:
-        row, form = _form(tx.connection, request, context)
+        version, form = _form(tx.connection, request, context)
         if not form.accepted():
             return None
         item = paths.item_in(form.data["item"])
-        tx.update(documents, row.document, **form.data | {"item": item})
+        tx.update(documents, version.document, **form.data | {"item": item})
         return paths.item_path(context.number, item)
 
     # Leaving a field should not wait for the write lock.
@@ -80,10 +79,11 @@ def save(request: PageRequest) -> Response:
 
 def _form(
     connection: Connection, request: PageRequest, context: SessionContext
-) -> tuple[Version, FactsForm]:
-    _, row = get_version(connection, request, context)
-    stored = connection.execute(select(documents).filter_by(id=row.document)).mappings().one()
-    language, place = request.user.language, {"item": row.item or paths.GENERAL}
+) -> tuple[DossierVersion, FactsForm]:
+    """Return the version in the address, and the form for its document."""
+    _, version = get_version(connection, request, context)
+    stored = get_or_404(connection, Document, version.document).as_dict()
+    language, place = request.user.language, {"item": version.item or paths.GENERAL}
     form = FactsForm(language, request.form or None, {**stored, **place})
-    form.item.choices = places_in(language, folders_of(connection, request, context), row.item)
-    return row, form
+    form.item.choices = places_in(language, folders_of(connection, request, context), version.item)
+    return version, form

@@ -1,4 +1,4 @@
-"""A session's documents as the office files them: one folder an agenda item."""
+"""Loads a session's documents as the office files them, in one folder for each agenda item."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Any
 
 from msgspec import Struct
 from msgspec.structs import replace
-from sqlalchemy import Row, Select, func, select
+from sqlalchemy import Select, func, select
 
 from hub.errors import NotFound
 from hub.meeting.agenda.agenda_tree import headings
@@ -30,8 +30,16 @@ from office.documents.dossiers.rules import (
 )
 from office.documents.dossiers.tables import returns
 from office.documents.rules import Kind, State
-from office.documents.tables import documents, paper_items, recipients, renditions, versions
+from office.documents.tables import (
+    VersionDetails,
+    documents,
+    paper_items,
+    recipients,
+    renditions,
+    versions,
+)
 from office.kit.council.cached_sql import cached_sql
+from office.kit.database.records import fetch_all
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterable
@@ -41,25 +49,30 @@ if TYPE_CHECKING:
     from hub.web.requests import PageRequest
     from office.session.access import SessionContext
 
-Version = Row[Any]
 _RETURNS = select(returns.c.reason).where(returns.c.version == versions.c.id)
 RETURNED = _RETURNS.order_by(returns.c.id.desc()).limit(1).scalar_subquery().label("returned")
 
 
-class Paper(Struct, frozen=True):
+class DossierVersion(VersionDetails, frozen=True):
+    """A version in a dossier. `returned` is the reason for its last return to its author."""
+
+    returned: str | None
+
+
+class FiledDocument(Struct, frozen=True):
     """A document with the versions that the visitor may see, the newest last."""
 
-    versions: list[Version]
+    versions: list[DossierVersion]
     # Only a paper in a `Folder` has these two.
     for_voters: bool = False  # every delegate still needs it
     left_out: int = 0  # how many of them it is not addressed to
 
     @property
-    def latest(self) -> Version:
+    def latest(self) -> DossierVersion:
         return self.versions[-1]
 
     @property
-    def issued(self) -> Version | None:
+    def issued(self) -> DossierVersion | None:
         """The version that its readers have."""
         return next(
             (version for version in reversed(self.versions) if version.state == State.ISSUED), None
@@ -67,12 +80,14 @@ class Paper(Struct, frozen=True):
 
     @property
     def standing(self) -> VersionStatus:
+        """The newest version's status, or PARTIAL if delegates who need it were left out."""
         status = version_status(self.latest)
         is_out = self.issued and status in (VersionStatus.ISSUED, VersionStatus.WITHDRAWN)
         return VersionStatus.PARTIAL if is_out and self.left_out else status
 
     @property
     def is_living(self) -> bool:
+        """Whether it has an issued version, or its newest one is not withdrawn."""
         return bool(self.issued) or self.latest.state != State.WITHDRAWN
 
     @property
@@ -87,7 +102,7 @@ class Folder(Struct, frozen=True, kw_only=True):
     id: str
     item: Item | None
     number: int  # on the agenda, or 0
-    papers: list[Paper]
+    papers: list[FiledDocument]
     withheld: str  # "paper" for a state secret, "closed" during a closed sitting on it
     missing: Kind | None
 
@@ -97,24 +112,25 @@ class Folder(Struct, frozen=True, kw_only=True):
         return bool(self.id) and not self.number
 
 
-def version_status(version: Version) -> VersionStatus:
+def version_status(version: DossierVersion) -> VersionStatus:
     return compute_status(version.state, version.rendition_state, returned=bool(version.returned))
 
 
 @cached_sql
-def _versions(condition: ColumnElement[bool]) -> Select[Any]:
+def _select_dossier_versions(condition: ColumnElement[bool]) -> Select[Any]:
     query = select_versions(condition).order_by(versions.c.document, versions.c.number)
     kept = (column for column in query.selected_columns if column is not renditions.c.outline)
     return query.with_only_columns(*kept, RETURNED)
 
 
-def versions_where(connection: Connection, condition: ColumnElement[bool]) -> list[Version]:
-    """Return versions as `shelved` does, with their remarks and without their long outlines."""
-    return list(connection.execute(_versions(condition)))
+def versions_where(connection: Connection, condition: ColumnElement[bool]) -> list[DossierVersion]:
+    """Return the versions that meet a condition on `SHELF`, ordered by document and number."""
+    return fetch_all(connection, DossierVersion, _select_dossier_versions(condition))
 
 
 @cached_sql
 def _newest_states(condition: ColumnElement[bool]) -> Select[*tuple[Any, ...]]:
+    """Select item, states and reason for return of each document's newest matching version."""
     newest = select(func.max(versions.c.id)).select_from(SHELF).where(condition)
     ids = newest.group_by(versions.c.document).correlate(None)
     facts = documents.c.item, versions.c.state, renditions.c.state
@@ -124,22 +140,24 @@ def _newest_states(condition: ColumnElement[bool]) -> Select[*tuple[Any, ...]]:
 def count_by_status(
     connection: Connection, condition: ColumnElement[bool]
 ) -> Counter[tuple[str, VersionStatus]]:
-    """Count documents by item and standing without loading them, for every page shows the sum."""
+    """Count documents by item and status. It loads none, because every page shows the sum."""
     return Counter(
         (item, compute_status(state, rendition, returned=bool(returned)))
         for item, state, rendition, returned in connection.execute(_newest_states(condition))
     )
 
 
-def papers_where(connection: Connection, condition: ColumnElement[bool]) -> list[Paper]:
-    """Return documents in the order of a dossier."""
-    rows = groupby(versions_where(connection, condition), lambda row: row.document)
-    papers = [Paper([*own]) for _, own in rows]
-    return sorted(papers, key=lambda paper: list(Kind).index(paper.latest.kind))
+def papers_where(connection: Connection, condition: ColumnElement[bool]) -> list[FiledDocument]:
+    """Return the documents with their matching versions, ordered by kind as in a dossier."""
+    by_document = groupby(versions_where(connection, condition), lambda row: row.document)
+    papers = [FiledDocument([*group]) for _, group in by_document]
+    return sorted(papers, key=lambda paper: list(Kind).index(Kind(paper.latest.kind)))
 
 
-def recipients_by_document(connection: Connection, rows: Iterable[Version]) -> dict[int, set[str]]:
-    """Return the recipients by document; nobody for one that is for all."""
+def recipients_by_document(
+    connection: Connection, rows: Iterable[VersionDetails]
+) -> dict[int, set[str]]:
+    """Return the recipients of each version's document. One that is for everybody has none."""
     named: dict[int, set[str]] = defaultdict(set)
     if restricted := [row.document for row in rows if not row.to_all]:
         listed = select(*recipients.c["document", "person"])
@@ -157,7 +175,7 @@ def voters_left_out(meeting: Meeting, named: Collection[str]) -> int:
 
 
 def in_session(request: PageRequest, context: SessionContext) -> ColumnElement[bool]:
-    """Return the condition that a version is of this session, and the visitor's to see."""
+    """Return the condition that a version belongs to this session and the user may see it."""
     return _in_session(reader_of(request), context.number)
 
 
@@ -169,7 +187,7 @@ def _in_session(reader: Reader, session: int) -> ColumnElement[bool]:
 def folders_of(
     connection: Connection, request: PageRequest, context: SessionContext
 ) -> list[Folder]:
-    """Return the general folder, the agenda's, and then those whose item has left it."""
+    """Return a session's folders: the general one, the agenda's, then those of dropped items."""
     meeting, reader, filed = context.meeting, reader_of(request), defaultdict(list)
     papers = papers_where(connection, in_session(request, context))
     named = recipients_by_document(connection, (paper.latest for paper in papers))
@@ -181,7 +199,7 @@ def folders_of(
     withheld |= dict.fromkeys(secret, "paper")
     numbers = numbers_of(meeting)
     # Whoever can't see drafts would be told that they are missing.
-    judged = numbers.keys() - withheld.keys() if context.roles & KEEPERS else set()
+    checked_for_missing = numbers.keys() - withheld.keys() if context.roles & KEEPERS else set()
     folders = (
         Folder(
             id=id,
@@ -189,7 +207,7 @@ def folders_of(
             number=numbers.get(id, 0),
             papers=filed[id],
             withheld=withheld.get(id, ""),
-            missing=_missing(meeting, id, filed[id]) if id in judged else None,
+            missing=_missing_kind(meeting, id, filed[id]) if id in checked_for_missing else None,
         )
         for id in dict.fromkeys(["", *numbers, *sorted({*filed, *withheld})])
     )
@@ -202,14 +220,15 @@ def _with_voters(meeting: Meeting, folder: Folder, named: dict[int, set[str]]) -
         return folder
     item, voted_on = folder.item, is_voted_on(meeting, folder)
     is_heard = item is not None and item.stage is ItemStage.FINISHED
-    if is_decided(meeting, folder) if voted_on else is_heard:
+    is_dealt_with = is_decided(meeting, folder) if voted_on else is_heard
+    if is_dealt_with:
         return folder
 
-    def marked(paper: Paper) -> Paper:
-        row = paper.latest
-        if not is_for_voters(row.kind, item.kind if item else None, voted_on=voted_on):
+    def marked(paper: FiledDocument) -> FiledDocument:
+        latest = paper.latest
+        if not is_for_voters(latest.kind, item.kind if item else None, voted_on=voted_on):
             return paper
-        left_out = 0 if row.to_all else voters_left_out(meeting, named[row.document])
+        left_out = 0 if latest.to_all else voters_left_out(meeting, named[latest.document])
         return replace(paper, for_voters=True, left_out=left_out)
 
     return replace(folder, papers=[marked(paper) for paper in folder.papers])
@@ -218,24 +237,25 @@ def _with_voters(meeting: Meeting, folder: Folder, named: dict[int, set[str]]) -
 def folder_of(
     connection: Connection, request: PageRequest, context: SessionContext, item: str
 ) -> Folder:
+    """Return the folder of an item, or raise NotFound."""
     for folder in folders_of(connection, request, context):
         if folder.id == item:
             return folder
     raise NotFound
 
 
-def papers_in(folders: Iterable[Folder]) -> list[Paper]:
+def papers_in(folders: Iterable[Folder]) -> list[FiledDocument]:
     return [paper for folder in folders for paper in folder.papers]
 
 
-def partly_sent(papers: Iterable[Paper]) -> list[int]:
+def partly_sent(papers: Iterable[FiledDocument]) -> list[int]:
     """Return the issued versions that wait for more recipients."""
     partial = (paper for paper in papers if paper.standing is VersionStatus.PARTIAL)
     return [paper.issued.id for paper in partial if paper.issued]
 
 
 def numbers_of(meeting: Meeting) -> dict[str, int]:
-    """Return the items on the agenda; one that was dropped keeps its number to itself."""
+    """Return each agenda item's number. A dropped item is left out, and leaves a gap."""
     numbered = enumerate(meeting.agenda, 1)
     return {id: at for at, id in numbered if meeting.items[id].stage is not ItemStage.DROPPED}
 
@@ -252,7 +272,7 @@ def voting_item(meeting: Meeting, item: str) -> str:
 
 
 def is_decided(meeting: Meeting, folder: Folder) -> bool:
-    """Say whether the council has voted on what a folder holds.
+    """Return whether the council has voted on what a folder holds.
 
     A ballot on persons does not decide the draft resolution that is to confirm its result.
     """
@@ -262,9 +282,13 @@ def is_decided(meeting: Meeting, folder: Folder) -> bool:
     elects = any(election.item == item for election in meeting.elections.values())
     if not (_has_draft(folder) and (elects or balloted)):
         return item in progress(meeting).decided or draft_decided(meeting, item)
-    own = [each for each in confirmations(meeting) if meeting.elections[each.election].item == item]
-    if own:
-        return all(each.vote for each in own)
+    confirming = [
+        confirmation
+        for confirmation in confirmations(meeting)
+        if meeting.elections[confirmation.election].item == item
+    ]
+    if confirming:
+        return all(confirmation.vote for confirmation in confirming)
     later = takewhile(lambda vote: not (vote.sheet and vote.item == item), reversed(declared))
     return balloted and any(vote.result and item in drafts(meeting, vote) for vote in later)
 
@@ -274,18 +298,19 @@ def _has_draft(folder: Folder) -> bool:
 
 
 def is_voted_on(meeting: Meeting, folder: Folder) -> bool:
-    """Say whether the programme, or a draft in the folder, calls for a vote."""
-    course = progress(meeting)
-    planned = folder.id in course.purposes or folder.id in course.voted_under
+    """Return whether the programme, or a draft in the folder, calls for a vote."""
+    agenda_progress = progress(meeting)
+    planned = folder.id in agenda_progress.purposes or folder.id in agenda_progress.voted_under
     return bool(folder.number) and (_has_draft(folder) or planned)
 
 
 def awaits_vote(meeting: Meeting, folder: Folder) -> bool:
-    sits = meeting.session.stage is not Stage.CLOSED
-    return sits and is_voted_on(meeting, folder) and not is_decided(meeting, folder)
+    is_open = meeting.session.stage is not Stage.CLOSED
+    return is_open and is_voted_on(meeting, folder) and not is_decided(meeting, folder)
 
 
-def _missing(meeting: Meeting, item: str, papers: list[Paper]) -> Kind | None:
+def _missing_kind(meeting: Meeting, item: str, papers: list[FiledDocument]) -> Kind | None:
+    """Return the kind of paper that an item needs and lacks, if any."""
     if item in headings(meeting.items):
         return None
     kind = meeting.items[item].kind

@@ -1,4 +1,4 @@
-"""What happened to some documents, read from the log: who took which step, and when."""
+"""Reads from the change log what happened to some documents: who took which step, and when."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ if TYPE_CHECKING:
 
     from sqlalchemy import Connection
 
-    from office.documents.dossiers.folders import Paper, Version
+    from office.documents.dossiers.folders import DossierVersion, FiledDocument
     from office.kit.changes import Revision
 
 FACTS = ("kind", "number", "day", "title", "body")
@@ -25,85 +25,101 @@ SETTINGS = {"item": "moved", "offline": "offline"}
 
 
 class DocumentEvent(NamedTuple):
-    """What one change did to one version, or to its document; `verbs` end keys of the words."""
+    """What one change did to a version or its document. Each verb is the end of a catalogue key."""
 
     change: int
     at: int
     actor: str
-    version: Version
+    version: DossierVersion
     verbs: list[str]
     reason: str = ""
     edits: tuple[tuple[str, object, object], ...] = ()  # a fact, before and after
 
 
-def document_history(connection: Connection, papers: Iterable[Paper]) -> list[DocumentEvent]:
-    """Return the deeds, the latest first."""
-    deeds: list[DocumentEvent] = []
+def document_history(
+    connection: Connection, papers: Iterable[FiledDocument]
+) -> list[DocumentEvent]:
+    """Return the events of some documents, the latest first."""
+    events: list[DocumentEvent] = []
     for paper in papers:
-        deeds += [*_of_document(connection, paper.latest), *_addressings(connection, paper.latest)]
-        for row in paper.versions:
-            deeds += [*_steps(connection, row), *_asides(connection, row)]
-    deeds.sort(key=lambda deed: (-deed.change, deed.version.id))
-    return [
-        _merged([*document_events])
-        for _, document_events in groupby(
-            deeds, lambda document_event: (document_event.change, document_event.version.id)
-        )
-    ]
+        events += [
+            *_document_events(connection, paper.latest),
+            *_recipient_events(connection, paper.latest),
+        ]
+        for version in paper.versions:
+            events += [
+                *_state_events(connection, version),
+                *_returns_and_reminders(connection, version),
+            ]
+    events.sort(key=lambda event: (-event.change, event.version.id))
+    grouped = groupby(events, lambda event: (event.change, event.version.id))
+    return [_merged([*group]) for _, group in grouped]
 
 
-def _merged(deeds: list[DocumentEvent]) -> DocumentEvent:
-    verbs = list(dict.fromkeys(verb for deed in deeds for verb in deed.verbs))
-    reason = next((deed.reason for deed in deeds if deed.reason), "")
-    edits = tuple(edit for deed in deeds for edit in deed.edits)
-    return deeds[0]._replace(verbs=verbs, reason=reason, edits=edits)
+def _merged(events: list[DocumentEvent]) -> DocumentEvent:
+    """Combine the events of one change to one version into one."""
+    verbs = list(dict.fromkeys(verb for event in events for verb in event.verbs))
+    reason = next((event.reason for event in events if event.reason), "")
+    edits = tuple(edit for event in events for edit in event.edits)
+    return events[0]._replace(verbs=verbs, reason=reason, edits=edits)
 
 
-def _build_event(revision: Revision, row: Version, verb: str, reason: object = "") -> DocumentEvent:
-    return DocumentEvent(revision.change, revision.at, revision.actor, row, [verb], str(reason))
+def _build_event(
+    revision: Revision, version: DossierVersion, verb: str, reason: object = ""
+) -> DocumentEvent:
+    return DocumentEvent(revision.change, revision.at, revision.actor, version, [verb], str(reason))
 
 
-def _steps(connection: Connection, row: Version) -> Iterator[DocumentEvent]:
-    for revision in history(connection, versions, row.id):
-        if revision.after and not revision.before:
-            filed = _build_event(revision, row, "filed", revision.after["reason"])
-            yield filed._replace(actor=row.author)  # a job may have filed it for them
-        elif (
-            revision.after
-            and revision.before
-            and revision.after["state"] != revision.before["state"]
-        ):
-            yield _build_event(
-                revision, row, str(revision.after["state"]), revision.after["withdrawn_because"]
-            )
+def _state_events(connection: Connection, version: DossierVersion) -> Iterator[DocumentEvent]:
+    """Yield the filing of a version and each change of its state."""
+    for revision in history(connection, versions, version.id):
+        before, after = revision.before, revision.after
+        if after and not before:
+            filed = _build_event(revision, version, "filed", after["reason"])
+            yield filed._replace(actor=version.author)  # a job may have filed it for them
+        elif after and before and after["state"] != before["state"]:
+            yield _build_event(revision, version, str(after["state"]), after["withdrawn_because"])
 
 
-def _asides(connection: Connection, row: Version) -> Iterator[DocumentEvent]:
+def _returns_and_reminders(
+    connection: Connection, version: DossierVersion
+) -> Iterator[DocumentEvent]:
     for table, verb in ((returns, "draft"), (reminders, "reminded")):
-        for aside in connection.execute(select(table).filter_by(version=row.id)).mappings().all():
-            first = history(connection, table, aside["id"])[0]
-            yield _build_event(first, row, verb, aside.get("reason", ""))
+        for entry in (
+            connection.execute(select(table).filter_by(version=version.id)).mappings().all()
+        ):
+            first = history(connection, table, entry["id"])[0]
+            yield _build_event(first, version, verb, entry.get("reason", ""))
 
 
-def _of_document(connection: Connection, row: Version) -> Iterator[DocumentEvent]:
-    for revision in history(connection, documents, row.document):
+def _document_events(connection: Connection, version: DossierVersion) -> Iterator[DocumentEvent]:
+    """Yield the changes to a document's facts, item and rule for offline copies."""
+    for revision in history(connection, documents, version.document):
         if revision.before and revision.after:
             old, new = revision.before, revision.after
             if edits := tuple(
                 (fact, old[fact], new[fact]) for fact in FACTS if old[fact] != new[fact]
             ):
-                yield _build_event(revision, row, "edited")._replace(edits=edits)
+                yield _build_event(revision, version, "edited")._replace(edits=edits)
             yield from (
-                _build_event(revision, row, verb)
+                _build_event(revision, version, verb)
                 for value, verb in SETTINGS.items()
                 if old[value] != new[value]
             )
 
 
-def _addressings(connection: Connection, row: Version) -> Iterator[DocumentEvent]:
-    """Only the log still knows a recipient who was taken off."""
+def _recipient_events(connection: Connection, version: DossierVersion) -> Iterator[DocumentEvent]:
+    """Yield the changes to a document's recipients.
+
+    They are searched in the log's text, because a removed recipient has no row any more.
+    """
     line = func.coalesce(changed_rows.c.after, changed_rows.c.before)
-    own = changed_rows.c.table_name == recipients.name, line.contains(f'"document":{row.document},')
-    query = select(*changes.c["id", "at", "actor"]).join_from(changed_rows, changes).where(*own)
+    conditions = (
+        changed_rows.c.table_name == recipients.name,
+        line.contains(f'"document":{version.document},'),
+    )
+    query = (
+        select(*changes.c["id", "at", "actor"]).join_from(changed_rows, changes).where(*conditions)
+    )
     for change, at, actor in connection.execute(query.distinct()).all():
-        yield DocumentEvent(change, at, actor, row, ["addressed"])
+        yield DocumentEvent(change, at, actor, version, ["addressed"])

@@ -1,4 +1,7 @@
-"""Issuing versions: to whom, and how long a tablet may keep them. Both can be changed later."""
+"""Issues versions, with their recipients and their rule for offline copies.
+
+Both can be changed later.
+"""
 
 from __future__ import annotations
 
@@ -36,47 +39,48 @@ if TYPE_CHECKING:
     from hub.meeting.people import Person
     from hub.meeting.state.meeting import Meeting
     from hub.web.requests import PageRequest
-    from office.documents.dossiers.folders import Paper, Version
+    from office.documents.dossiers.folders import DossierVersion, FiledDocument
     from office.kit.changes import Change
     from office.session.access import SessionContext
 
 KEEP = "keep"  # offered where the documents differ, so that none goes to more people by a slip
-DELEGATES = "delegates"  # the circle of all of them
-UNFIT = (VersionStatus.WORKING, VersionStatus.FAILED, VersionStatus.WITHDRAWN)
+DELEGATES = "delegates"  # the key of the circle of all delegates
+NOT_ISSUABLE = (VersionStatus.WORKING, VersionStatus.FAILED, VersionStatus.WITHDRAWN)
 FIELDS = 2000  # a box for each person
 
 
 class Circle(NamedTuple):
-    """People whom one tick chooses, across the delegate groups."""
+    """A set of people across delegate groups, such as a committee, chosen with one checkbox."""
 
     name: str
     people: set[str]
 
 
 def index(request: PageRequest, refusal: UserError | None = None) -> Response:
+    """Show the form for issuing the chosen versions, with proposed recipients."""
     context = get_session(request)
     with request.site.office.connect() as connection:
-        rows = _issuable(connection, request, context)
-        named = recipients_by_document(connection, rows)
+        issuable = _issuable(connection, request, context)
+        named = recipients_by_document(connection, issuable)
         circles = _circles(connection, request, context.meeting)
         papers = papers_in(folders_of(connection, request, context))
-    chosen = {row.document for row in rows}
+    chosen = {version.document for version in issuable}
     needed = [paper for paper in papers if paper.for_voters and paper.latest.document in chosen]
     left_out = max((paper.left_out for paper in needed), default=0)
-    usual = _as_they_are(rows, named)
-    proposed = dict(usual)
+    current = _current_values(issuable, named)
+    proposed = dict(current)
     if "widen" in request.query:
-        proposed |= _widened(context.meeting, needed)
-    elif left_out and any(row.state != State.ISSUED for row in rows):
+        proposed |= _widened_values(context.meeting, needed)
+    elif left_out and any(version.state != State.ISSUED for version in issuable):
         proposed["to"] = []  # neither the few nor everybody gets a new version by a slip
     values = {
-        "rows": rows,
-        "fresh_rows": [row for row in rows if row.state != State.ISSUED],
-        "unapproved": _unapproved(rows),
-        "votes": vote_warnings(context.meeting, rows),
-        "left": len(chosen_ids(request)) - len(rows),
-        "seen": _seen(rows, named),
-        "usual": usual,
+        "rows": issuable,
+        "fresh_rows": [version for version in issuable if version.state != State.ISSUED],
+        "unapproved": _count_unapproved(issuable),
+        "votes": vote_warnings(context.meeting, issuable),
+        "left": len(chosen_ids(request)) - len(issuable),
+        "seen": _watched_state(issuable, named),
+        "usual": current,
         "typed": request.form_lists if refusal else proposed,
         "for_voters": bool(needed),
         "left_out": left_out,
@@ -88,6 +92,7 @@ def index(request: PageRequest, refusal: UserError | None = None) -> Response:
 
 
 def send(request: PageRequest) -> Response:
+    """Issue the chosen versions, or show the form again with the refusal."""
     context = get_session(request)
     try:
         count = run_idempotent(request, lambda tx: _issue(tx, request, context))
@@ -100,54 +105,64 @@ def send(request: PageRequest) -> Response:
 
 
 def _issue(tx: Change, request: PageRequest, context: SessionContext) -> int:
-    rows, to = _issuable(tx.connection, request, context), request.form.get("to")
-    require_unchanged(request, _seen(rows, recipients_by_document(tx.connection, rows)))
+    """Check the form, set recipients and offline rule, and return how many were newly issued."""
+    issuable, to = _issuable(tx.connection, request, context), request.form.get("to")
+    require_unchanged(
+        request, _watched_state(issuable, recipients_by_document(tx.connection, issuable))
+    )
     if to is None:
         raise UserError("dossiers.choose_recipients")
     if to not in (KEEP, "all", "named") or request.form.get("offline") not in (KEEP, *Offline):
         raise UserError("doors.form_expired")
-    people = _checked_values(tx.connection, request, context.meeting) if to == "named" else None
-    if _unapproved(rows) and not (context.roles & APPROVERS or "vouched" in request.form):
+    people = _chosen_recipients(tx.connection, request, context.meeting) if to == "named" else None
+    may_skip_approval = context.roles & APPROVERS or "vouched" in request.form
+    if _count_unapproved(issuable) and not may_skip_approval:
         raise UserError("dossiers.unapproved")
     # The vote may have opened after the form was shown.
-    voting = any(warning.stage == "open" for warning in vote_warnings(context.meeting, rows))
+    voting = any(warning.stage == "open" for warning in vote_warnings(context.meeting, issuable))
     if voting and "during_vote" not in request.form:
         raise UserError("dossiers.vote_unconfirmed")
-    for row in rows:
+    for version in issuable:
         if to != KEEP:
-            address(tx, row.document, people)
+            address(tx, version.document, people)
         if request.form["offline"] != KEEP:
-            tx.update(documents, row.document, offline=request.form["offline"])
-        issue(tx, row.id)
-    return sum(row.state != State.ISSUED for row in rows)
+            tx.update(documents, version.document, offline=request.form["offline"])
+        issue(tx, version.id)
+    return sum(version.state != State.ISSUED for version in issuable)
 
 
 def _issuable(
     connection: Connection, request: PageRequest, context: SessionContext
-) -> list[Version]:
-    rows = [
-        row
-        for row in selected_versions(connection, request, context)
-        if version_status(row) not in UNFIT
+) -> list[DossierVersion]:
+    """Return the chosen versions that can be issued. Raise UserError if there is none."""
+    issuable = [
+        version
+        for version in selected_versions(connection, request, context)
+        if version_status(version) not in NOT_ISSUABLE
     ]
-    if not rows:
+    if not issuable:
         raise UserError("dossiers.none_issuable")
-    return rows
+    return issuable
 
 
-def _unapproved(rows: list[Version]) -> int:
-    return sum(row.state in (State.DRAFT, State.SUBMITTED) for row in rows)
+def _count_unapproved(issuable: list[DossierVersion]) -> int:
+    return sum(version.state in (State.DRAFT, State.SUBMITTED) for version in issuable)
 
 
-def _seen(rows: list[Version], named: dict[int, set[str]]) -> list[object]:
+def _watched_state(issuable: list[DossierVersion], named: dict[int, set[str]]) -> list[object]:
     """Return what must not change while the form is open. An approval meanwhile does no harm."""
-    return [(row.id, row.returned, row.offline, sorted(named[row.document])) for row in rows]
+    return [
+        (version.id, version.returned, version.offline, sorted(named[version.document]))
+        for version in issuable
+    ]
 
 
-def _as_they_are(rows: list[Version], named: dict[int, set[str]]) -> dict[str, Collection[str]]:
-    """Return the form's values for changing nothing."""
-    people, *others = {frozenset(named[row.document]) for row in rows}
-    offline, *differing = {row.offline for row in rows}
+def _current_values(
+    issuable: list[DossierVersion], named: dict[int, set[str]]
+) -> dict[str, Collection[str]]:
+    """Return the form values that would leave recipients and offline rule unchanged."""
+    people, *others = {frozenset(named[version.document]) for version in issuable}
+    offline, *differing = {version.offline for version in issuable}
     to = KEEP if others else "named" if people else "all"
     return {
         "to": [to],
@@ -156,8 +171,12 @@ def _as_they_are(rows: list[Version], named: dict[int, set[str]]) -> dict[str, C
     }
 
 
-def _widened(meeting: Meeting, papers: list[Paper]) -> dict[str, Collection[str]]:
-    """Propose everybody. What went to most delegates by name was kept from guests, and stays so."""
+def _widened_values(meeting: Meeting, papers: list[FiledDocument]) -> dict[str, Collection[str]]:
+    """Return form values that propose everybody as recipients.
+
+    If a document went to most delegates by name, it was kept from guests, so only all delegates are
+    proposed.
+    """
     half = sum(person.mandate for person in meeting.people.values()) / 2
     if any(not paper.latest.to_all and paper.left_out < half for paper in papers):
         return {"to": ["named"], "circle": [DELEGATES]}
@@ -165,6 +184,7 @@ def _widened(meeting: Meeting, papers: list[Paper]) -> dict[str, Collection[str]
 
 
 def _addressable(meeting: Meeting) -> list[Person]:
+    """Return the people who can be recipients: members and guests."""
     return [person for person in meeting.people.values() if {*person.roles} & (MEMBERS | GUESTS)]
 
 
@@ -179,7 +199,8 @@ def _circles(connection: Connection, request: PageRequest, meeting: Meeting) -> 
     return {key: circle for key, circle in circles.items() if circle.people}
 
 
-def _checked_values(connection: Connection, request: PageRequest, meeting: Meeting) -> set[str]:
+def _chosen_recipients(connection: Connection, request: PageRequest, meeting: Meeting) -> set[str]:
+    """Return the people whom the form chooses by name, group or circle. There must be one."""
     groups, people = request.form_lists.get("group", ()), {*request.form_lists.get("person", ())}
     for key, circle in _circles(connection, request, meeting).items():
         if key in request.form_lists.get("circle", ()):

@@ -1,4 +1,4 @@
-"""The session's documents by agenda item, with views of what is missing or waiting."""
+"""Lists a session's documents by agenda item, with views of what is missing or waiting."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from msgspec.structs import replace
 
 from office.documents.dossiers.audience import before_votes, reach_of
 from office.documents.dossiers.context import next_step_context, render_page
-from office.documents.dossiers.folders import Folder, Paper, folders_of, papers_in
+from office.documents.dossiers.folders import FiledDocument, Folder, folders_of, papers_in
 from office.documents.dossiers.rules import VersionStatus
 from office.documents.rules import Kind
 from office.kit.search.rules import clean_query, parse, terms_of
@@ -22,7 +22,7 @@ if TYPE_CHECKING:
 
     from hub.web.requests import PageRequest
 
-Test = Callable[[Folder, Paper], bool]
+DocumentFilter = Callable[[Folder, FiledDocument], bool]
 BY_STANDING = {
     "unsent": (VersionStatus.DRAFT, VersionStatus.APPROVED, VersionStatus.WORKING),
     "submitted": (VersionStatus.SUBMITTED,),
@@ -46,9 +46,10 @@ def index(request: PageRequest) -> Response:
     views = _views(folders, unopened)
     view = request.query.get("view", "") if request.query.get("view") in views else ""
     raw_value, kind = clean_query(request.query.get("q", "")), request.query.get("kind", "")
-    shown = _narrowed(views[view], raw_value, kind) if raw_value or kind else views[view]
+    shown = _search(views[view], raw_value, kind) if raw_value or kind else views[view]
     counts = {
-        name: len(its if name == "missing" else papers_in(its)) for name, its in views.items()
+        name: len(in_view if name == "missing" else papers_in(in_view))
+        for name, in_view in views.items()
     }
     asked = {"view": view, "typed": raw_value, "kind": kind, "kinds": list(Kind), "counts": counts}
     listed = {folder.id for folder in views[""]} if counts[""] else set()
@@ -61,31 +62,37 @@ def index(request: PageRequest) -> Response:
 
 
 def _views(folders: list[Folder], unopened: Collection[int]) -> dict[str, list[Folder]]:
+    """Return the folders of each view by its name, each with only that view's documents."""
     return {
         "": [folder for folder in folders if folder.papers or folder.missing or folder.withheld],
         "missing": [replace(folder, papers=[]) for folder in folders if folder.missing],
-        **{name: [*_sifted(folders, _stands(among))] for name, among in BY_STANDING.items()},
-        "unopened": [*_sifted(folders, lambda _, paper: paper.latest.document in unopened)],
-        "stray": [*_sifted(folders, lambda folder, _: folder.stray)],
+        **{
+            name: [*_filter_folders(folders, _has_status(among))]
+            for name, among in BY_STANDING.items()
+        },
+        "unopened": [*_filter_folders(folders, lambda _, paper: paper.latest.document in unopened)],
+        "stray": [*_filter_folders(folders, lambda folder, _: folder.stray)],
     }
 
 
-def _stands(among: Collection[VersionStatus]) -> Test:
+def _has_status(among: Collection[VersionStatus]) -> DocumentFilter:
     return lambda _, paper: paper.standing in among
 
 
-def _narrowed(folders: list[Folder], raw_value: str, kind: str) -> list[Folder]:
+def _search(folders: list[Folder], raw_value: str, kind: str) -> list[Folder]:
+    """Keep only the documents that match a search text and a kind."""
     query = parse(raw_value)
 
-    def fits(folder: Folder, paper: Paper) -> bool:
+    def fits(folder: Folder, paper: FiledDocument) -> bool:
         row, item = paper.latest, folder.item.title if folder.item else ""
         words = " ".join((row.title, row.document_number, row.body, row.name, item))
         return kind in ("", row.kind) and (not raw_value or query.matches(terms_of("", words)))
 
-    return [*_sifted(folders, fits)]
+    return [*_filter_folders(folders, fits)]
 
 
-def _sifted(folders: list[Folder], test: Test) -> Iterator[Folder]:
+def _filter_folders(folders: list[Folder], test: DocumentFilter) -> Iterator[Folder]:
+    """Yield each folder with only its documents that pass a test, unless none does."""
     for folder in folders:
         if papers := [paper for paper in folder.papers if test(folder, paper)]:
             yield replace(folder, papers=papers)

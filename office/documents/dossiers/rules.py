@@ -11,7 +11,7 @@ from office.documents.rules import FILE_KINDS, Kind, State
 
 
 class VersionStatus(StrEnum):
-    """Where a version stands: its state, unless something holds it up."""
+    """A version's status: its state, unless its pages, a return or its recipients hold it up."""
 
     WORKING = auto()
     FAILED = auto()
@@ -33,7 +33,7 @@ class Act(StrEnum):
     MOVE = auto()
 
 
-class Next(NamedTuple):
+class NextAct(NamedTuple):
     """An act, and the versions that wait for it."""
 
     act: Act
@@ -58,37 +58,38 @@ def compute_status(state: str, rendition: str, *, returned: bool) -> VersionStat
 
 
 def is_for_voters(kind: str, item: ItemKind | None, *, voted_on: bool) -> bool:
-    """Say whether every delegate needs a document. Others may be meant for a few people."""
+    """Return whether every delegate needs a document. Others may be meant for a few people."""
     if kind in (Kind.DRAFT_RESOLUTION, Kind.PROGRAMME):
         return True
     return kind in _FOR_ALL and (voted_on or item in OWN_PAPER)
 
 
 def may(roles: frozenset[Role], action: Act) -> bool:
+    """Return whether these roles allow an action: approvers approve, organizers do the rest."""
     return bool(roles & (APPROVERS if action is Act.APPROVE else KEEPERS))
 
 
-def next_act(roles: frozenset[Role], standings: Mapping[int, VersionStatus]) -> Next | None:
-    """Return what these versions wait for from this person; what is furthest on comes first."""
-    ways = (
+def next_act(roles: frozenset[Role], statuses: Mapping[int, VersionStatus]) -> NextAct | None:
+    """Return the next action that these roles can take, on the versions nearest to their issue."""
+    candidates = (
         (Act.APPROVE, VersionStatus.SUBMITTED),
         (Act.ISSUE, VersionStatus.APPROVED),
         (Act.ISSUE if roles & APPROVERS else Act.SUBMIT, VersionStatus.DRAFT),
     )
-    for action, version_status in ways:
-        waiting = [version for version, its in standings.items() if its is version_status]
+    for action, version_status in candidates:
+        waiting = [version for version, status in statuses.items() if status is version_status]
         if waiting and may(roles, action):
-            return Next(action, waiting)
+            return NextAct(action, waiting)
     return None
 
 
 def missing_paper(item: ItemKind, filed: Collection[str], *, resolves: bool) -> Kind | None:
-    """Return the paper that an item can't do without.
+    """Return the kind of paper that an item needs and lacks, or None.
 
-    Programmes present, verify and adopt a draft under separate items, so none needs all of them.
+    `resolves` says that the item adopts a resolution. Programmes present, verify and adopt a draft
+    under separate items, so no item needs all the papers.
     """
     if resolves:
-        return (
-            None if {Kind.DRAFT_RESOLUTION, Kind.RESOLUTION} & {*filed} else Kind.DRAFT_RESOLUTION
-        )
+        has_text = {Kind.DRAFT_RESOLUTION, Kind.RESOLUTION} & {*filed}
+        return None if has_text else Kind.DRAFT_RESOLUTION
     return None if filed else OWN_PAPER.get(item)

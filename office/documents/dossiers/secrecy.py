@@ -1,4 +1,6 @@
-"""State secrets that are noticed late: erasing a document, and marking an item as paper only."""
+"""Handles state secrets that are noticed late: erases a document, or marks an item as
+paper only.
+"""
 
 from __future__ import annotations
 
@@ -15,8 +17,9 @@ from office.documents.dossiers.folders import folder_of
 from office.documents.dossiers.tables import returns
 from office.documents.operations import mark_paper_item
 from office.documents.pipeline import erase
-from office.documents.tables import documents, paper_items, versions
+from office.documents.tables import VersionDetails, documents, paper_items, versions
 from office.kit.acts import run_idempotent
+from office.kit.database.records import fetch_all
 from office.kit.jobs import Retry
 from office.kit.redaction import redact_rows
 from office.kit.shortcuts import truthy_or_404
@@ -34,22 +37,26 @@ NAMELESS = {"title": "…", "number": "", "body": "", "day": None}
 
 
 def ask_about_document(request: PageRequest) -> Response:
+    """Ask the user to confirm that a document is to be erased as a state secret."""
     context = get_session(request)
     with request.site.office.connect() as connection:
-        paper, row = get_version(connection, request, context)
-    return show_dossier(request, context, row.item, "secret", about=paper, version=row)
+        paper, version = get_version(connection, request, context)
+    return show_dossier(request, context, version.item, "secret", about=paper, version=version)
 
 
 def erase_document(request: PageRequest) -> Response:
-    """Erase every version. The mark comes first: it hides them even if the erasing is cut off."""
+    """Erase every version of a document.
+
+    Its item is marked first, which hides them even if the erasure is interrupted.
+    """
     context = get_session(request)
 
     def hide(tx: Change) -> tuple[str, list[int]]:
-        _, row = get_version(tx.connection, request, context)
-        _check_reach(tx, request, context, [row.document])
-        if row.item:
-            mark_paper_item(tx, context.number, context.meeting, row.item)
-        return row.item, _unname(tx, [row.document])
+        _, version = get_version(tx.connection, request, context)
+        _check_may_erase(tx, request, context, [version.document])
+        if version.item:
+            mark_paper_item(tx, context.number, context.meeting, version.item)
+        return version.item, _redact_documents(tx, [version.document])
 
     item, renditions = run_idempotent(request, hide) or ("", [])
     return request.redirect(
@@ -74,8 +81,8 @@ def change_item(request: PageRequest) -> Response:
             tx.delete(paper_items, mark_paper_item(tx, context.number, context.meeting, item))
         elif action == "erase" and marked:
             ids = tx.connection.scalars(select_unerased(context.number, item)).all()
-            _check_reach(tx, request, context, ids)
-            return _unname(tx, ids)
+            _check_may_erase(tx, request, context, ids)
+            return _redact_documents(tx, ids)
         else:
             raise UserError("changed_meanwhile")
         return []
@@ -91,36 +98,39 @@ def _item(request: PageRequest) -> str:
     return truthy_or_404(paths.item_in(request.path["item"]))
 
 
-def _check_reach(
+def _check_may_erase(
     tx: Change, request: PageRequest, context: SessionContext, ids: Collection[int]
 ) -> None:
-    """A file is erased wherever it is used, so a body may erase only what is its own."""
+    """Refuse if a body's staff would erase a file that another session uses too.
+
+    A file is erased wherever it is used.
+    """
     if context.meeting.host is None or request.user.roles & KEEPERS:
         return
-    rows = tx.connection.execute(select_versions(documents.c.id.in_(ids))).all()
-    own = {digest for row in rows for digest in (row.source, row.pdf) if digest}
+    to_erase = fetch_all(tx.connection, VersionDetails, select_versions(documents.c.id.in_(ids)))
+    digests = {digest for version in to_erase for digest in (version.source, version.pdf) if digest}
     others = select_versions(documents.c.session != context.number)
-    same = others.selected_columns.source.in_(own) | others.selected_columns.pdf.in_(own)
+    same = others.selected_columns.source.in_(digests) | others.selected_columns.pdf.in_(digests)
     if tx.connection.execute(others.where(same).limit(1)).first():
         raise UserError("dossiers.erased_by_office")
 
 
-def _unname(tx: Change, ids: Collection[int]) -> list[int]:
-    """Take the words of some documents out of tables, log and search; return their renditions."""
+def _redact_documents(tx: Change, ids: Collection[int]) -> list[int]:
+    """Remove the texts of some documents from tables, log and search. Return their renditions."""
     redact_rows(tx, documents.c.id, ids, **NAMELESS)
-    ever = redact_rows(tx, versions.c.document, ids, reason="", withdrawn_because="")
-    redact_rows(tx, returns.c.version, ever, reason="")
-    redact_rows(tx, responses.c.version, ever, text="")
+    version_ids = redact_rows(tx, versions.c.document, ids, reason="", withdrawn_because="")
+    redact_rows(tx, returns.c.version, version_ids, reason="")
+    redact_rows(tx, responses.c.version, version_ids, text="")
     shown = select(versions.c.rendition).where(versions.c.document.in_(ids))
     return list(tx.connection.scalars(shown))
 
 
 def _erase(request: PageRequest, renditions: list[int]) -> str:
-    """Erase them all, and return the end of the key that says how far it came."""
-    did = "erase"
+    """Erase the renditions. Return "erase", or "erase_partly" if a job must finish it."""
+    outcome = "erase"
     for rendition in renditions:
         try:
             erase(request.site.office, request.site.auth.settings, rendition, request.acting_user)
         except Retry:  # a job finishes it
-            did = "erase_partly"
-    return did
+            outcome = "erase_partly"
+    return outcome

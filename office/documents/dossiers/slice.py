@@ -21,27 +21,27 @@ from office.documents.dossiers.paths import ITEM, LIST, READ, VERSION
 from office.documents.dossiers.questions import DELETE, RETURN, WITHDRAW
 from office.kit.slice import Area, Entry, Page, Period, Slice
 
-LOOKING = KEEPERS | APPROVERS
+VIEWERS = KEEPERS | APPROVERS
 
 SLICE = Slice(
     pages=[
-        Page(LIST, LOOKING, get=lists.index),
-        Page(f"{LIST}/acts", LOOKING, post=actions.act, fields=issue_views.FIELDS),
+        Page(LIST, VIEWERS, get=lists.index),
+        Page(f"{LIST}/acts", VIEWERS, post=actions.act, fields=issue_views.FIELDS),
         Page(
             f"{LIST}/issue", KEEPERS, issue_views.index, issue_views.send, fields=issue_views.FIELDS
         ),
         Page(f"{LIST}/zip", KEEPERS, bundle.index, bundle.make),
         Page(f"{LIST}/zip/file", KEEPERS, get=bundle.file),
-        Page(ITEM, LOOKING, get=dossier.index),
+        Page(ITEM, VIEWERS, get=dossier.index),
         Page(f"{ITEM}/paper", KEEPERS, secrecy.ask_about_item, secrecy.change_item),
         Page(f"{VERSION}/edit", KEEPERS, edit_views.index, edit_views.save),
-        Page(f"{VERSION}/return", LOOKING, RETURN.ask, RETURN.answer),
+        Page(f"{VERSION}/return", VIEWERS, RETURN.ask, RETURN.answer),
         Page(f"{VERSION}/withdraw", KEEPERS, WITHDRAW.ask, WITHDRAW.answer),
         Page(f"{VERSION}/delete", KEEPERS, DELETE.ask, DELETE.answer),
         Page(f"{VERSION}/secret", KEEPERS, secrecy.ask_about_document, secrecy.erase_document),
-        Page(f"{VERSION}/unopened", LOOKING, unopened.index, unopened.remind),
-        Page(READ, InAnySession(LOOKING), get=viewer.read),
-        Page(f"{READ}/original", InAnySession(LOOKING), get=viewer.original),
+        Page(f"{VERSION}/unopened", VIEWERS, unopened.index, unopened.remind),
+        Page(READ, InAnySession(VIEWERS), get=viewer.read),
+        Page(f"{READ}/original", InAnySession(VIEWERS), get=viewer.original),
     ],
     entries=[
         Entry(

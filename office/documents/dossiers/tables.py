@@ -1,4 +1,4 @@
-"""What the office says about a version beside its state. Both tables are logged."""
+"""The returns of a version to its author, and the reminders to open it. Both tables are logged."""
 
 from sqlalchemy import BigInteger, Column, ForeignKey, Integer, Table, Text
 

@@ -1,4 +1,4 @@
-"""The life line of an item. It has only the steps that its papers and the journal can show."""
+"""Builds an item's timeline from the steps that its documents and the journal show."""
 
 from __future__ import annotations
 
@@ -19,36 +19,49 @@ if TYPE_CHECKING:
 BEFORE = (Kind.DRAFT_RESOLUTION, Kind.APPRAISAL, Kind.SUBMISSION, Kind.VERIFICATION)
 
 
-class Step(NamedTuple):
-    """`name` ends a key of the words; `day` is when it was taken, or is planned."""
+class TimelineStep(NamedTuple):
+    """A step of the timeline, with the day on which it was taken or is planned.
+
+    `name` is the end of a catalogue key.
+    """
 
     name: str
     done: bool
     day: date | None = None
 
 
-def life_of(meeting: Meeting, folder: Folder) -> list[Step]:
+def timeline_of(meeting: Meeting, folder: Folder) -> list[TimelineStep]:
+    """Return an item's steps in order, or none if it is off the agenda or has no documents."""
     if folder.item is None or not folder.number or not folder.papers:
         return []
-    heard = Step("heard", folder.item.stage is ItemStage.FINISHED, day_of(meeting, folder.id))
-    steps = [*_papers(folder, *BEFORE), *_sending(folder)]
-    host = voting_item(meeting, folder.id)
+    heard = TimelineStep(
+        "heard", folder.item.stage is ItemStage.FINISHED, day_of(meeting, folder.id)
+    )
+    steps = [*_paper_steps(folder, *BEFORE), *_issue_steps(folder)]
+    voted_under = voting_item(meeting, folder.id)
     if not is_voted_on(meeting, folder):
-        return [*steps, heard, *_papers(folder, Kind.RESPONSE)]
-    vote = Step("vote", is_decided(meeting, folder), day_of(meeting, host))
-    before = [heard] if host != folder.id else []
-    return [*steps, *before, *_papers(folder, Kind.RESPONSE), vote]
+        return [*steps, heard, *_paper_steps(folder, Kind.RESPONSE)]
+    vote = TimelineStep("vote", is_decided(meeting, folder), day_of(meeting, voted_under))
+    before = [heard] if voted_under != folder.id else []
+    return [*steps, *before, *_paper_steps(folder, Kind.RESPONSE), vote]
 
 
-def _papers(folder: Folder, *kinds: Kind) -> Iterator[Step]:
+def _paper_steps(folder: Folder, *kinds: Kind) -> Iterator[TimelineStep]:
+    """Yield a finished step for each of these kinds of document that the folder has."""
     for kind in kinds:
-        if rows := [paper.latest for paper in folder.papers if paper.latest.kind == kind]:
-            yield Step(kind, True, min((row.day for row in rows if row.day), default=None))
+        if latest := [paper.latest for paper in folder.papers if paper.latest.kind == kind]:
+            yield TimelineStep(
+                kind, True, min((version.day for version in latest if version.day), default=None)
+            )
 
 
-def _sending(folder: Folder) -> Iterator[Step]:
-    rows = [paper.latest for paper in folder.papers if paper.latest.state != State.WITHDRAWN]
-    sent = [paper.issued.issued_at for paper in folder.papers if paper.issued]
+def _issue_steps(folder: Folder) -> Iterator[TimelineStep]:
+    """Yield the steps of approving and of issuing the folder's documents."""
+    latest = [paper.latest for paper in folder.papers if paper.latest.state != State.WITHDRAWN]
+    issued_versions = (paper.issued for paper in folder.papers if paper.issued)
+    sent = [version.issued_at for version in issued_versions if version.issued_at is not None]
     issued = bool(sent) and all(paper.is_sent for paper in folder.papers if paper.is_living)
-    yield Step("approval", all(row.state in (State.APPROVED, State.ISSUED) for row in rows))
-    yield Step("issue", issued, localtime(max(sent)).date() if issued else None)
+    yield TimelineStep(
+        "approval", all(version.state in (State.APPROVED, State.ISSUED) for version in latest)
+    )
+    yield TimelineStep("issue", issued, localtime(max(sent)).date() if issued else None)

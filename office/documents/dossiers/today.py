@@ -1,4 +1,6 @@
-"""The documents on "Việc hôm nay": what waits for a step, and what is unopened before a vote."""
+"""Adds documents to "Việc hôm nay": those that wait for a step, and those unopened
+before a vote.
+"""
 
 from __future__ import annotations
 
@@ -46,9 +48,12 @@ def today(request: PageRequest) -> Iterator[Todo]:
 
 
 def _todos(request: PageRequest, context: SessionContext) -> Iterator[Todo]:
+    """Yield a session's todos: one for each view with waiting documents, and one for
+    unopened ones.
+    """
     with request.site.office.connect() as connection:
         folders = folders_of(connection, request, context)
-        unopened = list(_unopened(connection, request, context, folders))
+        unopened = list(_unopened_todo(connection, request, context, folders))
         counts = _counts(connection, request, context) | _count_partial(folders)
     for view, count in counts.items():
         yield Todo(
@@ -56,13 +61,13 @@ def _todos(request: PageRequest, context: SessionContext) -> Iterator[Todo]:
             path=f"{paths.list_path(context.number)}?view={view}",
             act=text(request.user.language, "dossiers.see_documents"),
             due=opening_day(context.meeting.session),
-            waiting=not _is_theirs(context, view),
+            waiting=not _is_users_turn(context, view),
         )
     yield from unopened
 
 
 def count(request: PageRequest) -> int:
-    """Return how many documents wait for a step of the visitor's."""
+    """Return how many documents of the next session wait for a step by the user."""
     if (context := get_next_session(request)) is None or not _is_concerned(context):
         return 0
     with request.site.office.connect() as connection:
@@ -71,28 +76,30 @@ def count(request: PageRequest) -> int:
         restricted = select(documents.c.id).filter_by(session=context.number, to_all=False)
         if connection.scalar(restricted.limit(1)):
             counts |= _count_partial(folders_of(connection, request, context))
-    return sum(count for view, count in counts.items() if _is_theirs(context, view))
+    return sum(count for view, count in counts.items() if _is_users_turn(context, view))
 
 
 def _is_concerned(context: SessionContext) -> bool:
+    """Return whether the user organizes or approves in a session that has not closed."""
     unfinished = context.meeting.session.stage is not Stage.CLOSED
     return unfinished and bool(context.roles & (KEEPERS | APPROVERS))
 
 
-def _is_theirs(context: SessionContext, view: str) -> bool:
+def _is_users_turn(context: SessionContext, view: str) -> bool:
+    """Return whether the documents in a view wait for one of the user's roles."""
     return bool(context.roles & (APPROVERS if view == "submitted" else KEEPERS))
 
 
 def _counts(
     connection: Connection, request: PageRequest, context: SessionContext
 ) -> dict[str, int]:
-    """Count by the list's views. A withdrawn document needs no item any more."""
+    """Count the waiting documents by view. A withdrawn one does not count as stray."""
     filed = {"", *numbers_of(context.meeting)}
     counts: Counter[str] = Counter()
     for (item, version_status), count in count_by_status(
         connection, in_session(request, context)
     ).items():
-        view = next(view for view, its in BY_STANDING.items() if version_status in its)
+        view = next(view for view, statuses in BY_STANDING.items() if version_status in statuses)
         counts[view if item in filed or view == "withdrawn" else "stray"] += count
     waiting = ("trouble", "submitted", "unsent", "stray")
     return {view: counts[view] for view in waiting if counts[view]}
@@ -103,18 +110,25 @@ def _count_partial(folders: list[Folder]) -> dict[str, int]:
     return {"partial": len(partial)} if partial else {}
 
 
-def _unopened(
+def _unopened_todo(
     connection: Connection, request: PageRequest, context: SessionContext, folders: list[Folder]
 ) -> Iterator[Todo]:
-    """Yield one todo, for the next vote. Until the day before it, it is the delegates' turn."""
-    rows, language = before_votes(context.meeting, folders), request.user.language
-    reach = reach_of(connection, context.meeting, rows) if rows else {}
-    if not (rows := [row for row in rows if reach[row.id].unopened]):
+    """Yield one todo if delegates have not opened the text of the next vote.
+
+    It counts as waiting for them until the day before the vote.
+    """
+    to_vote_on, language = before_votes(context.meeting, folders), request.user.language
+    reach = reach_of(connection, context.meeting, to_vote_on) if to_vote_on else {}
+    if not (to_vote_on := [version for version in to_vote_on if reach[version.id].unopened]):
         return
-    first, now = rows[0], localtime(request.now).date()
+    first, now = to_vote_on[0], localtime(request.now).date()
     item = voting_item(context.meeting, first.item)
     day = day_of(context.meeting, item)
-    more = text(language, "dossiers.todo_unopened_more", count=len(rows) - 1) if rows[1:] else ""
+    more = (
+        text(language, "dossiers.todo_unopened_more", count=len(to_vote_on) - 1)
+        if to_vote_on[1:]
+        else ""
+    )
     yield Todo(
         title=text(language, "dossiers.todo_unopened", count=reach[first.id].unopened),
         detail=first.title + more,

@@ -1,4 +1,4 @@
-"""Who has not opened a version, by delegate group, and the reminder to them."""
+"""Shows who has not opened a version, by delegate group, and sends them a reminder."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ if TYPE_CHECKING:
 
     from hub.meeting.people import Person
     from hub.web.requests import PageRequest
-    from office.documents.dossiers.folders import Version
+    from office.documents.dossiers.folders import DossierVersion
     from office.kit.changes import Change
     from office.session.access import SessionContext
 
@@ -38,21 +38,23 @@ PAUSE_MINUTES = 60  # two clerks must not mail the same people twice
 def index(request: PageRequest, refusal: UserError | None = None) -> Response:
     context = get_session(request)
     with request.site.office.connect() as connection:
-        row = _issued(connection, request, context)
-        folder = folder_of(connection, request, context, row.item)
+        version = _get_issued_version(connection, request, context)
+        folder = folder_of(connection, request, context, version.item)
         issued = [paper.issued for paper in folder.papers if paper.issued]
-        waiting = _waiting(connection, context, row)
+        waiting = _yet_to_open(connection, context, version)
         values = {
-            "groups": by_group(context.meeting, audience_of(connection, context.meeting, row)),
+            "groups": by_group(context.meeting, audience_of(connection, context.meeting, version)),
             "waiting": waiting,
-            "mailed": _mailed(connection, request, waiting),
-            "reminded": _reminded(connection, row),
+            "mailed": _reachable_by_mail(connection, request, waiting),
+            "reminded": _last_reminded_at(connection, version),
             "issued": issued,
             "reach": reach_of(connection, context.meeting, issued),
         }
     voting = awaits_vote(context.meeting, folder)
-    vote_day = day_of(context.meeting, voting_item(context.meeting, row.item)) if voting else None
-    about = {"folder": folder, "version": row, "vote_day": vote_day, "refusal": refusal}
+    vote_day = (
+        day_of(context.meeting, voting_item(context.meeting, version.item)) if voting else None
+    )
+    about = {"folder": folder, "version": version, "vote_day": vote_day, "refusal": refusal}
     return render_page(request, "unopened", context.roles, held=context, **about, **values)
 
 
@@ -66,16 +68,18 @@ def remind(request: PageRequest) -> Response:
 
 
 def _remind(tx: Change, request: PageRequest, context: SessionContext) -> int:
-    """The notice names no document: e-mail leaves the building."""
-    row = _issued(tx.connection, request, context)
-    if 0 <= tx.now - _reminded(tx.connection, row) < PAUSE_MINUTES * MINUTE:
+    """Remind those who have not opened the version, and return how many they are.
+
+    The notice names no document, because e-mail leaves the building.
+    """
+    version = _get_issued_version(tx.connection, request, context)
+    if 0 <= tx.now - _last_reminded_at(tx.connection, version) < PAUSE_MINUTES * MINUTE:
         raise UserError("dossiers.just_reminded", minutes=PAUSE_MINUTES)
-    people = _mailed(tx.connection, request, _waiting(tx.connection, context, row))
-    link, today, name = (
-        f"/tablet?version={row.id}",
-        localtime(tx.now).date(),
-        context.meeting.session.name,
+    people = _reachable_by_mail(
+        tx.connection, request, _yet_to_open(tx.connection, context, version)
     )
+    link, name = f"/tablet?version={version.id}", context.meeting.session.name
+    today = localtime(tx.now).date()
     for person in people:
         notify(
             tx.connection,
@@ -87,36 +91,40 @@ def _remind(tx: Change, request: PageRequest, context: SessionContext) -> int:
             session=name,
         )
     if people:
-        tx.insert(reminders, version=row.id, at=tx.now, people=len(people))
+        tx.insert(reminders, version=version.id, at=tx.now, people=len(people))
     return len(people)
 
 
-def _issued(connection: Connection, request: PageRequest, context: SessionContext) -> Version:
-    _, row = get_version(connection, request, context)
-    if row.state != State.ISSUED:
+def _get_issued_version(
+    connection: Connection, request: PageRequest, context: SessionContext
+) -> DossierVersion:
+    _, version = get_version(connection, request, context)
+    if version.state != State.ISSUED:
         raise UserError("documents.wrong_step")
-    return row
+    return version
 
 
-def _waiting(connection: Connection, context: SessionContext, row: Version) -> list[Person]:
-    opened = openers_of(connection, row.id)
+def _yet_to_open(
+    connection: Connection, context: SessionContext, version: DossierVersion
+) -> list[Person]:
+    opened = openers_of(connection, version.id)
     return [
         person
-        for person in audience_of(connection, context.meeting, row)
+        for person in audience_of(connection, context.meeting, version)
         if person.id not in opened
     ]
 
 
-def _mailed(connection: Connection, request: PageRequest, people: list[Person]) -> list[Person]:
-    """Return those whom a notice reaches: a tablet shows none, so only by e-mail."""
+def _reachable_by_mail(
+    connection: Connection, request: PageRequest, people: list[Person]
+) -> list[Person]:
+    """Return those people whom a notice reaches. Tablets show none, so it must go by e-mail."""
     wanted = RECEIVES_MAIL, ~mailbox.c.muted.contains("dossiers")
     boxes = set(connection.scalars(select(mailbox.c.person).where(*wanted)))
-    return (
-        [person for person in people if person.id in boxes]
-        if request.site.auth.settings.sends_mail
-        else []
-    )
+    if not request.site.auth.settings.sends_mail:
+        return []
+    return [person for person in people if person.id in boxes]
 
 
-def _reminded(connection: Connection, row: Version) -> int:
-    return connection.scalar(select(func.max(reminders.c.at)).filter_by(version=row.id)) or 0
+def _last_reminded_at(connection: Connection, version: DossierVersion) -> int:
+    return connection.scalar(select(func.max(reminders.c.at)).filter_by(version=version.id)) or 0

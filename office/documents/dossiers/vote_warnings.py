@@ -15,32 +15,44 @@ if TYPE_CHECKING:
     from collections.abc import Iterable
 
     from hub.meeting.state.meeting import Meeting
-    from office.documents.dossiers.folders import Version
+    from office.documents.dossiers.folders import DossierVersion
 
 
 class VoteWarning(NamedTuple):
-    """`stage` ends a key of the words; `voted` numbers the vote's version, if it has one."""
+    """A vote on a draft that is about to be issued.
+
+    `stage` is the end of a catalogue key, and `voted` is the number of the vote's version, if it
+    has one.
+    """
 
     title: str
     stage: str
     voted: int | None
 
 
-def vote_warnings(meeting: Meeting, rows: Iterable[Version]) -> list[VoteWarning]:
-    fresh = (row for row in rows if row.state != State.ISSUED and row.kind in KINDS)
-    return [warning for row in fresh if (warning := _warning(meeting, row))]
+def vote_warnings(meeting: Meeting, versions: Iterable[DossierVersion]) -> list[VoteWarning]:
+    """Return a warning for each unissued draft or annex that a vote concerns."""
+    fresh = (
+        version for version in versions if version.state != State.ISSUED and version.kind in KINDS
+    )
+    return [warning for version in fresh if (warning := _warning(meeting, version))]
 
 
-def _warning(meeting: Meeting, row: Version) -> VoteWarning | None:
+def _warning(meeting: Meeting, version: DossierVersion) -> VoteWarning | None:
+    """Return a warning about the latest vote that concerns a version, if there is one."""
     for vote in reversed(meeting.votes.values()):
         if vote.stage is VoteStage.ANNULLED or put_by(meeting, vote):
             continue
         # After a vote on an amendment, a new version is just what is expected.
         declared = vote.stage is VoteStage.DECLARED
         items = drafts(meeting, vote) if declared else text_items(meeting, vote)
-        voted = next((text.number for text in vote.texts if text.document == row.document), None)
+        voted = next(
+            (text.number for text in vote.texts if text.document == version.document), None
+        )
         if declared and voted is None:
             continue
-        if any(row.item in dossiers_of(meeting, item) for item in items):
-            return VoteWarning(row.title, "open" if vote.stage in UNDECIDED else vote.stage, voted)
+        if any(version.item in dossiers_of(meeting, item) for item in items):
+            return VoteWarning(
+                version.title, "open" if vote.stage in UNDECIDED else vote.stage, voted
+            )
     return None

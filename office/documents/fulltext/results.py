@@ -38,7 +38,7 @@ MOST_BODIES = 200
 
 
 def wider_search(request: PageRequest, allowed: ColumnElement[bool]) -> dict[str, object] | None:
-    """Return the narrowest of the wider searches that finds something close."""
+    """Return the name, address and count of the first wider search that has a close hit."""
     query = parse(clean_query(request.query["q"]))
     with request.site.office.connect() as connection:
         for name, asked in _widenings(request.query):
@@ -71,36 +71,38 @@ def everywhere(request: PageRequest, query: Query) -> tuple[list[Hit], bool]:
 
 
 def hit_of(language: str, raw_value: str, place: Place) -> Hit:
+    """Turn a matching page into a hit of the office's search."""
     path, page = path_of(raw_value, place), text(language, "fulltext.page", page=place.page)
     return Hit(place.title, path, place.text, page, place.day, place.body, close=place.close)
 
 
 def path_of(raw_value: str, place: Place) -> str:
-    """Return the office's address of a place, with the words to mark there."""
+    """Return the address of a matching page in the office, with the words to mark there."""
     query = urlencode({"page": place.page, "q": raw_value})
     return f"{VERSIONS}/{place.version}?{query}"
 
 
 def filters_of(request: PageRequest) -> Filters:
     """Return the filters in the address; without any, the current session is searched."""
-    said = request.query.get
-    item = said("item", "")
+    parameter = request.query.get
+    item = parameter("item", "")
     return Filters(
-        sessions=_sessions(request, "session" if item else said("scope", "")),
+        sessions=_sessions(request, "session" if item else parameter("scope", "")),
         item=item.replace("\0", ""),
-        kind=said("kind", "").replace("\0", ""),
-        body=said("body", "").replace("\0", ""),
-        first_day=day_in(said("from", "")),
-        last_day=day_in(said("to", "")),
+        kind=parameter("kind", "").replace("\0", ""),
+        body=parameter("body", "").replace("\0", ""),
+        first_day=day_in(parameter("from", "")),
+        last_day=day_in(parameter("to", "")),
     )
 
 
 def day_in(raw_value: str) -> date | None:
-    """Return a day that is written day first or as ISO has it; None for nothing."""
+    """Parse a date that is written day first or in ISO format. Return None for blank text."""
     return date.fromisoformat(to_iso_date(raw_value)) if raw_value.strip() else None
 
 
 def _sessions(request: PageRequest, scope: str) -> tuple[int, ...] | None:
+    """Return the numbers of the sessions in a scope, or None for all sessions."""
     if scope == "archive":
         return None
     if scope != "term":
@@ -115,6 +117,7 @@ def _sessions(request: PageRequest, scope: str) -> tuple[int, ...] | None:
 def filter_choices(
     request: PageRequest, allowed: ColumnElement[bool]
 ) -> dict[str, list[tuple[str, str]]]:
+    """Return the values and labels that each filter of the search form offers."""
     query = select(documents.c.body).select_from(SHELF).where(allowed, documents.c.body != "")
     with request.site.office.connect() as connection:
         bodies = connection.scalars(query.distinct().limit(MOST_BODIES)).all()

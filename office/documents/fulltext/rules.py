@@ -1,4 +1,4 @@
-"""The terms of a page, and those to ask for."""
+"""Computes the search terms of a page, and the terms to look up for a query."""
 
 import re
 import string

@@ -1,10 +1,10 @@
-"""The one search over documents, for the office, the tablets and the shell, on both databases."""
+"""Searches documents for the office, the tablets and the command line, on both databases."""
 
 from __future__ import annotations
 
 from datetime import date
 from functools import cache, partial
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, TypeVar
 
 from msgspec import Struct
 from msgspec.structs import replace
@@ -13,8 +13,10 @@ from sqlalchemy import and_, exists, func, select, true
 from office.documents.fulltext.recent import recent_pages
 from office.documents.fulltext.rules import page_terms_of, page_tiers, passage
 from office.documents.fulltext.tables import PAGES_FULL_TEXT, page_terms
+from office.documents.queries import find_document
 from office.documents.rules import State
-from office.documents.tables import documents, pages, renditions, versions
+from office.documents.tables import Document, documents, pages, renditions, versions
+from office.kit.database.records import Record, fetch_all
 from office.kit.search.candidates import VisibleRows, find_candidates
 from office.kit.search.index import (
     ROW_INDEX,
@@ -33,7 +35,7 @@ from office.similarity.questions import read_question
 if TYPE_CHECKING:
     from collections.abc import Iterator
 
-    from sqlalchemy import ColumnElement, Connection, Row, Select
+    from sqlalchemy import ColumnElement, Connection, Select
 
     from office.kit.search.question import Question
     from office.kit.search.rules import Query
@@ -48,7 +50,7 @@ _FACTS = (
 
 
 class Filters(Struct, frozen=True, kw_only=True):
-    """What narrows a search; what is left out narrows nothing."""
+    """The filters of a search. An empty one does not narrow it."""
 
     sessions: tuple[int, ...] | None = None
     item: str = ""
@@ -71,7 +73,7 @@ _NAMED = ("item", "kind", "body")
 
 
 class Place(Struct, frozen=True, kw_only=True):
-    """A page that has what was sought, or the first page of a document whose facts have it."""
+    """A page that matches a query, or the first page of a document whose facts match it."""
 
     version: int
     document: int
@@ -92,6 +94,33 @@ class SearchResults(Struct, frozen=True):
 
     places: list[Place]
     capped: bool
+
+
+class _Match(Record, frozen=True):
+    """A matching version with its document's facts: the columns of `_FACTS`."""
+
+    version: int
+    document: int
+    session: int
+    item: str
+    kind: str
+    number: str
+    day: date | None
+    title: str
+    body: str
+
+
+class _MatchWithTerms(_Match, frozen=True):
+    terms: str
+
+
+class _PageText(Record, frozen=True):
+    id: int
+    number: int
+    text: str
+
+
+MatchT = TypeVar("MatchT", bound=_Match)
 
 
 def find(
@@ -126,23 +155,25 @@ def find_in_pages(
 def _in_pages(
     connection: Connection, query: Query, allowed: ColumnElement[bool], span: tuple[int, int] | None
 ) -> SearchResults:
-    among = TermIndex(page_terms, PAGES_FULL_TEXT, span)
+    """Search pages: ranked for a question in a whole sentence, otherwise by its exact words."""
+    index = TermIndex(page_terms, PAGES_FULL_TEXT, span)
     question = read_question(query.text)
     if question.is_sentence and not question.is_exact:
-        places = _by_question(connection, question, allowed, among)
+        places = _by_question(connection, question, allowed, index)
         return SearchResults(places, len(places) == MAX_RANKED)
-    places = _by_text(connection, query, allowed, among)
+    places = _by_text(connection, query, allowed, index)
     return SearchResults(places, len(places) == MOST_PAGES)
 
 
 def index_facts(connection: Connection, id: object) -> None:
-    """Let a document be found by its facts as they are now."""
-    row = connection.execute(select(documents).filter_by(id=id)).first()
-    store_terms(connection, documents, id, terms_of(row.title, _facts_text(row)) if row else None)
+    """Update the search terms of a document's title and facts."""
+    document = find_document(connection, id)
+    terms = terms_of(document.title, _facts_text(document)) if document else None
+    store_terms(connection, documents, id, terms)
 
 
 def index_page(connection: Connection, id: object) -> None:
-    """Let a page be found as it is now, or no longer if it is gone."""
+    """Update the search terms of a page, or remove them if it is gone."""
     connection.execute(page_terms.delete().filter_by(id=id))
     page = connection.execute(select(pages.c.rendition, pages.c.text).filter_by(id=id)).first()
     if page and page.text:
@@ -152,6 +183,7 @@ def index_page(connection: Connection, id: object) -> None:
 
 @cache
 def _replaced() -> ColumnElement[bool]:
+    """Return the condition that a version has a later one that is issued."""
     later = versions.alias()
     newer = later.c.document == versions.c.document, later.c.number > versions.c.number
     return exists().where(*newer, later.c.state == State.ISSUED).correlate_except(later)
@@ -170,50 +202,57 @@ def _span(connection: Connection, filters: Filters) -> tuple[int, int]:
 
 
 def _by_facts(connection: Connection, query: Query, current: ColumnElement[bool]) -> list[Place]:
+    """Return the documents whose title, number or author matches, the closest first."""
     if len(query.words) > KEYWORDS:  # hardly any title has all of them, so one look saves four
         any_row = select_matches(connection, query, query.words, ROW_INDEX).limit(1)
         if connection.scalar(any_row.add_columns(search_terms.c.id)) is None:
             return []
-    own = (search_terms.c.row_id == documents.c.id) & (search_terms.c.table_name == documents.name)
-    result: dict[int, Row[Any]] = {}
+    of_document = (search_terms.c.row_id == documents.c.id) & (
+        search_terms.c.table_name == documents.name
+    )
+    result: dict[int, _MatchWithTerms] = {}
     for wanted in query.tiers():
         rows = select_matches(connection, query, wanted, ROW_INDEX)
         rows = (
-            rows.join(documents, own).join_from(documents, versions).join_from(versions, renditions)
+            rows.join(documents, of_document)
+            .join_from(documents, versions)
+            .join_from(versions, renditions)
         )
         more = rows.add_columns(*_FACTS, search_terms.c.terms).where(current)
-        _add(connection, result, more, versions.c.id, MOST_TITLES)
+        _add_matches(connection, _MatchWithTerms, result, more, versions.c.id, MOST_TITLES)
         if len(result) == MOST_TITLES:
             break
-    closest = sorted(result.values(), key=lambda row: query.rank(row.terms), reverse=True)
-    return [_place(row, 1, _facts_text(row)) for row in closest]
+    closest = sorted(result.values(), key=lambda match: query.rank(match.terms), reverse=True)
+    return [_page_match(match, 1, _facts_text(match)) for match in closest]
 
 
 def _by_text(
-    connection: Connection, query: Query, current: ColumnElement[bool], among: TermIndex
+    connection: Connection, query: Query, current: ColumnElement[bool], index: TermIndex
 ) -> list[Place]:
-    result: dict[int, Row[Any]] = {}
-    for more in _page_searches(connection, query, current, among):
-        _add(connection, result, more, more.selected_columns.id, MOST_PAGES)
+    """Return the pages that have a query's words, each with its best paragraph."""
+    result: dict[int, _Match] = {}
+    for more in _page_searches(connection, query, current, index):
+        _add_matches(connection, _Match, result, more, more.selected_columns.id, MOST_PAGES)
         if len(result) == MOST_PAGES:
             break
-    texts = select(*pages.c["id", "number", "text"]).where(pages.c.id.in_(list(result)))
-    read = {page.id: page for page in connection.execute(texts)}
+    texts = _load_texts(connection, list(result))
     places = [
-        _place(row, read[id].number, passage(query, read[id].text))
-        for id, row in result.items()
-        if id in read
+        _page_match(match, texts[id].number, passage(query, texts[id].text))
+        for id, match in result.items()
+        if id in texts
     ]
     return _in_reading_order(places)
 
 
 def _by_question(
-    connection: Connection, question: Question, current: ColumnElement[bool], among: TermIndex
+    connection: Connection, question: Question, current: ColumnElement[bool], index: TermIndex
 ) -> list[Place]:
     """Rank the pages that have some of a sentence's words."""
-    query = _shelved(current, select(page_terms.c.id, page_terms.c.terms, *_FACTS))
-    rows = VisibleRows(connection, query, among)
-    ids, scorer = find_candidates(connection, question, among, partial(_shelved, current), rows)
+    query = _join_versions(current, select(page_terms.c.id, page_terms.c.terms, *_FACTS))
+    rows = VisibleRows(connection, query, index)
+    ids, scorer = find_candidates(
+        connection, question, index, partial(_join_versions, current), rows
+    )
     if not ids:
         return []
     ranked = []
@@ -222,52 +261,56 @@ def _by_question(
         if scorer.fits(row.terms, score):
             ranked.append((scorer.exact_matches(row.terms), score, row.id, row.version, row))
     ranked = sorted(ranked, reverse=True)[:MAX_RANKED]
-    texts = select(*pages.c["id", "number", "text"])
-    best = pages.c.id.in_([row.id for *_, row in ranked])
-    read = {page.id: page for page in connection.execute(texts.where(best))}
+    texts = _load_texts(connection, [row.id for *_, row in ranked])
     places = []
     for exact, score, id, _, row in ranked:
-        if id in read and (exact or score >= TAIL * ranked[0][1]):
-            paragraphs = read[id].text.split("\n")
-            place = _place(row, read[id].number, paragraphs[scorer.best_paragraph(paragraphs)])
+        if id in texts and (exact or score >= TAIL * ranked[0][1]):
+            paragraphs = texts[id].text.split("\n")
+            place = _page_match(
+                _Match.from_row(row),
+                texts[id].number,
+                paragraphs[scorer.best_paragraph(paragraphs)],
+            )
             places.append(replace(place, close=scorer.is_close(row.terms, score)))
     return places
 
 
-def _shelved(current: ColumnElement[bool], rows: Select[Any]) -> Select[Any]:
+def _join_versions(current: ColumnElement[bool], rows: Select[Any]) -> Select[Any]:
+    """Join a query on page terms to the versions that meet a condition."""
     rows = rows.join_from(page_terms, versions, page_terms.c.rendition == versions.c.rendition)
     return rows.join_from(versions, documents).join_from(versions, renditions).where(current)
 
 
 def _page_searches(
-    connection: Connection, query: Query, current: ColumnElement[bool], among: TermIndex
+    connection: Connection, query: Query, current: ColumnElement[bool], index: TermIndex
 ) -> Iterator[Select[Any]]:
     """Yield the statements to run in turn, until enough pages are found."""
-    recent = recent_pages(connection, among.ids)
+    recent = recent_pages(connection, index.ids)
     phrases = [phrase for phrase in query.phrases if " " in phrase]
     for wanted in page_tiers(query):
         if recent.often_have(wanted):
             yield recent.having(
-                _shelved(current, select(page_terms.c.id, *_FACTS)), wanted + phrases
+                _join_versions(current, select(page_terms.c.id, *_FACTS)), wanted + phrases
             )
-        matches = select_matches(connection, query, wanted, among)
-        yield _shelved(current, matches.add_columns(page_terms.c.id, *_FACTS))
+        matches = select_matches(connection, query, wanted, index)
+        yield _join_versions(current, matches.add_columns(page_terms.c.id, *_FACTS))
 
 
-def _add(
+def _add_matches(
     connection: Connection,
-    result: dict[int, Row[Any]],
+    kind: type[MatchT],
+    result: dict[int, MatchT],
     rows: Select[Any],
     key: ColumnElement[Any],
     most: int,
 ) -> None:
-    """Add rows that are not there yet, by their first column, until there are `most`."""
+    """Add a query's new rows to `result`, keyed by their first column, until it has `most`."""
     more = rows.where(key.not_in(list(result))).limit(most - len(result))
-    result |= {row[0]: row for row in connection.execute(more)}
+    result |= {row[0]: kind.from_row(row) for row in connection.execute(more)}
 
 
 def _in_reading_order(places: list[Place]) -> list[Place]:
-    """Turn each run of one version's pages round: the index gives the last page first."""
+    """Reverse each run of one version's pages, because the index gives the last page first."""
     runs: list[list[Place]] = []
     for place in places:
         if runs and runs[-1][0].version == place.version and runs[-1][0].page > place.page:
@@ -277,10 +320,16 @@ def _in_reading_order(places: list[Place]) -> list[Place]:
     return [place for run in runs for place in run]
 
 
-def _place(row: Row[Any], page: int, text: str) -> Place:
-    facts = {column.name: getattr(row, column.name) for column in _FACTS}
+def _load_texts(connection: Connection, ids: list[int]) -> dict[int, _PageText]:
+    """Return the texts of some indexed pages, by their ids."""
+    query = select(*pages.c["id", "number", "text"]).where(pages.c.id.in_(ids))
+    return {page.id: page for page in fetch_all(connection, _PageText, query)}
+
+
+def _page_match(match: _Match, page: int, text: str) -> Place:
+    facts = {column.name: getattr(match, column.name) for column in _FACTS}
     return Place(**facts, page=page, text=text)
 
 
-def _facts_text(document: Row[Any]) -> str:
+def _facts_text(document: Document | _Match) -> str:
     return joined(document.number, document.body)

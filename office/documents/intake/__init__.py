@@ -1,1 +1,1 @@
-"""Takes files in: uploads, archives, guesses at what each is, and the clerk's last word."""
+"""Takes in uploaded files and archives, guesses what each file is, and lets the clerk decide."""

@@ -1,4 +1,7 @@
-"""What the clerk decides about one file. A form that is sent twice finds the file moved on."""
+"""Carries out the clerk's decision about one file.
+
+A form that is sent twice has no second effect.
+"""
 
 from __future__ import annotations
 
@@ -14,7 +17,7 @@ from office.documents.intake.proposals import (
     Way,
     file_as_document,
     file_as_version,
-    move_on,
+    move_to_stage,
     propose,
 )
 from office.documents.intake.queue import TROUBLE, intake_path, retained_renditions
@@ -38,12 +41,12 @@ if TYPE_CHECKING:
 LONGEST_REASON = 500
 
 
-class _Unfit(Exception):
-    """The form says at its fields what is wrong."""
+class _InvalidForm(Exception):
+    """Raised when a form is invalid. Its fields show what is wrong."""
 
 
 def decide(request: PageRequest) -> Response:
-    """Do what the pressed key says, and go on to the next file of its view."""
+    """Run the action of the pressed button on a file, and go on to the next file."""
     context, name = get_session(request), request.form.get("act", "accept")
     if name not in _ACTS:
         raise NotFound
@@ -53,8 +56,8 @@ def decide(request: PageRequest) -> Response:
     try:
         if file.stage in stages:
             action(request, context, file)
-    except (UserError, _Unfit) as wrong:
-        error = wrong if isinstance(wrong, UserError) else None
+    except (UserError, _InvalidForm) as refusal:
+        error = refusal if isinstance(refusal, UserError) else None
         return render_view(
             request, context, {"view": view or "review", "file": str(file.id)}, error, 400
         )
@@ -64,17 +67,17 @@ def decide(request: PageRequest) -> Response:
 
 
 def give_up(request: PageRequest) -> Response:
-    """Forget an upload that stopped half-way; its parts go with the next clean-up."""
-    context, own = get_session(request), {"owner": request.session.person, "job": None}
+    """Delete an upload that stopped half-way. Its parts go with the next clean-up."""
+    context, unfinished = get_session(request), {"owner": request.session.person, "job": None}
     with write(request.site.office) as connection:
         connection.execute(
-            uploads.delete().filter_by(id=request.form.get("upload", "")[:32], **own)
+            uploads.delete().filter_by(id=request.form.get("upload", "")[:32], **unfinished)
         )
     return request.redirect(f"{intake_path(context.number)}?view=failed")
 
 
 def read_scans(request: PageRequest) -> Response:
-    """Have the scans read that came in before OCR was installed."""
+    """Queue OCR for the scans that came in before it was installed."""
     context, settings = get_session(request), request.site.auth.settings
     with write(request.site.office) as connection:
         for rendition in unread_scans(connection, retained_renditions(context.number)):
@@ -83,6 +86,7 @@ def read_scans(request: PageRequest) -> Response:
 
 
 def _accept(request: PageRequest, context: SessionContext, file: Arrival) -> None:
+    """File it as a new document or as a new version, or set it aside, as the form says."""
     way = request.form.get("way")
     if way == Way.ASIDE:
         _set_aside(request, context, file)
@@ -98,21 +102,23 @@ def _accept_version(request: PageRequest, context: SessionContext, file: Arrival
     reason = within(tidy(request.form.get("reason", "")), LONGEST_REASON)
     with request.site.office.connect() as connection:
         proposal = propose(connection, file, points_of(context.meeting))
-    usual = text(request.site.auth.settings.language, proposal.reason)
+    default_reason = text(request.site.auth.settings.language, proposal.reason)
     with change(request.site.office, request.acting_user, request.now) as tx:
-        file_as_version(tx, file, proposal, reason or usual)
+        file_as_version(tx, file, proposal, reason or default_reason)
 
 
 def _typed_facts(request: PageRequest, context: SessionContext) -> Facts:
+    """Return the document's facts from the form, or raise `_InvalidForm`."""
     form, item = FactsForm(request.user.language, request.form), request.form.get("item", "")
     if not form.validate():
-        raise _Unfit
+        raise _InvalidForm
     item = _known_item(context, request.form.get("other", "") if item == OTHER_ITEM else item)
     tidied = {"kind": Kind(form.data["kind"]), "title": tidy(form.data["title"])}
     return Facts(session=context.number, item=item, **form.data | tidied)
 
 
 def _known_item(context: SessionContext, item: str) -> str:
+    """Return the item, or raise UserError if it has left the agenda."""
     if item and item not in (point.id for point in points_of(context.meeting)):
         raise UserError("intake.item_gone")
     return item
@@ -132,25 +138,27 @@ def _close(request: PageRequest, _: SessionContext, file: Arrival) -> None:
 
 def _move(request: PageRequest, file: Arrival, stage: Stage, **values: object) -> None:
     with write(request.site.office) as connection:
-        move_on(connection, file, stage, **values)
+        move_to_stage(connection, file, stage, **values)
 
 
 def _retry(request: PageRequest, _: SessionContext, file: Arrival) -> None:
+    """Make a failed file's pages again, with the password from the form."""
     settings, password = request.site.auth.settings, request.form.get("password", "")
     with write(request.site.office) as connection:
-        render_again(connection, settings, file.rendition, request.session.person, password)
+        render_again(connection, settings, file.rendition_id, request.session.person, password)
         queue_sorting(connection)
 
 
 def _erase(request: PageRequest, _: SessionContext, file: Arrival) -> None:
-    erase(request.site.office, request.site.auth.settings, file.rendition, request.acting_user)
+    erase(request.site.office, request.site.auth.settings, file.rendition_id, request.acting_user)
 
 
 def _put_on_paper(request: PageRequest, context: SessionContext, file: Arrival) -> None:
+    """Close an erased file, and mark the chosen item as a state secret on paper only."""
     if not (item := _known_item(context, request.form.get("item", ""))):
         raise UserError("intake.item_needed")
     with change(request.site.office, request.acting_user, request.now) as tx:
-        move_on(tx.connection, file, Stage.CLOSED)
+        move_to_stage(tx.connection, file, Stage.CLOSED)
         mark_paper_item(tx, context.number, context.meeting, item)
 
 

@@ -1,4 +1,7 @@
-"""Unpacks a ZIP or an e-mail one file at a time, and never under the names that it gives."""
+"""Unpacks a ZIP or an e-mail one file at a time.
+
+Nothing is written under a name from the archive.
+"""
 
 from __future__ import annotations
 
@@ -32,7 +35,10 @@ _BROKEN = (BadZipFile, zlib.error, EOFError, ValueError, NotImplementedError)
 
 
 class Piece(NamedTuple):
-    """A file, or why there is none. `place` is the same whenever the archive is unpacked."""
+    """A file, or the error why it was refused.
+
+    `place` identifies it within its upload, and is the same whenever the archive is unpacked.
+    """
 
     place: str
     path: str
@@ -45,18 +51,19 @@ class Piece(NamedTuple):
 
 
 def is_junk(path: str) -> bool:
+    """Return whether a path is a helper file of an operating system or word processor."""
     return bool(re.search(JUNK, path, re.IGNORECASE))
 
 
 def size_refusal(settings: Settings, size: int) -> UserError | None:
-    """Return why a file of this size is not taken, if it is not."""
+    """Return the error for a file that is empty or too large, or None."""
     if size > settings.file_limit_mb << 20:
         return UserError("files.too_large", limit=settings.file_limit_mb)
     return None if size else UserError("files.empty")
 
 
 class Unpacking:
-    """One file that was handed in. The limits hold for all archives in it together."""
+    """Unpacks one file that was handed in. The limits hold for all archives in it together."""
 
     def __init__(self, settings: Settings, size: int, max_files: int = MOST_FILES) -> None:
         self._settings = settings
@@ -65,7 +72,10 @@ class Unpacking:
         self._bytes = min(max(LEAST_BUDGET, GROWTH * size), ceiling)
 
     def pieces(self, whole: Piece, depth: int = 0) -> Iterator[Piece]:
-        """Yield the file itself, or what is packed in it; each is open until the next is asked."""
+        """Yield the file itself, or those packed in it.
+
+        Each is open until the next is requested.
+        """
         if isinstance(whole.content, UserError):
             yield whole
             return
@@ -73,13 +83,14 @@ class Unpacking:
         if type in ("rar", "7z"):
             yield whole._replace(content=UserError("intake.other_archive", type=type.upper()))
         elif type == "zip":
-            yield from self._unpacked(whole, whole.content, depth)
+            yield from self._unzip(whole, whole.content, depth)
         elif type in ("txt", "") and is_mail(whole.content, whole.name):
             yield from self._attachments(whole, whole.content, depth)
         else:
             yield whole
 
     def _attachments(self, whole: Piece, content: IO[bytes], depth: int) -> Iterator[Piece]:
+        """Yield the documents attached to an e-mail, each unpacked in turn."""
         try:
             attached = attached_documents(content, whole.size)
         except UserError as unreadable:
@@ -100,7 +111,8 @@ class Unpacking:
                 inner = size_refusal(self._settings, len(data)) or BytesIO(data)
                 yield from self.pieces(Piece(*where, len(data), inner), depth + 1)
 
-    def _unpacked(self, whole: Piece, content: IO[bytes], depth: int) -> Iterator[Piece]:
+    def _unzip(self, whole: Piece, content: IO[bytes], depth: int) -> Iterator[Piece]:
+        """Yield the files of a ZIP, each unpacked in turn."""
         with ZipFile(content) as archive:
             named = ((_name_of(member), member) for member in archive.infolist())
             members = [
@@ -121,6 +133,7 @@ class Unpacking:
                     yield from self.pieces(Piece(*where, member.file_size, inner), depth + 1)
 
     def _archive_refusal(self, count: int, depth: int, size: int = 0) -> UserError | None:
+        """Return the error for an archive that is empty or exceeds a limit, or None."""
         if depth >= DEEPEST:
             return UserError("intake.too_deep", limit=DEEPEST)
         if count > self._files:
@@ -130,6 +143,7 @@ class Unpacking:
         return None if count else UserError("intake.empty_archive")
 
     def _member_refusal(self, member: ZipInfo) -> UserError | None:
+        """Return the error for a packed file that cannot be extracted, or None."""
         if member.flag_bits & _ENCRYPTED:
             return UserError("intake.locked_archive")
         if error := size_refusal(self._settings, member.file_size):
@@ -139,7 +153,7 @@ class Unpacking:
         return None
 
     def _extract(self, archive: ZipFile, member: ZipInfo, file: IO[bytes]) -> UserError | None:
-        """Unpack one file. `zipfile` stops at the size that is declared."""
+        """Extract one file, and return an error or None. `zipfile` stops at the declared size."""
         if error := self._member_refusal(member):
             return error
         require_quota(self._settings, member.file_size)
@@ -153,6 +167,7 @@ class Unpacking:
 
 
 def _name_of(member: ZipInfo) -> str:
+    """Return the decoded path of a packed file, with forward slashes."""
     name = member.orig_filename
     if not member.flag_bits & _UTF8:
         name = _unicode_path(member.extra) or decode_name(name.encode("cp437"))

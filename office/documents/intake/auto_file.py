@@ -1,4 +1,4 @@
-"""Files what is sure once its pages are made, and leaves the rest to the clerk."""
+"""Files a document by itself if all guesses are sure, and leaves the others to the clerk."""
 
 from __future__ import annotations
 
@@ -14,8 +14,13 @@ from hub.meeting.base import SECOND
 from office.documents.content import Remark
 from office.documents.intake.agenda import stored_agenda
 from office.documents.intake.duplicates import find_twin
-from office.documents.intake.proposals import doubt_of, file_as_document, move_on, propose
-from office.documents.intake.queue import PILE, STAGE, of, select_arrivals
+from office.documents.intake.proposals import doubt_of, file_as_document, move_to_stage, propose
+from office.documents.intake.queue import (
+    STAGE,
+    WITH_RENDITION,
+    find_arrival,
+    of_session,
+)
 from office.documents.intake.tables import Stage, arrivals
 from office.documents.operations import issue
 from office.documents.pipeline.queue import AFTER_OTHERS
@@ -35,55 +40,58 @@ _READING = STAGE.in_([Stage.READING])
 
 
 def queue_sorting(connection: Connection) -> None:
-    """Queue a round right behind the rendition that was just queued."""
+    """Queue the sorting job right behind the rendition that was just queued."""
     enqueue(connection, SORT, at=AFTER_OTHERS)
 
 
 def needs_sorting(connection: Connection) -> bool:
-    """Say whether a file is being read and no round is queued that would notice its end."""
+    """Return whether a file is being read and no sorting job is queued."""
     queued = select(jobs.c.id).filter_by(kind=SORT.name, state=State.WAITING).limit(1)
-    reading = select(arrivals.c.id).select_from(PILE).where(_READING).limit(1)
+    reading = select(arrivals.c.id).select_from(WITH_RENDITION).where(_READING).limit(1)
     return bool(connection.scalar(reading)) and not connection.scalar(queued)
 
 
-def enqueue_sorting(connection: Connection) -> None:
+def queue_sorting_if_needed(connection: Connection) -> None:
+    """Queue the sorting job for a little later, if `needs_sorting`."""
     if needs_sorting(connection):
         enqueue(connection, SORT, at=queue_time(connection) + AGAIN)
 
 
 def _sort_all(job: Job) -> None:
-    ready = select_arrivals(_READING & (renditions.c.state == "ready")).limit(1)
+    """Sort every file whose pages are ready, and come back later for those still being read."""
+    ready = _READING & (renditions.c.state == "ready")
     while True:
         job.progress(0, 0)
         with job.office.connect() as connection:
-            file = connection.execute(ready).first()
+            file = find_arrival(connection, ready)
         if file is None:
             break
         _sort(job.office, file)
     with write(job.office) as connection:
-        enqueue_sorting(connection)
+        queue_sorting_if_needed(connection)
 
 
 def _sort(office: Engine, file: Arrival) -> None:
+    """File one file as a document, or send it to review if anything is in doubt."""
     with office.connect() as connection:
-        seen = _sorted(connection, file.session)
+        seen = _count_sorted(connection, file.session)
         proposal = propose(connection, file, stored_agenda(connection, file.session))
         twin = None if file.document else find_twin(connection, file, proposal.heading)
     with change(office, ActingUser(file.owner, ""), machine_time()) as tx:
-        if _sorted(tx.connection, file.session) != seen:
+        if _count_sorted(tx.connection, file.session) != seen:
             return  # another worker may just have filed its twin: look again
         if doubt := doubt_of(tx.connection, file, proposal, twin):
             result = {"why": to_builtins(Remark(doubt)), "twin": to_builtins(twin)}
-            move_on(tx.connection, file, Stage.REVIEW, **result)
+            move_to_stage(tx.connection, file, Stage.REVIEW, **result)
         else:
             version = file_as_document(tx, file, proposal.facts(file.session, proposal.item or ""))
             if version and file.send:
                 issue(tx, version)
 
 
-def _sorted(connection: Connection, session: int) -> int:
+def _count_sorted(connection: Connection, session: int) -> int:
     done = arrivals.c.stage.in_([Stage.REVIEW, Stage.FILED])
-    return connection.execute(select(func.count()).where(of(session), done)).scalar_one()
+    return connection.execute(select(func.count()).where(of_session(session), done)).scalar_one()
 
 
 SORT = JobKind("intake.sort", _sort_all)

@@ -18,7 +18,7 @@ from office.documents.intake.guessing.likeness import (
     titles_agree,
 )
 from office.documents.intake.guessing.lines import lines_of
-from office.documents.intake.queue import active_versions, in_stage, select_arrivals
+from office.documents.intake.queue import active_versions, in_stage, list_arrivals
 from office.documents.intake.tables import Stage, arrivals
 from office.documents.tables import pages, renditions, versions
 from office.kit.tables.words import normalize_text
@@ -32,9 +32,10 @@ CANDIDATES, FIRST_PAGE_SHARE, COMPARED_PAGES = 4, 0.35, 200
 
 
 class Twin(Struct, frozen=True):
-    """Another rendition with so many of a hundred phrases in common.
+    """Another rendition with nearly the same text.
 
-    `follows`: the new file is most likely its next version.
+    `share` is the percentage of phrases in common. `follows` says that the new file is most likely
+    its next version.
     """
 
     rendition: int
@@ -44,37 +45,39 @@ class Twin(Struct, frozen=True):
 
 
 def heading_of(connection: Connection, rendition: int, name: str) -> Heading:
+    """Guess a document's facts from its first page and its file name."""
     first = select(pages.c.paragraphs).filter_by(rendition=rendition, number=1)
     return read_heading(lines_of(connection.scalar(first) or ()), name)
 
 
 def find_twin(connection: Connection, file: Arrival, heading: Heading) -> Twin | None:
-    """Return the closest of the filed and the waiting files. It reads much: for the worker."""
-    text, suffix, twins = _text(connection, file.rendition), _suffix(file.name), []
+    """Return the most similar of the filed and waiting files.
+
+    It reads much, so run it in a worker.
+    """
+    text, suffix, twins = _text(connection, file.rendition_id), _suffix(file.name), []
     for rendition, name in _candidates(connection, file):
         other = _text(connection, rendition)
         likeness, share = compare(text, other, same_format=suffix == _suffix(name))
-        theirs = heading_of(connection, rendition, name)
+        other_heading = heading_of(connection, rendition, name)
         if likeness is Likeness.SAME:
             # The PDF is what was signed and paged, so it takes the place of its source.
             twins.append(Twin(rendition, likeness, share, suffix == ".pdf" != _suffix(name)))
-        elif likeness and _may_revise(heading, theirs):
-            follows = terms_of(heading.title.value) == terms_of(theirs.title.value)
+        elif likeness and _may_revise(heading, other_heading):
+            follows = terms_of(heading.title.value) == terms_of(other_heading.title.value)
             twins.append(Twin(rendition, likeness, share, follows))
     return max(twins, key=lambda twin: (twin.likeness is Likeness.SAME, twin.share), default=None)
 
 
-def twin_now(connection: Connection, file: Arrival) -> Twin | None:
-    """Return the twin that still counts, since the clerk decides on files in any order.
+def current_twin(connection: Connection, file: Arrival) -> Twin | None:
+    """Return a file's twin as things stand now, since the clerk decides on files in any order.
 
-    One that was left out hands on to its own twin. A later file that was filed first is one too.
+    A twin that was set aside is replaced by its own twin. A later file that was filed first counts
+    as a twin too.
     """
     condition = in_stage(file.session, Stage.REVIEW, Stage.FILED, Stage.ASIDE)
-    others = {
-        row.rendition: row
-        for row in connection.execute(select_arrivals(condition))
-        if row.id != file.id
-    }
+    arrived = list_arrivals(connection, condition)
+    others = {other.rendition: other for other in arrived if other.id != file.id}
     result = twin = convert(file.twin, Twin | None)
     while result and twin:
         other = others.pop(twin.rendition, None)
@@ -90,7 +93,7 @@ def twin_now(connection: Connection, file: Arrival) -> Twin | None:
 
 
 def document_of(connection: Connection, session: int, twin: Twin | None) -> int | None:
-    """Return the document of which the twin is a standing version."""
+    """Return the document that has the twin as a version that is not withdrawn."""
     if twin is None:
         return None
     query = active_versions(session).where(versions.c.rendition == twin.rendition)
@@ -98,20 +101,29 @@ def document_of(connection: Connection, session: int, twin: Twin | None) -> int 
 
 
 def _candidates(connection: Connection, file: Arrival) -> list[tuple[int, str]]:
+    """Return rendition and name of the few files whose first pages are most like this one's."""
     filed = select(active_versions(file.session).subquery().c.rendition)
     waiting = select(arrivals.c.rendition).filter_by(session=file.session, stage=Stage.REVIEW)
     firsts = select(pages.c.rendition, renditions.c.name, pages.c.text).join_from(pages, renditions)
     others = pages.c.rendition.in_(filed) | pages.c.rendition.in_(waiting)
-    own = connection.scalar(select(pages.c.text).filter_by(rendition=file.rendition, number=1))
-    mine, rows = phrases(own or ""), connection.execute(firsts.where(others, pages.c.number == 1))
+    first_page = connection.scalar(
+        select(pages.c.text).filter_by(rendition=file.rendition, number=1)
+    )
+    own_phrases, rows = (
+        phrases(first_page or ""),
+        connection.execute(firsts.where(others, pages.c.number == 1)),
+    )
     ranked = sorted(
-        ((overlap_ratio(mine, phrases(text or "")), id, name) for id, name, text in rows)
+        ((overlap_ratio(own_phrases, phrases(text or "")), id, name) for id, name, text in rows)
     )
     return [(id, name) for share, id, name in ranked[-CANDIDATES:] if share >= FIRST_PAGE_SHARE]
 
 
 def _may_revise(first: Heading, other: Heading) -> bool:
-    """Two committees' reports on one template are two papers."""
+    """Return whether two headings may belong to versions of one document.
+
+    Two committees' reports on the same template do not.
+    """
     pairs = (first.number.value, other.number.value), (first.body.value, other.body.value)
     differ = any(
         ours and theirs and normalize_text(ours) != normalize_text(theirs) for ours, theirs in pairs

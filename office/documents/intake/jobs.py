@@ -1,4 +1,4 @@
-"""The job that the last byte of an upload starts."""
+"""The job that takes in an upload once it is complete."""
 
 from __future__ import annotations
 
@@ -54,6 +54,7 @@ def _take(job: Job, upload: UploadRow, whole: Piece) -> None:
 
 
 def _stopped(connection: Connection, args: UploadArgs, reason: Outcome | None) -> None:
+    """Record an upload as refused when its job is stopped."""
     upload = connection.execute(select(uploads).filter_by(id=args.upload)).first()
     if upload and upload.name:
         error = UserError(reason.key, **reason.values) if reason else UserError("intake.stopped")

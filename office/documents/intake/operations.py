@@ -1,4 +1,4 @@
-"""Takes a file in, or each file of a ZIP or e-mail, exactly once. The container is never kept."""
+"""Takes in a file, or each file of a ZIP or e-mail, exactly once. The container is never kept."""
 
 from __future__ import annotations
 
@@ -34,7 +34,10 @@ if TYPE_CHECKING:
 
 
 class Delivery(Struct, frozen=True, kw_only=True):
-    """Who hands files in, having declared that they hold no state secret, and what for."""
+    """Who hands files in, and for which session, item or document.
+
+    They have declared that the files hold no state secret.
+    """
 
     session: int
     owner: str = HUB_ACTOR
@@ -51,7 +54,10 @@ def take(
     whole: Piece,
     progress: Callable[[int], None] = lambda _: None,
 ) -> None:
-    """Take in what is not in yet. It reads all of the file, so it is not for a hub."""
+    """Unpack a file, then store and admit each piece that is new.
+
+    It reads the whole file, so a hub must not run it.
+    """
     for number, piece in enumerate(Unpacking(settings, whole.size).pieces(whole)):
         progress(number)
         with office.connect() as connection:
@@ -65,22 +71,24 @@ def take(
 
 
 def admit(connection: Connection, delivery: Delivery, piece: Piece, digest: str = "") -> None:
-    """Note a file that is kept under a digest, and have it read; or note why it was refused."""
+    """Record a stored file and queue its rendition, or record that it is a copy or was refused."""
     if _is_taken(connection, piece):
         return
     if isinstance(piece.content, UserError):
         reason = to_builtins(Remark(piece.content.reason, piece.content.values))
-        own = {"stage": Stage.REFUSED, "name": piece.name, "why": reason}
+        outcome = {"stage": Stage.REFUSED, "name": piece.name, "why": reason}
     elif known := _existing_rendition(connection, delivery, digest):
-        own = {"stage": Stage.COPY, "rendition": known}
+        outcome = {"stage": Stage.COPY, "rendition": known}
     else:
-        started = _start(connection, delivery, digest, piece.name)
-        own = {"stage": Stage.READING, "rendition": started}
+        started = _start_reading(connection, delivery, digest, piece.name)
+        outcome = {"stage": Stage.READING, "rendition": started}
     placed = (
         item_in_path(piece.path, stored_agenda(connection, delivery.session)) or delivery.placed
     )
     facts = {"origin": piece.place, "size": min(piece.size, 1 << 62), "arrived_at": machine_time()}
-    connection.execute(arrivals.insert(), to_builtins(delivery) | facts | own | {"placed": placed})
+    connection.execute(
+        arrivals.insert(), to_builtins(delivery) | facts | outcome | {"placed": placed}
+    )
 
 
 def _is_taken(connection: Connection, piece: Piece) -> bool:
@@ -88,7 +96,7 @@ def _is_taken(connection: Connection, piece: Piece) -> bool:
 
 
 def _existing_rendition(connection: Connection, delivery: Delivery, digest: str) -> int | None:
-    """Return the rendition that the session has of this very file, filed or on its way."""
+    """Return the session's rendition of the same file, if one is filed or under way."""
     filed = active_versions(delivery.session)
     if delivery.document:  # going back to an earlier text makes a new version
         newest = filed.where(versions.c.document == delivery.document)
@@ -102,7 +110,8 @@ def _existing_rendition(connection: Connection, delivery: Delivery, digest: str)
     return connection.scalar(same.where(under_way | shelved).limit(1))
 
 
-def _start(connection: Connection, delivery: Delivery, digest: str, name: str) -> int:
+def _start_reading(connection: Connection, delivery: Delivery, digest: str, name: str) -> int:
+    """Close earlier unfiled arrivals of the same file, queue a rendition, and return its id."""
     tried = select(renditions.c.id).filter_by(source=digest)
     earlier = arrivals.update().where(arrivals.c.rendition.in_(tried))
     replaced = earlier.filter_by(session=delivery.session).where(arrivals.c.stage != Stage.FILED)

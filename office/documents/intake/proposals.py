@@ -1,4 +1,4 @@
-"""What the machine proposes for a file that has been read, and the act that accepts it."""
+"""Proposes what to do with a file that has been read, and files it."""
 
 from __future__ import annotations
 
@@ -10,13 +10,14 @@ from sqlalchemy import select
 
 from hub.errors import UserError
 from office.documents.access import secrets_of
-from office.documents.intake.duplicates import Twin, document_of, heading_of, twin_now
+from office.documents.intake.duplicates import Twin, current_twin, document_of, heading_of
 from office.documents.intake.guessing.heading import Heading
 from office.documents.intake.guessing.items import Offer, offers
 from office.documents.intake.guessing.likeness import Likeness
 from office.documents.intake.tables import Stage, arrivals
 from office.documents.operations import Facts, add_document, add_version, refuse_paper_item
-from office.documents.tables import documents, paper_items, renditions
+from office.documents.tables import Document, documents, paper_items, renditions
+from office.kit.database.records import fetch_first
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
@@ -35,7 +36,7 @@ FOR_PEOPLE = ("intake.doubt_stamp", "intake.doubt_paper")
 
 
 class Way(StrEnum):
-    """What becomes of a file."""
+    """What becomes of a file: a new version, set aside, or a new document."""
 
     VERSION = auto()
     ASIDE = auto()
@@ -43,7 +44,7 @@ class Way(StrEnum):
 
 
 class Proposal(Struct, frozen=True, kw_only=True):
-    """`document` is the one that the file may be a new version of."""
+    """The guesses about a file. `document` is the one of which it may be a new version."""
 
     heading: Heading
     offers: list[Offer]
@@ -52,6 +53,7 @@ class Proposal(Struct, frozen=True, kw_only=True):
     way: Way
 
     def facts(self, session: int, item: str) -> Facts:
+        """Return the guessed facts, for a document under this session and item."""
         read = ("kind", "number", "day", "title", "body")
         values = {name: getattr(self.heading, name).value for name in read}
         return Facts(session=session, item=item, **values)
@@ -63,27 +65,32 @@ class Proposal(Struct, frozen=True, kw_only=True):
 
     @property
     def reason(self) -> str:
-        """The key of the words that say why there is a new version."""
+        """The catalogue key of the default reason for a new version."""
         same = self.twin and self.twin.likeness is Likeness.SAME
         return "intake.reason_same" if same else "intake.reason_revised"
 
 
 def propose(connection: Connection, file: Arrival, agenda: Sequence[Point]) -> Proposal:
-    """Guess from the first page, and from what the session holds by now."""
-    heading = heading_of(connection, file.rendition, file.name)
+    """Guess a file's facts, item and twin from its first page and the session's documents."""
+    heading = heading_of(connection, file.rendition_id, file.name)
     numbered = select(documents.c.number, documents.c.item).filter_by(session=file.session)
     numbers = dict(connection.execute(numbered).all())
     offered = offers(heading, file.name, agenda, numbers, file.placed)
     if file.item:
         others = [offer for offer in offered if offer.item != file.item]
         offered = [Offer(file.item, "intake.why_chosen", {}, sure=True), *others[:2]]
-    twin = twin_now(connection, file)
+    twin = current_twin(connection, file)
     document = file.document or document_of(connection, file.session, twin)
     way = _likely_way(twin, chosen=bool(file.document), filed=bool(document))
     return Proposal(heading=heading, offers=offered, twin=twin, document=document, way=way)
 
 
 def _likely_way(twin: Twin | None, *, chosen: bool, filed: bool) -> Way:
+    """Return what should become of a file.
+
+    `chosen` says that the clerk named its document, and `filed` that it has a document to be a
+    version of.
+    """
     if chosen or (twin and twin.follows and filed):
         return Way.VERSION
     superfluous = twin and twin.likeness is Likeness.SAME and not twin.follows
@@ -91,8 +98,10 @@ def _likely_way(twin: Twin | None, *, chosen: bool, filed: bool) -> Way:
 
 
 def doubt_of(connection: Connection, file: Arrival, proposal: Proposal, twin: Twin | None) -> str:
-    """Return the key of what a person has to look at first; nothing if all is sure."""
-    heading, remarks = proposal.heading, {remark["key"] for remark in file.remarks}
+    """Return the catalogue key of the first doubt that a person must settle, or "" if there is
+    none.
+    """
+    heading, remarks = proposal.heading, {remark["key"] for remark in file.remarks or ()}
     on_paper = select(paper_items.c.id).filter_by(session=file.session, item=proposal.item)
     doubts = {
         "intake.doubt_stamp": remarks.intersection(UNCHECKED),
@@ -115,10 +124,12 @@ def doubt_of(connection: Connection, file: Arrival, proposal: Proposal, twin: Tw
     return next((key for key, result in doubts.items() if result), "")
 
 
-def move_on(connection: Connection, file: Arrival, stage: Stage, **values: object) -> bool:
-    """Put a file in another stage, unless somebody has moved or erased it since it was read."""
-    told = file.stage in (Stage.FAILED, Stage.ERASED)
-    unmoved = arrivals.c.stage != Stage.CLOSED if told else arrivals.c.stage == file.stage
+def move_to_stage(connection: Connection, file: Arrival, stage: Stage, **values: object) -> bool:
+    """Put a file in another stage. Return False if it was moved or erased since it was loaded."""
+    is_derived_stage = file.stage in (Stage.FAILED, Stage.ERASED)
+    unmoved = (
+        arrivals.c.stage != Stage.CLOSED if is_derived_stage else arrivals.c.stage == file.stage
+    )
     state = connection.scalar(select(renditions.c.state).filter_by(id=file.rendition))
     if state == "erased" and stage is not Stage.CLOSED:
         return False
@@ -128,19 +139,19 @@ def move_on(connection: Connection, file: Arrival, stage: Stage, **values: objec
 
 def file_as_document(tx: Change, file: Arrival, facts: Facts) -> int | None:
     """File it as a draft and return the version. Only now does its content enter the log."""
-    if move_on(tx.connection, file, Stage.FILED):
-        return add_document(tx, facts, file.rendition)[1]
+    if move_to_stage(tx.connection, file, Stage.FILED):
+        return add_document(tx, facts, file.rendition_id)[1]
     return None
 
 
 def file_as_version(tx: Change, file: Arrival, proposal: Proposal, reason: str) -> None:
     """File it as a draft of the proposed document, which gets the number and date it lacked."""
     query = select(documents).filter_by(id=proposal.document, session=file.session)
-    if not (document := tx.connection.execute(query).first()):
+    if not (document := fetch_first(tx.connection, Document, query)):
         raise UserError("intake.document_gone")
     refuse_paper_item(tx, file.session, document.item)
-    if move_on(tx.connection, file, Stage.FILED):
-        add_version(tx, document.id, file.rendition, reason)
+    if move_to_stage(tx.connection, file, Stage.FILED):
+        add_version(tx, document.id, file.rendition_id, reason)
         read = {name: getattr(proposal.heading, name) for name in ("number", "day")}
         sure = {name: guess.value for name, guess in read.items() if guess.sure}
         lacking = {name: value for name, value in sure.items() if not getattr(document, name)}

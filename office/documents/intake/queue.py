@@ -1,4 +1,4 @@
-"""The files that came in for a session, by where each stands."""
+"""Loads the files that were handed in for a session, by their stage."""
 
 from __future__ import annotations
 
@@ -10,20 +10,18 @@ from sqlalchemy import case, exists, func, select
 
 from office.documents.access import select_versions
 from office.documents.content import Remark
-from office.documents.intake.tables import Stage, arrivals
+from office.documents.intake.tables import IntakeFile, Stage, arrivals
 from office.documents.rules import State
 from office.documents.tables import documents, renditions, versions
+from office.kit.database.records import Record, fetch_all, fetch_first
 from office.kit.files.tables import uploads
 from office.kit.jobs.tables import ACTIVE, jobs
 
 if TYPE_CHECKING:
-    from sqlalchemy import ColumnElement, Connection, Row, Select
-
-    Arrival = Row[Any]
-    from collections.abc import Sequence
+    from sqlalchemy import ColumnElement, Connection, Select
 
 TROUBLE = (Stage.FAILED, Stage.REFUSED, Stage.ERASED)
-PILE = arrivals.outerjoin(renditions)
+WITH_RENDITION = arrivals.outerjoin(renditions)
 _ERASED = renditions.c.state == "erased"
 _SHELVED = exists().where(versions.c.rendition == arrivals.c.rendition).correlate(arrivals)
 STAGE = case(
@@ -36,8 +34,33 @@ STAGE = case(
 )
 
 
+class Arrival(IntakeFile, frozen=True):
+    """A file with its current stage and its rendition's facts. A refused one has no rendition."""
+
+    pages: int | None
+    remarks: list[dict[str, Any]] | None
+    source: str | None
+    pdf: str | None
+
+    @property
+    def rendition_id(self) -> int:
+        """The rendition of a file that was not refused."""
+        assert self.rendition is not None  # only a refused file has none
+        return self.rendition
+
+
+class PendingUpload(Record, frozen=True):
+    """An upload that is incomplete, or waits for the worker."""
+
+    id: str
+    name: str
+    size: int
+    received: int
+    updated_at: int
+
+
 def in_stage(session: int, *stages: Stage) -> ColumnElement[bool]:
-    """Return the condition on `PILE`."""
+    """Return the condition that a file belongs to a session and is in one of these stages."""
     return (arrivals.c.session == session) & STAGE.in_(stages)
 
 
@@ -46,41 +69,62 @@ def select_arrivals(condition: ColumnElement[bool]) -> Select[Any]:
     columns = [column for column in arrivals.c if column.name not in ("stage", "name")]
     name = func.coalesce(renditions.c.name, arrivals.c.name).label("name")
     result = renditions.c["pages", "remarks", "source", "pdf"]
-    listed = select(*columns, STAGE.label("stage"), name, *result).select_from(PILE)
+    listed = select(*columns, STAGE.label("stage"), name, *result).select_from(WITH_RENDITION)
     return listed.where(condition).order_by(arrivals.c.id)
+
+
+def list_arrivals(connection: Connection, condition: ColumnElement[bool]) -> list[Arrival]:
+    """Return the files that meet a condition on `WITH_RENDITION`, oldest first."""
+    return fetch_all(connection, Arrival, select_arrivals(condition))
+
+
+def find_arrival(connection: Connection, condition: ColumnElement[bool]) -> Arrival | None:
+    """Return the oldest file that meets a condition on `WITH_RENDITION`."""
+    return fetch_first(connection, Arrival, select_arrivals(condition).limit(1))
 
 
 def count_by_stage(connection: Connection, session: int) -> Counter[str]:
     """Return how many files are in each stage."""
-    return Counter(connection.scalars(select(STAGE).select_from(PILE).where(of(session))))
+    return Counter(
+        connection.scalars(select(STAGE).select_from(WITH_RENDITION).where(of_session(session)))
+    )
 
 
-def of(session: int) -> ColumnElement[bool]:
+def of_session(session: int) -> ColumnElement[bool]:
     return arrivals.c.session == session
 
 
 def retained_renditions(session: int) -> Select[Any]:
+    """Select the renditions of a session's files that are in review, filed or set aside."""
     condition = in_stage(session, Stage.REVIEW, Stage.FILED, Stage.ASIDE)
-    return select(arrivals.c.rendition).select_from(PILE).where(condition).correlate(None)
+    return select(arrivals.c.rendition).select_from(WITH_RENDITION).where(condition).correlate(None)
 
 
 def active_versions(session: int) -> Select[Any]:
-    """Return a session's versions that are not withdrawn: to compare with, never to show."""
+    """Select a session's versions that are not withdrawn.
+
+    It checks no rights, so use it only to compare, never to show.
+    """
     return select_versions((documents.c.session == session) & (versions.c.state != State.WITHDRAWN))
 
 
 def why_of(file: Arrival) -> Remark:
     """Return why a file was refused, failed or was erased, or what is doubtful about it."""
-    told = file.remarks[0] if file.stage in (Stage.FAILED, Stage.ERASED) else file.why
-    return convert(told or {"key": "intake.doubt_aside"}, Remark)
+    reason = file.why
+    if file.stage in (Stage.FAILED, Stage.ERASED):
+        assert file.remarks  # failing and erasing both store their reason
+        reason = file.remarks[0]
+    return convert(reason or {"key": "intake.doubt_aside"}, Remark)
 
 
 def intake_path(session: object) -> str:
     return f"/office/sessions/{session}/documents/intake"
 
 
-def arriving_uploads(connection: Connection, session: int) -> Sequence[Row[Any]]:
+def arriving_uploads(connection: Connection, session: int) -> list[PendingUpload]:
     """Return the uploads that are whole and wait for the worker."""
     whole = select(uploads).join(jobs, jobs.c.id == uploads.c.job).where(jobs.c.state.in_(ACTIVE))
     here = uploads.c.page == f"{intake_path(session)}/uploads"
-    return connection.execute(whole.where(here, uploads.c.name != "").order_by(jobs.c.id)).all()
+    return fetch_all(
+        connection, PendingUpload, whole.where(here, uploads.c.name != "").order_by(jobs.c.id)
+    )

@@ -1,4 +1,6 @@
-"""One file before the clerk: its first page, the guesses in a form, and the choices."""
+"""Builds the page on which a clerk reviews one file: its first page, the guesses and
+the choices.
+"""
 
 from __future__ import annotations
 
@@ -58,14 +60,14 @@ def review_of(
         "other": request.form.get("other", ""),
         "typed_reason": request.form.get("reason", ""),
         "page": connection.execute(first).first(),
-        **_relation(connection, request, file, proposal),
+        **_twin_and_ways(connection, request, file, proposal),
     }
 
 
-def _relation(
+def _twin_and_ways(
     connection: Connection, request: PageRequest, file: Arrival, proposal: Proposal
 ) -> dict[str, object]:
-    """Return what the file resembles, and the ways to go from there with the likeliest first."""
+    """Return the document or file that it resembles, and the possible ways, the likeliest first."""
     document = document_in(connection, request, file.session, proposal.document)
     twin = proposal.twin.rendition if proposal.twin else None
     name = connection.scalar(select(renditions.c.name).filter_by(id=twin))

@@ -1,18 +1,21 @@
-"""The files that came in. Nothing here is logged, and nothing quotes a file that was read.
+"""The tables of files that were handed in. Nothing here is logged or quotes a file that was read.
 
-Its name is the rendition's, which an erasure empties; what it says is guessed anew when shown.
+A file's name is stored only in its rendition, which an erasure empties. Its facts are guessed again
+whenever it is shown.
 """
 
 from enum import StrEnum, auto
+from typing import Any
 
 from sqlalchemy import JSON, BigInteger, Boolean, Column, ForeignKey, Integer, Table, Text
 
 from db.tables import office
 from office.documents.tables import renditions
+from office.kit.database.records import Record
 
 
 class Stage(StrEnum):
-    """Where a file is. The last two are never stored: its rendition tells them."""
+    """The stage of a file. The last two are never stored, but follow from its rendition."""
 
     READING = auto()
     REVIEW = auto()
@@ -45,6 +48,29 @@ arrivals = Table(
     Column("send", Boolean),  # it came with an invitation, and needs no further approval
     sqlite_autoincrement=True,
 )
+
+
+class IntakeFile(Record, frozen=True):
+    """A file that was handed in for a session."""
+
+    stored_in = arrivals
+
+    id: int
+    session: int
+    owner: str
+    arrived_at: int
+    origin: str
+    size: int
+    stage: str
+    rendition: int | None
+    name: str
+    why: dict[str, Any] | None
+    item: str
+    document: int | None
+    placed: str
+    twin: dict[str, Any] | None
+    send: bool | None
+
 
 # A worker has no live session, so each upload leaves it the agenda.
 agendas = Table(

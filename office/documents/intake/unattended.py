@@ -1,4 +1,7 @@
-"""Files from this machine's disk, with nobody to ask: the guesses stand unless they are risky."""
+"""Imports files from this machine's disk without asking.
+
+The guesses stand unless they are risky.
+"""
 
 from __future__ import annotations
 
@@ -17,7 +20,7 @@ from hub.clock import machine_time
 from hub.errors import UserError
 from office.documents.intake.agenda import stored_agenda
 from office.documents.intake.archives import Piece, is_junk, size_refusal
-from office.documents.intake.auto_file import enqueue_sorting, needs_sorting
+from office.documents.intake.auto_file import needs_sorting, queue_sorting_if_needed
 from office.documents.intake.names import decode_name
 from office.documents.intake.operations import Delivery, take
 from office.documents.intake.proposals import (
@@ -25,17 +28,23 @@ from office.documents.intake.proposals import (
     Way,
     file_as_document,
     file_as_version,
-    move_on,
+    move_to_stage,
     propose,
 )
-from office.documents.intake.queue import active_versions, in_stage, select_arrivals, why_of
+from office.documents.intake.queue import (
+    active_versions,
+    in_stage,
+    list_arrivals,
+    why_of,
+)
 from office.documents.intake.tables import Stage, arrivals
 from office.documents.operations import issue
 from office.documents.pipeline.queue import pages_read
 from office.documents.redaction.remarks import hidden_content
 from office.documents.rules import State
-from office.documents.tables import renditions, versions
+from office.documents.tables import VersionDetails, renditions, versions
 from office.kit.changes import change
+from office.kit.database.records import fetch_all
 from office.kit.pieces import pieces
 
 if TYPE_CHECKING:
@@ -63,20 +72,15 @@ class Result(Struct, frozen=True, kw_only=True):
 def files_under(paths: Iterable[Path]) -> list[tuple[Path, str]]:
     """Return each file with its path from the folder that was named, PDFs first.
 
-    A source that comes after its PDF is left out as the same text, and makes no version.
+    A source file that comes after its PDF is then set aside as the same text, and makes no version.
     """
     results = []
     for path in paths:
         inside = sorted(path.rglob("*")) if path.is_dir() else [path]
-        told = (
-            (entry, _format_path(entry.absolute().relative_to(path.absolute().parent)))
-            for entry in inside
-        )
-        results += [
-            entry
-            for entry in told
-            if entry[0].is_file() and not is_junk(entry[1].split("/", 1)[-1])
-        ]
+        for entry in inside:
+            shown = _format_path(entry.absolute().relative_to(path.absolute().parent))
+            if entry.is_file() and not is_junk(shown.split("/", 1)[-1]):
+                results.append((entry, shown))
     return sorted(results, key=lambda entry: entry[0].suffix.lower() != ".pdf")
 
 
@@ -90,17 +94,18 @@ class UnattendedImport:
     def __init__(self, office: Engine, settings: Settings, delivery: Delivery) -> None:
         self._office, self._settings, self._delivery = office, settings, delivery
         self._run, self._by = secrets.token_hex(8), ActingUser(delivery.owner, "")
-        self._own = arrivals.c.origin.startswith(self._run)
-        own_renditions = select(arrivals.c.rendition).where(self._own).correlate(None)
+        self._of_this_run = arrivals.c.origin.startswith(self._run)
+        own_renditions = select(arrivals.c.rendition).where(self._of_this_run).correlate(None)
         self._followed = arrivals.c.rendition.in_(own_renditions)
 
     def hand_in(self, number: int, path: Path, message: str) -> None:
+        """Take in the file with this running number. `message` is its path as it is shown."""
         where = f"{self._run}-{number}", message
         try:
             size, content = path.stat().st_size, path.open("rb")
-        except OSError as shut:
+        except OSError as failure:
             error = UserError(
-                "intake.unopened", why=describe_os_error(self._settings.language, shut)
+                "intake.unopened", why=describe_os_error(self._settings.language, failure)
             )
             take(self._office, self._settings, self._delivery, Piece(*where, 0, error))
             return
@@ -109,19 +114,22 @@ class UnattendedImport:
             take(self._office, self._settings, self._delivery, whole)
 
     def progress(self) -> tuple[int, int]:
-        """Return how many files have been read, and how many there are."""
+        """Return how many files have been read, and how many there are.
+
+        Restart sorting if it stalled.
+        """
         with self._office.connect() as connection:
             is_stalled = needs_sorting(connection)
-            total = connection.execute(select(func.count()).where(self._own)).scalar_one()
-            read = total - len(self._in(connection, Stage.READING))
+            total = connection.execute(select(func.count()).where(self._of_this_run)).scalar_one()
+            read = total - len(self._files_in(connection, Stage.READING))
         if is_stalled:
             with write(self._office) as connection:
-                enqueue_sorting(connection)
+                queue_sorting_if_needed(connection)
         return read, total
 
     def page_progress(self) -> tuple[int, int]:
         """Return how many pages have been read, and how many the files opened so far have."""
-        ours = renditions.c.id.in_(select(arrivals.c.rendition).where(self._own))
+        ours = renditions.c.id.in_(select(arrivals.c.rendition).where(self._of_this_run))
         working = select(renditions.c.id).where(ours, renditions.c.state == "working")
         with self._office.connect() as connection:
             read = pages_read(connection, working)
@@ -131,24 +139,28 @@ class UnattendedImport:
         return done, sum(row.pages for row in rows)
 
     def accept(self) -> None:
-        """Do with each doubtful file what is proposed; one of no sure item is the session's."""
+        """Carry out the proposal for each file in review, unless only a person can settle its
+        doubt.
+
+        A file without a sure item is filed under the session as a whole.
+        """
         with self._office.connect() as connection:
-            waiting = self._in(connection, Stage.REVIEW)
+            waiting = self._files_in(connection, Stage.REVIEW)
             agenda = stored_agenda(connection, self._delivery.session)
         for file in (row for row in waiting if why_of(row).key not in FOR_PEOPLE):
             with change(self._office, self._by, machine_time()) as tx:
                 proposal = propose(tx.connection, file, agenda)
                 if proposal.way is Way.ASIDE:
-                    move_on(tx.connection, file, Stage.ASIDE)
+                    move_to_stage(tx.connection, file, Stage.ASIDE)
                 elif proposal.way is Way.VERSION:
-                    usual = text(self._settings.language, proposal.reason)
-                    file_as_version(tx, file, proposal, usual)
+                    default_reason = text(self._settings.language, proposal.reason)
+                    file_as_version(tx, file, proposal, default_reason)
                 else:
                     file_as_document(tx, file, proposal.facts(file.session, proposal.item or ""))
 
     def issue(self) -> None:
-        """Issue what is filed: of several versions of a document, the newest."""
-        condition = versions.c.rendition.in_(select(arrivals.c.rendition).where(self._own))
+        """Issue each version that this run has filed, if it is the newest of its document."""
+        condition = versions.c.rendition.in_(select(arrivals.c.rendition).where(self._of_this_run))
         query = active_versions(self._delivery.session).order_by(versions.c.number)
         with self._office.connect() as connection:
             ours = [row.id for row in connection.execute(query.where(condition))]
@@ -160,29 +172,35 @@ class UnattendedImport:
                     issue(tx, version)
 
     def results(self, language: str) -> Iterator[Result]:
+        """Yield what became of each file of this run."""
         with self._office.connect() as connection:
-            standing = connection.execute(active_versions(self._delivery.session))
-            filed = {version.rendition: version for version in standing}
+            active = fetch_all(connection, VersionDetails, active_versions(self._delivery.session))
+            filed: dict[int | None, VersionDetails] = {
+                version.rendition: version for version in active
+            }
             numbers = {
                 point.id: point.number
                 for point in stored_agenda(connection, self._delivery.session)
             }
-            originals = self._in(connection, Stage.REVIEW, Stage.FAILED, Stage.ERASED, Stage.ASIDE)
-            rows = connection.execute(select_arrivals(self._own)).all()
+            originals = self._files_in(
+                connection, Stage.REVIEW, Stage.FAILED, Stage.ERASED, Stage.ASIDE
+            )
+            rows = list_arrivals(connection, self._of_this_run)
         unfiled = {file.rendition: file for file in originals}
         for file in rows:
             version = filed.get(file.rendition)
             if version:
-                yield _filed(file, version, numbers.get(version.item), language)
+                yield _filed_result(file, version, numbers.get(version.item), language)
             elif (row := unfiled.get(file.rendition, file)).stage != Stage.CLOSED:
-                yield _unfiled(row, language)
+                yield _unfiled_result(row, language)
 
-    def _in(self, connection: Connection, *stages: Stage) -> Sequence[Arrival]:
+    def _files_in(self, connection: Connection, *stages: Stage) -> Sequence[Arrival]:
+        """Return the files in these stages whose rendition this run made or met again."""
         wanted = in_stage(self._delivery.session, *stages) & self._followed
-        return connection.execute(select_arrivals(wanted)).all()
+        return list_arrivals(connection, wanted)
 
 
-def _unfiled(file: Arrival, language: str) -> Result:
+def _unfiled_result(file: Arrival, language: str) -> Result:
     reason = why_of(file)
     message = text(language, reason.key, **reason.values)
     if file.stage in (Stage.REVIEW, Stage.ASIDE):
@@ -192,9 +210,11 @@ def _unfiled(file: Arrival, language: str) -> Result:
     return Result(file=name, outcome=outcome, message=message)
 
 
-def _filed(file: Arrival, version: Arrival, number: int | None, language: str) -> Result:
+def _filed_result(
+    file: Arrival, version: VersionDetails, number: int | None, language: str
+) -> Result:
     doubt = text(language, why_of(file).key)
-    said = [
+    parts = [
         text(language, f"documents.kind_{version.kind}"),
         text(language, "intake.shell_item", number=number) if number else "",
         text(language, f"documents.state_{version.state}"),
@@ -205,7 +225,14 @@ def _filed(file: Arrival, version: Arrival, number: int | None, language: str) -
             for remark in hidden_content(version.remarks)
         ),
     ]
-    facts = {"document": version.document, "item": version.item, "title": version.title}
     outcome = "issued" if version.state == State.ISSUED else Stage.FILED
-    message = " · ".join(filter(None, said))
-    return Result(file=file.name, outcome=outcome, message=message, version=version.id, **facts)
+    message = " · ".join(filter(None, parts))
+    return Result(
+        file=file.name,
+        outcome=outcome,
+        message=message,
+        version=version.id,
+        document=version.document,
+        item=version.item,
+        title=version.title,
+    )

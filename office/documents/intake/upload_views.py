@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import secrets
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from msgspec import to_builtins
 from sqlalchemy import select
@@ -17,18 +17,17 @@ from office.documents.intake.archives import Piece, size_refusal
 from office.documents.intake.guessing.items import item_in_path
 from office.documents.intake.jobs import RECEIVE
 from office.documents.intake.operations import Delivery, admit
-from office.documents.intake.queue import intake_path
+from office.documents.intake.queue import PendingUpload, intake_path
 from office.documents.intake.tables import Stage, arrivals
-from office.documents.tables import documents, paper_items
+from office.documents.tables import VersionDetails, documents, paper_items
+from office.kit.database.records import fetch_all, fetch_first
 from office.kit.files.tables import uploads
 from office.kit.files.uploads import error_response, start_upload
 from office.kit.formats import parse_id
 from office.session.access import SessionContext, get_session
 
 if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from sqlalchemy import Connection, Row
+    from sqlalchemy import Connection
     from starlette.responses import Response
 
     from hub.web.requests import PageRequest
@@ -37,7 +36,7 @@ STALLED = 20 * SECOND
 
 
 def begin(request: PageRequest) -> Response:
-    """Answer the widget with an address to send to, or with why not."""
+    """Start an upload, and respond with the address to send it to or with the refusal."""
     try:
         delivery = _delivery(request, get_session(request))
         _refuse_by_size(request, delivery)
@@ -48,20 +47,31 @@ def begin(request: PageRequest) -> Response:
 
 def document_in(
     connection: Connection, request: PageRequest, session: int, document: int | None
-) -> Row[Any] | None:
+) -> VersionDetails | None:
     """Return a version of a session's document, if the visitor may see one."""
     wanted = (documents.c.id == document) & (documents.c.session == session)
-    return connection.execute(select_versions(findable(reader_of(request)) & wanted)).first()
+    return fetch_first(
+        connection, VersionDetails, select_versions(findable(reader_of(request)) & wanted)
+    )
 
 
-def stalled(connection: Connection, request: PageRequest, session: int) -> Sequence[Row[Any]]:
+def stalled(connection: Connection, request: PageRequest, session: int) -> list[PendingUpload]:
     """Return the visitor's uploads that have stopped half-way."""
-    own = {"owner": request.session.person, "page": f"{intake_path(session)}/uploads", "job": None}
-    quiet = select(uploads).filter_by(**own).where(uploads.c.updated_at < request.now - STALLED)
-    return connection.execute(quiet.order_by(uploads.c.updated_at)).all()
+    unfinished = {
+        "owner": request.session.person,
+        "page": f"{intake_path(session)}/uploads",
+        "job": None,
+    }
+    quiet = (
+        select(uploads).filter_by(**unfinished).where(uploads.c.updated_at < request.now - STALLED)
+    )
+    return fetch_all(connection, PendingUpload, quiet.order_by(uploads.c.updated_at))
 
 
 def _delivery(request: PageRequest, context: SessionContext) -> Delivery:
+    """Check the declaration, item and document in a request, and store the agenda for
+    the worker.
+    """
     if request.form.get("declared") != "yes":
         raise UserError("intake.undeclared")
     points, item = points_of(context.meeting), request.query.get("item", "")
@@ -83,7 +93,10 @@ def _delivery(request: PageRequest, context: SessionContext) -> Delivery:
 
 
 def _refuse_by_size(request: PageRequest, delivery: Delivery) -> None:
-    """Keep a line for an empty or a huge file: among a hundred, a message passes unseen."""
+    """Refuse an empty or too large file, and list it among the failures.
+
+    Among a hundred files, a message alone would pass unseen.
+    """
     raw_value = request.form.get("size", "")
     size = int(raw_value) if raw_value.isdecimal() and len(raw_value) < 19 else 0
     if error := size_refusal(request.site.auth.settings, size):

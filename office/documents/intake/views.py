@@ -15,14 +15,17 @@ from office.documents.access import findable, reader_of, select_versions
 from office.documents.intake import upload_views
 from office.documents.intake.agenda import points_of
 from office.documents.intake.archives import JUNK
-from office.documents.intake.auto_file import enqueue_sorting, needs_sorting
+from office.documents.intake.auto_file import needs_sorting, queue_sorting_if_needed
 from office.documents.intake.queue import (
     TROUBLE,
+    Arrival,
     arriving_uploads,
     count_by_stage,
+    find_arrival,
     in_stage,
     intake_path,
-    of,
+    list_arrivals,
+    of_session,
     retained_renditions,
     select_arrivals,
     why_of,
@@ -32,7 +35,8 @@ from office.documents.intake.tables import Stage, arrivals
 from office.documents.pipeline import FINAL_KEYS, PASSWORD_KEYS, missing_parts, unread_scans
 from office.documents.pipeline.queue import pages_read
 from office.documents.rules import opening_day
-from office.documents.tables import documents, pages, versions
+from office.documents.tables import VersionDetails, documents, pages, versions
+from office.kit.database.records import fetch_all, fetch_first
 from office.kit.download import download
 from office.kit.files.content import read_stored_file, send_file
 from office.kit.formats import parse_id
@@ -47,7 +51,6 @@ if TYPE_CHECKING:
     from sqlalchemy import Connection
 
     from hub.web.requests import PageRequest
-    from office.documents.intake.queue import Arrival
 
 # The first that has any files opens by itself.
 VIEWS = {
@@ -73,45 +76,51 @@ def render_view(
 ) -> Response:
     """Answer with the view that a query names."""
     with request.site.office.connect() as connection:
-        values = _frame(connection, request, context, query)
+        values = _shared_values(connection, request, context, query)
         view = values["view"]
         listed = select_arrivals(in_stage(context.number, *VIEWS[view])).limit(MOST_ROWS)
-        rows = connection.execute(listed).all()
-        values |= _details(connection, request, context, view, _current(rows, query))
+        files = fetch_all(connection, Arrival, listed)
+        values |= _details(connection, request, context, view, _current(files, query))
         unattended = needs_sorting(connection)
     if unattended:  # somebody has resumed a rendition from the list of jobs
         with write(request.site.office) as connection:
-            enqueue_sorting(connection)
+            queue_sorting_if_needed(connection)
     asks = query.get("ask", "")
     return render(
-        request, "intake/front.html", status, **values, rows=rows, refusal=error, asks=asks
+        request, "intake/front.html", status, **values, rows=files, refusal=error, asks=asks
     )
 
 
-def _pile(connection: Connection, request: PageRequest, session: int, view: str) -> dict[str, Any]:
+def _overview(
+    connection: Connection, request: PageRequest, session: int, view: str
+) -> dict[str, Any]:
+    """Return the template values about all files: the count of each view, and the view to open."""
     stages = count_by_stage(connection, session)
     stalled = upload_views.stalled(connection, request, session)
     arriving = arriving_uploads(connection, session)
-    counts = {name: sum(stages[stage] for stage in own) for name, own in VIEWS.items()}
+    counts = {name: sum(stages[stage] for stage in in_view) for name, in_view in VIEWS.items()}
     counts["failed"] += len(stalled)
     counts["reading"] += len(arriving)
     if view not in VIEWS:
         view = next((name for name in VIEWS if counts[name]), "review")
-    newest = select_arrivals(of(session)).order_by(None).order_by(arrivals.c.id.desc()).limit(1)
+    newest = (
+        select_arrivals(of_session(session)).order_by(None).order_by(arrivals.c.id.desc()).limit(1)
+    )
     return {
         "view": view,
         "counts": counts,
         "stalled": stalled,
         "arriving": arriving,
-        "latest": connection.execute(newest).first(),
+        "latest": fetch_first(connection, Arrival, newest),
     }
 
 
-def _frame(
+def _shared_values(
     connection: Connection, request: PageRequest, context: SessionContext, query: Mapping[str, str]
 ) -> dict[str, Any]:
+    """Return the template values that every view needs."""
     path, revised = intake_path(context.number), parse_id(query.get("document", ""))
-    return _pile(connection, request, context.number, query.get("view", "")) | {
+    return _overview(connection, request, context.number, query.get("view", "")) | {
         "held": context,
         "path": path,
         "back": f"{path}?{urlencode(query)}",
@@ -126,10 +135,13 @@ def _frame(
     }
 
 
-def _current(rows: Sequence[Arrival], query: Mapping[str, str]) -> Arrival | None:
+def _current(files: Sequence[Arrival], query: Mapping[str, str]) -> Arrival | None:
+    """Return the file that the query names or the next after it, or else the first."""
     wanted, revised = parse_id(query.get("file", "")), parse_id(query.get("document", ""))
-    onward = (row for row in rows if row.id >= wanted and (row.document == revised or not revised))
-    return next(onward, rows[0] if rows else None)
+    onward = (
+        file for file in files if file.id >= wanted and (file.document == revised or not revised)
+    )
+    return next(onward, files[0] if files else None)
 
 
 def _details(
@@ -139,6 +151,7 @@ def _details(
     view: str,
     current: Arrival | None,
 ) -> dict[str, object]:
+    """Return the further template values of one view."""
     if view == "review" and current:
         return review_of(connection, request, context, current)
     if view == "reading":
@@ -147,12 +160,10 @@ def _details(
         )
         return {"made": pages_read(connection, reading)}
     if view == "filed":
-        own = select_versions(
-            findable(reader_of(request)) & (documents.c.session == context.number)
-        )
-        return {
-            "filed": {row.rendition: row for row in connection.execute(own.order_by(versions.c.id))}
-        }
+        visible = findable(reader_of(request)) & (documents.c.session == context.number)
+        query = select_versions(visible).order_by(versions.c.id)
+        filed = fetch_all(connection, VersionDetails, query)
+        return {"filed": {version.rendition: version for version in filed}}
     return {"password_keys": PASSWORD_KEYS, "final_keys": FINAL_KEYS}
 
 
@@ -161,29 +172,32 @@ def get_arrival(
 ) -> Arrival:
     """Return the file in the address, if it is this session's and in one of these stages."""
     wanted = in_stage(context.number, *stages) & (arrivals.c.id == parse_id(request.path["file"]))
-    if file := connection.execute(select_arrivals(wanted)).first():
+    if file := find_arrival(connection, wanted):
         return file
     raise NotFound
 
 
 def picture(request: PageRequest) -> Response:
-    """Answer with the first page of a file that waits; once filed, the shelf's rules apply."""
+    """Respond with the first page of a file in review.
+
+    Once it is filed, `access` decides instead.
+    """
     context = get_session(request)
     with request.site.office.connect() as connection:
-        own = {
-            "rendition": get_arrival(connection, request, context, Stage.REVIEW).rendition,
-            "number": 1,
-        }
-        digest = connection.scalar(select(pages.c.picture).filter_by(**own))
+        file = get_arrival(connection, request, context, Stage.REVIEW)
+        first_page = select(pages.c.picture).filter_by(rendition=file.rendition, number=1)
+        digest = connection.scalar(first_page)
     return Response(
         read_stored_file(request.site.auth.settings, digest or "none"), media_type="image/webp"
     )
 
 
 def pdf(request: PageRequest) -> Response:
+    """Send the PDF of a file in review."""
     context = get_session(request)
     with request.site.office.connect() as connection:
         file = get_arrival(connection, request, context, Stage.REVIEW)
+    assert file.pdf is not None  # a file reaches review only with a ready rendition
     return send_file(
         request, file.pdf, f"{file.name.rpartition('.')[0] or file.name}.pdf", inline=True
     )
@@ -193,13 +207,13 @@ def failures(request: PageRequest) -> Response:
     """Answer with the failures as plain text, to be sent to whoever sent the files."""
     context, language = get_session(request), request.user.language
     with request.site.office.connect() as connection:
-        rows = connection.execute(select_arrivals(in_stage(context.number, *TROUBLE))).all()
-    lines = (_failure(language, row) for row in rows)
+        files = list_arrivals(connection, in_stage(context.number, *TROUBLE))
+    lines = (_failure_line(language, file) for file in files)
     name = text(language, "intake.failures_name")
     return download(request, "".join(lines).encode("utf-8-sig"), f"{name}.txt")
 
 
-def _failure(language: str, file: Arrival) -> str:
+def _failure_line(language: str, file: Arrival) -> str:
     name, reason = file.name or text(language, "intake.erased"), why_of(file)
     return f"{name}: {text(language, reason.key, **reason.values)}\r\n"
 
@@ -207,13 +221,13 @@ def _failure(language: str, file: Arrival) -> str:
 def waiting(request: PageRequest) -> int:
     """Return how many files wait for a person in the session that is looked at."""
     session = parse_id(request.path.get("session", "")) or next_session(request) or 0
-    return sum(_waiting(request, session))
+    return sum(_count_waiting(request, session))
 
 
 def today(request: PageRequest) -> Iterator[Todo]:
     """Yield one line for all that waits in the current session."""
     session, language = next_session(request) or 0, request.user.language
-    review, failed = _waiting(request, session)
+    review, failed = _count_waiting(request, session)
     failures = text(language, "intake.today_failed", count=failed) if failed else ""
     if review or failed:
         yield Todo(
@@ -225,7 +239,8 @@ def today(request: PageRequest) -> Iterator[Todo]:
         )
 
 
-def _waiting(request: PageRequest, session: int) -> tuple[int, int]:
+def _count_waiting(request: PageRequest, session: int) -> tuple[int, int]:
+    """Return how many files of a session are in review, and how many are in trouble."""
     with request.site.office.connect() as connection:
         stages = count_by_stage(connection, session)
     return stages[Stage.REVIEW], sum(stages[stage] for stage in TROUBLE)

@@ -1,9 +1,9 @@
-"""A person's notes as a Word file for themselves: of one document, or of all sessions."""
+"""Exports a person's own notes as a Word file, for one document or for all sessions."""
 
 from __future__ import annotations
 
 from itertools import groupby
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from msgspec import Struct, json
 from sqlalchemy import select
@@ -15,13 +15,14 @@ from office.documents.notes.tables import notes
 from office.documents.notes.word_file import Chapter, notes_as_docx
 from office.documents.rules import State
 from office.documents.tables import documents, pages, versions
+from office.kit.database.records import Record, fetch_all
 from office.kit.download import download, make_file
 from office.kit.files.content import read_stored_file
 from office.kit.formats import parse_id
 from office.kit.responses import json_errors
 
 if TYPE_CHECKING:
-    from sqlalchemy import Connection, Row
+    from sqlalchemy import Connection
     from starlette.responses import Response
 
     from hub.web.requests import PageRequest
@@ -34,32 +35,45 @@ class _Mark(Struct):
     page: int
 
 
-class _Glimpse(Struct):
-    """As little of a saved note as the hub needs; a child process reads the strokes."""
+class _SavedMark(Struct):
+    """The kind and page of a saved note, which is all that the hub needs.
+
+    A child process reads the strokes.
+    """
 
     note: _Mark
+
+
+class _SealedNote(Record, frozen=True):
+    """A stored note with its version's facts. A speech belongs to no version."""
+
+    version: int | None
+    sealed: bytes
+    title: str | None
+    number: int | None
+    state: str | None
 
 
 @json_errors
 def export(request: PageRequest) -> Response:
     notebook = Notebook(request.site.auth.key, reader_of(request))
     facts = documents.c.title, *versions.c["number", "state"]
-    rows = notebook.shown(notes.c.version, notes.c.sealed, *facts)
+    query = notebook.shown(notes.c.version, notes.c.sealed, *facts)
     if "document" in request.query:
-        rows = rows.where(documents.c.id == parse_id(request.query["document"]))
+        query = query.where(documents.c.id == parse_id(request.query["document"]))
     order = documents.c.session.desc().nulls_first(), documents.c.id, versions.c.number
     chapters: list[Chapter] = []
     with request.site.office.connect() as connection:
-        result = connection.execute(rows.order_by(*order)).all()
-        for _, own in groupby(result, lambda row: row.version):
-            room = MOST_PICTURES - sum(len(chapter.pictures) for chapter in chapters)
-            chapters.append(_chapter(request, connection, notebook, [*own], room))
+        sealed_notes = fetch_all(connection, _SealedNote, query.order_by(*order))
+        for _, group in groupby(sealed_notes, lambda note: note.version):
+            max_pictures = MOST_PICTURES - sum(len(chapter.pictures) for chapter in chapters)
+            chapters.append(_chapter(request, connection, notebook, [*group], max_pictures))
     language = request.user.language
-    created = make_file(notes_as_docx, _words(language), chapters)
+    created = make_file(notes_as_docx, _labels(language), chapters)
     return download(request, created, f"{text(language, 'notes.title')}.docx")
 
 
-def _words(language: str) -> dict[str, str]:
+def _labels(language: str) -> dict[str, str]:
     return {
         "title": text(language, "notes.title"),
         "none": text(language, "notes.none"),
@@ -72,24 +86,25 @@ def _chapter(
     request: PageRequest,
     connection: Connection,
     notebook: Notebook,
-    rows: list[Row[Any]],
-    room: int,
+    group: list[_SealedNote],
+    max_pictures: int,
 ) -> Chapter:
-    saved = [plain for row in rows if (plain := notebook.unseal(row.sealed))]
-    marks = (json.decode(plain, type=_Glimpse).note for plain in saved)
-    inked = sorted({mark.page for mark in marks if mark.kind == "ink"})[:room]
+    """Unseal the notes on one version, and load the pictures of the pages that have ink."""
+    saved = [plain for note in group if (plain := notebook.unseal(note.sealed))]
+    marks = (json.decode(plain, type=_SavedMark).note for plain in saved)
+    inked = sorted({mark.page for mark in marks if mark.kind == "ink"})[:max_pictures]
     # The pages of a withdrawn version stay withdrawn; the person's own words and quotes do not.
-    allowed = readable_in_meeting(notebook.reader) & (versions.c.id == rows[0].version)
+    allowed = readable_in_meeting(notebook.reader) & (versions.c.id == group[0].version)
     listed = select(pages.c.number, pages.c.picture).select_from(SHELF.join(pages))
     result = connection.execute(listed.where(allowed, pages.c.number.in_(inked))).all()
     pictures = {
         number: read_stored_file(request.site.auth.settings, digest) for number, digest in result
     }
-    return Chapter(_heading(request.user.language, rows[0]), saved, pictures)
+    return Chapter(_heading(request.user.language, group[0]), saved, pictures)
 
 
-def _heading(language: str, row: Row[Any]) -> str:
-    if row.version is None:
+def _heading(language: str, note: _SealedNote) -> str:
+    if note.version is None:
         return text(language, "notes.speeches")
-    key = "notes.of_withdrawn" if row.state == State.WITHDRAWN else "notes.of_version"
-    return text(language, key, title=row.title, number=row.number)
+    key = "notes.of_withdrawn" if note.state == State.WITHDRAWN else "notes.of_version"
+    return text(language, key, title=note.title, number=note.number)

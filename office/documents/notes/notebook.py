@@ -1,4 +1,6 @@
-"""One person's rows, under a key that is derived for them from the installation's."""
+"""Reads and writes one person's notes, sealed with a key derived for them from the
+installation's.
+"""
 
 from __future__ import annotations
 
@@ -32,7 +34,7 @@ WITH_FACTS = notes.outerjoin(SHELF, notes.c.version == versions.c.id)
 
 
 class Notebook:
-    """The only way to the table of notes, but for erasing."""
+    """One person's notes. All access to the table goes through this class, except erasing."""
 
     def __init__(self, key: Key, reader: Reader) -> None:
         self.reader = reader
@@ -47,18 +49,19 @@ class Notebook:
         return select(*columns).select_from(WITH_FACTS).where(self._own, allowed)
 
     def unseal(self, sealed: bytes) -> bytes | None:
-        """Return a row's JSON. A damaged row must not hide the others."""
+        """Return a note's JSON, or None if it is damaged: that must not hide the others."""
         try:
             return self._key.unseal(sealed)
         except ValueError:
             return None
 
     def next_revision(self, connection: Connection) -> int:
+        """Return a revision that is higher than all of this person's, by a random step."""
         last = connection.scalar(select(func.max(notes.c.revision)).where(self._own))
         return (last or 0) + 1 + secrets.randbelow(LEAP)
 
     def save(self, connection: Connection, edit: Edit, revision: int) -> None:
-        """Apply an edit, under the write lock. One on an erased or foreign version is dropped."""
+        """Apply an edit, under the write lock. One on an erased or forbidden version is dropped."""
         session = self._session_of(connection, edit.version) if edit.version else None
         if edit.version and session is None:
             return
@@ -74,8 +77,8 @@ class Notebook:
             row = {"id": ids[0], "owner": self._owners[0]}
             connection.execute(notes.delete().where(notes.c.id.in_(ids), self._own))
             if sealed:
-                held = {"version": edit.version or None, "revision": revision, "sealed": sealed}
-                connection.execute(notes.insert().values(**row, **held))
+                content = {"version": edit.version or None, "revision": revision, "sealed": sealed}
+                connection.execute(notes.insert().values(**row, **content))
 
     def lock(self, connection: Connection, mark: str) -> None:
         """Put all notes out of everybody's reach, until `unlock` is called with the same mark."""
@@ -84,34 +87,41 @@ class Notebook:
 
     def unlock(self, connection: Connection, mark: str) -> None:
         """Bring back the notes that were locked."""
-        self._adopt(connection, self, notes.c.owner.in_([mark + it for it in self._owners]))
+        self._adopt(connection, self, notes.c.owner.in_([mark + owner for owner in self._owners]))
 
     def take_over(self, connection: Connection, other: Notebook) -> None:
         """Move another notebook's notes into this one."""
         self._adopt(connection, other, other._own)
 
     def _adopt(self, connection: Connection, writer: Notebook, which: ColumnElement[bool]) -> None:
-        """Seal rows anew as this person's. A damaged one, or one whose id is taken, stays."""
+        """Seal `writer`'s notes again as this person's.
+
+        One that is damaged, or whose id is taken, stays.
+        """
         revision = self.next_revision(connection)
         for row in connection.execute(select(notes).where(which)).all():
             if (plain := writer.unseal(row.sealed)) is None:
                 continue
             ids = self._row_ids(row.version or 0, json.decode(plain, type=Saved).id)
             if connection.scalar(select(notes.c.id).where(notes.c.id.in_(ids))) is None:
-                own = {"id": ids[0], "owner": self._owners[0], "sealed": self._key.seal(plain)}
+                values = {"id": ids[0], "owner": self._owners[0], "sealed": self._key.seal(plain)}
                 update = notes.update().where(notes.c.id == row.id)
-                connection.execute(update.values(**own, revision=revision))
+                connection.execute(update.values(**values, revision=revision))
 
     @property
     def _own(self) -> ColumnElement[bool]:
         return notes.c.owner.in_(self._owners)
 
     def _row_ids(self, version: int, id: str) -> list[str]:
+        """Return a note's row id under the current key, then under each fallback key."""
         name = f"{version}/{id}".encode()
         return [key.digest("note", name).hex() for key in self._key.with_fallbacks]
 
     def _session_of(self, connection: Connection, version: int) -> int | None:
-        """An edit may arrive long after the person has ceased to be a recipient."""
+        """Return a version's session if the person has ever had access to it, or else None.
+
+        An edit may arrive long after they have ceased to be a recipient.
+        """
         opened = exists().where(
             openings.c.version == versions.c.id, openings.c.person == self.reader.person
         )
@@ -121,13 +131,14 @@ class Notebook:
         return connection.scalar(query.where(allowed))
 
     def _check_room(
-        self, connection: Connection, session: int | None, more: int, larger: int
+        self, connection: Connection, session: int | None, added_notes: int, added_bytes: int
     ) -> None:
-        if more <= 0 and larger <= 0:
+        """Refuse an edit that would exceed the person's limits in a session."""
+        if added_notes <= 0 and added_bytes <= 0:
             return
         used = select(func.count(), func.sum(func.length(notes.c.sealed))).select_from(WITH_FACTS)
         count, size = connection.execute(
             used.where(self._own, documents.c.session == session)
         ).one()
-        if count + more > MOST_NOTES or (size or 0) + larger > MOST_BYTES:
+        if count + added_notes > MOST_NOTES or (size or 0) + added_bytes > MOST_BYTES:
             raise UserError("notes.full")

@@ -1,4 +1,4 @@
-"""Registers the two addresses of a person's notes. Neither takes the name of a person to show."""
+"""Registers the two routes of a person's notes. Neither can be asked for another person's."""
 
 from hub.web.access import SEAT_DOOR
 from office.documents.access import READERS

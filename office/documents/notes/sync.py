@@ -1,4 +1,4 @@
-"""One exchange with a tablet: it sends its outbox, and gets what it does not know yet."""
+"""Synchronizes notes with a tablet: it sends its edits, and gets the notes that it lacks."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ MOST_EDITS = 20  # at a time: all writers of the office wait meanwhile
 
 
 class Exchange(Struct, frozen=True):
-    """`known` has the highest revision that the tablet holds of each version."""
+    """A tablet's request. `known` has the highest revision that it holds of each version."""
 
     person: str
     session: Id
@@ -51,15 +51,15 @@ def sync(request: PageRequest) -> Response:
         with write(request.site.office) as connection:
             revision = notebook.next_revision(connection)
             refusals = [_save(connection, notebook, edit, revision) for edit in sent.edits]
-    told = [refusal and error_message(request.user.language, refusal) for refusal in refusals]
+    messages = [refusal and error_message(request.user.language, refusal) for refusal in refusals]
     with request.site.office.connect() as connection:
-        some = connection.scalar(notebook.shown(notes.c.id).limit(1)) is not None  # to export
-        news = _news(connection, notebook, sent)
-    return json_response({"refused": told, "versions": news, "some": some})
+        has_notes = connection.scalar(notebook.shown(notes.c.id).limit(1)) is not None  # to export
+        news = _version_updates(connection, notebook, sent)
+    return json_response({"refused": messages, "versions": news, "some": has_notes})
 
 
 def _save(connection: Connection, notebook: Notebook, edit: Raw, revision: int) -> UserError | None:
-    """One bad edit must not hold up the rest of an outbox."""
+    """Save one edit and return its error, if any: a bad edit must not hold up the others."""
     try:
         notebook.save(connection, json.decode(edit, type=Edit), revision)
     except DecodeError:
@@ -69,8 +69,13 @@ def _save(connection: Connection, notebook: Notebook, edit: Raw, revision: int) 
     return None
 
 
-def _news(connection: Connection, notebook: Notebook, sent: Exchange) -> list[dict[str, object]]:
-    """List each version that has notes. A tablet whose `sum` differs has missed a deletion."""
+def _version_updates(
+    connection: Connection, notebook: Notebook, sent: Exchange
+) -> list[dict[str, object]]:
+    """List each version that has notes, with those that the tablet lacks.
+
+    If its `sum` of revisions differs, it has missed a deletion.
+    """
     asked = (documents.c.session == sent.session) | (documents.c.id == sent.document)
     groups = notes.c.version, documents.c.id
     totals = notebook.shown(*groups, func.max(notes.c.revision), func.sum(notes.c.revision))
@@ -78,15 +83,16 @@ def _news(connection: Connection, notebook: Notebook, sent: Exchange) -> list[di
     listed: list[dict[str, object]] = []
     for version, document, last, total in rows.all():
         known = sent.known.get(version or 0, 0)
-        newer = _newer(connection, notebook, version, known) if last > known else []
+        newer = _notes_after(connection, notebook, version, known) if last > known else []
         facts = {"id": version or 0, "document": document or 0, "sum": int(total)}
         listed.append({**facts, "newer": newer})
     return listed
 
 
-def _newer(
+def _notes_after(
     connection: Connection, notebook: Notebook, version: int | None, known: int
 ) -> list[dict[str, object]]:
+    """Return a version's unsealed notes with a revision above `known`."""
     rows = notebook.shown(notes.c.revision, notes.c.sealed)
     result = connection.execute(rows.where(notes.c.version == version, notes.c.revision > known))
     opened = ((revision, notebook.unseal(sealed)) for revision, sealed in result)

@@ -28,9 +28,10 @@ class Chapter(Struct, frozen=True):
 
 
 def notes_as_docx(words: dict[str, str], chapters: list[Chapter]) -> bytes:
+    """Return a DOCX with a heading for each chapter. `words` are the translated labels."""
     from office.kit.fonts import clean_for_print
 
-    document = _upright(words["title"])
+    document = _new_document(words["title"])
     for chapter in chapters:
         every = (json.decode(plain, type=Saved).note for plain in chapter.saved)
         notes = sorted(
@@ -39,14 +40,15 @@ def notes_as_docx(words: dict[str, str], chapters: list[Chapter]) -> bytes:
         if notes:
             document.add_heading(clean_for_print(chapter.heading), 1)
         for note in notes:
-            _add(document, note, words, chapter.pictures.get(note.page))
+            _add_note(document, note, words, chapter.pictures.get(note.page))
     if len(document.paragraphs) == 1:
         document.add_paragraph(words["none"])
     document.save(result := io.BytesIO())
     return result.getvalue()
 
 
-def _upright(title: str) -> Document:
+def _new_document(title: str) -> Document:
+    """Return an empty A4 document with a title."""
     import docx
     from docx.shared import Mm, Pt
 
@@ -61,7 +63,7 @@ def _upright(title: str) -> Document:
     return document
 
 
-def _add(document: Document, note: Note, words: dict[str, str], picture: bytes | None) -> None:
+def _add_note(document: Document, note: Note, words: dict[str, str], picture: bytes | None) -> None:
     from docx.shared import Mm
 
     from office.kit.fonts import clean_for_print
@@ -72,14 +74,14 @@ def _add(document: Document, note: Note, words: dict[str, str], picture: bytes |
     if note.quote:
         document.add_paragraph(clean_for_print(f"“{note.quote}”"), "Quote")
     if note.strokes:
-        shape = document.add_picture(_inked(note, picture), width=Mm(MM["ink"]))
+        shape = document.add_picture(_draw_ink(note, picture), width=Mm(MM["ink"]))
         shape._inline.docPr.set("descr", words["ink"])
     if note.text:
         document.add_paragraph(clean_for_print(note.text))
 
 
-def _inked(note: Note, picture: bytes | None) -> io.BytesIO:
-    """Return the strip of the page that has the ink on it."""
+def _draw_ink(note: Note, picture: bytes | None) -> io.BytesIO:
+    """Draw a note's strokes on the page's picture, and return that strip as a JPEG."""
     from PIL import Image, ImageDraw
 
     page = Image.open(io.BytesIO(picture)) if picture else Image.new("L", BLANK, 255)

@@ -16,7 +16,7 @@ LONGEST_PAUSE = 300.0
 
 
 def may_keep(rule: str, meeting: Meeting) -> bool:
-    """Say whether the issuer's rule allows a copy of a document of this session just now."""
+    """Return whether the issuer's rule allows a copy of a document of this session just now."""
     if rule == Offline.SESSION:
         return meeting.session.stage is not Stage.CLOSED
     return rule == Offline.ALWAYS
@@ -31,6 +31,7 @@ def session_seconds(meeting: Meeting, now: int) -> int:
 
 
 def _end_of_day(text: str) -> int:
+    """Return the Unix time at which an ISO date ends, or 0 if it is invalid."""
     try:
         following = date.fromisoformat(text[:10]) + timedelta(days=1)
     except (ValueError, OverflowError):
@@ -39,7 +40,7 @@ def _end_of_day(text: str) -> int:
 
 
 def is_voting(meeting: Meeting) -> bool:
-    """Say whether a vote is open in any room."""
+    """Return whether a vote is open in any room."""
     return any(vote.stage is VoteStage.OPEN for vote in meeting.votes.values())
 
 
@@ -48,6 +49,9 @@ def is_sitting(meeting: Meeting) -> bool:
 
 
 def next_turn(last: float, now: float, size: int, meeting: Meeting) -> float:
-    """Return when a tablet that got `size` bytes may ask again, behind the `last` turn given."""
+    """Return when a tablet that got `size` bytes may ask again.
+
+    `last` is the latest such time given to any tablet.
+    """
     takes = max(size / (SITTING_RATE if is_sitting(meeting) else QUIET_RATE), 1 / MOST_PACKS)
     return min(max(last, now) + takes, now + LONGEST_PAUSE)

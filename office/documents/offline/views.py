@@ -1,4 +1,4 @@
-"""The lease on a tablet's copies, and the packs of pages it makes them from."""
+"""The routes from which a tablet gets its lease on offline copies, and packs of pages to keep."""
 
 from __future__ import annotations
 
@@ -20,6 +20,7 @@ from office.documents.access import readable, reader_of, version_for
 from office.documents.offline import rules
 from office.documents.page_tiles import tile_digests, tile_grids
 from office.documents.tables import pages
+from office.kit.database.records import Record, fetch_all
 from office.kit.files.content import read_stored_file
 from office.kit.formats import parse_id
 from office.kit.responses import json_errors, json_response
@@ -29,14 +30,19 @@ from office.roster.partings import list_partings
 if TYPE_CHECKING:
     from collections.abc import Iterable, Iterator, Sequence
 
-    from sqlalchemy import Row
-
     from hub.auth.keys import Key
     from hub.web.requests import PageRequest
 
 PACK = 4  # pages: about half a megabyte
 AT_ONCE = 6
 PLACE_SECONDS, SLOWEST_RATE = 2.0, 80_000  # bytes a second; a slower tablet loses its place
+
+
+class _PackedPage(Record, frozen=True):
+    number: int
+    picture: str
+    thumbnail: str
+    paragraphs: list[list[list[Any]]]
 
 
 class Turns:
@@ -52,6 +58,7 @@ class Turns:
         self._lock = Lock()
 
     def admit(self, person: str, now: float) -> bool:
+        """Give a person one of the places for downloading. Return False if all are taken."""
         with self._lock:
             others = {
                 who: until
@@ -75,8 +82,11 @@ class Turns:
 _TURNS = Turns()
 
 
-def _key(request: PageRequest) -> Key:
-    """Return the key for copies. A parting changes it, so that older copies open for nobody."""
+def _offline_key(request: PageRequest) -> Key:
+    """Return the key for offline copies.
+
+    It changes when an account is parted, so that nobody can open older copies.
+    """
     key = request.site.auth.key
     with request.site.office.connect() as connection:
         partings = list_partings(connection, request.session.person)
@@ -87,13 +97,15 @@ def _key(request: PageRequest) -> Key:
 def lease(request: PageRequest) -> Response:
     """Hand out the key, and say for how many seconds copies may be kept."""
     site = request.site
-    set_copies_cookie(site, request.user, offline_keys.unlocked(_key(request), request.session))
+    set_copies_cookie(
+        site, request.user, offline_keys.unlocked(_offline_key(request), request.session)
+    )
     terms = {
         "person": request.session.person,
         "session": screen_session(request),
         "now": request.now // 1000,
         "seconds": site.auth.settings.offline_hours * 3600,
-        "sessionSeconds": rules.session_seconds(_meeting(request), request.now),
+        "sessionSeconds": rules.session_seconds(_screen_meeting(request), request.now),
     }
     return with_cookies(site, request.user, json_response(terms))
 
@@ -101,50 +113,52 @@ def lease(request: PageRequest) -> Response:
 @json_errors
 def pack(request: PageRequest) -> Response:
     """Send a few pages, beginning with the one named; `x-pause` says when to ask again."""
-    meeting, reader = _meeting(request), reader_of(request)
+    meeting, reader = _screen_meeting(request), reader_of(request)
     if rules.is_voting(meeting) or rules.is_voting(request.site.at_hand()):
         return Response(status_code=503)
     person = request.session.person
     if rules.is_sitting(meeting) and not _TURNS.admit(person, time.monotonic()):
         return Response(status_code=503)
     with request.site.office.connect() as connection:
-        row = version_for(connection, request.path["version"], readable(reader))
+        version = version_for(connection, request.path["version"], readable(reader))
         wanted = select(*pages.c["number", "picture", "thumbnail", "paragraphs"]).where(
-            pages.c.rendition == row.rendition, pages.c.number >= parse_id(request.path["page"])
+            pages.c.rendition == version.rendition, pages.c.number >= parse_id(request.path["page"])
         )
-        rows = connection.execute(wanted.order_by("number").limit(PACK)).all()
-        tiled, tiles = tile_grids(connection, row.rendition), dict[str, str]()
-        if first := next((row.number for row in rows if row.number in tiled), None):
-            rows = [row for row in rows if row.number <= first]  # one map fills a pack
-            tiles = tile_digests(connection, row.rendition, first)
-    if not rows or row.session != reader.session or not rules.may_keep(row.offline, meeting):
+        packed = fetch_all(connection, _PackedPage, wanted.order_by("number").limit(PACK))
+        tiled, tiles = tile_grids(connection, version.rendition), dict[str, str]()
+        if first := next((page.number for page in packed if page.number in tiled), None):
+            packed = [page for page in packed if page.number <= first]  # one map fills a pack
+            tiles = tile_digests(connection, version.rendition, first)
+    in_own_session = version.session == reader.session
+    if not (packed and in_own_session and rules.may_keep(version.offline, meeting)):
         raise NotFound
-    answer = _as_form(_parts(request, rows, tiles))
+    answer = _multipart_response(_pack_files(request, packed, tiles))
     pause = _TURNS.pause_after(person, len(answer.body), meeting, time.monotonic())
     answer.headers["x-pause"] = f"{pause:.3f}"
     return answer
 
 
-def _meeting(request: PageRequest) -> Meeting:
+def _screen_meeting(request: PageRequest) -> Meeting:
+    """Return the meeting of the screen's session, or an empty one if it has none."""
     number, sessions = screen_session(request), request.site.sessions
     return sessions.meetings().get(number) or (sessions.meeting(number) if number else Meeting())
 
 
-def _parts(
-    request: PageRequest, rows: Sequence[Row[Any]], tiles: dict[str, str]
+def _pack_files(
+    request: PageRequest, packed: Sequence[_PackedPage], tiles: dict[str, str]
 ) -> Iterator[tuple[str, bytes]]:
-    """`tiles` are those of the last page."""
+    """Yield the name and content of each file in a pack. `tiles` are those of the last page."""
     settings = request.site.auth.settings
-    for row in rows:
-        yield f"{row.number}/picture", read_stored_file(settings, row.picture)
-        yield f"{row.number}/thumbnail", read_stored_file(settings, row.thumbnail)
-        yield f"{row.number}/words", json.encode(row.paragraphs)
+    for page in packed:
+        yield f"{page.number}/picture", read_stored_file(settings, page.picture)
+        yield f"{page.number}/thumbnail", read_stored_file(settings, page.thumbnail)
+        yield f"{page.number}/words", json.encode(page.paragraphs)
     for name, digest in tiles.items():
-        yield f"{rows[-1].number}/tiles/{name}", read_stored_file(settings, digest)
+        yield f"{packed[-1].number}/tiles/{name}", read_stored_file(settings, digest)
 
 
-def _as_form(parts: Iterable[tuple[str, bytes]]) -> Response:
-    """Browsers take this format apart by themselves, with `Response.formData`."""
+def _multipart_response(parts: Iterable[tuple[str, bytes]]) -> Response:
+    """Respond with files as multipart form data, which browsers parse with `Response.formData`."""
     boundary = secrets.token_hex(16)
     head = '--{}\r\nContent-Disposition: form-data; name="{}"; filename="part"\r\n\r\n'
     body = b"".join(head.format(boundary, name).encode() + data + b"\r\n" for name, data in parts)

@@ -47,7 +47,10 @@ class DocumentParser:
         self._child.kill()
 
     def ask(self, result: type[Result], task: str, *args: object) -> Result:
-        """Return what a task returns, or raise why the file can't be read."""
+        """Run a task in the child and return its result.
+
+        Raise UserError if the file cannot be read.
+        """
         with job_time_limit(self._child, SECONDS):
             with suppress(BrokenPipeError):
                 send(self._child.stdin, (task, args))
@@ -65,6 +68,7 @@ class DocumentParser:
 
 @contextmanager
 def start_parser(source: IO[bytes], result: IO[bytes]) -> Iterator[DocumentParser]:
+    """Start a child process with limited memory and time, which reads `source` into `result`."""
     shared = source.fileno(), result.fileno()
     command = processes.python_command(rendering.__name__, MEMORY, SECONDS, *shared)
     with processes.start_child(command, processes.python_environment(), pass_fds=shared) as child:

@@ -30,7 +30,9 @@ _RANKS = [
 
 def contents_of(pages: Iterable[tuple[int, list[list[Word]]]]) -> list[Heading]:
     """Return the headings on numbered pages; each is one level below the one it is under."""
-    result = (heading for number, paragraphs in pages for heading in _on(number, paragraphs))
+    result = (
+        heading for number, paragraphs in pages for heading in _headings_on_page(number, paragraphs)
+    )
     headings, above = [], list[int]()
     for heading in islice(result, MOST):
         above = [rank for rank in above if rank < heading.level] + [heading.level]
@@ -38,7 +40,8 @@ def contents_of(pages: Iterable[tuple[int, list[list[Word]]]]) -> list[Heading]:
     return headings
 
 
-def _on(page: int, paragraphs: list[list[Word]]) -> Iterator[Heading]:
+def _headings_on_page(page: int, paragraphs: list[list[Word]]) -> Iterator[Heading]:
+    """Yield the headings on a page, each with its rank as its level."""
     texts = [" ".join(word.text for word in words) for words in paragraphs]
     for words, text, following in zip(paragraphs, texts, [*texts[1:], ""], strict=False):
         if (rank := _rank(text)) is None or "....." in text:  # dots lead to a printed page number
@@ -50,6 +53,7 @@ def _on(page: int, paragraphs: list[list[Word]]) -> Iterator[Heading]:
 
 
 def _rank(text: str) -> int | None:
+    """Return the rank of a heading, where 0 is the highest, or None if the text is no heading."""
     for rank, pattern in enumerate(_RANKS):
         if (match := pattern.match(text)) and not (match["name"] or "").islower():
             return rank

@@ -44,7 +44,10 @@ class Stamped(UserError):
 
 
 class Bench(NamedTuple):
-    """Two files without a name, of which a killed worker leaves nothing, and who parses them."""
+    """The two temporary files of a conversion, and the child process that parses them.
+
+    The files have no name, so a killed worker leaves nothing behind.
+    """
 
     source: IO[bytes]
     made: IO[bytes]
@@ -60,50 +63,53 @@ class ConvertedPdf(NamedTuple):
     remarks: list[Remark]
 
 
-def convert(bench: Bench, type: str, password: str) -> ConvertedPdf:
+def convert(workspace: Bench, type: str, password: str) -> ConvertedPdf:
+    """Convert the source file to a PDF if it is none, and open that in the child."""
     if type in OFFICE:
-        return _from_office(bench, type, password)
+        return _from_office(workspace, type, password)
     if type in PHOTOS:
-        bench.child.ask(object, "bind_photos")
-        return ConvertedPdf(False, bench.child.ask(Survey, "open", False), [])
+        workspace.child.ask(object, "bind_photos")
+        return ConvertedPdf(False, workspace.child.ask(Survey, "open", False), [])
     if type != "pdf":
-        raise UserError(_why_not(bench.source))
-    unlocked = bench.child.ask(bool, "unlock", password)
-    survey = bench.child.ask(Survey, "open", not unlocked)
+        raise UserError(_unsupported_reason(workspace.source))
+    unlocked = workspace.child.ask(bool, "unlock", password)
+    survey = workspace.child.ask(Survey, "open", not unlocked)
     return ConvertedPdf(not unlocked, survey, _remarks(unlocked, survey))
 
 
-def _from_office(bench: Bench, type: str, password: str) -> ConvertedPdf:
-    _refuse_stamped(bench, type)
+def _from_office(workspace: Bench, type: str, password: str) -> ConvertedPdf:
+    """Clean an office file, convert it with LibreOffice, and note what was removed."""
+    _refuse_stamped(workspace, type)
     if lacking := parts.lacking(parts.JAIL, parts.NAMESPACES, OFFICE[type], parts.FONTS):
         if parts.CONTAINER in lacking:
             raise UserError(parts.CONTAINER.key)
         raise UserError("pipeline.part_missing", command=parts.command_for(lacking))
-    file = bench.child.ask(PreparedPackage, "prepare", type)
+    file = workspace.child.ask(PreparedPackage, "prepare", type)
     had_password = file.locked and bool(password)
     if file.type == "ooxml":
-        file = _decrypt(bench, file, password)
-        _refuse_stamped(bench, file.type)
-    removed = {*file.removed, *_export(bench, file, "pdf", password)}
-    survey = bench.child.ask(Survey, "open", False)
+        file = _decrypt(workspace, file, password)
+        _refuse_stamped(workspace, file.type)
+    removed = {*file.removed, *_export(workspace, file, "pdf", password)}
+    survey = workspace.child.ask(Survey, "open", False)
     remarks = _remarks(had_password, survey)
     remarks += [Remark(f"pipeline.removed_{kind}") for kind in REMOVED if kind in removed]
     if survey.encodings:  # without the old fonts, the pictures show Western letters
-        _retype(bench, file, password)
-        survey = bench.child.ask(Survey, "open", False)
+        _retype(workspace, file, password)
+        survey = workspace.child.ask(Survey, "open", False)
     return ConvertedPdf(False, survey, remarks)
 
 
-def _refuse_stamped(bench: Bench, type: str) -> None:
-    if OFFICE[type] == parts.WRITER and bench.child.ask(bool, "has_secret_watermark", type):
+def _refuse_stamped(workspace: Bench, type: str) -> None:
+    """Raise `SecretWatermark` if a word processor's file has a secrecy stamp as its watermark."""
+    if OFFICE[type] == parts.WRITER and workspace.child.ask(bool, "has_secret_watermark", type):
         raise Stamped
 
 
-def _export(bench: Bench, file: PreparedPackage, to: str, password: str = "") -> list[str]:
+def _export(workspace: Bench, file: PreparedPackage, to: str, password: str = "") -> list[str]:
     """Run LibreOffice, and return the kinds of content that it removed."""
     password = password if file.locked else ""
     result = libre_office.convert(
-        bench.source, file.type, bench.made, to, password, file.may_hide_text
+        workspace.source, file.type, workspace.made, to, password, file.may_hide_text
     )
     if not result.succeeded:
         wrong = "pipeline.wrong_password" if password else "pipeline.password"
@@ -111,32 +117,35 @@ def _export(bench: Bench, file: PreparedPackage, to: str, password: str = "") ->
     return result.removed
 
 
-def _decrypt(bench: Bench, file: PreparedPackage, password: str) -> PreparedPackage:
+def _decrypt(workspace: Bench, file: PreparedPackage, password: str) -> PreparedPackage:
     """Replace the source by the package within it, so that it is cleaned like any other."""
-    _export(bench, file, "decrypted", password)
-    bench.made.seek(0)
-    bench.source.seek(0)
-    bench.source.truncate()
-    with open(bench.source.fileno(), "wb", closefd=False) as copy:
-        shutil.copyfileobj(bench.made, copy)
-    bench.still_wanted()
-    return bench.child.ask(PreparedPackage, "prepare", file.type)
+    _export(workspace, file, "decrypted", password)
+    workspace.made.seek(0)
+    workspace.source.seek(0)
+    workspace.source.truncate()
+    with open(workspace.source.fileno(), "wb", closefd=False) as copy:
+        shutil.copyfileobj(workspace.made, copy)
+    workspace.still_wanted()
+    return workspace.child.ask(PreparedPackage, "prepare", file.type)
 
 
-def _retype(bench: Bench, file: PreparedPackage, password: str) -> None:
-    bench.still_wanted()
-    _export(bench, file, "flat", password)
-    bench.child.ask(object, "retype")
-    bench.still_wanted()
-    _export(bench, PreparedPackage("xml"), "pdf")
+def _retype(workspace: Bench, file: PreparedPackage, password: str) -> None:
+    """Convert text in old Vietnamese fonts to Unicode, and make the PDF again."""
+    workspace.still_wanted()
+    _export(workspace, file, "flat", password)
+    workspace.child.ask(object, "retype")
+    workspace.still_wanted()
+    _export(workspace, PreparedPackage("xml"), "pdf")
 
 
 def _remarks(unlocked: bool, survey: Survey) -> list[Remark]:
+    """Return remarks on a removed password and on old fonts, where they apply."""
     old = Remark("pipeline.old_font", {"encoding": ", ".join(survey.encodings)})
     return [Remark("pipeline.unlocked")] * unlocked + [old] * bool(survey.encodings)
 
 
-def _why_not(source: IO[bytes]) -> str:
+def _unsupported_reason(source: IO[bytes]) -> str:
+    """Return the catalogue key that says why a file of no supported type cannot be converted."""
     source.seek(0)
     head = source.read(4096)
     if not head.strip():

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import logging
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from msgspec import Struct, to_builtins
 from sqlalchemy import bindparam, select
@@ -19,8 +19,9 @@ from office.documents.pipeline.results import delete_pages
 from office.documents.pipeline.tables import erasures, unfinished
 from office.documents.pipeline.traces import forget_name, overwrite_deleted
 from office.documents.redaction.tables import public_copies
-from office.documents.tables import renditions, versions
+from office.documents.tables import Rendition, renditions, versions
 from office.kit.changes import Change, change
+from office.kit.database.records import fetch_all
 from office.kit.files.content import storage_key
 from office.kit.files.maintenance import is_used
 from office.kit.files.store import open_store, store_errors
@@ -33,7 +34,7 @@ from office.kit.registry import secrecy_slices
 if TYPE_CHECKING:
     from collections.abc import Collection
 
-    from sqlalchemy import Connection, Engine, Row
+    from sqlalchemy import Connection, Engine
 
     from hub.settings import Settings
 
@@ -65,11 +66,13 @@ def erase(
         same = select(renditions.c.source).filter_by(id=rendition).correlate(None)
         alike = (renditions.c.id == rendition) | renditions.c.source.in_(same)
         query = select(renditions).where(alike, renditions.c.state != "erased")
-        rows = tx.connection.execute(query).all()
-        if not rows:
+        same_file = fetch_all(tx.connection, Rendition, query)
+        if not same_file:
             return
-        whole = {digest for row in rows for digest in _whole_files(tx.connection, row)}
-        pictures = {digest for row in rows for digest in _erase_rows(tx, row, page)}
+        whole = {
+            digest for affected in same_file for digest in _whole_files(tx.connection, affected)
+        }
+        pictures = {digest for affected in same_file for digest in _erase_rows(tx, affected, page)}
         _run_erased_hooks(tx)
         left = ErasedFiles(tuple(sorted(whole)), tuple(sorted(pictures)))
         job = enqueue(tx.connection, FINISH_ERASING, left, at=tx.now + MINUTE)
@@ -85,40 +88,44 @@ def _run_erased_hooks(tx: Change) -> None:
 
 
 def discard(office: Engine, settings: Settings, digests: Collection[str]) -> None:
-    """Delete at once those of some files that nothing refers to."""
+    """Delete at once each of these files that no row refers to."""
     store = open_store(settings)
     unused = files.delete().where(files.c.digest == bindparam("file"), ~is_used())
     for piece in pieces(digests):
         with write(office) as connection, store_errors():  # nobody saves the same in between
-            deleted = (it for it in piece if connection.execute(unused, {"file": it}).rowcount)
+            deleted = (
+                file for file in piece if connection.execute(unused, {"file": file}).rowcount
+            )
             for digest in deleted:
                 store.delete(storage_key(digest))
 
 
-def _whole_files(connection: Connection, row: Row[Any]) -> set[str]:
-    converted = connection.scalar(select(unfinished.c.pdf).filter_by(rendition=row.id))
-    copies = connection.scalar(select(public_copies.c.made).filter_by(rendition=row.id)) or ()
-    return {digest for digest in (row.source, row.pdf, converted, *copies) if digest}
+def _whole_files(connection: Connection, rendition: Rendition) -> set[str]:
+    """Return the digests of a rendition's original, its PDFs and its public copies."""
+    converted = connection.scalar(select(unfinished.c.pdf).filter_by(rendition=rendition.id))
+    copies = connection.scalar(select(public_copies.c.made).filter_by(rendition=rendition.id)) or ()
+    return {digest for digest in (rendition.source, rendition.pdf, converted, *copies) if digest}
 
 
-def _erase_rows(tx: Change, row: Row[Any], page: int | None) -> set[str]:
+def _erase_rows(tx: Change, rendition: Rendition, page: int | None) -> set[str]:
     """Empty a rendition and end its job; return the pictures that it had."""
-    pictures = delete_pages(tx.connection, row.id)
-    showing = select(versions.c.id).filter_by(rendition=row.id)
+    pictures = delete_pages(tx.connection, rendition.id)
+    showing = select(versions.c.id).filter_by(rendition=rendition.id)
     tx.connection.execute(notes.delete().where(notes.c.version.in_(showing)))  # they quote it
-    work = unfinished.delete().filter_by(rendition=row.id).returning(unfinished.c.job)
+    work = unfinished.delete().filter_by(rendition=rendition.id).returning(unfinished.c.job)
     tx.connection.execute(jobs.delete().filter_by(id=tx.connection.scalar(work)))
-    tx.connection.execute(public_copies.delete().filter_by(rendition=row.id))
-    forget_name(tx.connection, row.name, row.source)
+    tx.connection.execute(public_copies.delete().filter_by(rendition=rendition.id))
+    forget_name(tx.connection, rendition.name, rendition.source)
     reason = Remark("pipeline.secret", {"page": page}) if page else Remark("pipeline.erased")
     empty: dict[str, object] = {"name": "", "source": None, "pdf": None, "pages": 0, "outline": []}
-    erased = renditions.update().filter_by(id=row.id).values(state="erased", **empty)
+    erased = renditions.update().filter_by(id=rendition.id).values(state="erased", **empty)
     tx.connection.execute(erased.values(remarks=to_builtins([reason])))
-    tx.insert(erasures, rendition=row.id, page=page)
+    tx.insert(erasures, rendition=rendition.id, page=page)
     return pictures
 
 
 def _finish(office: Engine, settings: Settings, job: int, left: ErasedFiles) -> None:
+    """Delete an erasure's files and all session ZIPs, overwrite deleted text, and end its job."""
     drop_bundles(settings)
     with write(office) as connection:  # first, so that no backup takes the loss for damage
         whole = files.update().where(files.c.digest.in_(left.whole))

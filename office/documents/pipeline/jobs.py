@@ -1,4 +1,4 @@
-"""The job that makes a rendition. Each page is a transaction, so another attempt goes on there."""
+"""The job that makes a rendition. Each page is its own transaction, so a retry continues there."""
 
 from __future__ import annotations
 
@@ -6,7 +6,7 @@ from contextlib import AbstractContextManager, closing, contextmanager, suppress
 from io import BytesIO
 from itertools import chain
 from time import monotonic
-from typing import IO, TYPE_CHECKING, Any
+from typing import IO, TYPE_CHECKING
 
 from sqlalchemy import select
 
@@ -20,9 +20,10 @@ from office.documents.pipeline.converter import Bench, Stamped, convert
 from office.documents.pipeline.erasure import discard, erase
 from office.documents.pipeline.parallel import render_pages
 from office.documents.pipeline.queue import fail, reopen
-from office.documents.pipeline.tables import unfinished
+from office.documents.pipeline.tables import RenditionWork, unfinished
 from office.documents.rendering.messages import RenderedPage, Survey
 from office.documents.tables import pages, renditions
+from office.kit.database.records import fetch_first
 from office.kit.files import viruses
 from office.kit.jobs import Retry
 from office.kit.jobs.kinds import Interrupted
@@ -33,7 +34,7 @@ from office.kit.registry import job_kinds
 if TYPE_CHECKING:
     from collections.abc import Iterator
 
-    from sqlalchemy import Connection, Row
+    from sqlalchemy import Connection
 
     from office.kit.jobs import Job
     from office.kit.jobs.args import RenditionArgs
@@ -41,26 +42,34 @@ if TYPE_CHECKING:
 TURN_SECONDS = 20.0  # then other jobs go first: two long scans would hold up the whole office
 
 
+class _Work(RenditionWork, frozen=True):
+    """A rendition's work with the digest of its original file."""
+
+    source: str
+
+
 def make(job: Job[RenditionArgs]) -> None:
-    """Bring a rendition to its end: ready, failed or erased."""
+    """Make a rendition's pages. It ends as ready, failed or erased."""
     rendition = job.args.rendition
     with write(job.office) as connection:
         job.require_lease(connection)
         both = select(unfinished, renditions.c.source).join_from(unfinished, renditions)
-        work = connection.execute(both.where(unfinished.c.job == job.id)).first()
+        work = fetch_first(connection, _Work, both.where(unfinished.c.job == job.id))
         if work is None:  # an earlier attempt ended before it could say so
             return
         reopen(connection, rendition)
     try:
-        with _bench(job) as bench:
-            Making(job, work, bench).run()
+        with _open_workspace(job) as bench:
+            RenditionBuilder(job, work, bench).run()
     except Retry:
         raise
     except UserError as error:
-        _refuse(job, work, error)
+        _record_failure(job, work, error)
 
 
-def _bench(job: Job) -> AbstractContextManager[Bench]:
+def _open_workspace(job: Job) -> AbstractContextManager[Bench]:
+    """Open a workspace whose conversion stops once the job has lost its lease."""
+
     def still_wanted() -> None:
         with write(job.office) as connection:
             job.require_lease(connection)
@@ -68,7 +77,8 @@ def _bench(job: Job) -> AbstractContextManager[Bench]:
     return workspace.open_bench(job.settings, still_wanted)
 
 
-def _refuse(job: Job, work: Row[Any], error: UserError) -> None:
+def _record_failure(job: Job, work: _Work, error: UserError) -> None:
+    """Mark a rendition as failed, and delete its original if that has a virus."""
     infected = error.reason == viruses.INFECTED
     with write(job.office) as connection:
         job.require_lease(connection)
@@ -79,18 +89,19 @@ def _refuse(job: Job, work: Row[Any], error: UserError) -> None:
         discard(job.office, job.settings, [work.source])
 
 
-class Making:
+class RenditionBuilder:
     """One attempt at one rendition."""
 
-    def __init__(self, job: Job, work: Row[Any], bench: Bench) -> None:
+    def __init__(self, job: Job, work: _Work, bench: Bench) -> None:
         self._job, self._work, self._bench = job, work, bench
         self._id: int = work.rendition
         self._is_source = True  # which of the two files is the PDF
 
     def run(self) -> None:
+        """Convert the file and render the missing pages. Erase all if one has a secrecy stamp."""
         job, with_ocr = self._job, not parts.lacking(parts.OCR)
         try:
-            survey = self._open_again() if self._work.pdf else self._convert()
+            survey = self._open_again(self._work.pdf) if self._work.pdf else self._convert()
         except Stamped:
             return self._erase(1)
         with job.office.connect() as connection:
@@ -116,6 +127,7 @@ class Making:
         return self._finish(survey)
 
     def _finish(self, survey: Survey) -> None:
+        """Build the table of contents, remove hidden content, and mark the rendition as ready."""
         job = self._job
         with job.office.connect() as connection:
             query = select(*unfinished.c["hiding", "trimming"]).filter_by(rendition=self._id)
@@ -126,41 +138,48 @@ class Making:
             job, self._bench.child, self._id, hiding or (), trimming or ()
         )
         cleaned = [self._save(self._bench.made)] if has_copy else []
-        with self._keeping(*cleaned) as connection:
+        with self._write_if_leased(*cleaned) as connection:
             earlier = results.finish(connection, self._id, outline, remarks, *cleaned)
         discard(job.office, job.settings, earlier)
 
-    def _open_again(self) -> Survey:
-        self._fetch(self._work.pdf)
+    def _open_again(self, pdf: str) -> Survey:
+        """Open the PDF that an earlier attempt has made."""
+        self._fetch(pdf)
         return self._bench.child.ask(Survey, "open", True)
 
     def _convert(self) -> Survey:
+        """Scan the original for viruses, convert it to a PDF, and store that."""
         type = self._fetch(self._work.source)
         is_scanned = viruses.scan(self._job.settings, self._bench.source)
         scanned = [] if is_scanned else [Remark("pipeline.not_scanned")]
         is_source, survey, remarks = convert(self._bench, type, self._password())
         self._is_source = is_source
         result = [] if is_source else [self._save(self._bench.made)]
-        with self._keeping(*result) as connection:
+        with self._write_if_leased(*result) as connection:
             pdf = result[0] if result else self._work.source
             results.note_pdf(connection, self._id, pdf, survey.pages, [*remarks, *scanned])
         return survey
 
     def _password(self) -> str:
-        key = self._work.password and load_key(self._job.settings.keys_dir)
+        """Return the password that the clerk entered, or "" if there is none."""
+        if not (sealed := self._work.password):
+            return ""
+        key = load_key(self._job.settings.keys_dir)
         with suppress(ValueError):  # the key was lost since; the clerk is asked again
-            return key.unseal(bytes.fromhex(self._work.password)).decode() if key else ""
+            return key.unseal(bytes.fromhex(sealed)).decode()
         return ""
 
     def _publish(self, number: int, page: RenderedPage, with_ocr: bool) -> None:
+        """Store a rendered page with its pictures and tiles."""
         pictures = self._save(BytesIO(page.picture)), self._save(BytesIO(page.thumbnail))
         tiles = [[self._save(BytesIO(tile)) for tile in row] for row in page.tiles]
-        with self._keeping(*pictures, *chain(*tiles)) as connection:
+        with self._write_if_leased(*pictures, *chain(*tiles)) as connection:
             earlier = results.add_page(connection, self._id, number, page, pictures, with_ocr)
             earlier += replace_tiles(connection, self._id, number, tiles)
         discard(self._job.office, self._job.settings, earlier)
 
     def _erase(self, page: int) -> None:
+        """Erase the rendition for a secrecy stamp on a page, and notify the job's owner."""
         job = self._job
         with suppress(Retry):  # a job of its own finishes it
             erase(job.office, job.settings, self._id, page=page)
@@ -176,14 +195,18 @@ class Making:
                 )
 
     def _fetch(self, digest: str) -> str:
+        """Copy a stored file into the workspace, and return its type."""
         return workspace.fetch(self._job.office, self._job.settings, self._bench, digest)
 
     def _save(self, content: IO[bytes]) -> str:
         return workspace.store(self._job.office, self._job.settings, content, self._job.now)
 
     @contextmanager
-    def _keeping(self, *saved: str) -> Iterator[Connection]:
-        """Write if the job is still ours; if it was erased, delete what was just saved."""
+    def _write_if_leased(self, *saved: str) -> Iterator[Connection]:
+        """Open a transaction if the job still holds its lease.
+
+        If the rendition was erased meanwhile, delete the files that were just `saved`.
+        """
         try:
             with write(self._job.office) as connection:
                 self._job.require_lease(connection)

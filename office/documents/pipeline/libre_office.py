@@ -32,7 +32,11 @@ def convert(
     password: str = "",
     may_hide_text: bool = True,
 ) -> Result:
-    """Write a file as "pdf" or "flat" OpenDocument, or encrypted Open XML as "decrypted"."""
+    """Convert `source` into `result`.
+
+    `to` is "pdf", "flat" for flat OpenDocument, or "decrypted" for the content of an encrypted Open
+    XML file.
+    """
     source.seek(0)
     result.seek(0)
     result.truncate()

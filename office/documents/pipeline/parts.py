@@ -18,7 +18,10 @@ LOOK_SECONDS = 60  # a page that names missing parts starts no process more ofte
 
 
 class Part(Struct, frozen=True):
-    """`key` names the words for what does not work without it; root types `command` to get it."""
+    """A program or setting that the pipeline needs.
+
+    `key` is the catalogue key that says what fails without it, and root runs `command` to get it.
+    """
 
     key: str
     command: str
@@ -48,7 +51,7 @@ _MODULES = {WRITER: "writer.xcd", CALC: "calc.xcd", IMPRESS: "impress.xcd", MATH
 
 
 def missing_parts() -> list[Part]:
-    """Return what is missing here. Pages may ask: the answer is a minute old at most."""
+    """Return the parts that this machine lacks. The answer is cached for up to a minute."""
     return list(_missing(monotonic() // LOOK_SECONDS))
 
 
@@ -58,8 +61,8 @@ def _missing(_minute: float) -> list[Part]:
 
 
 def lacking(*parts: Part) -> list[Part]:
-    """Return those of some parts that are missing at this moment."""
-    missing = [part for part in parts if not _is_there(part)]
+    """Return those of the given parts that are missing now."""
+    missing = [part for part in parts if not _is_installed(part)]
     # Podman sets the variable, and so does deploy/Dockerfile.
     if os.environ.get("container") and {JAIL, NAMESPACES}.intersection(missing):  # noqa: SIM112
         return [CONTAINER, *(part for part in missing if part == OCR)]
@@ -74,11 +77,11 @@ def _apparmor_restricts() -> bool:
 
 
 def command_for(parts: list[Part]) -> str:
-    """Return one line that brings all of some parts."""
+    """Return one shell command that installs all these parts."""
     return " && ".join(part.command for part in parts)
 
 
-def _is_there(part: Part) -> bool:
+def _is_installed(part: Part) -> bool:
     if part in _MODULES:
         module = LIBRE_OFFICE / "share/.registry" / _MODULES[part]
         return bool(shutil.which("soffice")) and module.exists()
@@ -93,6 +96,10 @@ def _is_there(part: Part) -> bool:
 
 
 def _has_fonts() -> bool:
-    """Version 1 lacks Vietnamese letters. Debian 13 keeps version 2 in the folder of that."""
+    """Return whether version 2 of the Liberation fonts is installed.
+
+    Version 1 lacks Vietnamese letters, and Debian 13 keeps version 2 in the same folder, so the
+    size decides.
+    """
     fonts = Path("/usr/share/fonts/truetype").glob("liberation*/LiberationSerif-Regular.ttf")
     return any(font.stat().st_size > 300_000 for font in fonts)

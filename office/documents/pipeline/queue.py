@@ -13,6 +13,7 @@ from hub.errors import UserError
 from office.documents.content import Remark
 from office.documents.pipeline.parts import OCR, missing_parts
 from office.documents.pipeline.tables import unfinished
+from office.documents.queries import find_rendition
 from office.documents.tables import pages, renditions
 from office.kit.jobs import Job, JobKind, Outcome, enqueue
 from office.kit.jobs.args import RenditionArgs
@@ -23,7 +24,7 @@ if TYPE_CHECKING:
 
     from hub.settings import Settings
 
-PASSWORD_KEYS = ("pipeline.password", "pipeline.wrong_password")  # failures that one mends
+PASSWORD_KEYS = ("pipeline.password", "pipeline.wrong_password")  # the right password mends these
 # Failures that lie in the file, or that nobody can mend here: another try ends the same way.
 FINAL_KEYS = frozenset(
     f"pipeline.{why}"
@@ -58,9 +59,12 @@ def render_again(
     """
     if len(password) > LONGEST_PASSWORD:
         raise UserError("pipeline.wrong_password")
-    row = connection.execute(select(renditions).filter_by(id=rendition)).first()
+    stored = find_rendition(connection, rendition)
     unread = connection.scalar(select(pages.c.id).filter_by(rendition=rendition, text=None))
-    if not (row and row.source) or not (row.state == "failed" or (row.state == "ready" and unread)):
+    if not (stored and stored.source):
+        return
+    has_unread_scans = stored.state == "ready" and unread
+    if not (stored.state == "failed" or has_unread_scans):
         return
     sealed = load_key(settings.keys_dir).seal(password.encode()).hex() if password else None
     earlier = unfinished.delete().filter_by(rendition=rendition).returning(unfinished)
@@ -72,7 +76,7 @@ def render_again(
 
 
 def unread_scans(connection: Connection, among: Select[Any]) -> list[int]:
-    """Return those of some renditions that were made without OCR, once it is there."""
+    """Return those of some renditions whose scans wait for OCR, or none while OCR is missing."""
     if OCR in missing_parts():
         return []
     queued = exists().where(jobs.c.id == unfinished.c.job, jobs.c.state.in_(ACTIVE))
@@ -89,12 +93,13 @@ def pages_read(connection: Connection, among: Select[Any]) -> dict[int, int]:
 
 
 def reopen(connection: Connection, rendition: int) -> None:
+    """Set a failed rendition back to working."""
     failed = renditions.update().filter_by(id=rendition, state="failed")
     connection.execute(failed.values(state="working", remarks=[]))
 
 
 def fail(connection: Connection, rendition: int, reason: Remark) -> None:
-    """Say why a rendition stopped. What is made of it stays, for the next try."""
+    """Mark a rendition as failed, with the reason. Its finished pages stay for the next attempt."""
     working = renditions.update().filter_by(id=rendition, state="working")
     connection.execute(working.values(state="failed", remarks=to_builtins([reason])))
     connection.execute(unfinished.update().filter_by(rendition=rendition).values(password=None))
@@ -111,6 +116,7 @@ def _render(job: Job[RenditionArgs]) -> None:
 
 
 def _stopped(connection: Connection, args: RenditionArgs, reason: Outcome | None) -> None:
+    """Mark the rendition of a job that was stopped as failed."""
     remark = Remark(reason.key, reason.values) if reason else Remark("pipeline.stopped")
     fail(connection, args.rendition, remark)
 

@@ -1,4 +1,4 @@
-"""Writes down what was made of a rendition: its PDF, each page, and at last that it is ready."""
+"""Stores the results of a rendition: its PDF, each page, and finally that it is ready."""
 
 from __future__ import annotations
 
@@ -12,9 +12,10 @@ from office.documents.content import Remark, Word, page_list
 from office.documents.fulltext.tables import page_terms
 from office.documents.page_tiles import delete_tiles
 from office.documents.pipeline.contents import contents_of
-from office.documents.pipeline.tables import unfinished
+from office.documents.pipeline.tables import RenditionWork, unfinished
 from office.documents.redaction.remarks import audit_findings
 from office.documents.tables import pages, renditions
+from office.kit.database.records import fetch_one
 from office.kit.search.index import index
 
 if TYPE_CHECKING:
@@ -29,6 +30,7 @@ if TYPE_CHECKING:
 def note_pdf(
     connection: Connection, rendition: int, pdf: str, count: int, remarks: list[Remark]
 ) -> None:
+    """Store the converted PDF, its remarks and its number of pages, and forget the password."""
     converted = {"pdf": pdf, "password": None, "remarks": to_builtins(remarks)}
     connection.execute(unfinished.update().filter_by(rendition=rendition).values(converted))
     connection.execute(renditions.update().filter_by(id=rendition).values(pages=count))
@@ -42,7 +44,10 @@ def add_page(
     pictures: tuple[str, str],
     with_ocr: bool,
 ) -> list[str]:
-    """Let a page be read; return the pictures it had before, if it was made without OCR."""
+    """Store and index a page.
+
+    Return the pictures that it had before, if it was made without OCR.
+    """
     key = {"rendition": rendition, "number": number}
     text = "\n".join(map(_text_of, page.paragraphs))
     row = {name: getattr(page, name) for name in ("width", "height", "scanned", "paragraphs")}
@@ -55,8 +60,8 @@ def add_page(
     for column, applies in marks.items():
         if applies:
             known = connection.scalar(select(unfinished.c[column]).filter_by(rendition=rendition))
-            own = unfinished.update().filter_by(rendition=rendition)
-            connection.execute(own.values({column: [*(known or ()), number]}))
+            update = unfinished.update().filter_by(rendition=rendition)
+            connection.execute(update.values({column: [*(known or ()), number]}))
     return [*(earlier or ())]
 
 
@@ -64,8 +69,8 @@ def delete_pages(connection: Connection, rendition: int) -> set[str]:
     """Delete a rendition's pages with their tiles and search terms; return their pictures."""
     # One statement, because SQLite writes a new part of the full-text index after each.
     connection.execute(page_terms.delete().filter_by(rendition=rendition))
-    own = pages.delete().filter_by(rendition=rendition)
-    gone = connection.execute(own.returning(*pages.c["picture", "thumbnail"])).all()
+    delete = pages.delete().filter_by(rendition=rendition)
+    gone = connection.execute(delete.returning(*pages.c["picture", "thumbnail"])).all()
     return {*chain(*gone), *delete_tiles(connection, rendition)}
 
 
@@ -88,20 +93,19 @@ def finish(
     connection: Connection,
     rendition: int,
     outline: list[Heading],
-    told: list[Remark],
+    cleaning_remarks: list[Remark],
     cleaned: str = "",
 ) -> list[str]:
-    """Hand out the PDF, now that all its pages have been looked at; return those it replaces."""
+    """Mark a rendition as ready. Return the PDFs that a `cleaned` one replaces."""
     before = connection.execute(
         select(*renditions.c["pdf", "remarks"]).filter_by(id=rendition)
     ).one()
-    work = connection.execute(select(unfinished).filter_by(rendition=rendition)).one()
+    work = fetch_one(connection, RenditionWork, select(unfinished).filter_by(rendition=rendition))
     scans = select(func.count(), func.count(pages.c.text)).where(pages.c.scanned)
     scanned, read = connection.execute(scans.where(pages.c.rendition == rendition)).one()
-    remarks = [*work.remarks, *told, *_on_scans(read, scanned - read, work.blurred)]
-    remarks += audit_findings(
-        before.remarks
-    )  # reading the scans leaves the other pages as they are
+    remarks = [*work.remarks, *cleaning_remarks, *_scan_remarks(read, scanned - read, work.blurred)]
+    # Reading the scans leaves the other pages as they are, so these findings still hold.
+    remarks += audit_findings(before.remarks)
     ready = {"state": "ready", "pdf": cleaned or work.pdf, "outline": outline, "remarks": remarks}
     connection.execute(renditions.update().filter_by(id=rendition).values(to_builtins(ready)))
     if scanned == read:  # else it is needed when OCR has been installed
@@ -109,7 +113,7 @@ def finish(
     return [pdf for pdf in (work.pdf, before.pdf) if pdf and cleaned]
 
 
-def _on_scans(read: int, unread: int, blurred: list[int]) -> Iterator[Remark]:
+def _scan_remarks(read: int, unread: int, blurred: list[int]) -> Iterator[Remark]:
     if unread:
         yield Remark("pipeline.unread", {"count": unread})
     if blurred:
@@ -119,9 +123,12 @@ def _on_scans(read: int, unread: int, blurred: list[int]) -> Iterator[Remark]:
 
 
 def _paragraphs(connection: Connection, rendition: int) -> Iterator[tuple[int, list[list[Word]]]]:
-    """Yield one page at a time: the words of a thousand would fill the worker's memory."""
-    own = select(pages.c.number).filter_by(rendition=rendition).order_by(pages.c.number)
-    for number in connection.scalars(own).all():
+    """Yield each page's number and paragraphs.
+
+    Pages are loaded one at a time, because a thousand would fill the worker's memory.
+    """
+    numbers = select(pages.c.number).filter_by(rendition=rendition).order_by(pages.c.number)
+    for number in connection.scalars(numbers).all():
         query = select(pages.c.paragraphs).filter_by(rendition=rendition, number=number)
         paragraphs = connection.scalar(query) or []  # it may have been erased meanwhile
         yield number, [[Word(*word) for word in words] for words in paragraphs]

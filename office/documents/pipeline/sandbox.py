@@ -29,7 +29,7 @@ def sandbox_command(*command: str, given: tuple[str, ...] = ()) -> list[str]:
 
 
 def jail_starts() -> bool:
-    """Say whether this process may build the jail: that takes user namespaces."""
+    """Return whether this process may build the jail: that takes user namespaces."""
     if not shutil.which("bwrap"):
         return False
     try:

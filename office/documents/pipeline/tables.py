@@ -1,9 +1,12 @@
 """What a rendition needs until it is ready, and the record of those that were erased."""
 
+from typing import Any
+
 from sqlalchemy import JSON, Column, ForeignKey, Integer, Table, Text
 
 from db.tables import office
 from office.documents.tables import renditions
+from office.kit.database.records import Record
 from office.kit.files.tables import files
 
 # Nothing here is handed out: not all of its pages have been looked at yet.
@@ -19,6 +22,22 @@ unfinished = Table(
     Column("hiding", JSON),  # pages with hidden content
     Column("trimming", JSON),  # pages whose layout cuts something off
 )
+
+
+class RenditionWork(Record, frozen=True):
+    """The state of a rendition that is still being made."""
+
+    stored_in = unfinished
+
+    rendition: int
+    job: int
+    password: str | None
+    pdf: str | None
+    remarks: list[dict[str, Any]]
+    blurred: list[int]
+    hiding: list[int] | None
+    trimming: list[int] | None
+
 
 # Logged, so the change says who and when.
 erasures = Table(

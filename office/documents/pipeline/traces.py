@@ -1,4 +1,4 @@
-"""What is left of a file beside its rendition: its name in other rows, and deleted bytes."""
+"""Removes the traces of an erased file: its name in other rows, and deleted bytes in SQLite."""
 
 from __future__ import annotations
 
@@ -38,14 +38,19 @@ def forget_name(connection: Connection, name: str, digest: str | None) -> None:
             nameless = uploads.update().filter_by(id=upload.id)
             connection.execute(nameless.values(name=NO_NAME, args=_without(names, upload.args)))
     for column in (jobs.c.args, jobs.c.outcome, notice.c.facts):
-        _blank(connection, column, names)
+        _blank_names(connection, column, names)
 
 
-def _blank(connection: Connection, column: Column[Any], names: set[str]) -> None:
+def _blank_names(connection: Connection, column: Column[Any], names: set[str]) -> None:
+    """Replace these names by `NO_NAME` in every row of a JSON column."""
     table = column.table
     # Only the rows that hold a name are decoded. JSON may escape its letters or not.
-    spellings = {json.dumps(name, ensure_ascii=it)[1:-1] for name in names for it in (True, False)}
-    has_name = or_(*(column.cast(Text).contains(it, autoescape=True) for it in spellings))
+    spellings = {
+        json.dumps(name, ensure_ascii=escaped)[1:-1] for name in names for escaped in (True, False)
+    }
+    has_name = or_(
+        *(column.cast(Text).contains(spelling, autoescape=True) for spelling in spellings)
+    )
     for id, value in connection.execute(select(table.c.id, column).where(has_name)).all():
         if (blanked := _without(names, value)) != value:
             connection.execute(table.update().filter_by(id=id).values({column: blanked}))

@@ -26,6 +26,7 @@ if TYPE_CHECKING:
 def open_bench(
     settings: Settings, still_wanted: Callable[[], None] = lambda: None
 ) -> Iterator[Bench]:
+    """Create two temporary files, and start the child process that works on them."""
     scratch = settings.data_dir  # /tmp may be memory
     with (
         TemporaryFile(buffering=0, dir=scratch) as source,
@@ -36,7 +37,7 @@ def open_bench(
 
 
 def fetch(office: Engine, settings: Settings, bench: Bench, digest: str) -> str:
-    """Copy a stored file to a new bench and return its type."""
+    """Copy a stored file into a new workspace, and return its type."""
     with office.connect() as connection:
         file = connection.execute(select(files).filter_by(digest=digest)).one()
     require_disk_space(settings, settings.data_dir, file.size)
@@ -46,5 +47,6 @@ def fetch(office: Engine, settings: Settings, bench: Bench, digest: str) -> str:
 
 
 def store(office: Engine, settings: Settings, content: IO[bytes], now: int) -> str:
+    """Save content in the file store, and return its digest."""
     require_disk_space(settings, settings.data_dir, content.seek(0, 2))
     return save_file(office, settings, content, now)

@@ -1,4 +1,7 @@
-"""Where a page is not blank. A chart has no words, yet the wall must show it."""
+"""Finds the parts of a page that are not blank.
+
+A chart has no words, yet the hall display must show it.
+"""
 
 from __future__ import annotations
 
@@ -18,24 +21,25 @@ EDGE = 0.04  # of the page on every side, where a scanner leaves shadows
 CONTRAST = 32  # of 255, against the paper, which on a scan is not white
 REMEMBERED = 8  # pages; every screen that follows asks for the same one
 
-_known: dict[str, Rows] = {}  # by digest: the picture of an erased secret must not stay in memory
-_looking = threading.Lock()  # all tablets ask at once, and one decoding serves them
+_cache: dict[str, Rows] = {}  # by digest: the picture of an erased secret must not stay in memory
+_cache_lock = threading.Lock()  # all tablets ask at once, and one decoding serves them
 
 
 def inked_rows(digest: str, read: Callable[[], bytes]) -> Rows:
     """Return the top and the bottom of each stretch of rows with ink, in `GRID` parts."""
-    if (rows := _known.get(digest)) is not None:
+    if (rows := _cache.get(digest)) is not None:
         return rows
     picture = read()
-    with _looking:
-        if digest not in _known:
-            if len(_known) >= REMEMBERED:
-                del _known[next(iter(_known))]
-            _known[digest] = _found_in(picture)
-        return _known[digest]
+    with _cache_lock:
+        if digest not in _cache:
+            if len(_cache) >= REMEMBERED:
+                del _cache[next(iter(_cache))]
+            _cache[digest] = _find_inked_rows(picture)
+        return _cache[digest]
 
 
-def _found_in(picture: bytes) -> Rows:
+def _find_inked_rows(picture: bytes) -> Rows:
+    """Return the stretches of rows whose pixels differ from the colour of the paper."""
     from PIL import Image
 
     page = Image.open(io.BytesIO(picture)).convert("L")

@@ -1,4 +1,4 @@
-"""Only what is issued to everybody in a session may go on its wall."""
+"""Decides what may be presented: only what is issued to everybody in a session."""
 
 from __future__ import annotations
 
@@ -12,14 +12,14 @@ if TYPE_CHECKING:
     from sqlalchemy import Engine
 
 
-def anybody_in(session: int, closed_item: str | None = None) -> Reader:
+def least_privileged_reader(session: int, closed_item: str | None = None) -> Reader:
     """Return the reader with the fewest rights in a hall: a guest whom no document names."""
     guest = frozenset({Role.INVITEE})
     return Reader(person="", roles=guest, session=session, closed_item=closed_item)
 
 
 def is_presentable(office: Engine, session: int, version: int) -> bool:
-    """Say whether a version may be presented in a session just now."""
-    condition = readable(anybody_in(session)) & (versions.c.id == version)
+    """Return whether a version may be presented in a session just now."""
+    condition = readable(least_privileged_reader(session)) & (versions.c.id == version)
     with office.connect() as connection:
         return connection.execute(select_versions(condition)).first() is not None

@@ -1,11 +1,10 @@
-"""The addresses of presenting. A display gets the page that is presented just now, and no other."""
+"""The routes for presenting. A display gets only the page that is now being presented."""
 
 from __future__ import annotations
 
 import secrets
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
-from sqlalchemy import select
 from starlette.responses import Response
 
 from hub.errors import NotFound, UserError
@@ -15,9 +14,9 @@ from hub.meeting.sitting.presentations import Present, capacity_of
 from hub.web.users import csrf_token
 from office.documents.access import readable, reader_of, version_for
 from office.documents.page_responses import described_page, picture_of
-from office.documents.presenting.presentable import anybody_in
+from office.documents.presenting.presentable import least_privileged_reader
+from office.documents.queries import find_page
 from office.documents.shelf.lists import shelf_of
-from office.documents.tables import pages
 from office.kit.formats import parse_id
 from office.kit.responses import json_errors, json_response
 from office.kit.sessions import screen_session
@@ -25,31 +24,32 @@ from office.kit.shortcuts import or_404
 from office.session.access import command_context
 
 if TYPE_CHECKING:
-    from sqlalchemy import Row
-
     from hub.web.requests import PageRequest
+    from office.documents.tables import RenditionPage, VersionWithOutline
 
 
 @json_errors
 def presentable(request: PageRequest) -> Response:
     """List what may be presented in the screen's session."""
     session = screen_session(request)
-    anybody = anybody_in(session, reader_of(request).closed_items.get(session))
+    reader = least_privileged_reader(session, reader_of(request).closed_items.get(session))
     with request.site.office.connect() as connection:
-        listed = shelf_of(connection, anybody, session)
+        listed = shelf_of(connection, reader, session)
     return json_response(listed | {"token": csrf_token(request.site, request.user)})
 
 
 @json_errors
 def present(request: PageRequest) -> Response:
-    """Vouch for a version, and let the hub begin to present it in the visitor's name."""
+    """Check that everybody may read a version, then have the hub present it for the user."""
     session, room = screen_session(request), request.form.get("room", HALL)
     meeting = request.site.sessions.meeting(session)
     if room not in meeting.rooms:
         raise UserError("unknown_room")
     room = business_room(meeting, room)
     with request.site.office.connect() as connection:
-        row = version_for(connection, request.path["version"], readable(anybody_in(session)))
+        row = version_for(
+            connection, request.path["version"], readable(least_privileged_reader(session))
+        )
     command = Present(
         room=room,
         version=row.id,
@@ -66,15 +66,17 @@ def present(request: PageRequest) -> Response:
 
 @json_errors
 def picture(request: PageRequest) -> Response:
-    return picture_of(request, _presented(request)[1].picture)
+    """Respond with the picture of the presented page."""
+    return picture_of(request, _get_presented_page(request)[1].picture)
 
 
 @json_errors
 def words(request: PageRequest) -> Response:
-    return described_page(request, *_presented(request))
+    """Respond with the words and headings of the presented page."""
+    return described_page(request, *_get_presented_page(request))
 
 
-def _presented(request: PageRequest) -> tuple[Row[Any], Row[Any]]:
+def _get_presented_page(request: PageRequest) -> tuple[VersionWithOutline, RenditionPage]:
     """Return the version and the page in the address, if a room shows that page just now."""
     session, raw_value = screen_session(request), request.path["version"]
     wanted = parse_id(raw_value), parse_id(request.path["page"])
@@ -82,7 +84,6 @@ def _presented(request: PageRequest) -> tuple[Row[Any], Row[Any]]:
     if wanted not in [(presentation.version, presentation.page) for presentation in presentations]:
         raise NotFound
     with request.site.office.connect() as connection:
-        version = version_for(connection, raw_value, readable(anybody_in(session)))
-        query = select(pages).filter_by(rendition=version.rendition, number=wanted[1])
-        page = connection.execute(query).first()
+        version = version_for(connection, raw_value, readable(least_privileged_reader(session)))
+        page = find_page(connection, version.rendition, wanted[1])
     return version, or_404(page)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 from msgspec import to_builtins
 from sqlalchemy import select
@@ -12,6 +12,7 @@ from office.documents.redaction import remarks
 from office.documents.redaction.copies import set_copy
 from office.documents.redaction.tables import audits
 from office.documents.tables import renditions
+from office.kit.database.records import Record, fetch_first
 
 if TYPE_CHECKING:
     from office.kit.jobs import Job
@@ -23,23 +24,31 @@ UNCHECKED = (
 )
 
 
+class _UncheckedRendition(Record, frozen=True):
+    source: str
+    pdf: str
+    remarks: list[dict[str, Any]]
+
+
 def audit(job: Job, rendition: int) -> None:
-    """Check one rendition, unless that is done or needless."""
+    """Look for hidden content in a rendition and store the remarks, unless it needs no check."""
     from office.documents.redaction.inspection import inspect_rendition  # a hub need not load it
 
     query = UNCHECKED.where(renditions.c.id == rendition)
     with job.office.connect() as connection:
-        row = connection.execute(query).first()
-    if row is None:
+        unchecked = fetch_first(connection, _UncheckedRendition, query)
+    if unchecked is None:
         return
-    told, names_author = inspect_rendition(job, row.source, row.pdf)
+    found, names_author = inspect_rendition(job, unchecked.source, unchecked.pdf)
     with write(job.office) as connection:
-        if connection.execute(query).first() != row:  # erased, or checked by another job
+        if (
+            fetch_first(connection, _UncheckedRendition, query) != unchecked
+        ):  # erased, or checked by another job
             return
         noted = renditions.update().filter_by(id=rendition)
-        connection.execute(noted.values(remarks=[*row.remarks, *to_builtins(told)]))
+        connection.execute(noted.values(remarks=[*unchecked.remarks, *to_builtins(found)]))
         if names_author:
             set_copy(connection, rendition, file=None)
-        is_affected = any(remark != remarks.SIGNED_AUTHOR for remark in told)
+        is_affected = any(remark != remarks.SIGNED_AUTHOR for remark in found)
         done = audits.update().values(checked=True) if is_affected else audits.delete()
         connection.execute(done.where(audits.c.rendition == rendition))

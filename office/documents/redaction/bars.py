@@ -42,12 +42,13 @@ def find_phrase(phrase: str, words: Sequence[Word]) -> Iterator[Area]:
             read += piece
             if read == sought:
                 lines = groupby(words[first : last + 1], lambda word: word.y)
-                yield from (_around(list(line)) for _, line in lines)
+                yield from (_padded_area(list(line)) for _, line in lines)
             if not sought.startswith(read):
                 break
 
 
-def _around(words: list[Word]) -> Area:
+def _padded_area(words: list[Word]) -> Area:
+    """Return the area that covers some words of one line, with padding."""
     x, y = max(min(word.x for word in words) - PADDING, 0), max(words[0].y - PADDING, 0)
     right = max(word.x + word.width for word in words) + PADDING
     bottom = max(word.y + word.height for word in words) + PADDING

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from msgspec import convert
 from sqlalchemy import select
@@ -13,32 +13,35 @@ from hub.errors import UserError
 from office.documents.content import Area, Findings
 from office.documents.pipeline.erasure import discard
 from office.documents.redaction.bars import MOST_BARS, Bar
-from office.documents.redaction.tables import public_copies
+from office.documents.redaction.tables import PublicCopy, public_copies
 from office.documents.tables import renditions
+from office.kit.database.records import fetch_first
 from office.kit.jobs import Job, JobKind, Retry
 from office.kit.jobs.args import RenditionArgs
 
 if TYPE_CHECKING:
     from collections.abc import Iterable
 
-    from sqlalchemy import Connection, Row
+    from sqlalchemy import Connection
 
 
-def copy_of(connection: Connection, rendition: int) -> Row[Any] | None:
-    return connection.execute(select(public_copies).filter_by(rendition=rendition)).first()
+def copy_of(connection: Connection, rendition: int) -> PublicCopy | None:
+    return fetch_first(connection, PublicCopy, select(public_copies).filter_by(rendition=rendition))
 
 
-def bars_of(copy: Row[Any] | None) -> list[Bar]:
+def bars_of(copy: PublicCopy | None) -> list[Bar]:
     return convert(copy.bars, list[Bar]) if copy else []
 
 
 def set_copy(connection: Connection, rendition: int, **values: object) -> None:
+    """Update a rendition's public copy with these values, or insert it."""
     updated = public_copies.update().filter_by(rendition=rendition).values(values)
     if not connection.execute(updated).rowcount:
         connection.execute(public_copies.insert().values(rendition=rendition, **values))
 
 
 def set_bars(connection: Connection, rendition: int, bars: Iterable[Bar]) -> None:
+    """Replace the black bars of a public copy. Its file must then be made again."""
     distinct = sorted(set(bars), key=lambda bar: (bar.page, bar.area.y, bar.area))
     if len(distinct) > MOST_BARS:
         raise UserError("redaction.too_many", limit=MOST_BARS)
@@ -63,6 +66,10 @@ def make_copy(job: Job, rendition: int) -> None:
 
 
 def _black_out(job: Job, rendition: int, pdf: str, bars: list[Bar]) -> str:
+    """Store a PDF with the bars drawn and hidden content removed, and return its digest.
+
+    If nothing had to change, return `pdf`.
+    """
     from office.documents.pipeline import sanitizer, workspace  # a hub need not load them
 
     areas: dict[int, list[Area]] = defaultdict(list)

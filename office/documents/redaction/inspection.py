@@ -29,21 +29,24 @@ def inspect_rendition(job: Job, source: str, pdf: str) -> tuple[list[Remark], bo
     try:
         with workspace.open_bench(job.settings) as bench:
             workspace.fetch(job.office, job.settings, bench, pdf)
-            findings, told = _inspect(bench, job.progress)
+            findings, found = _inspect(bench, job.progress)
     except Retry:
         raise
     except UserError:
         return [remarks.UNCHECKED], False
     has_author = Hidden.AUTHOR in findings.kinds
-    told += [remarks.SIGNED_AUTHOR] * (has_author and findings.signed)
-    told += _tracked_changes(job, source) if source != pdf else []
-    return told, has_author and not findings.signed
+    found += [remarks.SIGNED_AUTHOR] * (has_author and findings.signed)
+    found += _tracked_changes(job, source) if source != pdf else []
+    return found, has_author and not findings.signed
 
 
 def cleaned_attachment(
     office: Engine, settings: Settings, file: str, now: int
 ) -> tuple[str, list[Remark]]:
-    """Return a PDF without its properties unless it is signed, and what else it hides."""
+    """Remove a PDF's properties, and return its digest with remarks on hidden content.
+
+    A PDF that is signed or has hidden content is returned unchanged.
+    """
     deadline = monotonic() + ATTACHMENT_SECONDS
 
     def check_time(_done: int, _total: int) -> None:
@@ -52,13 +55,14 @@ def cleaned_attachment(
 
     with workspace.open_bench(settings) as bench:
         workspace.fetch(office, settings, bench, file)
-        findings, told = _inspect(bench, check_time)
-        if told or findings.signed or not bench.child.ask(bool, "save", False):
-            return file, told
+        findings, found = _inspect(bench, check_time)
+        if found or findings.signed or not bench.child.ask(bool, "save", False):
+            return file, found
         return workspace.store(office, settings, bench.made, now), []
 
 
 def _inspect(bench: Bench, progress: Callable[[int, int], None]) -> tuple[Findings, list[Remark]]:
+    """Check every page and the structure of the PDF on the bench for hidden content."""
     count, hiding = bench.child.ask(Survey, "open", True).pages, set()
     for number in range(1, count + 1):
         progress(number - 1, count)
@@ -69,14 +73,17 @@ def _inspect(bench: Bench, progress: Callable[[int, int], None]) -> tuple[Findin
 
 
 def _tracked_changes(job: Job, source: str) -> list[Remark]:
-    """Deleted text was printed struck through, so only the original tells that it was deleted."""
+    """Return a remark if the original office file has tracked changes.
+
+    Deleted text was printed struck through, so only the original shows that it was deleted.
+    """
     try:
         with workspace.open_bench(job.settings) as bench:
             type = workspace.fetch(job.office, job.settings, bench, source)
-            told = convert(bench, type, "").remarks if type in OFFICE else []
+            found = convert(bench, type, "").remarks if type in OFFICE else []
     except Retry:
         raise
     except UserError:
         return [remarks.UNCHECKED]
-    has_changes = any(remark.key == "pipeline.removed_changes" for remark in told)
+    has_changes = any(remark.key == "pipeline.removed_changes" for remark in found)
     return remarks.describe("found", [Hidden.CHANGES] * has_changes, ())

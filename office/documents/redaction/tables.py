@@ -1,9 +1,12 @@
-"""Not logged, like all content of documents, so that a state secret can be deleted."""
+"""The tables of public copies. They are not logged, so that a state secret can be deleted."""
+
+from typing import Any
 
 from sqlalchemy import JSON, Boolean, Column, ForeignKey, Table, case, select
 
 from db.tables import office
 from office.documents.tables import renditions
+from office.kit.database.records import Record
 from office.kit.files.tables import files
 
 # What the public gets in place of a rendition's PDF.
@@ -15,6 +18,18 @@ public_copies = Table(
     Column("bars", JSON, nullable=False, default=[]),  # of `Bar`
     Column("made", JSON, nullable=False, default=[]),  # every copy so far, for erasing
 )
+
+
+class PublicCopy(Record, frozen=True):
+    """The black bars that a clerk has set on a rendition, and the file made with them."""
+
+    stored_in = public_copies
+
+    rendition: int
+    file: str | None
+    bars: list[list[Any]]  # each a `Bar`
+    made: list[str]
+
 
 # Renditions from before files were cleaned. A row goes if nothing is hidden in the file.
 audits = Table(

@@ -15,11 +15,12 @@ from office.documents.content import GRID, Word
 from office.documents.dossiers.paths import READ, item_path, public_copy_path, read_path
 from office.documents.operations import add_version
 from office.documents.pipeline import start_rendition
+from office.documents.queries import get_page
 from office.documents.redaction import remarks
 from office.documents.redaction.bars import Bar, find_phrase, parse_area
 from office.documents.redaction.copies import MAKE_COPY, bars_of, copy_of, set_bars, set_copy
 from office.documents.rules import State
-from office.documents.tables import documents, pages, versions
+from office.documents.tables import VersionDetails, documents, pages, versions
 from office.kit.changes import change
 from office.kit.files.content import send_file
 from office.kit.formats import parse_id
@@ -33,7 +34,7 @@ from office.kit.roles import RECORD_KEEPERS
 if TYPE_CHECKING:
     from collections.abc import Iterator
 
-    from sqlalchemy import ColumnElement, Connection, Row
+    from sqlalchemy import ColumnElement, Connection
     from starlette.responses import Response
 
     from hub.web.requests import PageRequest
@@ -43,11 +44,11 @@ SIDES = ("left", "top", "width", "height")
 
 
 def edit(request: PageRequest, error: UserError | None = None) -> Response:
+    """Show one page of a version with its black bars."""
     with request.site.office.connect() as connection:
-        version = _version(connection, request)
+        version = _get_issued_version(connection, request)
         number, copy = _page_number(request, version), copy_of(connection, version.rendition)
-        query = select(pages).filter_by(rendition=version.rendition, number=number)
-        page = connection.execute(query).one()
+        page = get_page(connection, version.rendition, number)
         job = latest_job(connection, MAKE_COPY, rendition=version.rendition)
     bars, words = bars_of(copy), _words(page.paragraphs)
     covered = {
@@ -78,12 +79,13 @@ def edit(request: PageRequest, error: UserError | None = None) -> Response:
 
 
 def save(request: PageRequest) -> Response:
+    """Apply the submitted action to the public copy, and show the page that it concerns."""
     try:
         with request.site.office.connect() as connection:  # searching may take seconds
-            version = _version(connection, request)
+            version = _get_issued_version(connection, request)
             added = _new_bars(connection, request, version)
         with write(request.site.office) as connection:
-            _apply(connection, request, _version(connection, request), added)
+            _apply_action(connection, request, _get_issued_version(connection, request), added)
     except UserError as error:
         return edit(request, error)
     number = _page_number(request, version)
@@ -93,8 +95,9 @@ def save(request: PageRequest) -> Response:
 
 
 def download(request: PageRequest) -> Response:
+    """Send the public copy, or the version's PDF if it needs none."""
     with request.site.office.connect() as connection:
-        version = _version(connection, request)
+        version = _get_issued_version(connection, request)
         copy = copy_of(connection, version.rendition)
     if not (file := copy.file if copy else version.pdf):
         raise UserError("documents.not_ready")
@@ -102,23 +105,28 @@ def download(request: PageRequest) -> Response:
 
 
 def clean_again(request: PageRequest) -> Response:
-    """Make a new draft of the same original: the issued pages are part of the record."""
+    """Add a cleaned draft made from the same original.
+
+    The issued pages are part of the record, so they stay as they are.
+    """
     with change(request.site.office, request.acting_user, request.now) as tx:
-        version = _version(tx.connection, request)
+        version = _get_issued_version(tx.connection, request)
         later = select(versions.c.id).filter_by(document=version.document)
         later = later.where(versions.c.number > version.number, versions.c.state != State.WITHDRAWN)
         if remarks.still_hides(version.remarks) and not tx.connection.scalar(later):
-            result = start_rendition(
+            assert version.source is not None  # an issued version has its original
+            rendition = start_rendition(
                 tx.connection, version.source, version.name, request.session.person
             )
             reason = text(LANGUAGES[0], "redaction.reason")
-            add_version(tx, version.document, result, reason)
+            add_version(tx, version.document, rendition, reason)
     return request.redirect(item_path(version.session, version.item))
 
 
-def _apply(
-    connection: Connection, request: PageRequest, version: Row[Any], added: list[Bar]
+def _apply_action(
+    connection: Connection, request: PageRequest, version: VersionDetails, added: list[Bar]
 ) -> None:
+    """Add or remove bars, queue the copy's job, or choose the signed original as the copy."""
     rendition, action = version.rendition, request.form.get("act")
     bars = bars_of(copy_of(connection, rendition))
     if added:
@@ -135,19 +143,20 @@ def _apply(
         set_copy(connection, rendition, file=version.source)
 
 
-def _new_bars(connection: Connection, request: PageRequest, version: Row[Any]) -> list[Bar]:
+def _new_bars(connection: Connection, request: PageRequest, version: VersionDetails) -> list[Bar]:
+    """Return the bars that the form asks to add, for an area or for each match of a phrase."""
     if request.form.get("act") == "area":
         area = parse_area(*(request.form.get(side, "") for side in SIDES))
         return [Bar(_page_number(request, version), area)]
     if request.form.get("act") != "phrase":
         return []
-    bars = list(_matches(connection, version.rendition, request.form.get("phrase", "")))
+    bars = list(_bars_over_phrase(connection, version.rendition, request.form.get("phrase", "")))
     if not bars:
         raise UserError("redaction.no_match")
     return bars
 
 
-def _matches(connection: Connection, rendition: int, phrase: str) -> Iterator[Bar]:
+def _bars_over_phrase(connection: Connection, rendition: int, phrase: str) -> Iterator[Bar]:
     query = select(*pages.c["number", "paragraphs"]).filter_by(rendition=rendition)
     for number, paragraphs in connection.execute(query.order_by(pages.c.number)):
         yield from (Bar(number, area) for area in find_phrase(phrase, _words(paragraphs)))
@@ -157,21 +166,23 @@ def _words(paragraphs: list[list[Any]]) -> list[Word]:
     return [Word(*word) for paragraph in paragraphs for word in paragraph]
 
 
-def _version(connection: Connection, request: PageRequest) -> Row[Any]:
+def _get_issued_version(connection: Connection, request: PageRequest) -> VersionDetails:
+    """Return the issued version in the address, if the user keeps the record of its session."""
     reader = reader_of(request)
-    kept: ColumnElement[bool] = documents.c.session.in_(reader.sessions_as(RECORD_KEEPERS))
+    keeps_record: ColumnElement[bool] = documents.c.session.in_(reader.sessions_as(RECORD_KEEPERS))
     if reader.roles & RECORD_KEEPERS:
-        kept |= documents.c.session.not_in(reader.private)
-    issued = findable(reader) & kept & (versions.c.state == State.ISSUED)
+        keeps_record |= documents.c.session.not_in(reader.private)
+    issued = findable(reader) & keeps_record & (versions.c.state == State.ISSUED)
     return version_for(connection, request.path["version"], issued)
 
 
-def _page_number(request: PageRequest, version: Row[Any]) -> int:
-    return max(1, min(parse_id(request.query.get("page", "").strip()), int(version.pages)))
+def _page_number(request: PageRequest, version: VersionDetails) -> int:
+    """Return the page number in the query, limited to the version's pages."""
+    return max(1, min(parse_id(request.query.get("page", "").strip()), version.pages))
 
 
-def _has_signed_original(version: Row[Any]) -> bool:
-    """The public could not open an original that has a password."""
+def _has_signed_original(version: VersionDetails) -> bool:
+    """Return whether the original is signed and has no password that locks the public out."""
     keys = {remark["key"] for remark in version.remarks}
     is_signed = not keys.isdisjoint((remarks.SIGNED_COPY.key, remarks.SIGNED_AUTHOR.key))
     return is_signed and "pipeline.unlocked" not in keys

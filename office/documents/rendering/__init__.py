@@ -1,1 +1,4 @@
-"""What parses a file: it runs in a limited child of the worker and knows no database."""
+"""Parses and renders files.
+
+It runs in a limited child process of the worker, without a database.
+"""

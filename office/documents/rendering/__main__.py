@@ -21,6 +21,7 @@ NOTHING = Raw(msgpack.encode(None))
 
 
 def answer(tasks: Tasks, name: str, args: list[object]) -> Answer:
+    """Run one task and return its encoded result, or the reason why it failed."""
     try:
         return Answer(Raw(msgpack.encode(getattr(tasks, name)(*args))))
     except UserError as error:
@@ -35,6 +36,10 @@ def answer(tasks: Tasks, name: str, args: list[object]) -> Answer:
 
 
 def main(memory: int, seconds: int, source: int, result: int) -> None:
+    """Limit this process, then answer tasks from stdin.
+
+    `source` and `result` are file descriptors.
+    """
     resource.setrlimit(resource.RLIMIT_CORE, (0, 0))
     limit_memory(memory)
     with open(source, "r+b", 0) as first, open(result, "r+b", 0) as second:

@@ -13,7 +13,7 @@ from pypdfium2 import raw
 from office.documents.rendering.appearances import Appearances, Style, rect_of
 from office.documents.rendering.layout import Box
 from office.documents.rendering.stamps import has_stamp
-from office.documents.rendering.text_layer import _upright
+from office.documents.rendering.text_layer import upright_matrix
 
 if TYPE_CHECKING:
     from collections.abc import Callable
@@ -29,9 +29,12 @@ _CHOICES = (raw.FPDF_FORMFIELD_COMBOBOX, raw.FPDF_FORMFIELD_LISTBOX)
 
 
 def flatten(page: pdfium.PdfPage, index: int) -> list[Box]:
-    """Flatten the loaded page; return the areas of its form fields, in points from the top left."""
+    """Draw a page's annotations into its content.
+
+    Return the areas of its form fields, in points from the top left.
+    """
     with ExitStack() as stack:
-        shown = _shown(page, stack)
+        shown = _visible_annotations(page, stack)
         if not shown:
             return []
         saved = [_appearance(annotation) for annotation in shown]
@@ -41,17 +44,18 @@ def flatten(page: pdfium.PdfPage, index: int) -> list[Box]:
             if raw.FPDFAnnot_GetSubtype(annotation) != raw.FPDF_ANNOT_WIDGET:
                 _complete_note(annotation, appearance, appearances)
             elif _complete_field(form, annotation, appearance, appearances):
-                fields.append(Box("", *_upright(page).on_rect(*rect_of(annotation))))
-        has_ink = any(map(_appearance, _shown(page, stack)))
+                fields.append(Box("", *upright_matrix(page).on_rect(*rect_of(annotation))))
+        has_ink = any(map(_appearance, _visible_annotations(page, stack)))
     if has_ink:
         _add_appearances(page, index)
     return fields
 
 
 def _add_appearances(page: pdfium.PdfPage, index: int) -> None:
-    """pdfium's flattened page loses the boxes and resources that it inherits from the page tree.
+    """Add one object to the page that holds the drawings of all its annotations.
 
-    So the page stays as it was loaded, and only gets the object that holds all annotations.
+    pdfium's own flattened page loses the boxes and resources that it inherits from the page tree,
+    so only that object is taken from it.
     """
     box = page.get_bbox()
     page.set_mediabox(*box)
@@ -65,7 +69,11 @@ def _add_appearances(page: pdfium.PdfPage, index: int) -> None:
             raw.FPDFPage_InsertObject(page, last)
 
 
-def _shown(page: pdfium.PdfPage, stack: ExitStack) -> list[Any]:
+def _visible_annotations(page: pdfium.PdfPage, stack: ExitStack) -> list[Any]:
+    """Return the annotations to draw, which excludes links.
+
+    Mark icons and unseen ones as hidden.
+    """
     shown = []
     for index in range(min(raw.FPDFPage_GetAnnotCount(page), MOST_ANNOTATIONS)):
         annotation = raw.FPDFPage_GetAnnot(page, index)
@@ -90,6 +98,9 @@ def _load_form(page: pdfium.PdfPage, stack: ExitStack) -> Any:
 
 
 def _complete_note(annotation: Any, saved: str, appearances: Appearances) -> None:
+    """Write a note's or stamp's text anew if it is a secrecy stamp, or a note without an
+    appearance.
+    """
     subtype, text = raw.FPDFAnnot_GetSubtype(annotation), _entry(annotation, b"Contents")
     if subtype not in (raw.FPDF_ANNOT_FREETEXT, raw.FPDF_ANNOT_STAMP):
         return
@@ -120,6 +131,7 @@ def _complete_field(form: Any, widget: Any, saved: str, appearances: Appearances
 
 
 def _value(form: Any, widget: Any, kind: int) -> str:
+    """Return the text that a form field shows. A password is shown as asterisks."""
     value = _string(raw.FPDFAnnot_GetFormFieldValue, form, widget)
     if kind in _CHOICES:
         labels = [
@@ -148,14 +160,17 @@ def _style(form: Any, widget: Any) -> Style:
 
 
 def _appearance(annotation: Any) -> str:
+    """Return the content stream that draws an annotation, or "" if it has none."""
     return _string(raw.FPDFAnnot_GetAP, annotation, raw.FPDF_ANNOT_APPEARANCEMODE_NORMAL)
 
 
 def _entry(annotation: Any, key: bytes) -> str:
+    """Return a string from an annotation's dictionary."""
     return _string(raw.FPDFAnnot_GetStringValue, annotation, key)
 
 
 def _string(getter: Callable[..., int], *args: object) -> str:
+    """Call a pdfium function that fills a UTF-16 buffer, and return its text."""
     size = getter(*args, None, 0)
     buffer = (raw.FPDF_WCHAR * (size // 2))()
     getter(*args, buffer, size)

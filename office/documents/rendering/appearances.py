@@ -20,7 +20,10 @@ _FILLED_RECT = re.compile(r"(?:(\d?\.?\d+) g|((?:\d?\.?\d+ ){3})rg)\s[-\d.\sre]+
 
 
 class Style(NamedTuple):
-    """`size` shrinks until the text fits; `align` is 0 for left and 1 for right."""
+    """How to write a text.
+
+    `size` shrinks until it fits, and `align` is 0 for left and 1 for right.
+    """
 
     size: float = 12
     family: str = "official"
@@ -55,7 +58,10 @@ class Appearances:
             raw.FPDFPage_InsertObject(self._page, rect)
 
     def write(self, annotation: Any, text: str, style: Style) -> None:
-        """Replace an annotation by text, which lies under the others: they may be black bars."""
+        """Replace an annotation by text.
+
+        The text lies under the other annotations, which may be black bars.
+        """
         raw.FPDFAnnot_SetFlags(annotation, raw.FPDF_ANNOT_FLAG_HIDDEN)
         to_page, width, height = self._upright(annotation)
         room = width - 2 * PADDING
@@ -79,8 +85,9 @@ class Appearances:
         return (matrix, height, width) if turn % 180 else (matrix, width, height)
 
     def _text(self, line: str, style: Style, place: pdfium.PdfMatrix) -> Any:
+        """Create the PDF text object for one line."""
         text = raw.FPDFPageObj_CreateTextObj(self._page.pdf, self._font(style.family), style.size)
-        raw.FPDFText_SetText(text, _wide(line))
+        raw.FPDFText_SetText(text, _utf16_buffer(line))
         raw.FPDFPageObj_SetFillColor(text, *style.colour, 255)
         raw.FPDFPageObj_Transform(text, *place.get())
         return text
@@ -105,6 +112,7 @@ def rect_of(annotation: Any) -> tuple[float, float, float, float]:
 
 
 def _fit(text: str, style: Style, width: float, height: float) -> tuple[list[str], Style]:
+    """Return the lines of a text, and its style shrunk until they fit into a rectangle."""
     style = style._replace(size=max(min(style.size, height / LEADING, 200), SMALLEST))
     while True:
         lines = _wrap(text, style, width) if style.multiline else [" ".join(text.split())]
@@ -131,6 +139,7 @@ def _width(text: str, style: Style) -> float:
 
 @cache
 def _advance(letter: str, family: str) -> float:
+    """Return a letter's width, in font sizes."""
     from office.kit.fonts import font_path
 
     return (
@@ -138,6 +147,6 @@ def _advance(letter: str, family: str) -> float:
     )
 
 
-def _wide(text: str) -> Any:
+def _utf16_buffer(text: str) -> Any:
     content = f"{text}\0".encode("utf-16-le")
     return (raw.FPDF_WCHAR * (len(content) // 2)).from_buffer_copy(content)

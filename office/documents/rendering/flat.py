@@ -1,4 +1,4 @@
-"""Retypes a flat OpenDocument from TCVN3 and VNI into Unicode, and keeps its formatting."""
+"""Converts a flat OpenDocument from TCVN3 and VNI to Unicode, and keeps its formatting."""
 
 from __future__ import annotations
 
@@ -26,7 +26,10 @@ _SYMBOLS = {0xF000 + code: code for code in range(0x20, 0x100)}  # old fonts may
 
 
 class Piece(NamedTuple):
-    """A stretch of text: an element's `text`, its `tail`, or an attribute. Spaces have no place."""
+    """A stretch of text.
+
+    `place` is "text", "tail" or an attribute of its element, and empty for a space.
+    """
 
     run: Run
     element: Element = None
@@ -34,6 +37,7 @@ class Piece(NamedTuple):
 
 
 def retype(source: IO[bytes], target: IO[bytes]) -> None:
+    """Write a copy of a flat OpenDocument with its text in Unicode and its old fonts replaced."""
     source.seek(0)
     tree = etree.parse(source, etree.XMLParser(huge_tree=True, resolve_entities=False))
     fonts = Fonts(tree)
@@ -57,8 +61,10 @@ class Fonts:
         self._styles = {style.get(f"{STYLE}name"): style for style in tree.iter(f"{STYLE}style")}
         defaults = tree.iter(f"{STYLE}default-style")
         kinds = ("paragraph", "table-cell")
-        own = (_font_in(style) for style in defaults if style.get(f"{STYLE}family") in kinds)
-        self._default = next(filter(None, own), "")
+        default_fonts = (
+            _font_in(style) for style in defaults if style.get(f"{STYLE}family") in kinds
+        )
+        self._default = next(filter(None, default_fonts), "")
         self._columns: dict[Element, list[str]] = {}
 
     def of(self, element: Element) -> str:
@@ -80,6 +86,7 @@ class Fonts:
         return ""
 
     def _column_style(self, cell: Element) -> list[str]:
+        """Return the default cell style of a cell's column, as a list of at most one name."""
         table = next(cell.iterancestors(f"{TABLE}table"))
         if table not in self._columns:
             self._columns[table] = [
@@ -92,12 +99,13 @@ class Fonts:
 
 
 def _repeats(element: Element) -> int:
+    """Return for how many columns a cell or column element stands."""
     return int(element.get(f"{TABLE}number-columns-repeated", 1))
 
 
 def _font_in(style: Element) -> str:
-    for own in style.iterchildren(f"{STYLE}text-properties"):
-        name: str = own.get(FAMILIES[0]) or own.get(f"{STYLE}font-name", "")
+    for properties in style.iterchildren(f"{STYLE}text-properties"):
+        name: str = properties.get(FAMILIES[0]) or properties.get(f"{STYLE}font-name", "")
         return re.sub(r"\d+$", "", name.strip("'"))  # a second face of one font is numbered
     return ""
 
@@ -126,7 +134,10 @@ def _labels(tree: Element) -> Iterator[list[Piece]]:
 
 
 def _write(pieces: list[Piece], text: str) -> None:
-    """Put each changed word into the piece where it begins: a letter may lie in two."""
+    """Write converted text back into its pieces.
+
+    A changed word goes into the piece where it begins, because one letter may lie in two.
+    """
     raw_value = "".join(piece.run.text for piece in pieces)
     letters, old, new = list(raw_value), list(_WORD.finditer(raw_value)), _WORD.findall(text)
     if len(old) != len(new):  # a soft hyphen that stood alone is gone
@@ -136,22 +147,22 @@ def _write(pieces: list[Piece], text: str) -> None:
         letters[slice(*word.span())] = read if same_length else [read, *[""] * (len(word[0]) - 1)]
     start = 0
     for run, element, place in pieces:
-        own, start = "".join(letters[start : start + len(run.text)]), start + len(run.text)
+        written, start = "".join(letters[start : start + len(run.text)]), start + len(run.text)
         if place in ("text", "tail"):
-            setattr(element, place, own)
+            setattr(element, place, written)
         elif place:
-            element.set(place, own)
+            element.set(place, written)
 
 
 def _replace_fonts(tree: Element) -> None:
     for element in tree.iter(f"{STYLE}font-face", f"{STYLE}text-properties"):
         for key in FAMILIES:
             if encoding_of(name := element.get(key, "").strip("'")):
-                element.set(key, _successor(name.lower()))
+                element.set(key, _unicode_font_for(name.lower()))
                 element.attrib.pop(f"{STYLE}font-charset", None)
 
 
-def _successor(font: str) -> str:
+def _unicode_font_for(font: str) -> str:
     if "cour" in font:
         return "'Courier New'"
     return "Arial" if re.search("arial|helve|avant|aptima|swiss", font) else "'Times New Roman'"

@@ -16,7 +16,10 @@ _PUNCTUATION = tuple(".,:)")
 
 
 def with_formulas(lines: list[Line], bars: list[Box], pictures: list[Box]) -> list[Line]:
-    """Return the lines of an upright page, given its horizontal strokes and its pictures."""
+    """Return an upright page's lines with fractions written inline and possible equations marked.
+
+    `bars` are the page's horizontal strokes.
+    """
     if len(lines) * (len(bars) + len(pictures)) > _MOST_PAIRS:
         return lines
     read = list(lines)
@@ -32,7 +35,10 @@ def with_formulas(lines: list[Line], bars: list[Box], pictures: list[Box]) -> li
 
 
 def _read_fraction(lines: list[Line], bar: Box) -> None:
-    """A numerator ends one line, and its denominator begins the next."""
+    """Replace the words above and below a stroke by one fraction, if they form one.
+
+    A numerator ends one line, and its denominator begins the next.
+    """
     for at in range(1, len(lines)):
         upper, lower = lines[at - 1], lines[at]
         if not (_spans(bar, lower[0]) and _spans(bar, upper[-1])):
@@ -58,12 +64,16 @@ def _read_fraction(lines: list[Line], bar: Box) -> None:
 
 
 def _spans(bar: Box, word: Box) -> bool:
+    """Return whether a word lies just above or below a stroke, and within its width."""
     is_within = bar.left - 1 < word.left and word.right < bar.right + 1
     return is_within and abs(word.middle - bar.middle) < 2 * word.height
 
 
 def _is_stacked(top: Box, bar: Box, bottom: Box) -> bool:
-    """A table's border is wider than its text, and an underline runs through the letters' box."""
+    """Return whether two terms and a stroke are set like a fraction.
+
+    A table's border is wider than its text, and an underline runs through the letters' box.
+    """
     size = min(top.height, bottom.height)
     offsets = (abs(term.left + term.right - bar.left - bar.right) / 2 for term in (top, bottom))
     return (
@@ -87,7 +97,10 @@ def _joined(left: Line, fraction: Box, right: Line) -> Line:
 
 
 def _mark_picture(lines: list[Line], note: Box) -> None:
-    """A DOC file prints an equation as a picture, inside a sentence or under a colon."""
+    """Insert a gap marker for a picture that stands inside a sentence or under a colon.
+
+    A DOC file prints an equation as such a picture.
+    """
     places = [(at, end, word) for at, line in enumerate(lines) for end, word in enumerate(line, 1)]
     if any(note.holds(word) for _, _, word in places):  # a seal or a background
         return

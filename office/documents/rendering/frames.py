@@ -16,15 +16,15 @@ MOST = 12
 
 
 def has_inked_stamp(picture: Image.Image) -> bool:
-    """Say whether the picture of a page bears a secrecy stamp, even askew."""
+    """Return whether the picture of a page bears a secrecy stamp, even askew."""
     side, grey = min(picture.size), picture.convert("L")
     black, ink = dark(grey), ImageOps.invert(grey)
     if not (used := ink.getbbox()):
         return False
     picture, grey, black, ink = (image.crop(used) for image in (picture, grey, black, ink))
     colour, shapes = colour_mask(picture, 50), _shapes(black, 1)
-    blots = [(colour, area) for area in _blots(_shapes(colour, 7), side)]
-    blots += [(black, area) for area in _blots(shapes, side) if _is_hollow(black.crop(area))]
+    blots = [(colour, area) for area in _stamp_sized(_shapes(colour, 7), side)]
+    blots += [(black, area) for area in _stamp_sized(shapes, side) if _is_hollow(black.crop(area))]
     cuts = (_lettering(ink.crop(area), mask.crop(area)) for mask, area in blots[:MOST])
     framed, lettering = [cut for cut in cuts if cut and is_print(cut)], Lettering(grey, shapes)
     texts = ocr.read_rows([*framed, *lettering.suspects.values()])
@@ -44,7 +44,7 @@ def _shapes(mask: Image.Image, reach: int) -> list[Area]:
     ]
 
 
-def _blots(shapes: list[Area], side: int) -> list[Area]:
+def _stamp_sized(shapes: list[Area], side: int) -> list[Area]:
     """Return the shapes of a stamp's size."""
     return [
         (left, top, right, bottom)
@@ -56,12 +56,14 @@ def _blots(shapes: list[Area], side: int) -> list[Area]:
 
 
 def _is_hollow(mask: Image.Image) -> bool:
-    """Say whether a shape has a frame: words of large print are as big as a stamp."""
+    """Return whether a shape has a frame: words of large print are as big as a stamp."""
     level = mask.rotate(_skew(mask), expand=True)
     return _rule(level.crop(level.getbbox()), 0.15, 0.6) > 0
 
 
 def _skew(mask: Image.Image) -> float:
+    """Return the angle in degrees by which a shape must be turned to lie level."""
+
     def height(degrees: float) -> int:
         area = mask.rotate(degrees, expand=True).getbbox()
         return area[3] - area[1] if area else 0
@@ -71,7 +73,9 @@ def _skew(mask: Image.Image) -> float:
 
 
 def _lettering(ink: Image.Image, mask: Image.Image) -> Image.Image | None:
-    """Return a blot level, without its frame, black on white."""
+    """Return a shape's letters, levelled, without frame and black on white, or None if
+    it has none.
+    """
     degrees = _skew(mask)
     ink = ImageChops.multiply(ink, mask.filter(ImageFilter.MaxFilter(3)))
     ink = ink.rotate(degrees, Image.Resampling.BICUBIC, expand=True)

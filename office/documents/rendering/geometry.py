@@ -18,6 +18,7 @@ class Part(NamedTuple):
 
 
 def annotation_areas(page: pdfium.PdfPage, subtype: int) -> Iterator[Rect]:
+    """Yield the rectangle of each annotation of one subtype."""
     for number in range(raw.FPDFPage_GetAnnotCount(page)):
         annotation, rect = raw.FPDFPage_GetAnnot(page, number), raw.FS_RECTF()
         is_wanted = raw.FPDFAnnot_GetSubtype(annotation) == subtype
@@ -36,6 +37,7 @@ def draw_bar(page: pdfium.PdfPage, rect: Rect) -> None:
 
 
 def parts_of(page: pdfium.PdfPage) -> Iterator[Part]:
+    """Yield every object of a page, also those inside forms, with its bounds on the page."""
     for object in page.get_objects(max_depth=40):
         if object.type == raw.FPDF_PAGEOBJ_FORM:
             continue
@@ -67,11 +69,12 @@ def clipped_bounds(part: Part) -> Rect:
 
 
 def overflows(text: Part) -> bool:
-    """Say whether a text runs out of its cell, with its beginning or end still shown."""
+    """Return whether a text runs out of its cell, with its beginning or end still shown."""
     return 0 < share_within(text.rect, clipped_bounds(text)) < 0.99
 
 
 def is_unpainted(text: pdfium.PdfObject) -> bool:
+    """Return whether a text object draws nothing: it is invisible, only a clip, or transparent."""
     mode = raw.FPDFTextObj_GetTextRenderMode(text.raw)
     if mode in (raw.FPDF_TEXTRENDERMODE_INVISIBLE, raw.FPDF_TEXTRENDERMODE_CLIP):
         return True
@@ -90,4 +93,5 @@ def area_of(rect: Rect) -> float:
 
 
 def share_within(rect: Rect, within: Rect) -> float:
+    """Return which share of `rect` lies inside `within`, from 0 to 1."""
     return area_of(intersection(rect, within)) / (area_of(rect) or 1)

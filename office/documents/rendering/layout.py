@@ -41,7 +41,7 @@ class Box(NamedTuple):
         return near and self.left < other.right and other.left < self.right
 
     def holds(self, other: Box) -> bool:
-        """Say whether the centre of another box lies in this one."""
+        """Return whether the centre of another box lies in this one."""
         centre = (other.left + other.right) / 2
         return self.left <= centre <= self.right and self.top <= other.middle <= self.bottom
 
@@ -50,6 +50,7 @@ Line = list[Box]
 
 
 def join_boxes(boxes: list[Box], between: str = " ") -> Box:
+    """Return one box around several, with their texts joined."""
     texts, lefts, tops, rights, bottoms, fonts = zip(*boxes, strict=True)
     return Box(between.join(texts), min(lefts), min(tops), max(rights), max(bottoms), fonts[0])
 
@@ -61,11 +62,14 @@ def lines_of(words: Iterable[Box]) -> list[Line]:
         if not (rows and rows[-1][-1].is_level_with(word)):
             rows.append([])
         rows[-1].append(word)
-    return [line for row in rows for line in _cut(_in_order(row))]
+    return [line for row in rows for line in _split_at_gaps(_in_order(row))]
 
 
 def _in_order(row: Line) -> Line:
-    """Mend a row whose accented letters were written last, from a font that had them."""
+    """Sort a row's words from left to right, and join those that touch.
+
+    Accented letters may have been written last, in a font that has them.
+    """
     ordered: Line = []
     if (by_place := sorted(row, key=lambda word: word.left)) == row:
         return row
@@ -75,7 +79,7 @@ def _in_order(row: Line) -> Line:
     return ordered
 
 
-def _cut(row: Line) -> Iterator[Line]:
+def _split_at_gaps(row: Line) -> Iterator[Line]:
     line = row[:1]
     for word in row[1:]:
         is_number = len(line) == 1 and re.fullmatch(_NUMBER, line[0].text)
@@ -126,19 +130,23 @@ def paragraphs_of(lines: list[Line], width: float, height: float) -> list[list[W
     paragraphs: list[list[Line]] = []
     for line, following in zip(lines, [*lines[1:], []], strict=True):
         is_cell = paragraphs and following and _heads_row(paragraphs[-1][-1], line, following)
-        if is_cell or not (paragraphs and _goes_on(paragraphs[-1], line, page)):
+        if is_cell or not (paragraphs and _continues_paragraph(paragraphs[-1], line, page)):
             paragraphs.append([])
         paragraphs[-1].append(line)
-    return [[_placed(word, width, height) for line in own for word in line] for own in paragraphs]
+    return [
+        [_on_grid(word, width, height) for line in paragraph for word in line]
+        for paragraph in paragraphs
+    ]
 
 
 def _heads_row(caption: Line, first: Line, second: Line) -> bool:
+    """Return whether two lines are cells of one table row below a caption."""
     return first[-1].is_level_with(second[0]) and join_boxes(caption).is_just_above(
         join_boxes(second)
     )
 
 
-def _goes_on(paragraph: list[Line], line: Line, page: Box) -> bool:
+def _continues_paragraph(paragraph: list[Line], line: Line, page: Box) -> bool:
     first, last, this = join_boxes(paragraph[0]), join_boxes(paragraph[-1]), join_boxes(line)
     if not last.is_just_above(this) or _BEGINNING.match(this.text):
         return False
@@ -151,7 +159,8 @@ def _goes_on(paragraph: list[Line], line: Line, page: Box) -> bool:
     return last.text[-1] not in ".:;?!" or this.left < first.left - this.height / 2
 
 
-def _placed(word: Box, width: float, height: float) -> Word:
+def _on_grid(word: Box, width: float, height: float) -> Word:
+    """Convert a word's box on a page of this size to positions on the grid."""
     shares = word.left / width, word.top / height, word.right / width, word.bottom / height
     left, top, right, bottom = (min(max(round(share * GRID), 0), GRID) for share in shares)
     return Word(word.text, left, top, right - left, bottom - top)

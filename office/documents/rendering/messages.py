@@ -1,4 +1,7 @@
-"""What the worker and its child say to each other. The worker runs nothing that the child sends."""
+"""The messages between the worker and its child process.
+
+The worker executes nothing that the child sends.
+"""
 
 from signal import SIGHUP, SIGINT, SIGKILL, SIGTERM
 from typing import IO
@@ -13,7 +16,7 @@ ENDED_FROM_OUTSIDE = (SIGTERM, SIGINT, SIGHUP, SIGKILL)
 
 
 class Survey(Struct, frozen=True):
-    """A PDF as a whole; `encodings` are the old ones that its text is in."""
+    """An overview of a PDF. `encodings` are the old font encodings that its text uses."""
 
     pages: int
     bookmarks: list[Heading]
@@ -21,7 +24,7 @@ class Survey(Struct, frozen=True):
 
 
 class RenderedPage(Struct, frozen=True, kw_only=True):
-    """A page that has been looked at. Of one with a secrecy stamp nothing else is told."""
+    """A rendered page. For one with a secrecy stamp, only `stamped` is set."""
 
     stamped: bool = False
     width: int = 0

@@ -19,7 +19,9 @@ SIZE = 64  # at which a word is drawn before it is fitted into its box
 
 
 def hide_old_fonts(page: pdfium.PdfPage) -> set[str]:
-    """Keep pdfium from drawing Western letters in their place, and return their names."""
+    """Make text in missing old fonts invisible, and return their names. pdfium would otherwise draw
+    Western letters in their place.
+    """
     hidden = set()
     for text in page.get_objects([raw.FPDF_PAGEOBJ_TEXT], max_depth=4):
         font = text.get_font()
@@ -33,7 +35,10 @@ def hide_old_fonts(page: pdfium.PdfPage) -> set[str]:
 def repaint(
     picture: Image.Image, lines: list[Line], fonts: set[str], scale: float, top: int = 0
 ) -> None:
-    """`top` is where the picture begins on the page, in pixels."""
+    """Draw the words in these fonts onto a picture, in Unicode.
+
+    `top` is where the picture begins on the page, in pixels.
+    """
     from office.kit.fonts import font_path
 
     plain, bold = (ImageFont.truetype(font_path("serif", weight), SIZE) for weight in (400, 700))

@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING
 from pypdfium2 import raw
 
 from office.documents.rendering.layout import Box, Line
-from office.documents.rendering.text_layer import _upright
+from office.documents.rendering.text_layer import upright_matrix
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -25,10 +25,13 @@ BAR_HEIGHT, MOST_STROKES = 2.5, 5000
 
 
 class PageObjects:
-    """Make it before `hide_old_fonts`, which makes printed text look like a text layer."""
+    """A page's objects by kind.
+
+    Create it before `hide_old_fonts`, which makes printed text look like a text layer.
+    """
 
     def __init__(self, page: pdfium.PdfPage) -> None:
-        self._to_shown = _upright(page)
+        self._to_shown = upright_matrix(page)
         self._texts: list[pdfium.PdfObject] = []
         self._printed: list[pdfium.PdfObject] = []
         self._strokes: list[pdfium.PdfObject] = []
@@ -42,24 +45,26 @@ class PageObjects:
             if is_active.value:  # hidden text is switched off
                 self._add(entry)
 
-    def _add(self, one: pdfium.PdfObject) -> None:
-        if one.type == raw.FPDF_PAGEOBJ_TEXT:
-            self._texts.append(one)
-            if raw.FPDFTextObj_GetTextRenderMode(one) != raw.FPDF_TEXTRENDERMODE_INVISIBLE:
-                self._printed.append(one)
-        elif one.type == raw.FPDF_PAGEOBJ_IMAGE:
-            self.images.append(one)
-            self.image_share += (share := self._area_of(one) / self._area)
+    def _add(self, element: pdfium.PdfObject) -> None:
+        """Sort one object into texts, images, strokes or outlines."""
+        if element.type == raw.FPDF_PAGEOBJ_TEXT:
+            self._texts.append(element)
+            if raw.FPDFTextObj_GetTextRenderMode(element) != raw.FPDF_TEXTRENDERMODE_INVISIBLE:
+                self._printed.append(element)
+        elif element.type == raw.FPDF_PAGEOBJ_IMAGE:
+            self.images.append(element)
+            self.image_share += (share := self._area_of(element) / self._area)
             if share > 0.9:  # some scanners put their text under the image
                 self._printed.clear()
-        elif 0 < (segments := raw.FPDFPath_CountSegments(one)) < M_SEGMENTS:
+        elif 0 < (segments := raw.FPDFPath_CountSegments(element)) < M_SEGMENTS:
             if len(self._strokes) < MOST_STROKES:
-                self._strokes.append(one)
+                self._strokes.append(element)
         elif not self.has_outlines and segments >= M_SEGMENTS:
-            self.has_outlines = LETTER_HEIGHTS[0] < self.box_of(one).height < LETTER_HEIGHTS[1]
+            self.has_outlines = LETTER_HEIGHTS[0] < self.box_of(element).height < LETTER_HEIGHTS[1]
 
-    def box_of(self, one: pdfium.PdfObject) -> Box:
-        return Box("", *self._matrix(one.container).on_rect(*one.get_bounds()))
+    def box_of(self, element: pdfium.PdfObject) -> Box:
+        """Return an object's bounds on the shown page, in points from the top left."""
+        return Box("", *self._matrix(element.container).on_rect(*element.get_bounds()))
 
     @property
     def bars(self) -> list[Box]:
@@ -108,8 +113,8 @@ class PageObjects:
         a, b, c, d, _, _ = self._matrix(image).get()
         return float(abs(a * d - b * c))
 
-    def _matrix(self, one: pdfium.PdfObject | None) -> pdfium.PdfMatrix:
+    def _matrix(self, element: pdfium.PdfObject | None) -> pdfium.PdfMatrix:
         """Return the matrix from an object's own space to the shown page."""
-        if one is None:
+        if element is None:
             return self._to_shown
-        return one.get_matrix().multiply(self._matrix(one.container))
+        return element.get_matrix().multiply(self._matrix(element.container))

@@ -46,7 +46,7 @@ class Reading(NamedTuple):
 
 
 def read_page(picture: Image.Image, dpi: int) -> Reading:
-    """Read a grey page as one column, levelled: tables and signatures are lost in a slant."""
+    """Level a grey page and read it as one column. Tables and signatures are lost in a slant."""
     degrees = _slant(picture)
     level = picture.rotate(degrees, Image.Resampling.BICUBIC, fillcolor=paper_of(picture))
     reading = read(level, dpi, COLUMN)
@@ -62,7 +62,7 @@ def read_page(picture: Image.Image, dpi: int) -> Reading:
 
 
 def _slant(picture: Image.Image) -> float:
-    """Return the turn, against the clock, after which rows of ink and of paper differ most."""
+    """Return the counterclockwise angle at which rows of ink and of paper differ most."""
     ink = dark(picture.reduce(3))
 
     def sharpness(degrees: float) -> int:
@@ -74,11 +74,14 @@ def _slant(picture: Image.Image) -> float:
 
 
 def read(picture: Image.Image, dpi: int, mode: int) -> Reading:
+    """Read a picture in one of tesseract's page segmentation modes."""
     rows = _words(picture, dpi, mode)
-    groups = [[*own] for _, own in groupby(rows, lambda row: row[2:5])]
-    sure = sum(float(row[10]) >= SURE for own in groups if not _is_vertical(own) for row in own)
+    groups = [[*group] for _, group in groupby(rows, lambda row: row[2:5])]
+    sure = sum(
+        float(row[10]) >= SURE for group in groups if not _is_vertical(group) for row in group
+    )
     return Reading(
-        [part for own in groups for part in lines_of(_line(own))], sure, len(rows) - sure
+        [part for group in groups for part in lines_of(_line(group))], sure, len(rows) - sure
     )
 
 
@@ -118,6 +121,7 @@ def upright_turn(picture: Image.Image, dpi: int) -> int:
 
 
 def _densest_print(picture: Image.Image, dpi: int) -> Image.Image | None:
+    """Return the square of a page that has the most print, or None if the page is blank."""
     factor, side = round(dpi / 75), min(SAMPLE_INCHES * dpi, *picture.size)
     shapes = print_on(dark(picture).reduce(factor))
     # Each shape counts for the four overlapping squares that hold it.
@@ -146,13 +150,18 @@ def _words(picture: Image.Image, dpi: int, mode: int) -> list[list[str]]:
 
 
 def _is_vertical(rows: list[list[str]]) -> bool:
-    """tesseract reads a line that runs downwards with confidence, but the page needs turning."""
+    """Return whether a line runs downwards. tesseract reads it with confidence, but the page needs
+    turning.
+    """
     width, height = (sum(int(row[column]) for row in rows) for column in (8, 9))
     return height > width and any(len(row[11]) > 2 for row in rows)
 
 
 def _line(rows: list[list[str]]) -> Line:
-    """Give all words one height, as in print: tesseract's boxes hug the ink."""
+    """Build a line from tesseract's rows.
+
+    All words get one height, because its boxes hug the ink.
+    """
     boxes = [[int(number) for number in row[6:10]] for row in rows]
     half = 0.65 * median(box[3] for box in boxes)
     middle = median(box[1] + box[3] / 2 for box in boxes)
@@ -164,6 +173,7 @@ def _line(rows: list[list[str]]) -> Line:
 
 
 def _tesseract(picture: Image.Image, dpi: int, mode: int, *options: str) -> str | None:
+    """Run tesseract on a picture and return its output, or None if it fails."""
     picture.convert("L").save(pixels := BytesIO(), "PPM")
     command = ["tesseract", "stdin", "stdout", "--dpi", str(dpi), "--psm", str(mode), *options]
     try:

@@ -27,6 +27,8 @@ _ZIPPED = (*_OPEN_XML, "odt", "ods", "odp")
 
 
 class PreparedPackage(NamedTuple):
+    """What the check of an office file has found, and what the cleaning has removed."""
+
     type: str
     locked: bool = False
     may_hide_text: bool = False  # then LibreOffice looks for it, which takes time
@@ -34,7 +36,7 @@ class PreparedPackage(NamedTuple):
 
 
 def prepare(file: IO[bytes], type: str) -> PreparedPackage:
-    """Refuse what unpacks to too much, and clean in place what is not encrypted."""
+    """Check an office file's size when unpacked, and clean it in place unless it is encrypted."""
     if type == "ooxml":  # once decrypted, it shows which of the three it is
         from office.kit.files.file_types import detect_type
 
@@ -60,6 +62,7 @@ def _may_hide_text(file: IO[bytes], type: str) -> bool:
 
 
 def _clean(file: IO[bytes], type: str) -> set[str]:
+    """Clean a file in place according to its type, and return the kinds of content removed."""
     file.seek(0)
     match type:
         case "txt":
@@ -84,6 +87,10 @@ def _clean_package(file: IO[bytes], type: str) -> set[str]:
 
 
 def _check_package(file: IO[bytes]) -> bool:
+    """Refuse a zipped file that has too many parts or unpacks to too much.
+
+    Return whether it is encrypted.
+    """
     with ZipFile(file) as package:
         parts = package.infolist()
         if len(parts) > MAX_PARTS:
@@ -110,6 +117,7 @@ def _is_encrypted_binary(file: IO[bytes], type: str) -> bool:
 
 
 def _recode(file: IO[bytes]) -> None:
+    """Rewrite a text file in UTF-8."""
     from office.kit.tables.formats.charsets import decode, unicode_text
     from office.kit.tables.problems import Unreadable
 

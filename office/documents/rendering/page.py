@@ -35,32 +35,32 @@ def process_page(
     fields: list[Box],
     hidden: frozenset[int] = frozenset(),
 ) -> RenderedPage:
-    """Look at a page and return it without its `hidden` letters, or only that it is stamped."""
+    """Render a page and read its words, without the `hidden` letters.
+
+    If it has a secrecy stamp, return only that fact.
+    """
     size = page.get_size()
     lines = typed = in_unicode(lines_on(page, hidden), sample)
     if has_stamp(typed):
         return RenderedPage(stamped=True)
     objects, old_fonts = PageObjects(page), hide_old_fonts(page)
     scale, has_graphics = pictures.scale_for(*size), bool(objects.images) or objects.has_outlines
-    picture = graphics = _drawn(page, scale)
+    picture = graphics = _render(page, scale)
     if old_fonts:
         repaint(picture, typed, old_fonts, scale)
     if has_graphics and typed:
         graphics = _graphics(page, objects, typed, scale)
     scanned, blurred, turn = scans.needs_ocr(typed, objects, graphics, scale), False, 0
     if scanned and with_ocr:
-        reading, turn = _recognised(page, objects, typed)
+        reading, turn = _run_ocr(page, objects, typed)
         if has_stamp(reading.lines, recognised=True):
             return RenderedPage(stamped=True)
         lines = scans.merged(
-            rotate_lines(reading.lines, -turn, *_turned(size, turn)), typed, objects
+            rotate_lines(reading.lines, -turn, *_turned_size(size, turn)), typed, objects
         )
         blurred = reading.is_poor or (not reading.sure and not lines and bool(objects.images))
-    if (
-        with_ocr
-        and (has_graphics or scanned)
-        and _is_stamped(graphics, {0, turn, objects.text_turn})
-    ):
+    may_have_inked_stamp = with_ocr and (has_graphics or scanned)
+    if may_have_inked_stamp and _is_stamped(graphics, {0, turn, objects.text_turn}):
         return RenderedPage(stamped=True)
     sharper = tile_scale(size, typed, objects)
     tiles = tiles_of(page, sharper, turn, typed, old_fonts) if sharper else []
@@ -77,28 +77,33 @@ def process_page(
         picture=pictures.encoded(picture, bool(objects.images)),
         thumbnail=pictures.thumbnail(picture),
         tiles=tiles,
-        paragraphs=paragraphs_of(lines, *_turned(size, turn)),
+        paragraphs=paragraphs_of(lines, *_turned_size(size, turn)),
         scanned=scanned,
         blurred=blurred and not tiles,  # OCR reads only the large print of a map
     )
 
 
-def _turned(size: tuple[float, float], turn: int) -> tuple[float, float]:
+def _turned_size(size: tuple[float, float], turn: int) -> tuple[float, float]:
     return (size[1], size[0]) if turn % 180 else size
 
 
 def _is_stamped(graphics: Image.Image, turns: set[int]) -> bool:
-    """A stamp that was added to the file is upright even where the scan is not."""
+    """Return whether a page shows an inked stamp at any of these turns.
+
+    A stamp that was added to the file is upright even where the scan is not.
+    """
     return any(has_inked_stamp(graphics.rotate(-turn, expand=True)) for turn in turns)
 
 
 def _has_stamp_in_corner(tiles: list[list[bytes]]) -> bool:
-    """On the picture of a whole map, a rubber stamp is too small to read."""
+    """Return whether a corner tile has a stamp, which is too small to read on a whole map's
+    picture.
+    """
     corners = {tiles[row][column] for row in (0, -1) for column in (0, -1)}
     return any(has_inked_stamp(Image.open(BytesIO(tile)).convert("RGB")) for tile in corners)
 
 
-def _drawn(page: pdfium.PdfPage, scale: float, *, grey: bool = False) -> Image.Image:
+def _render(page: pdfium.PdfPage, scale: float, *, grey: bool = False) -> Image.Image:
     # pdfium rounds up, and 1280.0001 is not to be 1281.
     picture: Image.Image = page.render(scale * 0.99999, grayscale=grey).to_pil()
     return picture.convert("L" if grey else "RGB")
@@ -109,10 +114,10 @@ def _graphics(
 ) -> Image.Image:
     """Draw a page without the text that is already known: a signature may lie over a stamp."""
     with nullcontext() if not typed or scans.is_garbled(typed) else objects.without_text():
-        return _drawn(page, scale, grey=grey)
+        return _render(page, scale, grey=grey)
 
 
-def _recognised(
+def _run_ocr(
     page: pdfium.PdfPage, objects: PageObjects, typed: list[Line]
 ) -> tuple[ocr.Reading, int]:
     """Read a page at its scan's own resolution; return its lines in points, and its turn."""

@@ -1,4 +1,4 @@
-"""A PDF, page by page: its picture, its words, and the look for a secrecy stamp."""
+"""Reads a PDF page by page: its pictures, its words, and any secrecy stamp."""
 
 from __future__ import annotations
 
@@ -34,7 +34,7 @@ _FOREIGN = re.compile("[¡-\xac®¶\xb8¹ÄÅÆÇËÎÏÑÖØÛÜÞßäåæçë�
 
 
 def unlock(source: IO[bytes], target: IO[bytes], password: str) -> bool:
-    """Write a copy without password; False if the file opens without one."""
+    """Write a copy without password. Return False if the file opens without one."""
     try:
         open_pdf(source).close()
     except UserError as error:
@@ -78,17 +78,23 @@ class Pdf:
         self._file, self._sample = file, list[Passage]()
 
     def survey(self, every_page: bool) -> Survey:
-        """Sample the text. To look for old fonts on `every_page` would keep a long scan waiting."""
+        """Return the number of pages, the bookmarks and the old encodings, from a sample of the
+        text.
+
+        With `every_page`, all pages are searched for old fonts, which would keep a long scan
+        waiting.
+        """
         with open_pdf(self._file) as document:
             if (count := len(document)) > MOST_PAGES:
                 raise UserError("pipeline.too_many_pages", count=count, limit=MOST_PAGES)
-            passages = [*_passages(document)]
+            passages = [*_sample_passages(document)]
             self._sample = passages[:: len(passages) // SAMPLED_LINES + 1]
             passages += islice(_foreign_lines(document), SAMPLED_LINES) if every_page else ()
             encodings = {old for entry in to_unicode(passages).values() for old in entry.encodings}
             return Survey(count, self._bookmarks(document), sorted(encodings))
 
     def page(self, number: int, with_ocr: bool) -> RenderedPage:
+        """Render one page without its hidden text, and note whether it hides or trims content."""
         # Opened anew, for pdfium keeps every scan that it has read until the file is closed.
         with open_pdf(self._file) as document:
             page, fields, visibility = _load_page(document, number)
@@ -107,6 +113,7 @@ class Pdf:
             return _load_page(document, number)[2].hides_content()
 
     def has_recognised_text(self, number: int) -> bool:
+        """Return whether a page has a text layer from a copier's OCR."""
         with open_pdf(self._file) as document:
             return bool(Visibility(document[number - 1]).recognised_text())
 
@@ -125,7 +132,8 @@ class Pdf:
         ]
 
 
-def _passages(document: pdfium.PdfDocument) -> Iterator[Passage]:
+def _sample_passages(document: pdfium.PdfDocument) -> Iterator[Passage]:
+    """Yield the lines with accented letters on some evenly spaced pages."""
     for index in range(0, len(document), len(document) // SAMPLED_PAGES + 1):
         with closing(document[index]) as page:
             lines = lines_on(page)
@@ -134,6 +142,7 @@ def _passages(document: pdfium.PdfDocument) -> Iterator[Passage]:
 
 
 def _foreign_lines(document: pdfium.PdfDocument) -> Iterator[Passage]:
+    """Yield the lines that have letters unknown in Vietnamese, which suggest an old font."""
     for index in range(len(document)):
         with closing(document[index]) as page:
             lines = page.get_textpage().get_text_range().splitlines()
@@ -148,6 +157,7 @@ def _title(mark: pdfium.PdfBookmark) -> str:
 
 
 def _place(document: pdfium.PdfDocument, destination: pdfium.PdfDest) -> tuple[int, int] | None:
+    """Return the page number and height on the grid that a bookmark points to, if any."""
     index = destination.get_index()
     if index is None or index >= len(document):
         return None

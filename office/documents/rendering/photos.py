@@ -1,4 +1,4 @@
-"""Binds a photograph, or the sheets of a TIFF, as a PDF."""
+"""Converts a photograph, or the sheets of a TIFF, to a PDF."""
 
 from __future__ import annotations
 
@@ -22,6 +22,7 @@ MAP_PIXELS = 5000  # more than A3 has at 300 dpi
 
 
 def bind(source: IO[bytes], target: IO[bytes]) -> None:
+    """Write a PDF with one page for each sheet of a picture file."""
     Image.MAX_IMAGE_PIXELS = None  # ours is checked for each sheet, after a JPEG is scaled down
     source.seek(0)
     with open_image(source, "TIFF") as photo, pdfium.PdfDocument.new() as bound:
@@ -35,13 +36,11 @@ def bind(source: IO[bytes], target: IO[bytes]) -> None:
         for sheet in ImageSequence.Iterator(photo) if photo.format == "TIFF" else [photo]:
             points = _long_side(sheet) if photo.format == "TIFF" else points
             is_map = points > A4_POINTS
-            if (
-                sheet.width * sheet.height > (MOST_MAP_PIXELS if is_map else MOST_PIXELS)
-                or len(bound) >= MOST_PAGES
-            ):
+            most_pixels = MOST_MAP_PIXELS if is_map else MOST_PIXELS
+            if sheet.width * sheet.height > most_pixels or len(bound) >= MOST_PAGES:
                 raise UserError("pipeline.too_big")
             paper = _on_paper(_reduced(sheet), A0_PIXELS) if is_map else _on_paper(sheet, A4_PIXELS)
-            _add(bound, paper, points)
+            _add_page(bound, paper, points)
         bound.save(target)
 
 
@@ -63,6 +62,7 @@ def _reduced(sheet: Image.Image) -> Image.Image:
 
 
 def _on_paper(sheet: Image.Image, pixels: int) -> Image.Image:
+    """Return a sheet upright, opaque and in grey or RGB, with at most `pixels` on each side."""
     across, down = (float(dots) for dots in sheet.info.get("dpi", (0, 0)))
     if sheet.mode.startswith("I;16"):
         sheet = sheet.point(lambda grey: grey / 256)
@@ -77,7 +77,7 @@ def _on_paper(sheet: Image.Image, pixels: int) -> Image.Image:
     return sheet
 
 
-def _add(bound: pdfium.PdfDocument, sheet: Image.Image, points: float) -> None:
+def _add_page(bound: pdfium.PdfDocument, sheet: Image.Image, points: float) -> None:
     width, height = (side * points / max(sheet.size) for side in sheet.size)
     sheet.save(content := BytesIO(), "JPEG", quality=88)
     content.seek(0)

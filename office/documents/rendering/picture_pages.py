@@ -1,4 +1,7 @@
-"""Builds a page anew from its picture and its visible words. Nothing of the old page is in it."""
+"""Builds a new page from a page's picture and its visible words.
+
+Nothing else of the old one is kept.
+"""
 
 from __future__ import annotations
 
@@ -24,15 +27,18 @@ MARGIN = 2  # pixels: compression leaves a halo around print
 def picture_page(
     tiles: list[list[bytes]], words: Sequence[Word], long_side: float, bars: Sequence[Area]
 ) -> bytes:
-    """Return a PDF of one page. Its words are invisible, for searching and for screen readers."""
-    picture = _joined(tiles)
+    """Return a one-page PDF of a picture with black bars.
+
+    The words outside the bars are added invisibly, for searching and for screen readers.
+    """
+    picture = _join_tiles(tiles)
     across, down = (side / GRID for side in picture.size)
     for bar in bars:
         start = int(bar.x * across) - MARGIN, int(bar.y * down) - MARGIN
         right, bottom = (bar.x + bar.width) * across, (bar.y + bar.height) * down
         picture.paste("black", (*start, math.ceil(right) + MARGIN, math.ceil(bottom) + MARGIN))
     width, height = (side * long_side / max(picture.size) for side in picture.size)
-    pdf = _blank(width, height)
+    pdf = _blank_pdf(width, height)
     picture.save(content := BytesIO(), "JPEG", quality=85)
     pdf.image(content, 0, 0, width, height)
     pdf.text_mode = TextMode.INVISIBLE
@@ -49,13 +55,13 @@ def picture_page(
 
 def copy_mark() -> bytes:
     """Return the line that heads each page of a copy, as a PDF."""
-    pdf = _blank(420, MARK_HEIGHT)
+    pdf = _blank_pdf(420, MARK_HEIGHT)
     pdf.set_text_color(170, 0, 0)
     pdf.text((pdf.w - pdf.get_string_width(MARK)) / 2, MARK_HEIGHT - 3, MARK)
     return bytes(pdf.output())
 
 
-def _joined(tiles: list[list[bytes]]) -> Image.Image:
+def _join_tiles(tiles: list[list[bytes]]) -> Image.Image:
     width, height = Image.open(BytesIO(tiles[0][0])).size
     picture = Image.new("RGB", (width * len(tiles[0]), height * len(tiles)))
     for y, row in enumerate(tiles):
@@ -64,7 +70,7 @@ def _joined(tiles: list[list[bytes]]) -> Image.Image:
     return picture
 
 
-def _blank(width: float, height: float) -> FPDF:
+def _blank_pdf(width: float, height: float) -> FPDF:
     pdf = FPDF(unit="pt", format=(width, height))
     pdf.add_font("serif", fname=font_path("serif", 400))
     pdf.set_font("serif", size=8)

@@ -13,6 +13,7 @@ _GREYS = [min(SHADES, key=lambda shade: abs(shade - grey)) for grey in range(256
 
 
 def scale_for(width: float, height: float) -> float:
+    """Return the pixels per point at which a page of this size is rendered."""
     return min(SHORT_SIDE / min(width, height), LONG_SIDE / max(width, height))
 
 
@@ -28,13 +29,14 @@ def dark(grey: Image.Image) -> Image.Image:
 
 
 def colour_mask(picture: Image.Image, least: int) -> Image.Image:
-    """Return a mask of the pixels whose channels differ by so much."""
+    """Return a mask of the coloured pixels: those whose channels differ by `least` or more."""
     red, green, blue = picture.split()
     most = ImageChops.lighter(ImageChops.difference(red, green), ImageChops.difference(red, blue))
     return most.point(lambda difference: 255 * (difference >= least))
 
 
 def encoded(picture: Image.Image, has_images: bool) -> bytes:
+    """Encode a page as WebP: lossless in a few greys if it is plain print, and otherwise lossy."""
     content = BytesIO()
     if has_images or colour_mask(picture, 12).getbbox():
         picture.save(content, "WEBP", quality=75, method=2)

@@ -22,12 +22,16 @@ _GARBLED = re.compile("[\ufffd\ue000-\uf8ff]")
 
 
 def is_garbled(lines: list[Line]) -> bool:
+    """Return whether over a quarter of the words have letters that could not be decoded."""
     words = _words(lines)
     return sum(bool(_GARBLED.search(word)) for word in words) > len(words) / 4
 
 
 def needs_ocr(lines: list[Line], objects: PageObjects, graphics: Image.Image, scale: float) -> bool:
-    """`graphics` is the page without its text, at `scale` pixels a point."""
+    """Return whether a page has print that its own text does not cover.
+
+    `graphics` is the page without its text, at `scale` pixels per point.
+    """
     if not lines:
         return bool(pictures.dark(graphics.convert("L").reduce(2)).getbbox())  # not a blank page
     if is_garbled(lines):
@@ -45,7 +49,10 @@ def needs_ocr(lines: list[Line], objects: PageObjects, graphics: Image.Image, sc
 
 
 def merged(recognised: list[Line], lines: list[Line], objects: PageObjects) -> list[Line]:
-    """Keep the page's own lines, which are surer than OCR of the same place."""
+    """Merge the lines from OCR with the page's own.
+
+    Where both have text, the page's own is kept.
+    """
     if is_garbled(lines):
         return recognised
     printed, layer = objects.split(lines)
@@ -65,7 +72,7 @@ def _words(lines: list[Line]) -> list[str]:
 
 
 def _is_foreign(layer: list[Line]) -> bool:
-    """Copiers lay the result of an English OCR over a Vietnamese page."""
+    """Return whether a text layer is not Vietnamese. Copiers often run an English OCR."""
     words = [word for word in _words(layer) if word[:2].isalpha()]
     return readable_words(" ".join(words)) < len(words) / 5
 

@@ -32,6 +32,7 @@ def connected_areas(mask: Image.Image) -> Iterator[Area]:
 
 
 def _take_shape(rows: list[list[tuple[int, int]]], y: int, run: tuple[int, int]) -> Area:
+    """Remove from `rows` all ink that is connected to one run, and return its bounds."""
     shape = [(y, *run)]
     for at, left, right in shape:  # which grows
         for near in (at - 1, at + 1):

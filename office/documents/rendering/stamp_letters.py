@@ -20,7 +20,10 @@ MOST_SHAPES, MOST_EXAMINED, MOST_READ = 8000, 300, 12
 
 
 class Lettering:
-    """The lines that the `shapes` on a page form; `suspects` are cuts of those worth reading."""
+    """The lines that a page's `shapes` form.
+
+    `suspects` holds pictures of those that may be a stamp.
+    """
 
     def __init__(self, grey: Image.Image, shapes: list[Area]) -> None:
         self._grey, self._shapes = grey, [Box("", *shape) for shape in shapes[:MOST_SHAPES]]
@@ -31,7 +34,7 @@ class Lettering:
         self.suspects = dict(islice(likely, MOST_READ))
 
     def has_stamp(self, texts: list[str]) -> bool:
-        """Say whether one of the suspects, read as `texts`, is a stamp."""
+        """Return whether one of the suspects, read as `texts`, is a stamp."""
         read = _with_texts([*self.suspects], texts)
         boxes = [line for line in read if has_stamp([[line]], recognised=True)]
         # Its neighbours tell a stamp from "BÍ / MẬT" on two lines, or from the head of a column.
@@ -59,10 +62,12 @@ def _lines(shapes: list[Box]) -> list[Box]:
 
 
 def _reaches(last: Box, shape: Box) -> bool:
+    """Return whether a shape is near enough to the right of a line's last one to join it."""
     return shape.left - last.right < 1.8 * last.height
 
 
 def _follows(last: Box, shape: Box) -> bool:
+    """Return whether a shape is the next letter after `last`: near it, and of similar height."""
     is_inside = shape.right <= last.right  # then `last` is a frame
     return not is_inside and _reaches(last, shape) and 0.45 < shape.height / last.height < 2.2
 
@@ -74,7 +79,7 @@ def _is_neighbour(line: Box, stamp: Box) -> bool:
 
 
 def _cut(grey: Image.Image, line: Box, shapes: list[Box]) -> Image.Image:
-    """Return a line with its accents and its full stop, level and black on white."""
+    """Return the picture of a line with its accents and full stop, level and black on white."""
     reach = line.height / 2
     top, bottom, right = line.top - reach, line.bottom + reach, line.right + reach
     near = (box for box in shapes if top <= box.top and box.bottom <= bottom)
@@ -87,6 +92,8 @@ def _cut(grey: Image.Image, line: Box, shapes: list[Box]) -> Image.Image:
 
 
 def _slant(ink: Image.Image) -> int:
+    """Return the angle in degrees by which a line's picture must be turned to lie level."""
+
     def sharpness(degrees: int) -> int:
         level = ink.rotate(degrees, expand=True)
         rows = level.resize((1, level.height), Image.Resampling.BOX).tobytes()
@@ -99,7 +106,10 @@ def _slant(ink: Image.Image) -> int:
 
 
 def _ends_like_mat(cut: Image.Image) -> bool:
-    """Look for the dot under the last letter but one, and a "T". This spares most pages an OCR."""
+    """Return whether a line may end in "MẬT": in a letter with a dot below, and then a "T".
+
+    This test spares most pages an OCR.
+    """
     mask, (width, height) = cut.point([255] * 156 + [0] * 100), cut.size
     dot = mask.crop((0, round(height * 0.9), width, height)).getbbox()
     if not dot or not 0.35 < (width - dot[2]) / height < 2.2:
@@ -109,7 +119,9 @@ def _ends_like_mat(cut: Image.Image) -> bool:
 
 
 def is_print(cut: Image.Image) -> bool:
-    """Tell a line of print from a handwritten signature, which leaves most of its box blank."""
+    """Return whether a picture shows print, unlike a signature, which leaves most of
+    its box blank.
+    """
     return sum(cut.histogram()[:156]) > LEAST_INK * cut.width * cut.height
 
 

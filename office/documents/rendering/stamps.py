@@ -28,7 +28,7 @@ LEVELS = 3
 
 
 def has_stamp(lines: list[Line], recognised: bool = False) -> bool:
-    """Say whether a line of a page, typed or `recognised` by OCR, marks it as secret."""
+    """Return whether a line of a page, typed or `recognised` by OCR, marks it as secret."""
     boxes = [join_boxes(line) for line in lines]
     if any(_DECLARED.fullmatch(box.text) for box in boxes):
         return True
@@ -39,7 +39,9 @@ def has_stamp(lines: list[Line], recognised: bool = False) -> bool:
 
 
 def has_stamp_in_text(lines: list[str]) -> bool:
-    """Apply the check for printed pages, with the lines and cells set one below the other."""
+    """Return whether plain text has a secrecy stamp, with its lines and cells read one below the
+    other.
+    """
     cells = _cells(lines)
     return any(
         _has_stamp_in_column([cell]) and _has_stamp_in_column(cells[max(index - 2, 0) : index + 3])
@@ -49,7 +51,7 @@ def has_stamp_in_text(lines: list[str]) -> bool:
 
 
 def is_secret_watermark(text: str) -> bool:
-    """Say whether a watermark is a stamp. It may be in small letters, or lack all accents."""
+    """Return whether a watermark is a stamp. It may be in small letters, or lack all accents."""
     capitals = unicodedata.normalize("NFC", text).upper()
     if capitals.isascii():
         return is_framed_stamp(capitals)
@@ -57,7 +59,7 @@ def is_secret_watermark(text: str) -> bool:
 
 
 def is_framed_stamp(text: str) -> bool:
-    """Say whether what OCR has read in a frame or in coloured ink is a stamp."""
+    """Return whether what OCR has read in a frame or in coloured ink is a stamp."""
     letters = unicodedata.normalize("NFD", _bare(text)).encode("ascii", "ignore").decode()
     return bool(_FRAMED.fullmatch(letters))
 
@@ -72,10 +74,13 @@ def _has_stamp_in_column(lines: list[str]) -> bool:
 
 
 def _bare(text: str) -> str:
-    """Leave out spaces and what frames a stamp, but not what ends a sentence."""
+    """Remove spaces and what frames a stamp, but keep what ends a sentence."""
     return re.sub(r"[^\w.,;?]|_", "", text)
 
 
 def _is_half_a_word(box: Box, boxes: list[Box]) -> bool:
+    """Return whether "MẬT" forms an ordinary word with the line above or below, as "BÍ
+    MẬT" does.
+    """
     before = any(other.is_just_above(box) and _BEFORE.search(other.text) for other in boxes)
     return before or any(box.is_just_above(other) and _AFTER.match(other.text) for other in boxes)

@@ -1,4 +1,7 @@
-"""All that the worker may ask of its child. Both hold the same two files, which have no names."""
+"""The tasks that the worker may ask of its child process.
+
+Both hold the same two temporary files.
+"""
 
 from __future__ import annotations
 
@@ -15,7 +18,10 @@ if TYPE_CHECKING:
 
 
 class Tasks:
-    """`source` is a copy of the file as it came, `made` the PDF that is made of it."""
+    """The child's tasks.
+
+    `source` is a copy of the original file, and `result` the PDF made from it.
+    """
 
     _pdf: Pdf
     _is_source: bool
@@ -34,19 +40,21 @@ class Tasks:
         return packages.prepare(self._source, type)
 
     def unlock(self, password: str) -> bool:
-        """Make a copy without password of a PDF that has one; False if it has none."""
+        """Make a copy of a PDF without its password. Return False if it has none."""
         return unlock(self._source, _emptied(self._made), password)
 
     def bind_photos(self) -> None:
+        """Convert a picture file to a PDF."""
         photos.bind(self._source, _emptied(self._made))
 
     def retype(self) -> None:
-        """Make the source of the flat OpenDocument that was made, with its text in Unicode."""
+        """Convert the flat OpenDocument that was made to Unicode, and write it over the source."""
         from office.documents.rendering.flat import retype
 
         retype(self._made, _emptied(self._source))
 
     def open(self, is_source: bool) -> Survey:
+        """Open the source, or else the PDF made from it, and return its overview."""
         self._is_source = is_source
         self._pdf = Pdf(self._source if is_source else self._made)
         return self._pdf.survey(every_page=not is_source)
@@ -71,6 +79,9 @@ class Tasks:
     def replace_page(
         self, number: int, tiles: list[list[bytes]], words: list[Any], bars: list[Any]
     ) -> None:
+        """Replace a page of the cleaned copy by its picture, with black bars and
+        invisible words.
+        """
         from office.documents.rendering.picture_pages import picture_page
 
         is_exact = self._cleaner.has_exact_text(number) or not self._pdf.has_recognised_text(number)
@@ -82,7 +93,10 @@ class Tasks:
         )
 
     def save(self, marked: bool) -> bool:
-        """Make the cleaned copy; False if it lacks nothing of the source."""
+        """Write the cleaned copy, `marked` as a copy if wanted.
+
+        Return whether it differs from the source.
+        """
         if marked:
             self._cleaner.mark_as_copy()
         return self._cleaner.save(_emptied(self._made))

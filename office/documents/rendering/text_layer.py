@@ -1,4 +1,4 @@
-"""The words that a PDF's page holds as text, in the order in which they were written."""
+"""Extracts the words that a PDF's page holds as text, in the order in which they were written."""
 
 from __future__ import annotations
 
@@ -35,17 +35,21 @@ _INDEX_SIZE, _LEAST_RISE, _LEAST_DROP = 0.8, 0.15, 0.05
 
 
 class _Setting(NamedTuple):
-    """How a letter is set."""
+    """The font, size and baseline of a letter."""
 
     font: str = ""
     size: float = 0
     baseline: float = 0
 
     def is_index_of(self, base: _Setting) -> bool:
-        """The text beside a drop capital is raised too, but far smaller."""
+        """Return whether this is a superscript or subscript of `base`.
+
+        The text beside a drop capital is raised too, but is far smaller.
+        """
         return self.size > base.size / 2 and bool(self.shift_from(base))
 
     def shift_from(self, base: _Setting) -> str:
+        """Return RAISED or LOWERED for a smaller letter off the baseline of `base`, or else ""."""
         if not 0 < self.size < base.size * _INDEX_SIZE:
             return ""
         rise = (base.baseline - self.baseline) / base.size
@@ -57,16 +61,20 @@ def lines_on(page: pdfium.PdfPage, hidden: frozenset[int] = frozenset()) -> list
     text = page.get_textpage()
     width, height = page.get_size()
     words = (
-        word for word in _words(text.raw, _upright(page), hidden) if word.right > 0 < word.bottom
+        word
+        for word in _words(text.raw, upright_matrix(page), hidden)
+        if word.right > 0 < word.bottom
     )
     return lines_of(word for word in words if word.left < width and word.top < height)
 
 
 def passage_of(line: Line) -> Passage:
+    """Turn a line into a passage for the conversion of old fonts."""
     return Passage(tuple(Run(f"{_as_typed(word)} ", word.font) for word in line))
 
 
 def _as_typed(word: Box) -> str:
+    """Return a word's text, with the "ư" of TCVN3 restored where the PDF made a dash of it."""
     return _DASH_FOR_U.sub("\\1\xad", word.text) if encoding_of(word.font) == TCVN3 else word.text
 
 
@@ -85,8 +93,8 @@ def in_unicode(lines: list[Line], sample: list[Passage]) -> list[Line]:
     return [line for line in read if line]
 
 
-def _upright(page: pdfium.PdfPage) -> pdfium.PdfMatrix:
-    """Return what takes a place in the file to its place from the top left of the shown page."""
+def upright_matrix(page: pdfium.PdfPage) -> pdfium.PdfMatrix:
+    """Return the matrix from the file's coordinates to those from the shown page's top left."""
     left, bottom, right, top = page.get_bbox()
     return {
         0: pdfium.PdfMatrix(1, 0, 0, -1, -left, top),
@@ -97,6 +105,7 @@ def _upright(page: pdfium.PdfPage) -> pdfium.PdfMatrix:
 
 
 def _words(text: object, upright: pdfium.PdfMatrix, hidden: frozenset[int]) -> Iterator[Box]:
+    """Group a page's letters into words by the gaps between them."""
     letters: list[Box] = []
     settings: list[_Setting] = []
     for letter, gap, index in _letters(text, upright, hidden):
@@ -162,6 +171,7 @@ def _letters(
 
 
 def _storable(letter: str, font: str) -> str:
+    """Return a letter that is safe to store. A control code or surrogate becomes U+FFFD."""
     if "\uf020" < letter <= "\uf0ff" and encoding_of(font):  # old fonts may pose as symbols
         return chr(ord(letter) & 0xFF)
     return "\ufffd" if unicodedata.category(letter) in ("Cc", "Cs") else letter
@@ -174,7 +184,7 @@ def _font(text: object, index: int) -> str:
 
 
 def font_name(name: str) -> str:
-    """Make ".VnTimeH Bold" of "ABCDEF+.VnTimeH,Bold"."""
+    """Return a font's plain name: ".VnTimeH Bold" for "ABCDEF+.VnTimeH,Bold"."""
     return re.sub("[-,]", " ", name.rpartition("+")[2])
 
 

@@ -29,7 +29,7 @@ SCREEN_SCALE = 1.35  # 96 dpi
 
 
 def tile_scale(size: tuple[float, float], lines: list[Line], objects: PageObjects) -> float:
-    """Return the pixels a point of a page's tiles, or 0 if its picture is sharp enough."""
+    """Return the pixels per point of a page's tiles, or 0 if its picture is sharp enough."""
     shown, wanted = pictures.scale_for(*size), 0.0
     heights = sorted(word.height for line in lines for word in line if word.height > 0.5)
     is_slide = max(size) < SLIDE_SIDE and math.isclose(size[0] / size[1], 16 / 9, rel_tol=0.01)
@@ -46,6 +46,7 @@ def tile_scale(size: tuple[float, float], lines: list[Line], objects: PageObject
 
 
 def _scan_scale(native: float, shown: float) -> float:
+    """Return the scale of the tiles of a large scanned page, or 0 if it is an ordinary sheet."""
     # Phones and converters save an A4 scan at a screen's resolution, which makes its page huge.
     is_ordinary = native < SCREEN_SCALE and native < 2.5 * shown
     return 0 if is_ordinary else min(native, MAP_SCALE)
@@ -71,6 +72,7 @@ def tiles_of(
 
 
 def _strip(page: pdfium.PdfPage, size: tuple[int, int], top: int, height: int) -> Image.Image:
+    """Render one horizontal strip of a page that has this size in pixels."""
     bitmap = pdfium.PdfBitmap.new_native(size[0], height, raw.FPDFBitmap_BGR)
     bitmap.fill_rect((255, 255, 255, 255), 0, 0, size[0], height)
     raw.FPDF_RenderPageBitmap(bitmap, page, 0, -top, *size, 0, raw.FPDF_ANNOT)
@@ -79,6 +81,7 @@ def _strip(page: pdfium.PdfPage, size: tuple[int, int], top: int, height: int) -
 
 
 def _encoded(tile: Image.Image, budget: int) -> bytes:
+    """Encode a tile as WebP, lowering the quality until it fits a budget in bytes."""
     for quality in (70, 40, 10):
         tile.save(content := BytesIO(), "WEBP", quality=quality, method=1)
         if content.tell() <= budget:

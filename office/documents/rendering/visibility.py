@@ -28,7 +28,7 @@ from office.documents.rendering.geometry import (
     parts_of,
     share_within,
 )
-from office.documents.rendering.text_layer import MOST_LETTERS, _upright
+from office.documents.rendering.text_layer import MOST_LETTERS, upright_matrix
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Iterator, Sequence
@@ -60,21 +60,21 @@ class Visibility:
     def __init__(self, page: pdfium.PdfPage, stamps: Sequence[Rect] = ()) -> None:
         self._page, self._stamps, self._bounds = page, stamps, page.get_bbox()
         self._scale = min(SCALE, LONGEST_SIDE / max(page.get_size()))
-        self._matrix = _upright(page).scale(self._scale, self._scale).get()
+        self._matrix = upright_matrix(page).scale(self._scale, self._scale).get()
         self._parts = list(parts_of(page))
         self._texts = self._of_type(raw.FPDF_PAGEOBJ_TEXT)
         self._images = self._of_type(raw.FPDF_PAGEOBJ_IMAGE)
         self._renderings: dict[tuple[int, ...], Image.Image] = {}
 
     def hides_content(self) -> bool:
-        """Say whether the page hides something that the clerk should be told of."""
+        """Return whether the page hides text or part of a picture, which the clerk should know."""
         hidden = (letter for letter in self._hidden if not overflows(self._parts[letter.part]))
         letters = [letter.text for letter in hidden if _is_significant(letter.text)]
         is_text = len(letters) > 1 or "".join(letters).isdigit()
         return is_text or self._crops_image() or self._covers_image()
 
     def trims_content(self) -> bool:
-        """Say whether layout cuts something off, as a narrow cell or a cropped picture does."""
+        """Return whether layout cuts something off, as a narrow cell or a cropped picture does."""
         images = [self._parts[n] for n in self._images if not self._in_stamp(self._parts[n].rect)]
         cropped = (
             share_within(part.rect, intersection(clipped_bounds(part), self._bounds)) < 0.95
@@ -115,11 +115,14 @@ class Visibility:
         return self._find_hidden()
 
     def _find_hidden(self) -> list[Letter]:
+        """Return the letters that leave no ink, and the OCR words that lie over no print."""
         if not self._texts:
             return []
         recognised, ink = self.recognised_text(), dict[int, Image.Image]()
         for layer in self._layers(n for n in self._texts if n not in recognised):
-            difference = ImageChops.difference(self._without(()), self._without(layer))
+            difference = ImageChops.difference(
+                self._render_without(()), self._render_without(layer)
+            )
             ink |= dict.fromkeys(layer, difference.point([0] * FAINT + [1] * (256 - FAINT)))
         with closing(self._page.get_textpage()) as text:
             letters = list(self._letters(text))
@@ -134,6 +137,7 @@ class Visibility:
             ]
 
     def _letters(self, text: pdfium.PdfTextPage) -> Iterator[Letter]:
+        """Yield the page's letters, each with the numbers of its object and its word."""
         parts = {bytes(self._parts[number].object.raw): number for number in self._texts}
         handle, word = text.raw, 0
         for number in range(min(text.count_chars(), MOST_LETTERS)):
@@ -146,6 +150,9 @@ class Visibility:
     def _without_ink(
         self, text: pdfium.PdfTextPage, letters: list[Letter], ink: dict[int, Image.Image]
     ) -> Iterator[Letter]:
+        """Yield the letters that are too tiny to read, or whose box has no `ink` of their own
+        object.
+        """
         handle, sides = text.raw, [ctypes.c_double() for _ in range(4)]
         masks = {id(mask): mask for mask in ink.values()}
         pixels = {key: mask.tobytes() for key, mask in masks.items()}
@@ -175,7 +182,7 @@ class Visibility:
             )
             x, y, x_end, y_end = self._in_pixels((min(lefts), min(bottoms), max(rights), max(tops)))
             inset = min(y_end - y, x_end - x) // 3
-            core = self._without(self._texts).crop(
+            core = self._render_without(self._texts).crop(
                 (x + inset, y + inset, x_end - inset, y_end - inset)
             )
             darkest, lightest = ImageStat.Stat(core).extrema[0]
@@ -188,7 +195,10 @@ class Visibility:
         return on_bars + on_paper if is_erased or not self._images else on_bars
 
     def _layers(self, texts: Iterable[int]) -> list[list[int]]:
-        """Part texts that lie on each other: the upper one's ink would pass for the lower one's."""
+        """Sort text objects into layers in which none lies on another.
+
+        The upper one's ink would otherwise pass for the lower one's.
+        """
         layers: dict[int, list[int]] = defaultdict(list)
         placed: dict[tuple[int, int], list[tuple[Rect, int]]] = defaultdict(list)
         for number in texts:
@@ -203,6 +213,7 @@ class Visibility:
         return list(layers.values())
 
     def _crops_image(self) -> bool:
+        """Return whether the edge of the page cuts off a picture."""
         is_cropped = share_within(self._page.get_mediabox(), self._bounds) < 0.9
         least = 0.9 if is_cropped else 0.001
         rects = (self._parts[number].rect for number in self._images)
@@ -227,13 +238,16 @@ class Visibility:
         """The shade of each small square that the covers change as a whole."""
         if not self._covers:
             return []
-        shown, beneath = self._without(self._texts), self._without([*self._texts, *self._covers])
+        shown, beneath = (
+            self._render_without(self._texts),
+            self._render_without([*self._texts, *self._covers]),
+        )
         changed = _at_least(ImageChops.difference(shown, beneath), FAINT).reduce(SQUARE)
         squares = zip(shown.reduce(SQUARE).tobytes(), changed.tobytes(), strict=True)
         return [shade for shade, share in squares if share == 255]
 
     def _covers_image(self) -> bool:
-        """Say whether scanned print lies under a plain shape, or a picture under a black one."""
+        """Return whether scanned print lies under a plain shape, or a picture under a black one."""
         covers = self._covers
         has_shape = not set(covers).issubset(self._images)
         if has_shape and self._shades_on_images.count(0) > 3:
@@ -243,14 +257,18 @@ class Visibility:
         return any(map(self._uncovers_print, {tuple(covers), tuple(small)} - {()}))
 
     def _uncovers_print(self, covers: Sequence[int]) -> bool:
-        shown, beneath = self._without(self._texts), self._without([*self._texts, *covers])
+        """Return whether print appears when these objects are left out."""
+        shown, beneath = (
+            self._render_without(self._texts),
+            self._render_without([*self._texts, *covers]),
+        )
         near_outlines = _at_least(_outlines(shown, FAINT).filter(ImageFilter.BoxBlur(1)), 1)
         lost = ImageChops.subtract(_outlines(beneath, 128), near_outlines)
         shades = beneath.crop(lost.getbbox()).histogram()
         is_print = sum(shades[170:]) > sum(shades) / 2 and any(shades[:120])
         return is_print and lost.histogram()[255] >= LEAST_COVERED
 
-    def _without(self, parts: Iterable[int]) -> Image.Image:
+    def _render_without(self, parts: Iterable[int]) -> Image.Image:
         """Return the page in grey, with some of its parts left out."""
         key = tuple(parts)
         if key not in self._renderings:
@@ -260,6 +278,7 @@ class Visibility:
         return self._renderings[key]
 
     def _switch(self, parts: Iterable[int], *, on: bool) -> None:
+        """Switch the drawing of some objects on or off."""
         for number in parts:
             raw.FPDFPageObj_SetIsActive(self._parts[number].object.raw, on)
 
@@ -282,11 +301,15 @@ class Visibility:
 
 
 def _is_significant(letter: str) -> bool:
-    """Fonts without a table of their letters give control codes, which count too."""
+    """Return whether a hidden letter matters.
+
+    Fonts without a table of their letters give control codes, which count too.
+    """
     return letter.isalnum() or unicodedata.category(letter) == "Cc"
 
 
 def _has_ink(pixels: bytes, size: tuple[int, int], area: tuple[int, int, int, int]) -> bool:
+    """Return whether a mask has a set pixel within an area."""
     width, height = size
     x, y, x_end, y_end = area
     if x < 0 or y < 0 or x_end > width or y_end > height:
@@ -295,14 +318,17 @@ def _has_ink(pixels: bytes, size: tuple[int, int], area: tuple[int, int, int, in
 
 
 def _outlines(grey: Image.Image, least: int) -> Image.Image:
+    """Return a mask of the edges whose contrast is at least `least`."""
     return _at_least(grey.filter(ImageFilter.FIND_EDGES), least)
 
 
 def _at_least(grey: Image.Image, least: int) -> Image.Image:
+    """Return a mask of the pixels whose value is at least `least`."""
     return grey.point([0] * least + [255] * (256 - least))
 
 
 def _cells(rect: Rect) -> list[tuple[int, int]]:
+    """Return the squares of size `CELL` that a rectangle touches."""
     left, bottom, right, top = (int(side // CELL) for side in rect)
     return [(x, y) for x in range(left, right + 1)[:200] for y in range(bottom, top + 1)[:200]]
 

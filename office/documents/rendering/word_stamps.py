@@ -38,7 +38,7 @@ _RTF_LETTER = re.compile(r"\\u(-?\d{1,5}) ?(?:\\'\w\w|\?)?|\\'([\da-fA-F]{2})|\\
 
 
 def has_secret_watermark(file: IO[bytes], type: str) -> bool:
-    """Say whether a watermark or WordArt is a stamp. An unreadable file is left to its pages."""
+    """Return whether a watermark or WordArt is a stamp. An unreadable file is left to its pages."""
     file.seek(0)
     passages: list[Passage] = []
     with suppress(Unreadable, *DAMAGED):
@@ -48,21 +48,24 @@ def has_secret_watermark(file: IO[bytes], type: str) -> bool:
 
 
 def has_stamp_in_capitals(package: Package) -> bool:
-    """Say whether a DOCX shows a stamp whose capitals may be only a format."""
+    """Return whether a DOCX shows a stamp, also if only its formatting makes the capitals."""
     paragraphs = paragraph_reader(package)
     parts = [*margins_of(package), as_printed(package.tree(package.main_part()))]
-    stories = (story for part in parts for story in (part, *_boxes(part, paragraphs)))
+    stories = (story for part in parts for story in (part, *_text_boxes(part, paragraphs)))
     return has_stamp_in_text([line for story in stories for line in _lines(story, paragraphs)])
 
 
 def _docx_watermarks(file: IO[bytes]) -> Iterator[Run]:
+    """Yield the texts of a DOCX's WordArt, and of the shapes and boxes in its headers
+    and footers.
+    """
     package = Package(ZipFile(file))
     margins = margins_of(package)
     for margin in margins:
         yield from _word_art(margin)
         yield from map(_shape_text, find_nearest(margin, "txBody"))
     paragraphs = paragraph_reader(package)
-    for box in (box for margin in margins for box in _boxes(margin, paragraphs)):
+    for box in (box for margin in margins for box in _text_boxes(margin, paragraphs)):
         yield Run("\n".join(_lines(box, paragraphs)), DECODED)
     if _WORD_ART.search(package.read(main := package.main_part())):  # a body is slow to parse
         body = as_printed(package.tree(main))
@@ -85,7 +88,7 @@ def _word_art(part: Element) -> Iterator[Run]:
         yield Run(path.get("string", ""), font[1] if font else "")
 
 
-def _boxes(story: Element, paragraphs: Paragraphs) -> Iterator[Element]:
+def _text_boxes(story: Element, paragraphs: Paragraphs) -> Iterator[Element]:
     for paragraph in find_nearest(story, "p"):
         for run in paragraphs.shown_runs(paragraph):
             yield from find_nearest(run, "txbxContent")
@@ -109,6 +112,7 @@ def _lines(story: Element, paragraphs: Paragraphs) -> list[str]:
 
 
 def _doc_watermarks(file: IO[bytes]) -> Iterator[Run]:
+    """Yield the texts of a DOC's WordArt."""
     from olefile import OleFileIO
 
     with OleFileIO(file) as container:
@@ -137,6 +141,7 @@ def _rtf_watermarks(file: IO[bytes]) -> Iterator[Run]:
 
 
 def _rtf_letter(escape: re.Match[str]) -> str:
+    """Decode one RTF escape. A control word gives no text."""
     if escape[1]:
         return chr(int(escape[1]) & 0xFFFF)
     return bytes.fromhex(escape[2] or "").decode("cp1258", "replace")

@@ -1,1 +1,1 @@
-"""What the live screens fetch: the documents a person may read, page by page."""
+"""Serves the live screens the documents that a person may read, page by page."""

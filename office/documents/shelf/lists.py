@@ -17,12 +17,13 @@ from office.documents.access import (
 from office.documents.appraised import AppraisedItems, appraised_items, listed_in
 from office.documents.compare.summary import changes_of
 from office.documents.rules import Kind, State
-from office.documents.tables import openings, paper_items, renditions, versions
+from office.documents.tables import VersionDetails, openings, paper_items, renditions, versions
+from office.kit.database.records import fetch_all, fetch_first
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
 
-    from sqlalchemy import ColumnElement, Connection, Row
+    from sqlalchemy import ColumnElement, Connection
 
     from hub.web.users import Site
     from office.documents.access import Reader
@@ -31,63 +32,74 @@ FACTS = ("item", "kind", "day", "title", "body", "offline")
 
 
 def shelf_of(connection: Connection, reader: Reader, session: int) -> dict[str, Any]:
-    """Return what a reader has in a session, each dossier in its order."""
+    """Return the documents that a reader has in a session as JSON, ordered by kind."""
     appraised = appraised_items(connection, session) if session in reader.private else {}
     # In the council's session a committee's members have the same texts as everybody else.
     allowed = readable_in_meeting(reader) if appraised else readable(reader)
     query = select_versions(allowed & listed_in(session, appraised))
-    rows = connection.execute(query.order_by(versions.c.document, versions.c.number)).all()
+    rows = fetch_all(
+        connection, VersionDetails, query.order_by(versions.c.document, versions.c.number)
+    )
     changes = changes_of(connection, [row.id for row in rows if row.number > 1])
     opened = set(connection.scalars(select(openings.c.version).filter_by(person=reader.person)))
     grouped = groupby(rows, lambda row: row.document)
-    listed = [_document([*own], opened, changes, appraised) for _, own in grouped]
+    listed = [_document_entry([*group], opened, changes, appraised) for _, group in grouped]
     listed.sort(key=lambda document: list(Kind).index(document["kind"]))
     on_paper = set(connection.scalars(select(paper_items.c.item).filter_by(session=session)))
     if reader.closed_item and session == reader.session:
         on_paper.add(reader.closed_item)
-    mine = {"session": session, "person": reader.person}
-    gone = _withdrawn(connection, reader, listed_in(session, appraised))
-    return {**mine, "onPaper": sorted(on_paper), "documents": listed, "withdrawn": gone}
+    owner = {"session": session, "person": reader.person}
+    withdrawn = _withdrawal_reasons(connection, reader, listed_in(session, appraised))
+    return {**owner, "onPaper": sorted(on_paper), "documents": listed, "withdrawn": withdrawn}
 
 
 def withdrawal_of(connection: Connection, reader: Reader, version: int) -> dict[str, object] | None:
-    """Tell somebody who had a version that it was withdrawn, and which one they have instead."""
-    gone = connection.execute(
-        select_versions(withdrawn_from(reader) & (versions.c.id == version))
-    ).first()
-    if gone is None:
+    """Return why a version was withdrawn from a reader, and which one they have instead.
+
+    Return None if it was not withdrawn from them.
+    """
+    condition = withdrawn_from(reader) & (versions.c.id == version)
+    withdrawn = fetch_first(connection, VersionDetails, select_versions(condition))
+    if withdrawn is None:
         return None
-    issued = select_versions(readable(reader) & (versions.c.document == gone.document))
-    newest = connection.execute(issued.order_by(versions.c.number.desc()).limit(1)).first()
+    issued = select_versions(readable(reader) & (versions.c.document == withdrawn.document))
+    newest = fetch_first(
+        connection, VersionDetails, issued.order_by(versions.c.number.desc()).limit(1)
+    )
     current = {"id": newest.id, "number": newest.number} if newest else None
-    return {"title": gone.title, "reason": gone.withdrawn_because, "current": current}
+    return {"title": withdrawn.title, "reason": withdrawn.withdrawn_because, "current": current}
 
 
-def describe_document(version: Row[Any]) -> dict[str, Any]:
-    """Return the facts of a version's document."""
+def describe_document(version: VersionDetails) -> dict[str, Any]:
+    """Return the facts of a version's document as JSON."""
     facts = {name: getattr(version, name) for name in FACTS}
     named = {"number": version.document_number, "first": version.first_issued}
     return {"id": version.document, **named, **facts}
 
 
-def _withdrawn(
+def _withdrawal_reasons(
     connection: Connection, reader: Reader, listed: ColumnElement[bool]
 ) -> dict[int, str]:
+    """Return the reason for each listed version that was withdrawn from the reader, by its id."""
     reasons = select(versions.c.id, versions.c.withdrawn_because).select_from(SHELF)
     query = reasons.where(withdrawn_from(reader), listed)
     return {row.id: row.withdrawn_because for row in connection.execute(query)}
 
 
-def _document(
-    rows: list[Row[Any]], opened: set[int], changes: Mapping[int, object], appraised: AppraisedItems
+def _document_entry(
+    rows: list[VersionDetails],
+    opened: set[int],
+    changes: Mapping[int, object],
+    appraised: AppraisedItems,
 ) -> dict[str, Any]:
-    own = [
+    """Return the JSON of one document, given its versions."""
+    listed_versions = [
         {name: getattr(row, name) for name in ("id", "number", "pages", "reason")}
         | {"opened": row.id in opened, "changes": changes.get(row.id)}
         for row in rows
     ]
     item = appraised.get((rows[0].session, rows[0].item), rows[0].item)
-    return {**describe_document(rows[0]), "item": item, "versions": own}
+    return {**describe_document(rows[0]), "item": item, "versions": listed_versions}
 
 
 def count_published(site: Site) -> tuple[int, ...]:

@@ -1,4 +1,4 @@
-"""The addresses under /shelf. Each asks anew whether the version is this person's to read."""
+"""The routes under /shelf. Each checks again that the user may read the version."""
 
 from __future__ import annotations
 
@@ -18,14 +18,14 @@ from office.documents.page_responses import picture_of
 from office.documents.page_tiles import tile_digests, tile_grids
 from office.documents.rules import State
 from office.documents.shelf.lists import describe_document, shelf_of, withdrawal_of
-from office.documents.tables import openings, pages, versions
+from office.documents.tables import VersionWithOutline, openings, pages, versions
 from office.kit.files.content import send_file
 from office.kit.formats import parse_id
 from office.kit.responses import compressed_json, json_errors, json_response
 from office.kit.shortcuts import or_404
 
 if TYPE_CHECKING:
-    from sqlalchemy import Connection, Row
+    from sqlalchemy import Connection
 
     from hub.web.requests import PageRequest
 
@@ -42,7 +42,7 @@ def shelf(request: PageRequest) -> Response:
 
 @json_errors
 def version(request: PageRequest) -> Response:
-    """Describe a version: the sizes of the pages that are made, and its contents."""
+    """Respond with a version's table of contents and the sizes of its finished pages."""
     with request.site.office.connect() as connection:
         try:
             row = get_version(connection, request)
@@ -54,17 +54,17 @@ def version(request: PageRequest) -> Response:
                 return json_response({"refused": refused, "withdrawal": payload}, 404)
             raise
         sizes = select(*pages.c["number", "width", "height"]).filter_by(rendition=row.rendition)
-        result = [dict(row) for row in connection.execute(sizes.order_by("number")).mappings()]
+        page_facts = [dict(row) for row in connection.execute(sizes.order_by("number")).mappings()]
         grids = tile_grids(connection, row.rendition)
         scans = select(pages.c.number).filter_by(rendition=row.rendition, scanned=True)
         scanned = set(connection.scalars(scans))
-    for page in result:
+    for page in page_facts:
         if page["number"] in scanned:
             page["scanned"] = True
         if grid := grids.get(page["number"]):
             page["tiles"] = grid
     facts = {"id": row.id, "number": row.number, "document": describe_document(row)}
-    return compressed_json(request, {**facts, "pages": result, "outline": row.outline})
+    return compressed_json(request, {**facts, "pages": page_facts, "outline": row.outline})
 
 
 @json_errors
@@ -77,16 +77,17 @@ def changes(request: PageRequest) -> Response:
 
 @json_errors
 def picture(request: PageRequest) -> Response:
-    return picture_of(request, _page(request, "picture"))
+    return picture_of(request, _page_value(request, "picture"))
 
 
 @json_errors
 def thumbnail(request: PageRequest) -> Response:
-    return picture_of(request, _page(request, "thumbnail"))
+    return picture_of(request, _page_value(request, "thumbnail"))
 
 
 @json_errors
 def tile(request: PageRequest) -> Response:
+    """Respond with one tile of an enlarged page."""
     with request.site.office.connect() as connection:
         rendition = get_version(connection, request).rendition
         digest = tile_digests(connection, rendition, parse_id(request.path["page"])).get(
@@ -97,7 +98,8 @@ def tile(request: PageRequest) -> Response:
 
 @json_errors
 def words(request: PageRequest) -> Response:
-    return compressed_json(request, _page(request, "paragraphs"))
+    """Respond with a page's words and their positions."""
+    return compressed_json(request, _page_value(request, "paragraphs"))
 
 
 @json_errors
@@ -114,25 +116,26 @@ def opened(request: PageRequest) -> Response:
     """Note that the person has opened a version. Fetching it for offline use does not count."""
     with request.site.office.connect() as connection:
         row = get_version(connection, request)
-        theirs = to_appraise(reader_of(request)) & (versions.c.id == row.id)
-        counts = row.state == State.ISSUED or connection.scalar(select_versions(theirs))
-    own = {"version": row.id, "person": request.session.person}
+        appraised = to_appraise(reader_of(request)) & (versions.c.id == row.id)
+        counts = row.state == State.ISSUED or connection.scalar(select_versions(appraised))
+    opening = {"version": row.id, "person": request.session.person}
     with write(request.site.office) as connection:
-        known = connection.scalar(select(openings.c.id).filter_by(**own))
+        known = connection.scalar(select(openings.c.id).filter_by(**opening))
         if counts and not known:
-            connection.execute(openings.insert(), own)
+            connection.execute(openings.insert(), opening)
     return Response(status_code=204)
 
 
-def get_version(connection: Connection, request: PageRequest) -> Row[Any]:
+def get_version(connection: Connection, request: PageRequest) -> VersionWithOutline:
     """Return the version in the address, if the visitor may read it."""
     return version_for(connection, request.path["version"], findable(reader_of(request)))
 
 
-def _page(request: PageRequest, column: str) -> Any:
+def _page_value(request: PageRequest, column: str) -> Any:
+    """Return one column of the page in the address, or raise NotFound."""
     with request.site.office.connect() as connection:
-        own = {"rendition": get_version(connection, request).rendition}
+        key = {"rendition": get_version(connection, request).rendition}
         result = connection.scalar(
-            select(pages.c[column]).filter_by(**own, number=parse_id(request.path["page"]))
+            select(pages.c[column]).filter_by(**key, number=parse_id(request.path["page"]))
         )
     return or_404(result)

@@ -1,27 +1,28 @@
-"""What goes into a session's ZIP, under which names.
+"""Chooses the files of a session's ZIP and names them.
 
-A name depends on its own document and item alone, so no other change renames or reorders it.
+A name depends only on its own document and item, so no other change renames or reorders it.
 """
 
 from __future__ import annotations
 
 from hashlib import sha256
 from pathlib import PurePath
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 import msgspec
 from msgspec import Struct
-from sqlalchemy import Row, select
+from sqlalchemy import select
 
 from db.engine import chunked
 from hub.catalogue import text
 from hub.web.download import safe_name
 from office.documents.access import KEEPERS, Reader, findable
 from office.documents.dossiers.bundle.storage import FOLDER
-from office.documents.dossiers.folders import Version, papers_where
+from office.documents.dossiers.folders import DossierVersion, papers_where
 from office.documents.redaction.remarks import hidden_content
 from office.documents.rules import Kind, State
 from office.documents.tables import documents, renditions, versions
+from office.kit.database.records import Record, fetch_all
 from office.kit.files.file_types import with_extension
 from office.kit.files.tables import files
 
@@ -37,7 +38,7 @@ LAST = 999
 
 
 class Order(Struct, frozen=True, kw_only=True):
-    """What was asked for, with the agenda: a worker has no live session."""
+    """The request for a ZIP. It carries the agenda, because a worker has no live session."""
 
     session: int
     name: str
@@ -49,7 +50,7 @@ class Order(Struct, frozen=True, kw_only=True):
 
     @property
     def prefix(self) -> str:
-        """The beginning of the names of all ZIPs that were ever made to such an order."""
+        """The start of the stored name of every ZIP for this session, language and options."""
         return f"{FOLDER}{self.session}-{self.language}-{self.restricted:d}{self.unissued:d}-"
 
 
@@ -60,11 +61,19 @@ class Member(Struct, frozen=True):
     digest: str
     size: int
     item: int
-    version: Version
+    version: DossierVersion
+
+
+class _StoredFile(Record, frozen=True):
+    digest: str
+    size: int
+    type: str
 
 
 def members_of(connection: Connection, order: Order) -> list[Member]:
-    """Return the newest fitting version of each document, as its PDF and as it came."""
+    """Return the ZIP's files: the PDF and the original of each document's newest
+    matching version.
+    """
     office = Reader(person="", roles=KEEPERS, session=order.session, closed_item=order.closed_item)
     states = set(State) - {State.WITHDRAWN} if order.unissued else {State.ISSUED}
     wanted = findable(office) & (documents.c.session == order.session)
@@ -74,46 +83,67 @@ def members_of(connection: Connection, order: Order) -> list[Member]:
     stored = {
         file.digest: file
         for some in chunked(digests)
-        for file in connection.execute(select(files).where(files.c.digest.in_(some)))
+        for file in fetch_all(
+            connection, _StoredFile, select(files).where(files.c.digest.in_(some))
+        )
     }
-    members = (member for paper in papers for member in _members(stored, order, paper.latest))
+    members = (
+        member for paper in papers for member in _members_of_version(stored, order, paper.latest)
+    )
     return sorted(members, key=lambda member: member.path)
 
 
 def name_of(order: Order, members: list[Member]) -> str:
-    """Return the name under which the store keeps a ZIP of exactly this."""
+    """Return the name under which the store keeps a ZIP with exactly this content."""
     lines = [(member.path, member.digest, line_of(order, member)) for member in members]
     return order.prefix + sha256(msgspec.json.encode([order.name, lines])).hexdigest()
 
 
 def line_of(order: Order, member: Member) -> list[str | int | date | None]:
     """Return a member's line in the list of contents."""
-    row, language = member.version, order.language
-    kind = text(language, f"documents.kind_{row.kind}")
-    state = text(language, f"documents.state_{row.state}")
-    state += "" if row.to_all else f", {text(language, 'dossiers.restricted')}"
+    version, language = member.version, order.language
+    kind = text(language, f"documents.kind_{version.kind}")
+    state = text(language, f"documents.state_{version.state}")
+    state += "" if version.to_all else f", {text(language, 'dossiers.restricted')}"
     item = member.item if 0 < member.item < LAST else None
-    facts = [row.title, row.document_number, row.day, row.body, row.number, row.pages]
+    facts = [
+        version.title,
+        version.document_number,
+        version.day,
+        version.body,
+        version.number,
+        version.pages,
+    ]
     return [item, kind, *facts, state, member.path]
 
 
-def _members(stored: Mapping[str, Row[Any]], order: Order, row: Version) -> Iterator[Member]:
-    outside = (LAST, "dossiers.view_stray") if row.item else (0, "dossiers.general")
-    number, title = order.agenda.get(row.item) or (outside[0], text(order.language, outside[1]))
-    folder = f"{number:03} {_cut(title, FOLDER_LETTERS)}"
-    place, kind = list(Kind).index(row.kind) + 1, text(order.language, f"documents.kind_{row.kind}")
-    named = row.title if row.title.lower().startswith(kind.lower()) else f"{kind} - {row.title}"
-    stem = f"{folder}/{place:02}-{row.document:05} {_cut(named, TITLE_LETTERS)}"
+def _members_of_version(
+    stored: Mapping[str, _StoredFile], order: Order, version: DossierVersion
+) -> Iterator[Member]:
+    """Yield a version's PDF and original, each with its path in the ZIP."""
+    outside = (LAST, "dossiers.view_stray") if version.item else (0, "dossiers.general")
+    number, title = order.agenda.get(version.item) or (outside[0], text(order.language, outside[1]))
+    folder = f"{number:03} {_shorten_for_name(title, FOLDER_LETTERS)}"
+    place, kind = (
+        list(Kind).index(Kind(version.kind)) + 1,
+        text(order.language, f"documents.kind_{version.kind}"),
+    )
+    named = (
+        version.title
+        if version.title.lower().startswith(kind.lower())
+        else f"{kind} - {version.title}"
+    )
+    stem = f"{folder}/{place:02}-{version.document:05} {_shorten_for_name(named, TITLE_LETTERS)}"
     # The ZIP is handed on, so an original with hidden content stays in the office.
-    digests = [row.pdf] if hidden_content(row.remarks) else [row.pdf, row.source]
+    digests = [version.pdf] if hidden_content(version.remarks) else [version.pdf, version.source]
     for file in (stored[digest] for digest in stored.keys() & digests):
-        suffix = PurePath(with_extension(row.name, file.type)).suffix.lower()
-        if file.digest != row.pdf and suffix == ".pdf":
+        suffix = PurePath(with_extension(version.name, file.type)).suffix.lower()
+        if file.digest != version.pdf and suffix == ".pdf":
             suffix = f" ({text(order.language, 'dossiers.original')}){suffix}"
-        yield Member(stem + suffix, file.digest, file.size, number, row)
+        yield Member(stem + suffix, file.digest, file.size, number, version)
 
 
-def _cut(words: str, letters: int) -> str:
+def _shorten_for_name(words: str, letters: int) -> str:
     """Return the beginning of a text as part of a name, cut between words where it can be."""
     safe = safe_name(words[: letters * 2])
     cut = safe if len(safe) <= letters else safe[: letters + 1].rpartition(" ")[0] or safe[:letters]

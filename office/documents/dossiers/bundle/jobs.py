@@ -30,6 +30,7 @@ def address_of(order: Order, file: str = "") -> str:
 
 
 def _pack(job: Job[Order]) -> Outcome:
+    """Write and store the ZIP. Retry if the documents changed meanwhile."""
     order = job.args
     drop_bundles(job.settings, order.prefix)  # also what an attempt left that was cut off
     if not (members := _members(job, order)):
@@ -53,7 +54,7 @@ def _members(job: Job, order: Order) -> list[Member]:
 
 
 def _write(job: Job, order: Order, members: list[Member], whole: IO[bytes]) -> None:
-    """Store without compressing: documents are compressed already."""
+    """Write the list of contents and all files, uncompressed: documents are compressed already."""
     with ZipFile(whole, "w") as archive:
         first = _entry(f"000 {text(order.language, 'dossiers.outline')}.xlsx", job.now)
         archive.writestr(first, _list_of_contents(order, members))
@@ -63,6 +64,7 @@ def _write(job: Job, order: Order, members: list[Member], whole: IO[bytes]) -> N
 
 
 def _copy(settings: Settings, member: Member, archive: ZipFile) -> None:
+    """Copy one stored file into the ZIP."""
     entry = _entry(member.path, member.version.added_at)
     entry.file_size = member.size  # tells the writer whether it needs ZIP64
     with archive.open(entry, "w") as inside:

@@ -1,6 +1,6 @@
-"""Where finished ZIPs lie: in the store, but in no table, so that no backup takes them.
+"""Finds and deletes finished ZIPs. They are in the store but in no table, so no backup takes them.
 
-A ZIP is named after all that is in it. One that is out of date is therefore never found.
+A ZIP is named after its whole content. One that is out of date is therefore never found.
 """
 
 from __future__ import annotations
@@ -27,7 +27,7 @@ def stored_bundles(settings: Settings, before: float = EVER) -> list[str]:
 
 
 def drop_bundles(settings: Settings, prefix: str = FOLDER, before: float = EVER) -> None:
-    """Delete the ZIPs whose names begin so; every erasure deletes all."""
+    """Delete the ZIPs with this prefix that were made before a time. An erasure deletes all."""
     for key in stored_bundles(settings, before):
         if key.startswith(f"{FOLDER}/{prefix}"):
             with store_errors():

@@ -1,4 +1,4 @@
-"""Asking for a session's ZIP, and fetching it while it is up to date."""
+"""The pages that request a session's ZIP, and download it while it is up to date."""
 
 from __future__ import annotations
 
@@ -37,7 +37,7 @@ def index(request: PageRequest) -> Response:
         "order": order,
         "count": len({member.version.id for member in members}),
         "megabytes": ceil(sum(member.size for member in members) / 2**20),
-        "ready": _is_kept(request, name_of(order, members)),
+        "ready": _is_stored(request, name_of(order, members)),
         "jobs": [job for job in last if job.state != State.DONE],
         "address": address_of(order),
         "download": address_of(order, "/file"),
@@ -46,7 +46,7 @@ def index(request: PageRequest) -> Response:
 
 
 def make(request: PageRequest) -> Response:
-    """Queue the job, unless the same is under way."""
+    """Queue the job that packs the ZIP, unless the same one is under way."""
     context, owner = get_session(request), request.session.person
     with write(request.site.office) as connection:
         order = _order(connection, request, context)
@@ -56,24 +56,28 @@ def make(request: PageRequest) -> Response:
 
 
 def file(request: PageRequest) -> Response:
-    """Send the ZIP of the documents as they are now; without one, lead to where it is made."""
+    """Send the ZIP of the documents as they are now, or redirect to the page that makes it."""
     context = get_session(request)
     with request.site.office.connect() as connection:
         order = _order(connection, request, context)
         name = name_of(order, members_of(connection, order))
-    if not _is_kept(request, name):
+    if not _is_stored(request, name):
         return request.redirect(address_of(order))
     return send_file(
         request, name, f"{shorten(order.name, 40, placeholder='') or order.session}.zip"
     )
 
 
-def _is_kept(request: PageRequest, name: str) -> bool:
+def _is_stored(request: PageRequest, name: str) -> bool:
     return storage_key(name) in stored_bundles(request.site.auth.settings)
 
 
 def _order(connection: Connection, request: PageRequest, context: SessionContext) -> Order:
-    said, folders = request.query | request.form, folders_of(connection, request, context)
+    """Return the request for a ZIP from the form's options and the agenda.
+
+    Withheld items are left out.
+    """
+    options, folders = request.query | request.form, folders_of(connection, request, context)
     listed = (folder for folder in folders if folder.number and not folder.withheld)
     return Order(
         session=context.number,
@@ -81,6 +85,6 @@ def _order(connection: Connection, request: PageRequest, context: SessionContext
         language=request.user.language,
         agenda={folder.id: (folder.number, folder.item.title) for folder in listed if folder.item},
         closed_item=next((folder.id for folder in folders if folder.withheld == "closed"), None),
-        restricted="restricted" in said,
-        unissued="unissued" in said,
+        restricted="restricted" in options,
+        unissued="unissued" in options,
     )

@@ -43,7 +43,7 @@ class Guess(NamedTuple, Generic[Value]):
 
 
 class Heading(NamedTuple):
-    """What a first page says of itself; `attached_to` is the paper that an annex names."""
+    """The facts that a first page gives. `attached_to` is the paper that an annex names."""
 
     kind: Guess[Kind]
     number: Guess[str]
@@ -54,7 +54,7 @@ class Heading(NamedTuple):
 
 
 def read_heading(lines: Sequence[TextLine], name: str) -> Heading:
-    """Return what the lines of a first page say, and where they are silent the file's name."""
+    """Guess a document's facts from the lines of its first page, or else from the file's name."""
     head = list(takewhile(lambda line: not line.starts("can cu"), lines[:HEAD_LINES]))
     anchor = next(filter(_is_anchor, head), None)
     letterhead = _letterhead(head, anchor)
@@ -87,7 +87,7 @@ def _named_kind(line: TextLine) -> tuple[Kind, TextLine, TextLine] | None:
 
 
 def _is_anchor(line: TextLine) -> bool:
-    """Whether a line names the paper's kind, or is the subject of a letter."""
+    """Return whether a line is the anchor: it names the paper's kind, or is a letter's subject."""
     if line.starts("v/v"):
         return True
     if not (named := _named_kind(line)):
@@ -100,6 +100,7 @@ def _is_anchor(line: TextLine) -> bool:
 
 
 def _letterhead(head: Sequence[TextLine], anchor: TextLine | None) -> list[TextLine]:
+    """Return the lines above the anchor, or without one the short lines at the top of the page."""
     if anchor is None:
         return [line for line in head if line.box.y < GRID / 4 and line.box.width < 0.55 * GRID]
     # The subject of a letter may stand a little higher than the date beside it.
@@ -108,6 +109,7 @@ def _letterhead(head: Sequence[TextLine], anchor: TextLine | None) -> list[TextL
 
 
 def _title_lines(head: Sequence[TextLine], anchor: TextLine) -> list[TextLine]:
+    """Return the lines centred below the anchor, which continue the title."""
     text_lines: list[TextLine] = []
     for line in head[head.index(anchor) + 1 :]:
         last = text_lines[-1] if text_lines else anchor
@@ -122,6 +124,7 @@ def _title_lines(head: Sequence[TextLine], anchor: TextLine) -> list[TextLine]:
 
 
 def _ends_title(line: TextLine, text_lines: Sequence[TextLine]) -> bool:
+    """Return whether a line is no longer part of the title whose lines so far are given."""
     if line.starts(_NO_TITLE):
         return True
     if not text_lines:
@@ -134,45 +137,53 @@ def _ends_title(line: TextLine, text_lines: Sequence[TextLine]) -> bool:
 def _title(
     anchor: TextLine | None, lines: list[TextLine], head: Sequence[TextLine], name: str
 ) -> Guess[str]:
+    """Guess the title from the anchor and its lines, else from a line in capitals or
+    the file name.
+    """
     if anchor:
         named = _named_kind(anchor)
-        first = _after_report(named[2]) if named and _kind_says(named[0], named[2]) else anchor
+        first = (
+            _after_report(named[2])
+            if named and _kind_replaces_heading(named[0], named[2])
+            else anchor
+        )
         if lines or len(first.words) > 4:
-            return _joined([first, *lines], sure=True)
+            return _join_title([first, *lines], sure=True)
     large = (line for line in head if line.text.isupper() and len(line.words) > 4)
     free = (line for line in large if not line.starts(_NO_HEADLINE))
     if top := next((line for line in free if line.box.y < GRID / 3), None):
-        return _joined([top, *_title_lines(head, top)], sure=False)
+        return _join_title([top, *_title_lines(head, top)], sure=False)
     return Guess(capfirst(" ".join(re.split(r"[\s_-]+", PurePath(name).stem)).strip()) or name)
 
 
-def _kind_says(kind: Kind, rest: TextLine) -> bool:
-    """Whether the title can do without the heading: not "Thông báo", nor "Phụ lục 2"."""
+def _kind_replaces_heading(kind: Kind, rest: TextLine) -> bool:
+    """Return whether the title can omit the heading. It must keep "Thông báo" or "Phụ lục 2"."""
     numbered = kind is Kind.ANNEX and rest.words
     return not (kind is Kind.OTHER or numbered or rest.starts("cua"))
 
 
 def _after_report(rest: TextLine) -> TextLine:
-    """Leave out the "THẨM TRA" of "BÁO CÁO THẨM TRA": the kind says it."""
+    """Drop the "THẨM TRA" of "BÁO CÁO THẨM TRA" and the like, which the kind already says."""
     return TextLine([]) if rest.starts(r"tham (?:tra|dinh)$|du thao$") else rest
 
 
-def _joined(lines: Sequence[TextLine], *, sure: bool) -> Guess[str]:
-    said = [line.text for line in lines if line.words]
-    if len(said) > 1 and said[0].isupper() and not said[1].isupper():
-        said[0] = said[0].capitalize()
+def _join_title(lines: Sequence[TextLine], *, sure: bool) -> Guess[str]:
+    texts = [line.text for line in lines if line.words]
+    if len(texts) > 1 and texts[0].isupper() and not texts[1].isupper():
+        texts[0] = texts[0].capitalize()
     words = [word for line in lines for word in line.words]
-    title = capfirst(" ".join(said))[:LONGEST_TITLE]
+    title = capfirst(" ".join(texts))[:LONGEST_TITLE]
     return Guess(title, box_of(words), sure and len(words) > 2)
 
 
 def _kind(anchor: TextLine | None, title: str, number: str, name: str) -> Guess[Kind]:
+    """Guess the kind from the anchor, or without one from the number or the file name."""
     if anchor is None:
-        return Guess(_coded(number) or _kind_in_name(name))
+        return Guess(_kind_in_number(number) or _kind_in_name(name))
     if not (named := _named_kind(anchor)):
         return Guess(Kind.LETTER, box_of(anchor.words[:1]), sure=True)
     kind, words, rest = named
-    sure, box = _coded(number) in (None, kind), words.box
+    sure, box = _kind_in_number(number) in (None, kind), words.box
     if kind is Kind.REPORT:
         text = normalize_text(f"{rest.text} {title}")
         kind = next(
@@ -181,7 +192,8 @@ def _kind(anchor: TextLine | None, title: str, number: str, name: str) -> Guess[
     return Guess(kind, box if _after_report(rest).words else anchor.box, sure)
 
 
-def _coded(number: str) -> Kind | None:
+def _kind_in_number(number: str) -> Kind | None:
+    """Return the kind that an abbreviation in a number names, such as "TTr" in `12/TTr-UBND`."""
     return next(filter(None, map(vocabulary.CODES.get, normalize_text(number).split())), None)
 
 
@@ -195,11 +207,13 @@ def _kind_in_name(name: str) -> Kind:
 
 
 def _is_draft(head: Sequence[TextLine], number: str, name: str) -> bool:
+    """Return whether a resolution is a draft: it is marked or named so, or has no number."""
     marked = any(line.starts(r"\W*du thao") for line in head)
     return marked or not number or _kind_in_name(name) is Kind.DRAFT_RESOLUTION
 
 
 def _number(letterhead: Sequence[TextLine], cited: Sequence[TextLine]) -> Guess[str]:
+    """Guess the document's number from the letterhead, or else from the `cited` title lines."""
     for line in letterhead:
         if line.middle < 0.6 * GRID and line.starts(r"s[o6d0]\s*[:.]|so(?= ?[\d/])"):
             blank = re.match(r"\w\w[\s:.…_]*(?:/|$)", line.folded)
@@ -212,6 +226,7 @@ def _number(letterhead: Sequence[TextLine], cited: Sequence[TextLine]) -> Guess[
 
 
 def _day(letterhead: Sequence[TextLine], cited: Sequence[TextLine]) -> Guess[date | None]:
+    """Guess the document's date from the letterhead, or else from the `cited` title lines."""
     right = [line for line in letterhead if line.middle > GRID / 2]
     wrapped = (TextLine([*text_line.words, *below.words]) for text_line, below in pairwise(right))
     for line in (*letterhead, *wrapped, *cited):
@@ -225,7 +240,9 @@ def _day(letterhead: Sequence[TextLine], cited: Sequence[TextLine]) -> Guess[dat
 
 
 def _body(head: Sequence[TextLine], anchor: TextLine | None) -> Guess[str]:
-    """The superior body stands above the one that issues the paper."""
+    """Guess the issuing body from the letterhead's left column, where it stands below
+    its superior.
+    """
     left = [line for line in _letterhead(head, anchor) if line.middle < 0.42 * GRID]
     above = takewhile(lambda line: not line.starts(r"s[o6]\s*[:.]|so(?= ?[\d/])|du thao"), left)
     lines = [line for line in above if re.search(r"[a-z]{2}", line.folded)]

@@ -53,7 +53,9 @@ class Point(NamedTuple):
 
 
 class Offer(NamedTuple):
-    """An item, "" for the whole session, and the key and values of why it is offered."""
+    """A proposed item, or "" for the whole session, with the catalogue key and values of the
+    reason.
+    """
 
     item: str
     why: str
@@ -95,26 +97,31 @@ def item_in_path(path: str, agenda: Sequence[Point]) -> str:
 
 
 def terms_of(words: str) -> set[str]:
-    """Return the syllables that tell something, and their pairs: most words are two."""
+    """Return a text's meaningful syllables and their pairs. Most Vietnamese words have two."""
     syllables = _EMPTY.sub(" ", normalize_text(words)).split()
     return {*syllables, *map(" ".join, pairwise(syllables))}
 
 
 def _by_words(heading: Heading, name: str, agenda: Sequence[Point]) -> list[Offer]:
+    """Propose the items whose titles share words with a paper's title or file name."""
     kind, title = heading.kind.value, heading.title.value
-    said = [f"{title} {heading.attached_to}", title, re.sub(r"_|\.\w+$", " ", unbracketed(name))]
+    texts = [f"{title} {heading.attached_to}", title, re.sub(r"_|\.\w+$", " ", unbracketed(name))]
     if kind is Kind.VERIFICATION:
-        said.append(f"thẩm tra {heading.body.value} {title}")
-    ranked = _ranked(said, agenda, _SUITED.get(kind))
+        texts.append(f"thẩm tra {heading.body.value} {title}")
+    ranked = _ranked(texts, agenda, _SUITED.get(kind))
     likely = [point for share, point in ranked if share >= max(LEAST, ranked[0][0] / 3)]
     return [_offer(point, title, _is_clear(ranked) and not at) for at, point in enumerate(likely)]
 
 
 def _ranked(
-    said: Sequence[str], agenda: Sequence[Point], suited: set[ItemKind] | None
+    texts: Sequence[str], agenda: Sequence[Point], suited: set[ItemKind] | None
 ) -> list[tuple[float, Point]]:
+    """Return the items most like any of the texts, with their scores.
+
+    An unsuited kind scores less.
+    """
     asked, points = (
-        [terms_of(value) for value in said],
+        [terms_of(value) for value in texts],
         {point: terms_of(point.title) for point in agenda},
     )
     spread = Counter(term for terms in points.values() for term in terms)
@@ -129,6 +136,7 @@ def _ranked(
 
 
 def _is_clear(ranked: Sequence[tuple[float, Point]]) -> bool:
+    """Return whether the best score is high enough, and far enough ahead, to be sure."""
     best, second = [*(share for share, _ in ranked), 0.0, 0.0][:2]
     return best >= ENOUGH and best >= LEAD * second
 
@@ -140,6 +148,8 @@ def _offer(point: Point, title: str, sure: bool) -> Offer:
 
 
 def _cosine(first: set[str], other: set[str], spread: Counter[str], items: int) -> float:
+    """Return the similarity of two sets of terms. Terms that few items have weigh more."""
+
     def weight(terms: set[str]) -> float:
         return sum(log(1 + items / (spread[term] or 1)) for term in terms)
 

@@ -24,12 +24,15 @@ def overlap_ratio(first: set[str], other: set[str]) -> float:
 
 
 def phrases(text: str) -> set[str]:
-    """Return the pairs of neighbouring words: they survive other breaks of lines and pages."""
+    """Return the pairs of neighbouring words, which do not depend on line and page breaks."""
     return set(map(" ".join, pairwise(_WORD.findall(text.lower()))))
 
 
 def titles_agree(first: str, other: str) -> bool:
-    """Drafts on different matters share much of their text, but not their titles."""
+    """Return whether two titles are nearly the same.
+
+    Drafts on different matters share much of their text, but not their titles.
+    """
     return overlap_ratio(terms_of(first), terms_of(other)) >= SAME_TITLE
 
 
@@ -40,12 +43,14 @@ def compare(first: str, other: str, *, same_format: bool) -> tuple[Likeness | No
     difference counts for nothing between formats, unless it is in a figure.
     """
     share = overlap_ratio(phrases(first), phrases(other))
-    if share >= (1 if same_format else SAME) and not (_lacks(first, other) or _lacks(other, first)):
+    if share >= (1 if same_format else SAME) and not (
+        _lacks_figure(first, other) or _lacks_figure(other, first)
+    ):
         return Likeness.SAME, int(100 * share)
     return (Likeness.REVISED if share >= REVISED else None), min(99, int(100 * share))
 
 
-def _lacks(first: str, other: str) -> bool:
-    """Say whether the other text has a figure that this one has not, page numbers aside."""
+def _lacks_figure(first: str, other: str) -> bool:
+    """Return whether `other` has a figure that `first` lacks, apart from page numbers."""
     words = _WORD.findall(_PAGE_NUMBER.sub("", other))
     return bool({word for word in words if word[0].isdigit()}.difference(_WORD.findall(first)))

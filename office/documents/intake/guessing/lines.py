@@ -1,4 +1,7 @@
-"""The lines of a page by where its words stand: the order in a PDF or of OCR says little."""
+"""Groups a page's words into lines by their positions.
+
+Their order in a PDF or from OCR is unreliable.
+"""
 
 from __future__ import annotations
 
@@ -53,6 +56,7 @@ class TextLine:
         return 0.4 * GRID < self.middle < 0.64 * GRID
 
     def starts(self, pattern: str) -> re.Match[str] | None:
+        """Match a pattern of whole words at the start of the folded text."""
         return re.match(rf"(?:{pattern})(?![a-z])", self.folded)
 
     def cut(self, offset: int) -> tuple[TextLine, TextLine]:
@@ -72,7 +76,7 @@ def lines_of(paragraphs: Iterable[Iterable[Sequence[object]]]) -> list[TextLine]
         near = (row for row in rows if abs(row[-1].y - word.y) <= word.height + row[-1].height)
         beside = [row for row in near if _follows(row[-1], word)]
         if beside:
-            min(beside, key=lambda row: _apart(row[-1], word)).append(word)
+            min(beside, key=lambda row: _vertical_distance(row[-1], word)).append(word)
         else:
             rows.append([word])
     lines = [part for row in rows for part in _columns(TextLine(row)) if part.words]
@@ -80,18 +84,19 @@ def lines_of(paragraphs: Iterable[Iterable[Sequence[object]]]) -> list[TextLine]
 
 
 def _follows(last: Word, word: Word) -> bool:
-    if _apart(last, word) > max(last.height, word.height) * 0.6:
+    """Return whether a word continues the line that ends with `last`."""
+    if _vertical_distance(last, word) > max(last.height, word.height) * 0.6:
         return False
     # Room for a number or a day is often left blank and filled in later.
     blank = word.text.startswith("/") or fold(last.text) in ("so:", "ngay", "thang")
     return word.x - last.x - last.width < WIDEST_GAP * (2 if blank else 1)
 
 
-def _apart(first: Word, other: Word) -> float:
+def _vertical_distance(first: Word, other: Word) -> float:
     return abs(first.y + first.height / 2 - other.y - other.height / 2)
 
 
 def _columns(line: TextLine) -> tuple[TextLine, ...]:
-    """Part the two halves of a letterhead where they nearly touch."""
+    """Split a line into the two columns of a letterhead where these nearly touch."""
     right = re.search(r" (cong hoa xa hoi|doc lap\W+tu do)", line.folded)
     return line.cut(right.start()) if right else (line,)

@@ -28,7 +28,13 @@ class Attachment(NamedTuple):
 
 
 def documents_among(attachments: list[Attachment]) -> list[Attachment]:
-    return [_unless_wrapped(attachment) for attachment in attachments if _is_document(attachment)]
+    """Return the attachments that are documents.
+
+    One in an unreadable container carries an error.
+    """
+    return [
+        _refuse_if_wrapped(attachment) for attachment in attachments if _is_document(attachment)
+    ]
 
 
 def _is_document(attachment: Attachment) -> bool:
@@ -41,7 +47,10 @@ def _is_document(attachment: Attachment) -> bool:
 
 
 def _is_logo(content: bytes) -> bool:
-    """Phones put photographed pages into the text too, so the size decides."""
+    """Return whether a picture is too small or wrongly shaped for a page.
+
+    Phones put photographed pages into the text too, so only the size tells them apart.
+    """
     from office.kit.images import UNREADABLE, open_image
 
     if detect_type(BytesIO(content)) == "gif":
@@ -55,7 +64,7 @@ def _is_logo(content: bytes) -> bool:
     return small or short == long or long > MAX_PAGE_RATIO * short
 
 
-def _unless_wrapped(attachment: Attachment) -> Attachment:
+def _refuse_if_wrapped(attachment: Attachment) -> Attachment:
     """Refuse S/MIME's and Outlook's own containers, which only a mail program opens."""
     name, content = attachment.name, attachment.content
     if isinstance(content, UserError):

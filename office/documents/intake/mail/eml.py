@@ -39,7 +39,10 @@ class _RawHeaders(Compat32):
 
 
 def is_eml(head: bytes, name: str) -> bool:
-    """A typed memo may begin with From and To as well, but has no technical header."""
+    """Return whether a file begins like a MIME message.
+
+    A typed memo may also begin with From and To, but has no technical header.
+    """
     match = _HEADERS.match(_trimmed(head))
     headers = match[0] if match else b""
     if _ADDRESSED.search(headers):
@@ -48,6 +51,7 @@ def is_eml(head: bytes, name: str) -> bool:
 
 
 def read_eml(content: bytes) -> list[Attachment]:
+    """Return every part of a message but its body. A truncated part carries an error."""
     parts = list(_leaves(_parse(content)))
     html = (_payload(entry) for entry, _ in parts if entry.get_content_type() == "text/html")
     links = (link for body in html for link in re.findall(rb"""cid:([^\s"'>)]+)""", body))
@@ -69,10 +73,11 @@ def _trimmed(content: bytes) -> bytes:
 
 
 def _parse(content: bytes) -> Message:
-    result = count()
+    """Parse a message, refusing one with too many lines or parts."""
+    part_numbers = count()
 
     def new_part(**options: Any) -> Message:
-        if next(result) > MAX_PARTS:
+        if next(part_numbers) > MAX_PARTS:
             raise UserError("intake.large_mail")
         return Message(**options)
 
@@ -95,18 +100,23 @@ def _leaves(part: Any, truncated: bool = False) -> Iterator[tuple[Message, bool]
 
 
 def _is_encoded_message(part: Message) -> bool:
-    """Some programs forward a message in base64, which the parser takes for its text."""
+    """Return whether a part is a message forwarded in base64, which the parser takes for text."""
     encoding = part.get("Content-Transfer-Encoding", "").lower()
     return part.get_content_type() in _FORWARDED and encoding == "base64"
 
 
 def _payload(part: Any) -> bytes:
+    """Return a part's decoded content."""
     if _is_encoded_message(part):
         return b64decode(part.get_payload(0).get_payload())
     return bytes(part.get_payload(decode=True))
 
 
 def _is_inline(part: Message, shown: set[str]) -> bool:
+    """Return whether a part is shown within the text.
+
+    `shown` has the ids that the HTML refers to.
+    """
     identifier, disposition = part.get("Content-ID", ""), part.get_content_disposition()
     if identifier.strip("<>") in shown:
         return True
@@ -125,6 +135,7 @@ def _name_of(part: Message) -> str:
 
 
 def _decoded(word: bytes | str, charset: str | None) -> str:
+    """Decode part of a file name by its declared charset, or else by guessing."""
     raw = word if isinstance(word, bytes) else word.encode("latin-1")
     with suppress(LookupError, ValueError):
         return raw.decode(charset or "utf-8")

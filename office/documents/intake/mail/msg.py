@@ -31,7 +31,10 @@ def is_msg(content: IO[bytes]) -> bool:
 
 
 def read_msg(content: IO[bytes], size: int) -> list[Attachment]:
-    """A forwarded message is a storage inside its attachment, so one listing finds all."""
+    """Return a message's attachments, and those of the messages forwarded in it.
+
+    These are storages inside their attachment, so one listing finds all.
+    """
     from olefile import OleFileIO
 
     content.seek(0)
@@ -64,6 +67,7 @@ def _attachment(message: OleFileIO[str], folder: str) -> Attachment:
 
 
 def _text(message: OleFileIO[str], folder: str, tag: str) -> str:
+    """Return a text property, which is stored in UTF-16 or in an unknown code page."""
     wide, narrow = (
         _stream(message, f"{folder}/__substg1.0_{tag}{value}") for value in ("001F", "001E")
     )
@@ -71,6 +75,7 @@ def _text(message: OleFileIO[str], folder: str, tag: str) -> str:
 
 
 def _stream(message: OleFileIO[str], path: str) -> bytes:
+    """Return a stream's bytes, or none if it is absent. Raise UserError if it is cut off."""
     if not message.exists(path):
         return b""
     content: bytes = message.openstream(path).read()

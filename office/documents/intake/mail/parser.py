@@ -24,7 +24,7 @@ def is_mail(content: IO[bytes], name: str) -> bool:
 
 
 def attached_documents(content: IO[bytes], size: int) -> list[Attachment]:
-    """Return at least one, or raise `UserError`."""
+    """Return the documents attached to an e-mail. Raise UserError if it has none or is broken."""
     if size > MAX_BYTES:
         raise UserError("intake.large_mail")
     content.seek(0)

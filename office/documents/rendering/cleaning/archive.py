@@ -15,7 +15,10 @@ Element = Any  # lxml has no types
 
 
 class Archive:
-    """A part is parsed only if a search of its bytes finds work, so ordinary files cost little."""
+    """A zipped office file.
+
+    A part is parsed only if its bytes match a pattern, so ordinary files cost little.
+    """
 
     def __init__(self, package: ZipFile) -> None:
         self._package = package
@@ -25,6 +28,7 @@ class Archive:
         return [name for name in self._package.namelist() if re.fullmatch(pattern, name)]
 
     def contains(self, names: str, pattern: str) -> bool:
+        """Return whether a part whose name matches `names` has content that matches `pattern`."""
         return any(self._matches(name, pattern) for name in self.names(names))
 
     def trees(self, names: str, pattern: str = "") -> Iterator[tuple[str, Element]]:
@@ -34,6 +38,7 @@ class Archive:
                 yield name, self.changed[name] if name in self.changed else self._parse(name)
 
     def repack(self) -> bytes:
+        """Return the whole file with its `changed` parts replaced."""
         from lxml import etree
 
         with ZipFile(content := io.BytesIO(), "w") as target:

@@ -36,7 +36,7 @@ _STYLE_DEPTH = 50  # styles may inherit in a circle
 
 
 def clean_docx(archive: Archive) -> set[str]:
-    """Return the kinds of content that were removed."""
+    """Clean a DOCX in place, and return the kinds of content that were removed."""
     styles, removed = HiddenStyles(archive), set[str]()
     for name, root in archive.trees(_TEXT_PARTS, "" if styles.exist else _NEEDS_CLEANING):
         result = {
@@ -61,6 +61,7 @@ def _remove_comments(root: Element) -> bool:
 
 
 def _accept_changes(root: Element) -> bool:
+    """Accept all tracked changes in a part, and return whether it had any."""
     marks, joined = descendants(root, *_REVISIONS), []
     for mark in marks:
         parent = mark.getparent()
@@ -89,6 +90,7 @@ def _remove_from_table(element: Element) -> None:
 
 
 def _join_with_next(paragraph: Element) -> None:
+    """Merge a paragraph whose end mark was deleted into the next one."""
     following = _next_block(paragraph)
     if following is not None and local_name(following) == "p":
         start = len(following.findall("{*}pPr"))
@@ -124,15 +126,18 @@ class HiddenStyles:
         self.exist = bool(self._hidden)
 
     def hide(self, owner: Element) -> bool:
-        """Say whether a run is hidden or, given a paragraph's properties, its end mark."""
-        if (own := switch(owner.find("{*}rPr/{*}vanish"))) is not None or not self.exist:
-            return bool(own)
+        """Return whether a run is hidden or, given a paragraph's properties, its end mark."""
+        if (vanishes := switch(owner.find("{*}rPr/{*}vanish"))) is not None or not self.exist:
+            return bool(vanishes)
         used = [owner.find("{*}rPr/{*}rStyle")]
         for tag, path in (("{*}p", "{*}pPr/{*}pStyle"), ("{*}tbl", "{*}tblPr/{*}tblStyle")):
             used.append(next(owner.iterancestors(tag), owner).find(path))
         return any(attribute(style, "val") in self._hidden for style in used)
 
     def _hides(self, name: str) -> bool:
+        """Return whether a style hides its text, by itself or through a style that it
+        is based on.
+        """
         for _ in range(_STYLE_DEPTH):
             if (style := self._styles.get(name)) is None:
                 break
@@ -167,6 +172,9 @@ def remove_hidden(root: Element, styles: HiddenStyles) -> bool:
 
 
 def _is_hidden_row(row: Element, styles: HiddenStyles) -> bool:
+    """Return whether a table row, or all its paragraph marks, are hidden, and all its
+    content too.
+    """
     marks = (paragraph.find("{*}pPr") for paragraph in descendants(row, "p"))
     marked = switch(row.find("{*}trPr/{*}hidden"))
     if not marked and not all(mark is not None and styles.hide(mark) for mark in marks):
@@ -176,7 +184,10 @@ def _is_hidden_row(row: Element, styles: HiddenStyles) -> bool:
 
 
 def _remove_unused_notes(archive: Archive, document: Element, kind: str) -> None:
-    """LibreOffice finds a note by its position, so an unused one would take the next's place."""
+    """Remove the footnotes or endnotes that nothing cites, and renumber the rest.
+
+    LibreOffice finds a note by its position, so an unused one would take the next one's place.
+    """
     references = descendants(document, f"{kind}Reference")
     for name, root in archive.trees(rf"(?i)word/{kind}s\d*\.xml"):
         notes = {

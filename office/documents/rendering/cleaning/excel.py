@@ -22,7 +22,10 @@ _HEAD = struct.Struct("<HH")
 
 
 def clean_xlsx(archive: Archive) -> set[str]:
-    """Return the kinds of content that LibreOffice leaves out without a sign."""
+    """Freeze an XLSX's volatile formulas.
+
+    Return the kinds of content that LibreOffice silently drops.
+    """
     names = [
         re.escape(name.get("name"))
         for _, book in archive.trees(r"xl/workbook\.xml", VOLATILE)
@@ -37,6 +40,7 @@ def clean_xlsx(archive: Archive) -> set[str]:
 
 
 def _freeze_sheet(sheet: Element, pattern: str) -> None:
+    """Remove the formulas that match a pattern and have a saved value."""
     shared = set[str]()  # a formula that was filled down is written in its first cell only
     for formula in descendants(sheet, "f"):
         is_volatile = formula.get("si") in shared or re.search(pattern, formula.text or "")

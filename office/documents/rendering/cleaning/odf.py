@@ -21,7 +21,10 @@ _NO_VALUE = re.compile(r"[0\W]*|<.*>")  # such as "00/00/0000", "???" or "<date>
 
 
 def clean_odf(archive: Archive, type: str) -> set[str]:
-    """Return the kinds of content that LibreOffice leaves out without a sign."""
+    """Freeze automatic fields and formulas.
+
+    Return the kinds of content that LibreOffice silently drops.
+    """
     # The header of a sheet has no saved values.
     parts = r"content\.xml" if type == "ods" else r"(content|styles)\.xml"
     for name, root in archive.trees(parts, rf"<text:(?:{'|'.join(_FIELDS)})[ >]"):
@@ -36,6 +39,10 @@ def clean_odf(archive: Archive, type: str) -> set[str]:
 
 
 def _freeze_fields(root: Element) -> bool:
+    """Turn the automatic fields that have a value into plain text.
+
+    Return whether there were any.
+    """
     fields = root.iter(*(_TEXT + name for name in _FIELDS))
     saved = [field for field in fields if not _NO_VALUE.fullmatch(field.text or "")]
     for field in saved:

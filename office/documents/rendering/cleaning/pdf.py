@@ -29,7 +29,9 @@ OWN_CREATOR = "Nghị Trường"  # the author of our own papers is the council
 
 
 class Cleaner:
-    """Call `strip`, replace the pages that hide something, then `save`."""
+    """Makes a cleaned copy of a PDF. Call `strip`, replace the pages that hide something, then
+    `save`.
+    """
 
     def __init__(self, file: IO[bytes]) -> None:
         self._file, self._pdf = file, _open(file)
@@ -39,6 +41,9 @@ class Cleaner:
         self._is_changed = "/Prev" in self._pdf.trailer
 
     def strip(self) -> Findings:
+        """Remove properties, comments, attachments, scripts and deleted pages, and return what was
+        found.
+        """
         pdf, pages = self._pdf, dict(enumerate(self._pdf.pages, 1))
         objects = [entry for entry in pdf.objects if isinstance(entry, Dictionary | Stream)]
         values = (entry.get("/V") for entry in objects)
@@ -65,6 +70,9 @@ class Cleaner:
         return Findings(sorted(self._kinds), signed, hiding, with_fields, undrawn)
 
     def has_exact_text(self, number: int) -> bool:
+        """Return whether a page was replaced earlier, with invisible words exactly over their
+        print.
+        """
         return _EXACT_TEXT in self._pdf.pages[number - 1].obj
 
     def replace_page(self, number: int, content: bytes, exact_text: bool) -> None:
@@ -82,6 +90,7 @@ class Cleaner:
         self._keep_only_pages()
 
     def mark_as_copy(self) -> None:
+        """Print the line that marks a redacted copy at the top of every page."""
         from office.documents.rendering.picture_pages import MARK_HEIGHT, copy_mark
 
         self._keep_only_pages()
@@ -111,11 +120,14 @@ class Cleaner:
         return self._sources[-1].pages[0]
 
     def _keep_only_pages(self) -> None:
-        """Bookmarks, tags, names and form values may repeat the text of a replaced page."""
+        """Remove bookmarks, tags, names and form values, which may repeat a replaced
+        page's text.
+        """
         root, self._is_changed = self._pdf.Root, True
         self._remove(root, *set(root.keys()) - {"/Type", "/Pages", "/Lang", "/OCProperties"})
 
     def _strip_properties(self, objects: list[Any]) -> None:
+        """Remove the author and other metadata, unless this program made the file."""
         info, xmp = self._pdf.docinfo, self._pdf.Root.get("/Metadata")
         if str(info.get("/Creator", "")) == OWN_CREATOR:
             return
@@ -127,14 +139,15 @@ class Cleaner:
             self._remove(entry, *_PRIVATE_KEYS)
 
     def _strip_comments(self, page: Any) -> None:
-        """Keep what is drawn on the page, without the note and the name behind it."""
+        """Remove a page's comments.
+
+        What is drawn on the page stays, without its note and author.
+        """
         annotations, kept = _annotations(page), []
         for annotation in annotations:
             kind = str(annotation.get("/Subtype"))
-            is_unseen = int(annotation.get("/F", 0)) & _NOT_SHOWN and kind not in (
-                "/Widget",
-                "/Popup",
-            )
+            has_hiding_flag = int(annotation.get("/F", 0)) & _NOT_SHOWN
+            is_unseen = has_hiding_flag and kind not in ("/Widget", "/Popup")
             has_note = (
                 kind not in _SHOW_THEIR_CONTENTS and str(annotation.get("/Contents", "")).strip()
             )
@@ -143,9 +156,8 @@ class Cleaner:
             elif kind in _COMMENTS or is_unseen or has_note:
                 self._kinds.add(Hidden.COMMENTS)
             if is_unseen or kind in (*_COMMENTS, "/Popup", "/FileAttachment"):
-                self._remove(
-                    annotation, *annotation.keys()
-                )  # tags and replies may still refer to it
+                # Emptied, because tags and replies may still refer to it.
+                self._remove(annotation, *annotation.keys())
                 continue
             if kind not in ("/Widget", "/Link"):
                 self._remove(annotation, "/T", "/Subj", "/Popup", "/IRT", "/RC")
@@ -156,7 +168,7 @@ class Cleaner:
             page.Annots = pikepdf.Array(kept)
 
     def _empty_deleted_pages(self, objects: list[Any]) -> None:
-        """A bookmark or a link keeps a deleted page in the file."""
+        """Empty the deleted pages that a bookmark or a link still keeps in the file."""
         shown = {page.obj.objgen for page in self._pdf.pages}
         for entry in objects:
             if entry.get("/Type") == Name.Page and entry.objgen not in shown:
@@ -200,6 +212,7 @@ def _typed_value(field: Any) -> str:
 
 
 def _has_undrawn_value(page: Any, redrawn: bool) -> bool:
+    """Return whether a reader would draw a field's non-ASCII value itself, and so lose letters."""
     fields = (annotation for annotation in _annotations(page) if redrawn or "/AP" not in annotation)
     return not all(_typed_value(field).isascii() for field in fields if _is_field(field))
 
@@ -213,6 +226,7 @@ def _layers_switched_off(pdf: Any) -> set[tuple[int, int]]:
 
 
 def _hides_field_or_layer(page: Any, layers: set[tuple[int, int]]) -> bool:
+    """Return whether a page has a hidden field with a value, or uses one of these layers."""
     fields = filter(_is_field, _annotations(page))
     if any(int(field.get("/F", 0)) & _NOT_SHOWN and _typed_value(field) for field in fields):
         return True
@@ -225,7 +239,10 @@ def _hides_field_or_layer(page: Any, layers: set[tuple[int, int]]) -> bool:
 
 
 def _has_replaced_text(file: IO[bytes]) -> bool:
-    """Editors append their changes, so the first state of the file is still at its beginning."""
+    """Return whether the file's first revision has words that its last one lacks.
+
+    Editors append their changes, so the first revision is still at the beginning.
+    """
     with mmap.mmap(file.fileno(), 0, access=mmap.ACCESS_READ) as content:
         end = content.find(b"%%EOF")
         if b"/Linearized" in content[:1024]:  # its first page has an end mark of its own

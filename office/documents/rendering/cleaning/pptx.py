@@ -13,7 +13,10 @@ _AUTOMATIC = ("datetime", "file", "author")
 
 
 def clean_pptx(archive: Archive) -> set[str]:
-    """Return the kinds of content that LibreOffice leaves out without a sign."""
+    """Freeze a PPTX's automatic fields.
+
+    Return the kinds of content that LibreOffice silently drops.
+    """
     for name, root in archive.trees(r"ppt/slide\w+/[^/]+\.xml", "|".join(_AUTOMATIC)):
         for field in [entry for entry in root.iter("{*}fld") if _needs_freezing(entry, name)]:
             field.tag = qualified_name(field, "r")

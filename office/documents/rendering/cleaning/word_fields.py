@@ -64,7 +64,9 @@ _UNKNOWN_FIELD = FROZEN["FILESIZE"]  # LibreOffice has no such field
 
 @dataclass
 class Field:
-    """`code` is the begin mark, the instruction and the separator: all before the value."""
+    """A field of a DOCX. `code` holds all before its value: begin mark, instruction and
+    separator.
+    """
 
     code: list[Element] = field(default_factory=list)
     has_value: bool = False
@@ -90,6 +92,10 @@ def freeze_docx_fields(root: Element) -> bool:
 
 
 def _freeze_complex_fields(root: Element) -> bool:
+    """Freeze the fields that are written with begin and end marks.
+
+    Return whether there were any.
+    """
     stack, changed = list[Field](), False
     for element in descendants(root, "fldChar", "instrText"):
         kind = attribute(element, "fldCharType")
@@ -108,6 +114,10 @@ def _freeze_complex_fields(root: Element) -> bool:
 
 
 def _freeze(ended: Field, end: Element) -> bool:
+    """Replace one automatic or form field by its saved value.
+
+    Return whether it was such a field.
+    """
     instruction = "".join(
         entry.text or "" for entry in ended.code if local_name(entry) == "instrText"
     )
@@ -122,6 +132,7 @@ def _freeze(ended: Field, end: Element) -> bool:
 
 
 def _shows_text(begin: Element, end: Element) -> bool:
+    """Return whether there is text between a field's begin and end marks."""
     run = begin.getparent()
     while run is not None and run is not end.getparent():
         if run.findtext("{*}t", "").strip():
@@ -143,12 +154,19 @@ def _choice(begin: Element) -> str:
 
 
 def freeze_rtf_fields(rtf: bytes) -> bytes:
-    """Rename the fields: LibreOffice shows the saved value of one that it does not know."""
+    """Rename an RTF's automatic fields.
+
+    LibreOffice shows the saved value of a field that it does not know.
+    """
     return _RTF_FIELD.sub(rb"\1SAVED", rtf)
 
 
 def freeze_doc_fields(file: IO[bytes]) -> None:
-    """Give the fields an unknown type, to the same end. No byte of the file moves."""
+    """Give a DOC's automatic fields a type that LibreOffice does not know, so that it shows their
+    saved values.
+
+    No byte of the file moves.
+    """
     from olefile import OleFileIO
 
     with OleFileIO(file) as container:

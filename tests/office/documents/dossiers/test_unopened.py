@@ -11,7 +11,7 @@ from hub.meeting.personnel.elections import PlanElection
 from hub.meeting.votes.vote_start import PrepareVote
 from office.documents.dossiers.audience import before_votes
 from office.documents.dossiers.folders import Folder, papers_where
-from office.documents.dossiers.timeline import life_of
+from office.documents.dossiers.timeline import timeline_of
 from office.documents.rules import Kind
 from office.documents.tables import documents, openings
 from office.kit.notices.mail import MAIL
@@ -80,7 +80,7 @@ def test_a_draft_waits_for_its_readers_only_until_the_result_is_declared(papers:
     folder = Folder(id="3", item=item, number=3, papers=filed, withheld="", missing=None)
 
     def seen() -> tuple[int, list[str]]:
-        open_steps = [step.name for step in life_of(hall.meeting, folder) if not step.done]
+        open_steps = [step.name for step in timeline_of(hall.meeting, folder) if not step.done]
         return len(before_votes(hall.meeting, [folder])), open_steps
 
     assert seen() == (1, ["vote"])
@@ -101,7 +101,7 @@ def test_an_election_does_not_decide_the_draft_that_confirms_it(papers: Papers) 
 
     hall.named("ct", "An").listed()
     hall.asked(replace(hall.ballot("ct"), item="3")).let_open().result(y=60)
-    assert life_of(hall.meeting, folder)[-1][:2] == ("vote", False)
+    assert timeline_of(hall.meeting, folder)[-1][:2] == ("vote", False)
     hall.asked(PrepareVote(title="Nghị quyết xác nhận kết quả bầu Chủ tịch UBND", item="3"))
     hall.let_open().pressed(PRESENT_80).closed().declared()
-    assert life_of(hall.meeting, folder)[-1][:2] == ("vote", True)
+    assert timeline_of(hall.meeting, folder)[-1][:2] == ("vote", True)

@@ -99,13 +99,13 @@ def test_a_job_finishes_what_a_failing_store_has_left(mill: Mill):
 
 @pytest.mark.slow
 def test_a_page_that_was_in_the_making_is_erased_too(mill: Mill, monkeypatch):
-    rendition, publish = mill.start(pdf_of(WORD, "hai")), pipeline_jobs.Making._publish
+    rendition, publish = mill.start(pdf_of(WORD, "hai")), pipeline_jobs.RenditionBuilder._publish
 
     def just_after_the_clerk(*args):
         erase(mill.office, mill.settings, rendition)
         publish(*args)
 
-    monkeypatch.setattr(pipeline_jobs.Making, "_publish", just_after_the_clerk)
+    monkeypatch.setattr(pipeline_jobs.RenditionBuilder, "_publish", just_after_the_clerk)
     mill.work()
     assert (mill.row(rendition).state, mill.pages(rendition)) == ("erased", [])
     assert (_stored(mill), mill.traces(WORD)) == ([], [])
