@@ -1,1 +1,1 @@
-"""The way of a draft resolution or a report to its session: who owes what, and by when."""
+"""Follows a draft resolution or a report to its session: who owes what, and by when."""

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from contextlib import suppress
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from sqlalchemy import select
 
@@ -18,6 +18,7 @@ from office.draft_board.follow import follow_session
 from office.draft_board.queries import IS_WANTED, get_draft
 from office.draft_board.rules import Kind
 from office.kit.changes import change
+from office.kit.database.records import Record, fetch_all
 from office.kit.tables.words import normalize_text
 from office.proceedings.papers import open_items
 from office.record.life.draft_items import DRAFT_ITEM
@@ -33,15 +34,24 @@ if TYPE_CHECKING:
     from collections.abc import Collection
     from datetime import date
 
-    from sqlalchemy import Connection, Row
+    from sqlalchemy import Connection
 
     from hub.meeting.state.meeting import Meeting
     from hub.web.requests import PageRequest
-    from office.draft_board.queries import Draft
+    from office.draft_board.queries import BoardDraft
     from office.kit.changes import Change
 
 MINUTES = 10
 _DRAFT_KINDS = (ItemKind.VOTE, ItemKind.DRAFT_RESOLUTION, ItemKind.SUBMISSION, ItemKind.OTHER)
+
+
+class _ImportedItem(Record, frozen=True):
+    """The bodies and the type that an imported programme names for an item, as written."""
+
+    item: str
+    appraiser: str
+    submitter: str
+    type: str
 
 
 def free_items(connection: Connection, session: int, meeting: Meeting) -> list[Item]:
@@ -55,7 +65,7 @@ def free_items(connection: Connection, session: int, meeting: Meeting) -> list[I
         connection.scalars(select(DRAFT_ITEM).where(drafts.c.session == session).where(IS_WANTED))
     )
     filed = set(connection.scalars(select(documents.c.item).filter_by(session=session)))
-    named = _imported(connection, session)
+    imported = _load_imported(connection, session)
     resolutions = [item for item in items if _is_resolution(item)]
     chosen = {
         max(
@@ -64,36 +74,38 @@ def free_items(connection: Connection, session: int, meeting: Meeting) -> list[I
         ).id
         for item in resolutions
     }
-    return [
-        item
-        for item in items
-        if item.id not in on_board
-        and (
-            item.id in chosen
-            or item.kind is ItemKind.REPORT
-            or (item.id in named and item not in resolutions and item.kind in _DRAFT_KINDS)
-        )
-    ]
+
+    def is_draft_or_report(item: Item) -> bool:
+        if item.id in chosen or item.kind is ItemKind.REPORT:
+            return True
+        return item.id in imported and item not in resolutions and item.kind in _DRAFT_KINDS
+
+    return [item for item in items if item.id not in on_board and is_draft_or_report(item)]
 
 
 def offered_items(connection: Connection, session: int, meeting: Meeting) -> list[Item]:
-    """A report is offered only if the imported file names a committee for it."""
-    named = _imported(connection, session)
+    """Return the items to offer for the board.
+
+    A report is offered only if the imported programme has an entry for it, and the item of a
+    withdrawn draft is not offered again.
+    """
+    imported = _load_imported(connection, session)
     withdrawn = set(connection.scalars(select(DRAFT_ITEM).where(drafts.c.session == session)))
     return [
         item
         for item in free_items(connection, session, meeting)
-        if item.id not in withdrawn and (_is_resolution(item) or item.id in named)
+        if item.id not in withdrawn and (_is_resolution(item) or item.id in imported)
     ]
 
 
 def _is_resolution(item: Item) -> bool:
+    """Return whether an item is about exactly one draft resolution."""
     is_named = item.kind is ItemKind.DRAFT_RESOLUTION or says(RESOLUTION, item.title)
     return is_named and item.kind in _DRAFT_KINDS and has_one_draft(item)
 
 
-def _imported(connection: Connection, session: int) -> dict[str, Row[Any]]:
-    rows = connection.execute(select(appraisers).filter_by(session=session))
+def _load_imported(connection: Connection, session: int) -> dict[str, _ImportedItem]:
+    rows = fetch_all(connection, _ImportedItem, select(appraisers).filter_by(session=session))
     return {row.item: row for row in rows}
 
 
@@ -101,19 +113,19 @@ def take_items(
     tx: Change, session: int, meeting: Meeting, ids: Collection[str], today: date
 ) -> None:
     """Put items on the board, with the bodies that the imported file names for them."""
-    imported, bodies = _imported(tx.connection, session), Bodies(tx.connection, today)
+    imported, bodies = _load_imported(tx.connection, session), Bodies(tx.connection, today)
 
     def body_in(written: str) -> str:
-        """Of several bodies the first one leads."""
+        """Return the first known body that a text names, which leads, or else the text itself."""
         return next((match.meaning for match in bodies.named_in(written)), written)
 
     for item in offered_items(tx.connection, session, meeting):
         if item.id not in ids:
             continue
-        said, kind, title = imported.get(item.id), Kind.REPORT, item.title
+        entry, kind, title = imported.get(item.id), Kind.REPORT, item.title
         if _is_resolution(item):
             title = title_in(item.title)
-            type = normalize_text(said.type) if said else ""
+            type = normalize_text(entry.type) if entry else ""
             is_normative = type.startswith(("quy pham", "qppl")) if type else seems_normative(title)
             kind = Kind.NORMATIVE if is_normative else Kind.RESOLUTION
         presenter = "" if item.kind is ItemKind.VOTE else item.presenter  # that is the secretary
@@ -124,19 +136,19 @@ def take_items(
             approved=True,
             kind=kind,
             title=title,
-            submitter=body_in((said and said.submitter) or presenter),
-            committee=body_in(said.appraiser if said else ""),
+            submitter=body_in((entry.submitter if entry else "") or presenter),
+            committee=body_in(entry.appraiser if entry else ""),
         )
 
 
-def _matter(draft: Draft, free: list[Item]) -> Matter:
+def _matter(draft: BoardDraft, free: list[Item]) -> Matter:
     """Describe a draft's item. One of the `free` items serves if it names the draft."""
-    is_report, own = draft.row.kind == Kind.REPORT, Item(id="", title=draft.name)
+    is_report, as_item = draft.row.kind == Kind.REPORT, Item(id="", title=draft.name)
 
     def names_draft(item: Item) -> bool:
         if is_report:
             return plain(item.title) == plain(draft.name)
-        return _is_resolution(item) and same_draft(own, item)
+        return _is_resolution(item) and same_draft(as_item, item)
 
     return Matter(
         draft.subject,
@@ -168,13 +180,12 @@ def put_on_agenda(request: PageRequest, id: int, session: int) -> None:
         if row.state == DraftState.OPEN and (row.session == session or not row.item):
             operations.move(tx, draft, session, item.id, "")
             if row.former_session == session and row.former_item not in listed:
-                move_documents(
-                    tx, session, row.former_item, item.id
-                )  # copies would be listed twice
+                # They are moved, because copies would be listed twice.
+                move_documents(tx, session, row.former_item, item.id)
         follow_session(tx, session, request.site.sessions.schedule().outlines[session])
 
 
-def take_off_agenda(request: PageRequest, draft: Draft, reason: str) -> None:
+def take_off_agenda(request: PageRequest, draft: BoardDraft, reason: str) -> None:
     """Remove the item that a draft had in its session."""
     with suppress(UserError):  # the session has opened, or this user has no role in it
-        Agenda.of(request, draft.row.session).remove(draft.subject, reason)
+        Agenda.of(request, draft.row.session_of_item).remove(draft.subject, reason)

@@ -1,20 +1,24 @@
-"""Hands a draft's file to its committee, and the report to its body, each on their own task."""
+"""Gives a draft's papers to its committee, and the appraisal to the drafting body, on
+their tasks.
+"""
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from sqlalchemy import select
 
 from db.engine import chunked
 from office.documents.access import IN_FILE, Reader, in_the_open, select_versions
 from office.documents.rules import Kind, State, item_behind_closed_doors
-from office.documents.tables import documents, versions
+from office.documents.tables import VersionDetails, documents, versions
 from office.draft_board.queries import IS_OPEN, IS_WANTED, load_drafts
 from office.draft_board.rules import Duty
+from office.kit.database.records import fetch_all
 from office.kit.files.content import send_file
 from office.kit.formats import parse_id
 from office.kit.shortcuts import or_404
+from office.kit.subjects import PartKey
 from office.record.life.draft_items import DRAFT_ITEM, KEY
 from office.record.life.tables import drafts
 from office.tasks import store
@@ -39,7 +43,7 @@ HANDED_TO = {Duty.FILE.value: IS_FOR_DRAFTER, Duty.APPRAISAL.value: IN_FILE & do
 
 
 def announce(tx: Change) -> None:
-    """Tell the drafting bodies of the reports that `tx` has issued."""
+    """Notify the drafting bodies of the appraisal reports that `tx` has issued."""
     places = set()
     for ids in chunked(list(tx.touched.get(versions.name, {}))):
         new = IS_FOR_DRAFTER & versions.c.id.in_(ids) & (versions.c.issued_at == tx.now)
@@ -53,31 +57,37 @@ def announce(tx: Change) -> None:
                 notify_lead(tx.connection, task, "draft_board.notice_appraised", tx.now)
 
 
-def load_section(request: PageRequest, subject: str) -> list[tuple[str, Any]] | None:
+def load_section(request: PageRequest, subject: str) -> list[tuple[str, VersionDetails]] | None:
+    """Return the documents to show on the page of a draft's task, or None for any other task."""
     if not subject.startswith(PREFIX + KEY):
         return None
     return list(_load_documents(request).values()) or None
 
 
 def send_document(request: PageRequest) -> Response:
+    """Send the PDF of a document that the user's task gives them."""
     _, version = or_404(_load_documents(request).get(parse_id(request.path["document"])))
+    assert version.pdf is not None  # only versions with a ready rendition are handed out
     return send_file(request, version.pdf, version.title)
 
 
-def _load_documents(request: PageRequest) -> dict[int, tuple[str, Any]]:
+def _load_documents(request: PageRequest) -> dict[int, tuple[str, VersionDetails]]:
     """Return the path and newest version of each document that the visitor's task gives them."""
     meetings = request.site.sessions.meetings().items()
-    closed = {number: item for number, one in meetings if (item := item_behind_closed_doors(one))}
+    closed = {
+        number: item for number, meeting in meetings if (item := item_behind_closed_doors(meeting))
+    }
     outsider = Reader(person="", roles=frozenset(), closed_items=closed)
     with request.site.office.connect() as connection:
-        who = get_reports(request, connection).who
-        id, _, duty = who.hold.task["subject"].removeprefix(PREFIX + KEY).partition(":")
-        leads = who.hold.leads and not (who.hold.lost or who.on_paper)
-        if not (leads and duty in HANDED_TO) or who.hold.task["status"] == Status.WITHDRAWN:
+        visitor = get_reports(request, connection).who
+        role, task = visitor.role, visitor.role.task
+        id, duty = PartKey.parse(task.subject.removeprefix(PREFIX + KEY))
+        leads = role.leads and not (role.lost or visitor.on_paper)
+        if not (leads and duty in HANDED_TO) or task.status == Status.WITHDRAWN:
             return {}
-        own = (
+        of_draft = (
             select(drafts.c.id)
-            .filter_by(id=parse_id(id))
+            .filter_by(id=id)
             .where(
                 IS_WANTED,
                 drafts.c.session == documents.c.session,
@@ -86,9 +96,9 @@ def _load_documents(request: PageRequest) -> dict[int, tuple[str, Any]]:
             )
         )
         if duty == Duty.APPRAISAL:  # a task that is done stays so when the committee changes
-            own = own.where(IS_OPEN, drafts.c.committee == who.hold.body.body)
-        query = select_versions(HANDED_TO[duty] & in_the_open(outsider) & own.exists())
+            of_draft = of_draft.where(IS_OPEN, drafts.c.committee == role.body.body)
+        query = select_versions(HANDED_TO[duty] & in_the_open(outsider) & of_draft.exists())
         return {
-            row.document: (f"{who.home}/appraisals/{row.document}", row)
-            for row in connection.execute(query.order_by(versions.c.id))
+            version.document: (f"{visitor.home}/appraisals/{version.document}", version)
+            for version in fetch_all(connection, VersionDetails, query.order_by(versions.c.id))
         }

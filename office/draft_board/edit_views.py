@@ -24,6 +24,7 @@ from office.draft_board.rules import Kind
 from office.kit.fingerprints import fingerprint_of
 from office.kit.formats import parse_id
 from office.kit.forms.views import render_form, save_form
+from office.kit.subjects import PartKey
 from office.kit.text import gist
 from office.paperwork.drafts import say
 from office.record.life.rules import DRAFTS, DraftState, Stage, entered_key
@@ -36,7 +37,7 @@ if TYPE_CHECKING:
     from starlette.responses import Response
 
     from hub.web.requests import PageRequest
-    from office.draft_board.queries import Draft
+    from office.draft_board.queries import BoardDraft
     from office.kit.changes import Change
 
 MAX_SESSIONS = 3
@@ -49,7 +50,8 @@ FORMS: dict[str, type[DatedForm]] = {
 }
 
 
-def possible_actions(draft: Draft) -> list[str]:
+def possible_actions(draft: BoardDraft) -> list[str]:
+    """Return the names of the actions that a draft's state allows."""
     row = draft.row
     if row.state in (DraftState.REFUSED, DraftState.WITHDRAWN):
         return ["restore"] if draft.title else []
@@ -67,14 +69,14 @@ def possible_actions(draft: Draft) -> list[str]:
 def edit(request: PageRequest) -> Response:
     """Register a draft, or correct one."""
     id, refusal = parse_id(request.path.get("id", "")), None
-    places = _places(request, id)
-    moved: list[Draft] = []  # as it was in the session that it leaves
+    places = _place_choices(request, id)
+    moved: list[BoardDraft] = []  # as it was in the session that it leaves
 
     def build_form(connection: Connection) -> DraftForm:
         draft = _get_draft(connection, id, "edit") if "id" in request.path else None
-        stored = _stored(draft) if draft else None
+        stored = _form_values(draft) if draft else None
         if not (draft or request.form):
-            stored = _proposed(connection, request)
+            stored = _initial_values(connection, request)
         form = DraftForm(request.user.language, request.form or None, stored)
         form.today, form.place.choices = request.today, places
         committees = list_committees(connection, request.today)
@@ -87,24 +89,24 @@ def edit(request: PageRequest) -> Response:
     def save(tx: Change, form: DraftForm) -> int:
         typed = dict(form.data)
         typed["submitter"] = Bodies(tx.connection, request.today).name_of(typed["submitter"])
-        number, _, item = typed.pop("place").partition(":")
+        number, item = PartKey.parse(typed.pop("place"))
         if id:
             operations.correct(tx, get_draft(tx.connection, id), typed)
         draft = get_draft(tx.connection, id or operations.register(tx, typed))
-        session = parse_id(number) or None
+        session = number or None
         if (session, item) != (draft.row.session, draft.row.item):
             operations.move(tx, draft, session, item, say("draft_board.why_moved"))
         if draft.row.item and session != draft.row.session:
             moved.append(draft)
         if outline := request.site.sessions.outlines().get(session or 0):
             follow_session(tx, session or 0, outline)
-        return int(draft.row.id)
+        return draft.row.id
 
     try:
         if saved := save_form(request, build_form, save):
             for left in moved:
                 agenda.take_off_agenda(request, left, say("draft_board.why_moved"))
-            _place(request, saved)
+            _try_put_on_agenda(request, saved)
             return request.redirect(f"{DRAFTS}/{saved}")
     except UserError as error:
         refusal = error
@@ -115,14 +117,16 @@ def edit(request: PageRequest) -> Response:
     return render_form(request, form, "draft_board/form.html", **values)
 
 
-def _stored(draft: Draft) -> dict[str, Any]:
+def _form_values(draft: BoardDraft) -> dict[str, Any]:
     row = draft.row
     place = f"{row.session}:{row.item}" if row.session else ""
-    return row._asdict() | {"title": draft.title, "place": place}
+    return row.as_dict() | {"title": draft.title, "place": place}
 
 
-def _proposed(connection: Connection, request: PageRequest) -> dict[str, Any]:
-    """Start from the session or the library's proposal that the link names."""
+def _initial_values(connection: Connection, request: PageRequest) -> dict[str, Any]:
+    """Return a new draft's form values, from the session or library proposal that the
+    query names.
+    """
     session = parse_id(request.query.get("session", ""))
     values = {"place": f"{session}:" if session else "", "registered_on": request.today}
     proposal = parse_id(request.query.get("proposal", ""))
@@ -135,14 +139,18 @@ def _proposed(connection: Connection, request: PageRequest) -> dict[str, Any]:
     return values
 
 
-def _places(request: PageRequest, id: int) -> dict[str, str]:
-    """Offer each coming session, and those of its items that a draft could be."""
+def _place_choices(request: PageRequest, id: int) -> dict[str, str]:
+    """Return the form's choices: each coming session, and each of its items that a
+    draft could be.
+    """
     sessions, language, places = request.site.sessions, request.user.language, {}
     with request.site.office.connect() as connection:
         row = get_draft(connection, id).row if id else None
         numbers = coming_sessions(sessions.schedule())[:MAX_SESSIONS]
-        own = [row.session] if row and row.session in sessions.outlines() else []
-        for number in dict.fromkeys([*numbers, *own]):
+        its_session = (
+            [row.session] if row and row.session and row.session in sessions.outlines() else []
+        )
+        for number in dict.fromkeys([*numbers, *its_session]):
             meeting = sessions.meeting(number, OPEN_SECONDS)
             name = meeting.session.name
             titles = {
@@ -156,7 +164,7 @@ def _places(request: PageRequest, id: int) -> dict[str, str]:
     return places
 
 
-def _place(request: PageRequest, id: int, session: int | None = None) -> None:
+def _try_put_on_agenda(request: PageRequest, id: int, session: int | None = None) -> None:
     """Give a saved draft its item. If that fails, its page names this as the next step."""
     with request.site.office.connect() as connection:
         row = get_draft(connection, id).row
@@ -165,20 +173,22 @@ def _place(request: PageRequest, id: int, session: int | None = None) -> None:
             agenda.put_on_agenda(request, id, session)
 
 
-def _get_draft(connection: Connection, id: int, action: str) -> Draft:
+def _get_draft(connection: Connection, id: int, action: str) -> BoardDraft:
+    """Return a draft, or raise UserError if its state no longer allows the action."""
     draft = get_draft(connection, id)
     if action not in possible_actions(draft):
         raise UserError("draft_board.moved_on")
     return draft
 
 
-def _seen(draft: Draft) -> str:
+def _state_fingerprint(draft: BoardDraft) -> str:
     return fingerprint_of((draft.row.state, draft.row.session, draft.row.item))
 
 
 def act(request: PageRequest) -> Response:
+    """Show or submit the form of the action that the address ends with."""
     action, id = request.user.path.rpartition("/")[2], parse_id(request.path["id"])
-    changed: list[Draft] = []  # as it was before; stays empty if the form is a repeat
+    changed: list[BoardDraft] = []  # as it was before; stays empty if the form is a repeat
     refusal = None
 
     def build_form(connection: Connection) -> DatedForm:
@@ -189,7 +199,7 @@ def act(request: PageRequest) -> Response:
 
     def save(tx: Change, form: DatedForm) -> int:
         draft = _get_draft(tx.connection, id, action)
-        if request.form.get("seen") != _seen(draft):
+        if request.form.get("seen") != _state_fingerprint(draft):
             raise UserError("draft_board.moved_on")
         _perform(tx, draft, action, form.data)
         changed.append(draft)
@@ -206,11 +216,16 @@ def act(request: PageRequest) -> Response:
         form, draft = build_form(connection), get_draft(connection, id)
     if not request.form and action not in possible_actions(draft):
         return request.redirect(draft.path)
-    values = {"draft": draft, "action": action, "refusal": refusal, "seen": _seen(draft)}
+    values = {
+        "draft": draft,
+        "action": action,
+        "refusal": refusal,
+        "seen": _state_fingerprint(draft),
+    }
     return render_form(request, form, "draft_board/form.html", **values)
 
 
-def _perform(tx: Change, draft: Draft, action: str, typed: dict[str, Any]) -> None:
+def _perform(tx: Change, draft: BoardDraft, action: str, typed: dict[str, Any]) -> None:
     if action == "decide":
         approved = typed["decision"] == "approved"
         operations.decide(tx, draft, approved=approved, day=typed["day"], paper=typed["paper"])
@@ -224,7 +239,8 @@ def _perform(tx: Change, draft: Draft, action: str, typed: dict[str, Any]) -> No
         tx.delete(drafts, draft.row.id)
 
 
-def _update_agendas(request: PageRequest, before: Draft, action: str) -> None:
+def _update_agendas(request: PageRequest, before: BoardDraft, action: str) -> None:
+    """Take a draft off its agenda, or put it on one, as the action just performed requires."""
     row, schedule = before.row, request.site.sessions.schedule()
     refused = request.form.get("decision") == "refused"
     if row.item and (refused or action in ("postpone", "withdraw")):
@@ -233,6 +249,6 @@ def _update_agendas(request: PageRequest, before: Draft, action: str) -> None:
     coming = coming_sessions(schedule)
     if action == "postpone":
         later = coming[coming.index(row.session) + 1 :] if row.session in coming else coming
-        _place(request, row.id, next(iter(later), None))
+        _try_put_on_agenda(request, row.id, next(iter(later), None))
     elif action == "decide":
-        _place(request, row.id)
+        _try_put_on_agenda(request, row.id)

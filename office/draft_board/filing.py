@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import io
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from msgspec import Struct
 from sqlalchemy import select
@@ -15,9 +15,10 @@ from office.documents.intake.operations import Delivery, take
 from office.documents.operations import Facts, add_document, add_version, address
 from office.documents.pipeline.queue import start_rendition
 from office.documents.rules import Kind as FileKind
-from office.documents.tables import documents, recipients, renditions, versions
-from office.draft_board.queries import IS_FILED
+from office.documents.tables import VersionDetails, documents, recipients, renditions, versions
+from office.draft_board.queries import IS_FILED, StoredDraft
 from office.draft_board.rules import LIMITS, Duty, file_kinds, main_kind
+from office.kit.database.records import fetch_all
 from office.kit.files.content import read_stored_file
 from office.kit.files.evidence import Evidence
 from office.kit.jobs import Job, JobKind, enqueue
@@ -25,14 +26,12 @@ from office.paperwork.drafts import say
 from office.record.life.tables import drafts
 from office.tasks.requests import PREFIX
 from office.tasks.rules import ReportState
-from office.tasks.tables import reports, tasks
+from office.tasks.tables import TaskReport, reports, tasks
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
 
-    from sqlalchemy import Row
-
-    from office.draft_board.queries import Draft
+    from office.draft_board.queries import BoardDraft
     from office.kit.changes import Change
 
 ARCHIVES = ("zip", "rar", "7z")
@@ -46,7 +45,11 @@ class UnpackArgs(Struct, frozen=True):
     attachment: int
 
 
-def file_accepted(tx: Change, draft: Draft) -> bool:
+class _ReportWithSubject(TaskReport, frozen=True):
+    subject: str  # of its task
+
+
+def file_accepted(tx: Change, draft: BoardDraft) -> bool:
     """File each accepted report's files once. Return whether there was a new report."""
     row, duties = draft.row, {PREFIX + draft.key(duty): duty for duty in LIMITS}
     query = (
@@ -56,7 +59,7 @@ def file_accepted(tx: Change, draft: Draft) -> bool:
         .where(reports.c.id.not_in(row.seen_reports))
         .order_by(reports.c.id)
     )
-    new = tx.connection.execute(query).all()
+    new = fetch_all(tx.connection, _ReportWithSubject, query)
     if not new:
         return False
     filed = []
@@ -73,17 +76,22 @@ def file_accepted(tx: Change, draft: Draft) -> bool:
     return True
 
 
-def _file_report(tx: Change, draft: Draft, duty: Duty, report: Row[Any]) -> Iterator[int]:
-    """Yield the new versions. They are drafts, which the office issues as it does any other."""
+def _file_report(tx: Change, draft: BoardDraft, duty: Duty, report: TaskReport) -> Iterator[int]:
+    """File a report's attachments in the draft's dossier, and yield the new versions.
+
+    They are drafts, which the office issues like any other. Archives are left to a job.
+    """
     row, main = draft.row, main_kind(draft.row.kind, duty)
-    own = (documents.c.session == row.session) & (documents.c.item == row.item) & IS_FILED
-    known = tx.connection.execute(select_versions(own).order_by(versions.c.id)).all()
+    in_dossier = (documents.c.session == row.session) & (documents.c.item == row.item) & IS_FILED
+    known = fetch_all(
+        tx.connection, VersionDetails, select_versions(in_dossier).order_by(versions.c.id)
+    )
     newest = list({version.document: version for version in known}.values())
     # Another body's appraisal stands beside this one; a draft's later text replaces the earlier.
     replaceable = [entry for entry in newest if duty is Duty.FILE or entry.body == report.body]
     files = [file for file in Evidence(reports).of(tx.connection, [report.id]) if not file.erased]
     for file in (file for file in files if file.type in ARCHIVES):
-        args = UnpackArgs(row.session, row.item, report.judged_by, report.id, file.id)
+        args = UnpackArgs(row.session_of_item, row.item, report.judged_by, report.id, file.id)
         enqueue(tx.connection, UNPACK, args)
     files = [file for file in files if file.type not in ARCHIVES]
     headings = [read_heading([], file.name) for file in files]
@@ -104,7 +112,7 @@ def _file_report(tx: Change, draft: Draft, duty: Duty, report: Row[Any]) -> Iter
             yield add_version(tx, replaced.document, rendition, say("draft_board.sent_again"))
             continue
         facts = Facts(
-            session=row.session,
+            session=row.session_of_item,
             item=row.item,
             kind=kind,
             title=say(f"draft_board.main_{duty}", name=draft.name)
@@ -116,18 +124,20 @@ def _file_report(tx: Change, draft: Draft, duty: Duty, report: Row[Any]) -> Iter
         yield add_document(tx, facts, rendition)[1]
 
 
-def copy_dossier(tx: Change, row: Row[Any]) -> None:
-    """Copy the newest version of each document. The former session keeps its own record."""
+def copy_dossier(tx: Change, row: StoredDraft) -> None:
+    """Copy the newest version of each document from the former session, which keeps its own."""
     former = (documents.c.session == row.former_session) & (documents.c.item == row.former_item)
     query = select_versions(former & IS_FILED).order_by(documents.c.id, versions.c.number)
-    newest = {version.document: version for version in tx.connection.execute(query)}
+    newest = {
+        version.document: version for version in fetch_all(tx.connection, VersionDetails, query)
+    }
     here = (documents.c.session == row.session) & (documents.c.item == row.item) & IS_FILED
     sources = set(
         tx.connection.scalars(select_versions(here).with_only_columns(renditions.c.source))
     )
     for old in (version for version in newest.values() if version.source not in sources):
         facts = Facts(
-            session=row.session,
+            session=row.session_of_item,
             item=row.item,
             kind=FileKind(old.kind),
             title=old.title,
@@ -143,7 +153,7 @@ def copy_dossier(tx: Change, row: Row[Any]) -> None:
 
 
 def _unpack(job: Job[UnpackArgs]) -> None:
-    """An archive goes the way of a clerk's upload, which reads each of its files."""
+    """Take in an attached archive like a clerk's upload, so that each of its files is read."""
     with job.office.connect() as connection:
         files = Evidence(reports).of(connection, [job.args.report])
     delivery = Delivery(session=job.args.session, item=job.args.item, owner=job.args.owner)

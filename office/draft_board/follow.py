@@ -35,11 +35,12 @@ if TYPE_CHECKING:
 
     from hub.meeting.sitting.outline import Outline
     from office.deadlines.rules import Due
-    from office.draft_board.queries import Draft
+    from office.draft_board.queries import BoardDraft
     from office.kit.changes import Change
 
 
 def follow_session(tx: Change, session: int, outline: Outline) -> None:
+    """Bring the tasks and dossiers of a session's open drafts up to date."""
     dues = load_dues(tx.connection, outline)
     for draft in load_drafts(tx.connection, IS_OPEN & (drafts.c.session == session)):
         if outline.deleted:
@@ -51,8 +52,11 @@ def follow_session(tx: Change, session: int, outline: Outline) -> None:
             _end(tx, draft)
 
 
-def _end(tx: Change, draft: Draft) -> None:
-    """One that never reached the agenda waits for the next session."""
+def _end(tx: Change, draft: BoardDraft) -> None:
+    """End a draft whose session has closed.
+
+    One that never reached the agenda waits for the next.
+    """
     reason = say("draft_board.why_closed")
     if draft.row.item:
         withdraw_requests(tx, [draft.key(duty) for duty in Duty], reason)
@@ -61,7 +65,8 @@ def _end(tx: Change, draft: Draft) -> None:
         operations.move(tx, draft, None, "", reason)
 
 
-def _follow_draft(tx: Change, draft: Draft, dues: dict[Duty, Due]) -> None:
+def _follow_draft(tx: Change, draft: BoardDraft, dues: dict[Duty, Due]) -> None:
+    """File a draft's new documents, and bring its tasks up to date."""
     if draft.row.former_item:
         copy_dossier(tx, draft.row)
         draft = get_draft(tx.connection, draft.row.id)
@@ -79,8 +84,12 @@ def _follow_draft(tx: Change, draft: Draft, dues: dict[Duty, Due]) -> None:
         tx.update(drafts, row.id, to_ask=False)
 
 
-def _follow_deadline(tx: Change, draft: Draft, duty: Duty, due: Due) -> None:
-    """No task is due before the day it was given. Its lead may have changed on its own page."""
+def _follow_deadline(tx: Change, draft: BoardDraft, duty: Duty, due: Due) -> None:
+    """Give a duty's task, or update its deadline.
+
+    No task is due before the day on which it was given. An open task keeps its lead, which may have
+    been changed on its own page.
+    """
     row, owed = draft.row, draft.owed[duty]
     if owed.request and owed.is_open:
         task = owed.request.task
@@ -93,8 +102,11 @@ def _follow_deadline(tx: Change, draft: Draft, duty: Duty, due: Due) -> None:
     operations.ask(tx, draft, duty, lead, max(due.day, given_on))
 
 
-def _follow_dossier(tx: Change, draft: Draft, duty: Duty) -> None:
-    """A document that reached the dossier another way completes its task, while it is there."""
+def _follow_dossier(tx: Change, draft: BoardDraft, duty: Duty) -> None:
+    """Complete a task whose document reached the dossier another way.
+
+    Reopen it if that document is gone again.
+    """
     request, version = draft.owed[duty]
     if request is None:
         return
@@ -118,6 +130,7 @@ def _follow_dossier(tx: Change, draft: Draft, duty: Duty) -> None:
 
 
 def follow_soon(connection: Connection) -> None:
+    """Queue the job that follows all open drafts, unless it waits already or there is none."""
     waiting = select(jobs.c.id).filter_by(kind=FOLLOW.name, state=State.WAITING)
     has_drafts = connection.scalar(select(drafts.c.id).where(IS_OPEN).limit(1))
     if has_drafts and not connection.scalar(waiting.limit(1)):
@@ -125,6 +138,7 @@ def follow_soon(connection: Connection) -> None:
 
 
 def _follow(job: Job) -> None:
+    """Follow every session that has open drafts."""
     query = select(drafts.c.session).where(IS_OPEN, drafts.c.session.is_not(None)).distinct()
     with job.office.connect() as connection:
         sessions = connection.scalars(query).all()

@@ -1,4 +1,4 @@
-"""What is typed of a draft, and of a decision about it."""
+"""The forms for a draft, and for a decision about it."""
 
 from __future__ import annotations
 

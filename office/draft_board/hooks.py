@@ -22,8 +22,10 @@ from office.kit.files.evidence import Evidence
 from office.kit.files.tables import attachments
 from office.kit.hooks import ChecklistItem, Phase
 from office.kit.redaction import redact_rows
+from office.kit.rights.tables import Unit
 from office.kit.roles import ORGANIZERS_AND_CHAIR
 from office.kit.unit_merge import reassign_rows
+from office.outgoing.tables import OutgoingPaper
 from office.paperwork.drafts import say
 from office.record.life.draft_items import DRAFT_ITEM, KEY
 from office.record.life.operations import hand_over
@@ -49,20 +51,25 @@ if TYPE_CHECKING:
 
 
 def changed(tx: Change) -> None:
+    """Announce new appraisals, and queue the follow-up job if a document or a report
+    has changed.
+    """
     appraisal.announce(tx)
     if tx.touched.keys() & {documents.name, versions.name} or any(accepted_reports(tx, KEY)):
         follow_soon(tx.connection)
 
 
-def issued(tx: Change, paper: Row[Any]) -> None:
+def issued(tx: Change, row: Row[Any]) -> None:
+    """Record the assignments of an issued notice, or link an issued resolution to its proposal."""
+    paper = OutgoingPaper.from_row(row)
     if paper.subject.startswith(f"{notice.PAPER}:"):
         notice.note_issue(tx, paper)
     elif paper.subject.startswith("resolution:"):
-        _join_proposal(tx, paper)
+        _replace_proposal(tx, paper)
 
 
-def _join_proposal(tx: Change, paper: Row[Any]) -> None:
-    """The library then has the resolution in place of its proposal."""
+def _replace_proposal(tx: Change, paper: OutgoingPaper) -> None:
+    """Put an issued resolution in the place of its draft's proposal in the library."""
     same_item = (drafts.c.session == resolutions.c.session) & (resolutions.c.item == DRAFT_ITEM)
     query = (
         select(resolutions.c.id, drafts.c.proposal)
@@ -77,7 +84,13 @@ def _join_proposal(tx: Change, paper: Row[Any]) -> None:
         hand_over(tx, life_of(tx.connection, Effects(tx.connection, [key]), key), str(resolution))
 
 
-def merged(tx: Change, old: Row[Any], heir: Row[Any]) -> dict[str, int]:
+def annulled(tx: Change, row: Row[Any]) -> None:
+    notice.note_annulment(tx, OutgoingPaper.from_row(row))
+
+
+def merged(tx: Change, old_row: Row[Any], heir_row: Row[Any]) -> dict[str, int]:
+    """Hand a merged unit's open drafts to its heir, and return their count."""
+    old, heir = Unit.from_row(old_row), Unit.from_row(heir_row)
     count = sum(
         reassign_rows(tx, drafts, {name: heir.name}, IS_OPEN, drafts.c[name] == old.name)
         for name in ("submitter", "committee")
@@ -86,7 +99,11 @@ def merged(tx: Change, old: Row[Any], heir: Row[Any]) -> dict[str, int]:
 
 
 def made_secret(tx: Change, session: int, items: Collection[str]) -> None:
-    """Its papers then go by hand, so it leaves the board with its words and its tasks' files."""
+    """Withdraw the drafts of items that became secret, and remove their texts and their tasks'
+    files.
+
+    Their papers go by hand from then on.
+    """
     here = (drafts.c.session == session) & DRAFT_ITEM.in_(items)
     formerly = (drafts.c.former_session == session) & drafts.c.former_item.in_(items)
     for draft in load_drafts(tx.connection, here | formerly):
@@ -118,17 +135,22 @@ def agenda_start(request: PageRequest, bodies: Sequence[str]) -> list[Matter]:
 
 
 def checklist(request: PageRequest, context: SessionContext) -> Iterator[ChecklistItem]:
+    """Yield the line of a council session's checklist that counts its ready drafts."""
     if context.meeting.host or not context.roles & ORGANIZERS_AND_CHAIR:
         return
     t, begun = partial(text, request.user.language), has_begun(context.meeting)
     schedule = request.site.sessions.schedule()
     with request.site.office.connect() as connection:
-        own = load_drafts(connection, IS_WANTED & (drafts.c.session == context.number))
+        on_board = load_drafts(connection, IS_WANTED & (drafts.c.session == context.number))
         waiting = [] if begun else load_waiting(connection, schedule, context.number)
-        revised = len(load_revisions(request.site, connection, own))
+        revised = len(load_revisions(request.site, connection, on_board))
     agenda = {item.id for item in agenda_items(context.meeting)}
-    steps = Counter(draft.step(agenda) for draft in own)
-    parts = [t("draft_board.ready_count", count=steps[Step.READY], whole=len(own))] if own else []
+    steps = Counter(draft.step(agenda) for draft in on_board)
+    parts = (
+        [t("draft_board.ready_count", count=steps[Step.READY], whole=len(on_board))]
+        if on_board
+        else []
+    )
     parts += [t("draft_board.revised_count", count=revised)] if revised else []
     parts += [t("draft_board.waiting_count", count=len(waiting))] if waiting else []
     # On the day itself the hall comes first.
@@ -139,7 +161,7 @@ def checklist(request: PageRequest, context: SessionContext) -> Iterator[Checkli
         detail=", ".join(parts) or t("draft_board.none"),
         act=t("draft_board.open"),
         path=notice.BOARD.format(session=context.number),
-        done=bool(own) and steps[Step.READY] == len(own),
+        done=bool(on_board) and steps[Step.READY] == len(on_board),
         optional=is_late or not steps.keys() & OFFICE_STEPS,
-        progress=(steps[Step.READY], len(own)),
+        progress=(steps[Step.READY], len(on_board)),
     )

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from sqlalchemy import select
 
@@ -13,10 +13,11 @@ from office.draft_board.rules import Step
 from office.kit.formats import parse_id
 from office.kit.roles import ORGANIZERS
 from office.kit.slice import SESSION
+from office.kit.subjects import Subject
 from office.official.prose import CELLS
 from office.outgoing.operations import State
 from office.outgoing.series import NOTICE
-from office.outgoing.tables import outgoing
+from office.outgoing.tables import OutgoingPaper, outgoing
 from office.paperwork.drafts import Draft as Paper
 from office.paperwork.drafts import say
 from office.paperwork.paper import load_paper
@@ -30,10 +31,10 @@ from office.record.life.tables import drafts
 if TYPE_CHECKING:
     from collections.abc import Iterable
 
-    from sqlalchemy import Connection, Row
+    from sqlalchemy import Connection
 
     from hub.web.requests import PageRequest
-    from office.draft_board.queries import Draft
+    from office.draft_board.queries import BoardDraft
     from office.kit.changes import Change
 
 BOARD = f"{SESSION}/drafts"
@@ -49,7 +50,8 @@ def list_notices(connection: Connection, session: int) -> list[str]:
     return [f"{start}{serial}" for serial in (*serials, max(serials, default=0) + 1)]
 
 
-def awaiting_notice(connection: Connection, session: int) -> list[Draft]:
+def awaiting_notice(connection: Connection, session: int) -> list[BoardDraft]:
+    """Return a session's drafts that have an item and a committee, but no assignment yet."""
     found = load_drafts(connection, IS_OPEN & (drafts.c.session == session))
     return [
         draft
@@ -61,8 +63,14 @@ def awaiting_notice(connection: Connection, session: int) -> list[Draft]:
     ]
 
 
+def _session_in(key: str) -> int:
+    """Return the session in a notice's key, such as `12-3` for the third notice of session 12."""
+    return parse_id(key.partition("-")[0])
+
+
 def load_notice(request: PageRequest, key: str) -> Paper | None:
-    session, subject = parse_id(key.partition("-")[0]), f"{PAPER}:{key}"
+    """Return the text and facts of an existing notice or of the next one, and else None."""
+    session, subject = _session_in(key), f"{PAPER}:{key}"
     outline = request.site.sessions.outlines().get(session)
     with request.site.office.connect() as connection:
         edition = last_editions(connection, [subject]).get(subject)
@@ -101,11 +109,11 @@ def load_notice(request: PageRequest, key: str) -> Paper | None:
 
 
 def _dropped_lines(
-    connection: Connection, subject: str, session: int, listed: list[Draft]
+    connection: Connection, subject: str, session: int, listed: list[BoardDraft]
 ) -> list[str]:
     """Return a sentence for each draft that an issued notice named and no longer assigns."""
     subjects = with_corrections(connection, [subject])
-    signed = "".join(stored_text(connection, each).submitted_facts for each in subjects)
+    signed = "".join(stored_text(connection, edition).submitted_facts for edition in subjects)
     kept, lines = {draft.name for draft in listed}, {}
     for draft in load_drafts(
         connection, (drafts.c.session == session) | (drafts.c.former_item != "")
@@ -118,12 +126,15 @@ def _dropped_lines(
 
 
 def any_outdated(request: PageRequest, editions: Iterable[Edition]) -> bool:
-    """Whether the opening or the drafts have changed since one of these notices was submitted."""
+    """Return whether the opening or the drafts have changed since one of these notices was
+    submitted.
+    """
     papers = (load_paper(request, edition.current.subject) for edition in editions)
     return any(paper and paper.locked and paper.outdated for paper in papers)
 
 
-def _line(draft: Draft) -> str:
+def _line(draft: BoardDraft) -> str:
+    """Return a draft's row in the notice's table: its name, drafting body and committee."""
     return CELLS.join(map(_cell, (draft.name, draft.row.submitter, draft.row.committee)))
 
 
@@ -131,8 +142,11 @@ def _cell(words: str) -> str:
     return " ".join(words.replace("|", "/").split())
 
 
-def withhold_notices(tx: Change, draft: Draft) -> None:
-    """Its own notice and the next one may have an earlier title, and any other the present one."""
+def withhold_notices(tx: Change, draft: BoardDraft) -> None:
+    """Withhold every notice that may name a draft which has become secret.
+
+    Its own notice and the next one may have an earlier title. Any other has the present one.
+    """
     row, connection = draft.row, tx.connection
     naming = select(texts.c.subject).where(
         texts.c.subject.startswith(f"{PAPER}:"),
@@ -146,9 +160,12 @@ def withhold_notices(tx: Change, draft: Draft) -> None:
         withhold_paper(tx, subject)
 
 
-def note_issue(tx: Change, paper: Row[Any]) -> None:
-    """It assigns only what its signer saw: a draft that was added or changed since stays open."""
-    session = parse_id(paper.subject.removeprefix(f"{PAPER}:").partition("-")[0])
+def note_issue(tx: Change, paper: OutgoingPaper) -> None:
+    """Assign the drafts that an issued notice lists.
+
+    One that was added or changed after the signer saw it stays unassigned.
+    """
+    session = _session_in(Subject.parse(paper.subject).key)
     facts = stored_text(tx.connection, paper.subject).submitted_facts
     signed = {line.partition(CELLS)[2] for line in facts.splitlines()}
     for draft in awaiting_notice(tx.connection, session):
@@ -157,7 +174,10 @@ def note_issue(tx: Change, paper: Row[Any]) -> None:
     follow_soon(tx.connection)
 
 
-def note_annulment(tx: Change, paper: Row[Any]) -> None:
-    """The tasks stay, since a notice is mostly annulled to be issued again."""
+def note_annulment(tx: Change, paper: OutgoingPaper) -> None:
+    """Mark the drafts of an annulled notice as unassigned.
+
+    Their tasks stay, since a notice is mostly annulled to be issued again.
+    """
     for id in tx.connection.scalars(select(drafts.c.id).filter_by(notice=paper.id)).all():
         tx.update(drafts, id, **operations.UNASSIGNED)

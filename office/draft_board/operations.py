@@ -29,7 +29,7 @@ if TYPE_CHECKING:
 
     from sqlalchemy import Connection
 
-    from office.draft_board.queries import Draft
+    from office.draft_board.queries import BoardDraft
     from office.kit.changes import Change
     from office.kit.rights.bodies import Body
 
@@ -43,15 +43,19 @@ def list_proposals(connection: Connection) -> dict[int, str]:
 
 
 def add(tx: Change, session: int | None = None, item: str = "", **values: Any) -> int:
-    usual = empty_text_values(drafts) | {"state": DraftState.OPEN, "owner": tx.by.actor}
-    id = int(tx.insert(drafts, **usual | values, session=session))
+    """Insert an open draft, link it to its item if it has a session, and return its id."""
+    defaults = empty_text_values(drafts) | {"state": DraftState.OPEN, "owner": tx.by.actor}
+    id = int(tx.insert(drafts, **defaults | values, session=session))
     if session:
         save_link(tx.connection, f"{KEY}{id}", session, item)
     return id
 
 
 def register(tx: Change, typed: Mapping[str, Any]) -> int:
-    """A resolution becomes a proposal in the library, unless one has its title already."""
+    """Register a draft from its form, and return its id.
+
+    A resolution also becomes a proposal in the library, unless one has its title already.
+    """
     values = {**typed, "title": bare_title(typed["kind"], typed["title"])}
     if typed["kind"] != Kind.REPORT:
         title, values["title"] = values["title"], ""
@@ -66,8 +70,12 @@ def register(tx: Change, typed: Mapping[str, Any]) -> int:
     return id
 
 
-def correct(tx: Change, draft: Draft, typed: Mapping[str, Any]) -> None:
-    """Another committee needs another assignment, whereas another drafting body takes over."""
+def correct(tx: Change, draft: BoardDraft, typed: Mapping[str, Any]) -> None:
+    """Save a draft's corrected form.
+
+    Another committee needs a new assignment, whereas another drafting body takes over the open
+    task.
+    """
     row, values = draft.row, {**typed, "title": bare_title(typed["kind"], typed["title"])}
     if row.proposal:
         tx.update(entered, row.proposal, title=values.pop("title"))
@@ -81,7 +89,8 @@ def correct(tx: Change, draft: Draft, typed: Mapping[str, Any]) -> None:
     _ask_advice(tx, row.id)
 
 
-def ask(tx: Change, draft: Draft, duty: Duty, lead: Body, due: date) -> None:
+def ask(tx: Change, draft: BoardDraft, duty: Duty, lead: Body, due: date) -> None:
+    """Give a body the task for one of a draft's duties."""
     title = say(f"draft_board.task_{duty}", name=draft.name)
     quote = say(f"draft_board.task_{duty}_about")
     origin = request_origin(draft.key(duty), draft.name, draft.path, quote)
@@ -90,6 +99,9 @@ def ask(tx: Change, draft: Draft, duty: Duty, lead: Body, due: date) -> None:
 
 
 def _ask_advice(tx: Change, id: int) -> None:
+    """Ask the legal committee for advice on a registration, or withdraw a request that is needless
+    now.
+    """
     draft, today = get_draft(tx.connection, id), localtime(tx.now).date()
     if not draft.needs_decision:
         withdraw_requests(tx, [draft.key(Duty.ADVICE)], say("draft_board.why_decided"))
@@ -100,7 +112,8 @@ def _ask_advice(tx: Change, id: int) -> None:
         ask(tx, draft, Duty.ADVICE, lead, Deadlines(tx.connection).due("draft_advice", today).day)
 
 
-def decide(tx: Change, draft: Draft, *, approved: bool, day: date, paper: str) -> None:
+def decide(tx: Change, draft: BoardDraft, *, approved: bool, day: date, paper: str) -> None:
+    """Record the Standing Committee's decision on a registration."""
     state = DraftState.OPEN if approved else DraftState.REFUSED
     tx.update(
         drafts, draft.row.id, approved=approved, state=state, decided_on=day, decided_by=paper
@@ -108,12 +121,16 @@ def decide(tx: Change, draft: Draft, *, approved: bool, day: date, paper: str) -
     withdraw_requests(tx, [draft.key(Duty.ADVICE)], say("draft_board.why_decided"))
 
 
-def assign(tx: Change, draft: Draft, number: str, notice: int | None = None) -> None:
+def assign(tx: Change, draft: BoardDraft, number: str, notice: int | None = None) -> None:
+    """Record the paper that assigns a draft's committee. The follow-up job then gives the tasks."""
     tx.update(drafts, draft.row.id, assigned_by=number, notice=notice, to_ask=True)
 
 
-def move(tx: Change, draft: Draft, session: int | None, item: str, reason: str) -> None:
-    """Give it another place. In another session it is assigned anew, and its files follow."""
+def move(tx: Change, draft: BoardDraft, session: int | None, item: str, reason: str) -> None:
+    """Move a draft to another session or item, or off the agenda.
+
+    In another session it must be assigned again, and its files are copied there.
+    """
     row = draft.row
     values: dict[str, Any] = {"session": session, "state": DraftState.OPEN}
     if session and item:
@@ -137,27 +154,31 @@ def _check_item_is_free(tx: Change, session: int, item: str, id: int) -> None:
         raise UserError("draft_board.item_taken")
 
 
-def postpone(tx: Change, draft: Draft, day: date, reason: str) -> None:
+def postpone(tx: Change, draft: BoardDraft, day: date, reason: str) -> None:
+    """Take a draft out of its session, so that it waits for a later one."""
     _refuse_adopted(tx.connection, draft)
     move(tx, draft, None, "", say("draft_board.why_postponed", reason=reason))
     tx.update(drafts, draft.row.id, postponed_on=day, reason=reason)
 
 
-def withdraw(tx: Change, draft: Draft, reason: str) -> None:
+def withdraw(tx: Change, draft: BoardDraft, reason: str) -> None:
     _refuse_adopted(tx.connection, draft)
     withdraw_requests(tx, [draft.key(duty) for duty in Duty], reason)
     tx.update(drafts, draft.row.id, state=DraftState.WITHDRAWN, reason=reason, **UNASSIGNED)
 
 
-def restore(tx: Change, draft: Draft) -> None:
-    """Take a withdrawal or a refusal back. The draft then waits for a place on an agenda."""
+def restore(tx: Change, draft: BoardDraft) -> None:
+    """Undo a withdrawal or a refusal. The draft then waits for a place on an agenda."""
     move(tx, draft, None, "", "")
     undecided = {} if draft.row.approved else {"decided_on": None, "decided_by": ""}
     tx.update(drafts, draft.row.id, reason="", **undecided)
     _ask_advice(tx, draft.row.id)
 
 
-def _refuse_adopted(connection: Connection, draft: Draft) -> None:
+def _refuse_adopted(connection: Connection, draft: BoardDraft) -> None:
+    """Raise UserError if the council has already adopted the draft."""
+    if draft.row.session is None:
+        return
     resolution = row_of(connection, draft.row.session, draft.row.item)
     if resolution and resolution.basis:
         raise UserError("draft_board.adopted")

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 from datetime import date
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import TYPE_CHECKING, NamedTuple
 
 from sqlalchemy import Text, cast, func, literal, select
 
@@ -12,9 +12,10 @@ from hub.meeting.sitting.schedule import Timing, first_day
 from office.deadlines.calculator import Deadlines
 from office.documents.access import select_versions
 from office.documents.rules import State
-from office.documents.tables import documents, renditions, versions
+from office.documents.tables import VersionDetails, documents, renditions, versions
 from office.draft_board.rules import LIMITS, Duty, Kind, Step, main_kind
 from office.kit.council.profile import current_profile
+from office.kit.database.records import Record, fetch_all
 from office.kit.rights.bodies import Body
 from office.kit.rights.tables import unit
 from office.kit.shortcuts import or_404
@@ -27,7 +28,7 @@ from office.tasks.requests import PREFIX, load_requests
 if TYPE_CHECKING:
     from collections.abc import Collection
 
-    from sqlalchemy import ColumnElement, Connection, Row
+    from sqlalchemy import ColumnElement, Connection
 
     from hub.meeting.sitting.outline import Outline
     from hub.meeting.sitting.schedule import Schedule
@@ -47,9 +48,46 @@ CORRECTABLE = select(
 ).where(IS_OPEN)
 
 
+class StoredDraft(Record, frozen=True):
+    """A row of `drafts`, with its agenda item and the title that it or its proposal has."""
+
+    id: int
+    proposal: int | None
+    own_title: str
+    kind: str
+    state: str
+    owner: str
+    submitter: str
+    committee: str
+    registered_on: date | None
+    registered_by: str
+    approved: bool
+    decided_on: date | None
+    decided_by: str
+    session: int | None
+    item: str
+    notice: int | None
+    assigned_by: str
+    to_ask: bool
+    postponed_on: date | None
+    reason: str
+    former_session: int | None
+    former_item: str
+    seen_reports: list[int]
+    seen_versions: list[int]
+
+    @property
+    def session_of_item(self) -> int:
+        """The session of a draft that is on an agenda."""
+        assert self.session is not None  # only a draft in a session can have an item
+        return self.session
+
+
 class Owed(NamedTuple):
+    """The state of one duty: the task that asks for it, and the document that fulfils it."""
+
     request: Request | None
-    version: Row[Any] | None  # the newest in the dossier of the document that fulfils it
+    version: VersionDetails | None  # the newest one in the dossier that fulfils the duty
 
     @property
     def is_open(self) -> bool:
@@ -61,8 +99,10 @@ class Owed(NamedTuple):
 
 
 @dataclass(frozen=True)
-class Draft:
-    row: Row[Any]
+class BoardDraft:
+    """A draft resolution or a report on the board, with the state of each of its duties."""
+
+    row: StoredDraft
     owed: dict[Duty, Owed]
 
     @property
@@ -71,7 +111,7 @@ class Draft:
 
     @property
     def title(self) -> str:
-        return str(self.row.own_title)
+        return self.row.own_title
 
     @property
     def name(self) -> str:
@@ -82,13 +122,16 @@ class Draft:
 
     @property
     def needs_decision(self) -> bool:
-        """The communes' regulations have no registration for the Standing Committee to decide."""
+        """Whether the Standing Committee has yet to decide on a normative draft's registration.
+
+        The communes' regulations have no such registration.
+        """
         is_normative = self.row.kind == Kind.NORMATIVE
         return is_normative and not self.row.approved and not current_profile().is_commune
 
     @property
     def to_accept(self) -> Request | None:
-        """Return the request whose report, or later correction, waits for the office."""
+        """The request whose report, or later correction, waits for the office to accept it."""
         requests = (owed.request for owed in self.owed.values() if owed.request)
         waiting = (
             request
@@ -102,25 +145,36 @@ class Draft:
         return f"{KEY}{self.row.id}"
 
     def key(self, duty: Duty) -> str:
+        """Return the key of the task for one duty, such as `draft:12:file`."""
         return f"{self.subject}:{duty}"
 
     @property
     def skipped_advice(self) -> bool:
-        """It was on an agenda already, so nobody decided on its registration."""
+        """Whether it was on an agenda already, so that nobody advised or decided on its
+        registration.
+        """
         row = self.row
         is_undecided = row.kind == Kind.NORMATIVE and row.approved and not row.decided_on
         return is_undecided and not (self.owed[Duty.ADVICE].is_done or current_profile().is_commune)
 
     def may_join(self, schedule: Schedule, session: int) -> bool:
-        """A postponed draft waits for a later session, unless the clerk chooses one in its form."""
+        """Return whether it may be offered to a session.
+
+        A postponed draft waits for a later one, unless the clerk chooses a session in its form.
+        """
         row, left = self.row, self.row.former_session
         if row.session == session or not (row.postponed_on and row.reason):
             return True
         coming = coming_sessions(schedule)
-        return session not in (coming[: coming.index(left) + 1] if left in coming else [left])
+        if left is not None and left in coming:
+            return session not in coming[: coming.index(left) + 1]
+        return session != left
 
     def step(self, agenda: Collection[str] | None = None) -> Step:
-        """`agenda` has the items of its session, if they are at hand."""
+        """Return what it needs next.
+
+        Given its session's `agenda`, a dropped item is noticed too.
+        """
         row, owed = self.row, self.owed
         if row.state in (DraftState.REFUSED, DraftState.WITHDRAWN):
             return Step(row.state)
@@ -139,29 +193,30 @@ class Draft:
         return next((step for step, applies in open_steps.items() if applies), Step.APPRAISAL)
 
 
-def load_drafts(connection: Connection, condition: ColumnElement[bool]) -> list[Draft]:
+def load_drafts(connection: Connection, condition: ColumnElement[bool]) -> list[BoardDraft]:
+    """Return the drafts that meet a condition, oldest first, with their tasks and documents."""
     title = func.coalesce(entered.c.title, drafts.c.title).label("own_title")
     query = DRAFTS_WITH_ITEMS.add_columns(title).outerjoin_from(drafts, entered).where(condition)
-    rows = connection.execute(query.order_by(drafts.c.id)).all()
+    rows = fetch_all(connection, StoredDraft, query.order_by(drafts.c.id))
     if not rows:
         return []
     requests = load_requests(connection, [f"{KEY}{row.id}:{duty}" for row in rows for duty in Duty])
     in_sessions = documents.c.session.in_({row.session for row in rows if row.item})
     filed = select_versions(in_sessions & IS_FILED & (documents.c.item != ""))
-    newest = {
+    newest: dict[tuple[int | None, str, str], VersionDetails] = {
         (version.session, version.item, version.kind): version
-        for version in connection.execute(filed.order_by(versions.c.id))
+        for version in fetch_all(connection, VersionDetails, filed.order_by(versions.c.id))
     }
 
-    def owed(row: Row[Any], duty: Duty) -> Owed:
+    def owed(row: StoredDraft, duty: Duty) -> Owed:
         place = row.session, row.item, main_kind(row.kind, duty)
         version = newest.get(place) if duty in LIMITS else None
         return Owed(requests.get(f"{KEY}{row.id}:{duty}"), version)
 
-    return [Draft(row, {duty: owed(row, duty) for duty in Duty}) for row in rows]
+    return [BoardDraft(row, {duty: owed(row, duty) for duty in Duty}) for row in rows]
 
 
-def get_draft(connection: Connection, id: int) -> Draft:
+def get_draft(connection: Connection, id: int) -> BoardDraft:
     return or_404(next(iter(load_drafts(connection, drafts.c.id == id)), None))
 
 
@@ -171,7 +226,7 @@ def opening_of(outline: Outline | None) -> date | None:
 
 
 def load_dues(connection: Connection, outline: Outline | None) -> dict[Duty, Due]:
-    """Count back from the opening. A session without a date has none."""
+    """Return each duty's deadline, counted back from the opening. An undated session has none."""
     if not (opening := opening_of(outline)):
         return {}
     deadlines = Deadlines(connection)
@@ -189,18 +244,19 @@ def coming_sessions(schedule: Schedule) -> list[int]:
     ]
 
 
-def load_waiting(connection: Connection, schedule: Schedule, session: int) -> list[Draft]:
+def load_waiting(connection: Connection, schedule: Schedule, session: int) -> list[BoardDraft]:
     """Return the drafts without a session that this one could take."""
     found = load_drafts(connection, IS_OPEN & drafts.c.session.is_(None))
     return [draft for draft in found if draft.may_join(schedule, session)]
 
 
 def list_committees(connection: Connection, today: date) -> list[str]:
+    """Return the names of the committees that exist today."""
     in_force = unit.c.last_day.is_(None) | (unit.c.last_day >= today)
     query = select(unit.c.name).filter_by(kind="committee").where(in_force)
     return list(connection.scalars(query.order_by(unit.c.name_order)))
 
 
 def body_named(connection: Connection, name: str) -> Body:
-    """A body that the office does not keep as a unit gets its task by a link."""
+    """Return the body with this name. If it is no unit, it gets its task by a link."""
     return Body(name, connection.scalar(select(func.max(unit.c.id)).filter_by(name=name)))

@@ -12,6 +12,7 @@ from office.documents.access import SHELF
 from office.documents.rules import MAIN_TEXTS, Kind
 from office.documents.tables import documents, renditions, versions
 from office.draft_board.rules import Duty
+from office.kit.database.records import Record, fetch_all
 from office.outgoing.tables import outgoing
 from office.proceedings.tables import editions
 
@@ -22,10 +23,10 @@ if TYPE_CHECKING:
 
     from hub.meeting.sitting.outline import Outline
     from hub.web.users import Site
-    from office.draft_board.queries import Draft
+    from office.draft_board.queries import BoardDraft
 
 
-class Text(NamedTuple):
+class TextVersion(Record, frozen=True):
     """A version of a draft or of an appraisal report."""
 
     id: int
@@ -43,8 +44,10 @@ class Text(NamedTuple):
 
 
 class Revision(NamedTuple):
-    read: Text
-    current: Text
+    """The version of a draft that its committee read, and the different one that is current."""
+
+    read: TextVersion
+    current: TextVersion
 
     @property
     def is_same_document(self) -> bool:
@@ -69,7 +72,7 @@ _TEXTS = (
 
 
 def load_revisions(
-    site: Site, connection: Connection, drafts: Iterable[Draft]
+    site: Site, connection: Connection, drafts: Iterable[BoardDraft]
 ) -> dict[int, Revision]:
     """Return, by draft, the text that its latest appraisal read, where that is not the newest."""
     appraised = {
@@ -103,25 +106,37 @@ def text_read_for(site: Site, connection: Connection, report: int, version: int)
     return current.rendition if read.source == current.source else read.rendition
 
 
-def _load_texts(connection: Connection, reports: list[int]) -> list[Text]:
+def _load_texts(connection: Connection, reports: list[int]) -> list[TextVersion]:
+    """Return all drafts and appraisals of the sessions that hold these reports' renditions."""
     # A postponed draft has copies. What its committee read is in the session of the original.
     filed = select(documents.c.session).join(versions).where(versions.c.rendition.in_(reports))
-    rows = connection.execute(_TEXTS.where(documents.c.session.in_(filed.correlate(None))))
-    return [Text(*row) for row in rows]
+    return fetch_all(
+        connection, TextVersion, _TEXTS.where(documents.c.session.in_(filed.correlate(None)))
+    )
 
 
-def _text_read(site: Site, texts: list[Text], report: int, current: Text) -> Text:
+def _text_read(
+    site: Site, texts: list[TextVersion], report: int, current: TextVersion
+) -> TextVersion:
+    """Return the version of a draft that the committee had when it made the report with this
+    rendition.
+    """
     original = next(text for text in texts if text.rendition == report)
     place = original.session, original.item, current.kind
-    own = [text for text in texts if (text.session, text.item, text.kind) == place]
+    same_kind = [text for text in texts if (text.session, text.item, text.kind) == place]
     meeting = site.sessions.schedule().outlines.get(original.meeting or 0)
-    before = [text for text in own if text.id <= current.id and _preceded(text, original, meeting)]
+    before = [
+        text for text in same_kind if text.id <= current.id and _preceded(text, original, meeting)
+    ]
     # The office may have uploaded the report before the draft.
-    return before[-1] if before else next(iter(own), current)
+    return before[-1] if before else next(iter(same_kind), current)
 
 
-def _preceded(text: Text, report: Text, meeting: Outline | None) -> bool:
-    """Say whether a text was there for a report, which is filed days after its meeting."""
+def _preceded(text: TextVersion, report: TextVersion, meeting: Outline | None) -> bool:
+    """Return whether a text existed when a report was decided.
+
+    That is at its meeting, days before it is filed.
+    """
     ends = [sitting.closed_at for sitting in meeting.timetable] if meeting else []
     if text.id > report.id or any(end and text.added_at > end for end in ends):
         return False

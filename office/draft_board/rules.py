@@ -17,7 +17,7 @@ class Kind(StrEnum):
 
 
 class Duty(StrEnum):
-    """Each is a task."""
+    """What a body owes for a draft. Each duty is a task."""
 
     ADVICE = auto()  # the legal committee's, on the registration
     FILE = auto()
@@ -57,7 +57,7 @@ _COMPANIONS = (
 
 
 def bare_title(kind: str, typed: str) -> str:
-    """The library keeps a resolution's title without the word "Nghị quyết"."""
+    """Return a title as it is stored. A resolution's loses its leading "Nghị quyết"."""
     return typed if kind == Kind.REPORT else capfirst(_RESOLUTION.sub("", typed))
 
 
@@ -69,9 +69,10 @@ def main_kind(kind: str, duty: Duty) -> FileKind:
 
 
 def file_kinds(guessed: Sequence[FileKind], main: FileKind) -> list[FileKind]:
-    """Make one of the files that came together the main text: the one so named, or the likeliest.
+    """Return the kinds of files that came together, with at most one as the main text.
 
-    A resolution's text is read from the dossier's draft, so a second file must not pass for it.
+    That is the one named so, or else the likeliest. A resolution's text is read from the dossier's
+    draft, so a second file must not pass for it.
     """
     kinds = [FileKind.DRAFT_RESOLUTION if kind is FileKind.RESOLUTION else kind for kind in guessed]
     places = [place for place, kind in enumerate(kinds) if kind not in _COMPANIONS]

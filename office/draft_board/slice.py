@@ -12,7 +12,7 @@ from office.record.life.rules import DRAFTS
 from office.tasks.doing.links import LINKS
 from office.tasks.doing.pages import work_pages
 
-ONE = f"{DRAFTS}/{{id}}"
+DRAFT_PAGE = f"{DRAFTS}/{{id}}"
 REPORT, LINKED = "appraisals/{document}", f"{LINKS.keys.path}/{{key}}"
 
 SLICE = Slice(
@@ -20,12 +20,12 @@ SLICE = Slice(
         Page(notice.BOARD, ORGANIZERS_AND_CHAIR, views.board),
         Page(f"{notice.BOARD}/take", ORGANIZERS, post=views.take, fields=1000),
         Page(f"{notice.BOARD}/assigned", ORGANIZERS, post=views.assign_on_paper),
-        Page(DRAFTS, views.READ.allowed, views.every),
+        Page(DRAFTS, views.READ.allowed, views.list_all),
         Page(f"{DRAFTS}/new", ORGANIZERS, edit_views.edit, edit_views.edit),
-        Page(ONE, views.READ.allowed, views.show),
-        Page(f"{ONE}/edit", ORGANIZERS, edit_views.edit, edit_views.edit),
+        Page(DRAFT_PAGE, views.READ.allowed, views.show),
+        Page(f"{DRAFT_PAGE}/edit", ORGANIZERS, edit_views.edit, edit_views.edit),
         *(
-            Page(f"{ONE}/{action}", ORGANIZERS, edit_views.act, edit_views.act)
+            Page(f"{DRAFT_PAGE}/{action}", ORGANIZERS, edit_views.act, edit_views.act)
             for action in edit_views.FORMS
         ),
         *views.FILES.pages(),
@@ -59,7 +59,7 @@ SLICE = Slice(
     correctable_subjects=CORRECTABLE,
     changed=hooks.changed,
     issued=hooks.issued,
-    annulled=notice.note_annulment,
+    annulled=hooks.annulled,
     merged=hooks.merged,
     made_secret=hooks.made_secret,
 )

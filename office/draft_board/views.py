@@ -44,7 +44,7 @@ if TYPE_CHECKING:
     from starlette.responses import Response
 
     from hub.web.requests import PageRequest
-    from office.draft_board.queries import Draft
+    from office.draft_board.queries import BoardDraft
     from office.kit.changes import Change
 
 READ = Policy(all=OFFICE | LEADERS | INSIDE)
@@ -54,13 +54,14 @@ RECENTLY_STOPPED = 20
 
 
 def board(request: PageRequest, refusal: UserError | None = None) -> Response:
+    """Show the board of one session's drafts."""
     context = get_session(request)
     number, meeting = context.number, context.meeting
     outline = request.site.sessions.outlines().get(number)
     schedule, begun = request.site.sessions.schedule(), has_begun(meeting)
     is_closed = meeting.session.stage is Stage.CLOSED
     with request.site.office.connect() as connection:
-        own = load_drafts(connection, drafts.c.session == number)
+        on_board = load_drafts(connection, drafts.c.session == number)
         notices = notice.list_notices(connection, number)
         values: dict[str, Any] = {
             "waiting": [] if begun else load_waiting(connection, schedule, number),
@@ -70,8 +71,8 @@ def board(request: PageRequest, refusal: UserError | None = None) -> Response:
             "to_assign": len(notice.awaiting_notice(connection, number)),
         }
     places = {item.id: place for place, item in enumerate(agenda_items(meeting))}
-    own.sort(key=lambda draft: places.get(draft.row.item, len(places)))
-    rows = [(draft, draft.step(places)) for draft in own]
+    on_board.sort(key=lambda draft: places.get(draft.row.item, len(places)))
+    rows = [(draft, draft.step(places)) for draft in on_board]
     return render(
         request,
         "draft_board/board.html",
@@ -82,11 +83,11 @@ def board(request: PageRequest, refusal: UserError | None = None) -> Response:
         notices=notices,
         outdated=not begun and notice.any_outdated(request, values["editions"].values()),
         may_change=bool(context.roles & ORGANIZERS),
-        **_shared(request, rows) | values,
+        **_board_values(request, rows) | values,
     )
 
 
-def every(request: PageRequest) -> Response:
+def list_all(request: PageRequest) -> Response:
     """List the open drafts of all sessions, and the latest that ended without one."""
     stopped = select(drafts.c.id).where(~IS_OPEN, drafts.c.session.is_(None))
     recent = stopped.order_by(drafts.c.id.desc()).limit(RECENTLY_STOPPED)
@@ -102,18 +103,19 @@ def every(request: PageRequest) -> Response:
         may_change=request.user.may(ORGANIZERS),
         outlines=request.site.sessions.outlines(),
         proposals={id: title for id, title in proposals.items() if id not in registered},
-        **_shared(request, [(draft, draft.step()) for draft in found]),
+        **_board_values(request, [(draft, draft.step()) for draft in found]),
     )
 
 
-def _shared(request: PageRequest, rows: list[tuple[Draft, Step]]) -> dict[str, Any]:
-    own_turn = [row for row in rows if row[1] in OFFICE_STEPS]
+def _board_values(request: PageRequest, rows: list[tuple[BoardDraft, Step]]) -> dict[str, Any]:
+    """Return the template values that both boards use. `first` is the office's most urgent step."""
+    for_office = [row for row in rows if row[1] in OFFICE_STEPS]
     with request.site.office.connect() as connection:
         revisions = load_revisions(request.site, connection, [draft for draft, _ in rows])
     return {
         "rows": rows,
         "revisions": revisions,
-        "first": min(own_turn, key=lambda row: STEPS.index(row[1]), default=None),
+        "first": min(for_office, key=lambda row: STEPS.index(row[1]), default=None),
         "open_steps": OPEN_STEPS,
         "office_steps": OFFICE_STEPS,
         "today": request.today,
@@ -141,7 +143,7 @@ def take(request: PageRequest) -> Response:
 
 
 def assign_on_paper(request: PageRequest) -> Response:
-    """The Standing Committee has assigned the committees in a paper that was made elsewhere."""
+    """Assign all waiting drafts by a paper that the Standing Committee has made elsewhere."""
     number = get_session(request).number
 
     def work(tx: Change) -> bool:
@@ -165,20 +167,21 @@ def assign_on_paper(request: PageRequest) -> Response:
 
 
 def show(request: PageRequest) -> Response:
+    """Show the page of one draft."""
     sessions = request.site.sessions
     with request.site.office.connect() as connection:
         draft = get_draft(connection, parse_id(request.path["id"]))
-        row = draft.row
-        outline = sessions.outlines().get(row.session)
+        row, session = draft.row, draft.row.session or 0
+        outline = sessions.outlines().get(session)
         dues = load_dues(connection, outline)
         revision = load_revisions(request.site, connection, [draft]).get(row.id)
-        next_notice = notice.list_notices(connection, row.session)[-1] if outline else ""
+        next_notice = notice.list_notices(connection, session)[-1] if outline else ""
     items = None
     if outline:
-        items = {item.id for item in agenda_items(sessions.meeting(row.session, OPEN_SECONDS))}
+        items = {item.id for item in agenda_items(sessions.meeting(session, OPEN_SECONDS))}
     schedule = sessions.schedule()
     possible = (number for number in coming_sessions(schedule) if draft.may_join(schedule, number))
-    target = row.session if outline else next(possible, None)
+    target = session if outline else next(possible, None)
     may_change = request.user.may(ORGANIZERS)
     return render(
         request,
@@ -190,7 +193,7 @@ def show(request: PageRequest) -> Response:
         revision=revision,
         board=notice.BOARD.format(session=target) if target else "",
         session_name=schedule.names[target] if target else "",
-        dossier=item_path(row.session, row.item) if items and row.item in items else "",
+        dossier=item_path(session, row.item) if items and row.item in items else "",
         notice_path=paper_path(next_notice),
         may_change=may_change,
         actions=possible_actions(draft) if may_change else [],
