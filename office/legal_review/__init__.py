@@ -1,1 +1,1 @@
-"""The review of other bodies' acts: a finding, the issuer's answer, and the way to an agenda."""
+"""Reviews other bodies' acts: records a finding, follows the issuer's answer, and escalates it."""

@@ -39,7 +39,7 @@ WITH_CHECKS = entered.outerjoin(checks, checks.c.act == entered.c.id)
 
 
 def reviewed_acts(connection: Connection) -> ColumnElement[bool]:
-    """Return a condition on `entered`."""
+    """Return the condition on `entered` that an act is one that this council reviews."""
     issuers: dict[Scope, list[str]] = {scope: [] for scope in Scope}
     for issuer in connection.scalars(select(entered.c.issuer).distinct()):
         issuers[scope_of(issuer or "", current_profile())].append(issuer)
@@ -57,7 +57,7 @@ def is_reviewed(connection: Connection, id: int) -> bool:
 
 
 def act_id(key: str) -> int:
-    """Return the row of `entered` with this key, or 0 for a resolution of a session."""
+    """Return the id in `entered` that a library key names, or 0 for a resolution of a session."""
     return parse_id(key[1:]) if key.startswith("n") else 0
 
 
@@ -67,7 +67,11 @@ def acts_by_id(connection: Connection, ids: Iterable[int], day: date) -> dict[in
 
 
 def warning_counts(connection: Connection, acts: Mapping[int, Act]) -> dict[int, int | None]:
-    """Leave out the acts that nothing has checked yet. A count may be a few minutes old."""
+    """Return each act's number of warnings, or None if its text could not be checked.
+
+    A few outdated acts are checked at once. Others keep a count that may be some minutes old, or
+    are left out if they have none yet.
+    """
     stored = connection.execute(select(checks).where(checks.c.act.in_(acts))).all()
     counts = {row.act: row.warnings for row in stored}
     version = _library_version(connection)
@@ -94,7 +98,9 @@ def _count_warnings(connection: Connection, act: Act) -> int | None:
 
 
 def _check_acts(job: Job) -> None:
-    """Take the acts that have waited longest, and leave the rest to the next run."""
+    """Count the warnings of the acts that have waited longest, and leave the rest to
+    the next run.
+    """
     last_checked = func.coalesce(checks.c.library_version, -1)
     with job.office.connect() as connection:
         version = _library_version(connection)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import TYPE_CHECKING, NamedTuple
 
 from sqlalchemy import select
 
@@ -18,7 +18,7 @@ from office.documents.filing import file_version
 from office.documents.pipeline.queue import start_rendition
 from office.documents.tables import documents, paper_items, renditions, versions
 from office.kit.changes import change
-from office.kit.formats import parse_id
+from office.kit.subjects import Subject
 from office.legal_review.queries import (
     FINDING,
     IN_PROGRESS,
@@ -36,12 +36,13 @@ from office.paperwork.store import withdraw_paper
 if TYPE_CHECKING:
     from collections.abc import Iterable, Sequence
 
-    from sqlalchemy import Connection, Row
+    from sqlalchemy import Connection
 
     from hub.web.requests import PageRequest
     from hub.web.users import Site
     from office.agenda.links import Placement
     from office.kit.changes import Change
+    from office.outgoing.tables import OutgoingPaper
 
 MINUTES = 15
 
@@ -67,7 +68,9 @@ def placements_of(site: Site, found: Iterable[Finding]) -> list[Placement]:
 def next_meetings(site: Site, finding: Finding, placed: list[Placement]) -> list[NextMeeting]:
     """Return the Standing Committee's next meeting and the council's, if they are planned."""
     schedule = site.sessions.schedule()
-    listing = {one.session for one in placed if one.subject in finding.agenda_subjects}
+    on_agenda_of = {
+        placement.session for placement in placed if placement.subject in finding.agenda_subjects
+    }
     found: dict[bool, NextMeeting] = {}
     for number in schedule.order:
         outline, is_council = schedule.outlines[number], number in schedule.plenary
@@ -75,7 +78,7 @@ def next_meetings(site: Site, finding: Finding, placed: list[Placement]) -> list
         is_regular = host and not host.instant and host.purpose is not MeetingPurpose.HEARING
         of_standing = host and is_regular and host.bodies[0].kind is BodyKind.STANDING
         is_next = schedule.timing[number] <= Timing.UPCOMING and is_council not in found
-        has_item = number in listing
+        has_item = number in on_agenda_of
         if is_next and (is_council or of_standing) and (has_item or not outline.begun):
             found[is_council] = NextMeeting(number, outline.session.name, is_council, has_item)
     return sorted(found.values(), key=lambda meeting: meeting.is_council)
@@ -84,7 +87,7 @@ def next_meetings(site: Site, finding: Finding, placed: list[Placement]) -> list
 def council_placement(site: Site, finding: Finding) -> Placement | None:
     """Return the finding's item in its session, unless that was dropped or the session deleted."""
     placed = placements(site, [finding.council_subject])
-    return next((one for one in placed if one.session == finding.session), None)
+    return next((placement for placement in placed if placement.session == finding.session), None)
 
 
 def put_on_agenda(request: PageRequest, session: int, finding: Finding) -> None:
@@ -99,36 +102,45 @@ def put_on_agenda(request: PageRequest, session: int, finding: Finding) -> None:
         return
     agenda.move(matter)
     with change(request.site.office, request.acting_user, request.now) as tx:
-        for other in set(linked_sessions(tx.connection, [matter.subject])[matter.subject]) - {
-            session
-        }:
+        linked = linked_sessions(tx.connection, [matter.subject])[matter.subject]
+        for other in set(linked) - {session}:
             withdraw_paper(tx, f"{matter.subject}-{other}", WHY_MOVED)
 
 
 def obsolete_items(connection: Connection, request: PageRequest) -> list[tuple[Finding, Placement]]:
     """Return the items of coming meetings whose finding has ended or lost its issued paper."""
     placed = removable_placements(request, f"{FINDING}:", f"{SUBMISSION}:")
-    ids = {parse_id(one.subject.partition(":")[2]) for one in placed}
+    ids = {Subject.parse(placement.subject).id for placement in placed}
     found = load_findings(connection, findings.c.id.in_(ids), request.today) if ids else []
     owners = {subject: finding for finding in found for subject in finding.agenda_subjects}
-    owned = [(owners[one.subject], one) for one in placed if one.subject in owners]
+    owned = [
+        (owners[placement.subject], placement)
+        for placement in placed
+        if placement.subject in owners
+    ]
     # In 0.3.0 an act's findings shared one item, which stays as long as one of them needs it.
     needed = {
-        (one.session, one.item.id)
-        for finding, one in owned
+        (placement.session, placement.item.id)
+        for finding, placement in owned
         if finding.state not in (*FINISHED, State.DRAFT)
     }
-    return [(finding, one) for finding, one in owned if (one.session, one.item.id) not in needed]
+    return [
+        (finding, placement)
+        for finding, placement in owned
+        if (placement.session, placement.item.id) not in needed
+    ]
 
 
 def obsolete_items_of(
     connection: Connection, request: PageRequest, finding: Finding
 ) -> list[Placement]:
+    """Return one finding's items in coming meetings that it no longer needs."""
     found = obsolete_items(connection, request)
     return [placed for other, placed in found if other.row.id == finding.row.id]
 
 
 def take_off_agenda(request: PageRequest, session: int, finding: Finding) -> None:
+    """Remove a finding's obsolete items from one meeting's agenda."""
     with request.site.office.connect() as connection:
         obsolete = obsolete_items_of(connection, request, finding)
     for placed in obsolete:
@@ -151,23 +163,27 @@ def agenda_start(request: PageRequest, bodies: Sequence[str]) -> list[Matter]:
     ]
 
 
-def file_submission(tx: Change, paper: Row[Any]) -> None:
-    """Put the signed paper into the item's dossier, from which the clerk sends it as usual."""
-    subject = paper.subject.rpartition("-")[0]
-    item = tx.connection.scalar(select(item_column(subject, paper.session)))
-    secret = select(paper_items.c.id).filter_by(session=paper.session, item=item)
+def file_submission(tx: Change, paper: OutgoingPaper) -> None:
+    """File a signed submission in its item's dossier, from which the clerk issues it as usual."""
+    subject, session = paper.subject.rpartition("-")[0], paper.session
+    assert session is not None  # a submission is always made for a session
+    item = tx.connection.scalar(select(item_column(subject, session)))
+    secret = select(paper_items.c.id).filter_by(session=session, item=item)
     if not item or tx.connection.scalar(secret):
         return
     kind, title = document_rules.Kind.SUBMISSION, title_of(paper.series, paper.title)
+    assert paper.pdf is not None  # a paper that the office made is issued with its signed file
     rendition = start_rendition(tx.connection, paper.pdf, say("submission_file"), tx.by.actor)
-    place = {"session": paper.session, "item": item, "kind": kind, "title": title}
+    place = {"session": session, "item": item, "kind": kind, "title": title}
     document = tx.connection.scalar(select(documents.c.id).filter_by(**place))
-    facts = dossier.Facts(**place, number=paper.notation, day=paper.day)
+    facts = dossier.Facts(
+        session=session, item=item, kind=kind, title=title, number=paper.notation, day=paper.day
+    )
     file_version(tx, facts, rendition, document, say("issued_again"), "number", "day")
 
 
-def withdraw_submission(tx: Change, paper: Row[Any]) -> None:
-    """Take an annulled paper back from the delegates who were sent it."""
+def withdraw_submission(tx: Change, paper: OutgoingPaper) -> None:
+    """Withdraw the issued versions that show an annulled submission."""
     sent = select(versions.c.id).join(renditions).join(documents)
     sent = sent.where(documents.c.session == paper.session, renditions.c.source == paper.pdf)
     sent = sent.where(versions.c.state == document_rules.State.ISSUED)

@@ -13,11 +13,13 @@ from office.documents.pipeline.traces import NO_NAME
 from office.incoming.book import get_paper
 from office.incoming.tables import incoming
 from office.kit.changes import history
+from office.kit.database.records import fetch_all
 from office.kit.files.tables import attachments
 from office.kit.formats import parse_id
 from office.kit.redaction import redact_rows
 from office.kit.registry import erase_subjects
 from office.kit.shortcuts import or_404
+from office.kit.subjects import Subject
 from office.legal_review.queries import FINDING, SUBMISSION, request_key
 from office.legal_review.tables import findings
 from office.library.act_import.jobs import add_to_queue
@@ -25,7 +27,7 @@ from office.library.act_import.tables import WAITING, queued_files
 from office.library.permissions import KEEP
 from office.library.review import remove_act
 from office.library.tables import other_texts
-from office.outgoing.tables import outgoing
+from office.outgoing.tables import OutgoingPaper, outgoing
 from office.paperwork.secrecy import withhold_paper
 from office.record.life.rules import LIBRARY, entered_key
 from office.record.life.tables import entered
@@ -43,19 +45,23 @@ if TYPE_CHECKING:
 
 
 def _files_of(paper: int) -> Select[Any]:
-    own = {"table_name": incoming.name, "row_id": str(paper), "removed_at": None}
-    return select(attachments).filter_by(**own).order_by(attachments.c.id)
+    attached = {"table_name": incoming.name, "row_id": str(paper), "removed_at": None}
+    return select(attachments).filter_by(**attached).order_by(attachments.c.id)
 
 
 def _origin(attachment: int) -> str:
+    """Return the key under which the library's import queue knows an attachment."""
     return f"attachment {attachment}"
 
 
 def section(request: PageRequest, subject: str) -> dict[str, object] | None:
-    """The document's page has checked that the user may read it."""
+    """Return an incoming document's files, each with its entry in the import queue and its act.
+
+    The document's page has checked that the user may read it.
+    """
     if not request.user.may(KEEP.allowed):
         return None
-    paper, files = parse_id(subject.partition(":")[2]), []
+    paper, files = Subject.parse(subject).id, []
     with request.site.office.connect() as connection:
         for file in connection.execute(_files_of(paper)).all():
             # The queue first: a file that is read meanwhile then still has its act.
@@ -67,9 +73,12 @@ def section(request: PageRequest, subject: str) -> dict[str, object] | None:
 
 
 def add_to_library(request: PageRequest) -> Response:
-    """The import reads the stored file, so both pages share one copy."""
+    """Queue one of an incoming document's files for the library.
+
+    Both then share the stored file.
+    """
     with write(request.site.office) as connection:
-        paper = get_paper(connection, request)["id"]
+        paper = get_paper(connection, request).id
         chosen = _files_of(paper).filter_by(id=parse_id(request.form.get("file", "")))
         file = or_404(connection.execute(chosen).first())
         earlier = queued_files.delete().filter_by(origin=_origin(file.id))
@@ -80,7 +89,10 @@ def add_to_library(request: PageRequest) -> Response:
 
 
 def erase_acts(tx: Change, subjects: Collection[str]) -> None:
-    """The register has just deleted the secret document's attachments, in this change."""
+    """Erase the acts that were made from a secret incoming document's files, with their findings.
+
+    The register has just deleted these attachments, in the same change.
+    """
     if not any(subject.startswith("document:") for subject in subjects):
         return
     ids = [int(id) for id in tx.touched.get(attachments.name, ())]
@@ -102,12 +114,13 @@ def erase_acts(tx: Change, subjects: Collection[str]) -> None:
 
 
 def _erase_findings(tx: Change, acts: Collection[int]) -> None:
+    """Blank and close the findings on some acts, and erase their papers and tasks."""
     for id in redact_rows(tx, findings.c.act, acts, passage="", grounds="", request=""):
         tx.update(findings, id, closed=NO_NAME)
         subject = f"{FINDING}:{id}"
         submissions = outgoing.c.subject.startswith(f"{SUBMISSION}:{id}-")
         query = select(outgoing).where((outgoing.c.subject == subject) | submissions)
-        papers = tx.connection.execute(query).all()
+        papers = fetch_all(tx.connection, OutgoingPaper, query)
         for paper in papers:
             withhold_paper(tx, paper.subject)
         tasks = [PREFIX + request_key(paper) for paper in papers]

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from hub.catalogue import text
 from office.kit.forms import ChoiceField, Form, LongTextField
@@ -13,9 +13,10 @@ from office.outgoing.series import issuing_units
 from office.units.forms import OfferedField
 
 if TYPE_CHECKING:
-    from sqlalchemy import Connection, Row
+    from sqlalchemy import Connection
 
     from hub.web.requests import PageRequest
+    from office.legal_review.tables import StoredFinding
 
 _HINT = "legal_review.if_unlawful"
 
@@ -37,18 +38,21 @@ def reviewers(connection: Connection, request: PageRequest) -> dict[str, str]:
     actor, names = actor_of(request), {}
     if may(actor, WRITE, {"unit": None}):  # also before the list of bodies is entered
         names[STANDING_COMMITTEE] = text(request.user.language, "outgoing.body_standing")
-    for key, row in issuing_units(connection).items():
-        is_current = row.last_day is None or row.last_day >= request.today
-        can_review = is_current and row.kind in (STANDING_COMMITTEE, "committee")
-        if can_review and may(actor, WRITE, {"unit": row.id}):
-            names[key] = row.name
+    for key, unit in issuing_units(connection).items():
+        is_current = unit.last_day is None or unit.last_day >= request.today
+        can_review = is_current and unit.kind in (STANDING_COMMITTEE, "committee")
+        if can_review and may(actor, WRITE, {"unit": unit.id}):
+            names[key] = unit.name
     return names
 
 
 def finding_form(
-    request: PageRequest, choices: dict[str, str], row: Row[Any] | None = None
+    request: PageRequest, choices: dict[str, str], stored: StoredFinding | None = None
 ) -> FindingForm:
-    form = FindingForm(request.user.language, request.form or None, row._asdict() if row else None)
+    """Return the form with these reviewers. An unlawful verdict makes its three texts required."""
+    form = FindingForm(
+        request.user.language, request.form or None, stored.as_dict() if stored else None
+    )
     form.reviewer.choices = choices
     if len(choices) == 1 and not form.reviewer.data:
         form.reviewer.data = next(iter(choices))

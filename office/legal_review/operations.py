@@ -10,9 +10,10 @@ from hub.catalogue import LANGUAGES, text
 from hub.clock import localtime
 from hub.errors import UserError
 from office.deadlines.calculator import Deadlines
-from office.kit.formats import parse_id
+from office.kit.database.records import fetch_all
 from office.kit.rights.bodies import Body
-from office.kit.rights.tables import unit
+from office.kit.rights.tables import Unit, unit
+from office.kit.subjects import Subject
 from office.kit.tables.cells import format_value
 from office.kit.unit_merge import select_rows
 from office.legal_review.queries import (
@@ -44,6 +45,7 @@ if TYPE_CHECKING:
     from sqlalchemy import Connection, Row
 
     from office.kit.changes import Change
+    from office.outgoing.tables import OutgoingPaper
 
 
 def save_finding(tx: Change, act: int, typed: Mapping[str, Any], id: int = 0) -> int:
@@ -64,7 +66,10 @@ def save_finding(tx: Change, act: int, typed: Mapping[str, Any], id: int = 0) ->
 
 
 def close_finding(tx: Change, finding: Finding, reason: str) -> None:
-    """An issued paper stays issued. Only the register annuls it."""
+    """Close a finding, and withdraw its unissued papers and its task.
+
+    An issued paper stays issued, since only the register annuls it.
+    """
     if finding.row.closed:
         raise UserError("legal_review.is_closed")
     tx.update(findings, finding.row.id, closed=reason)
@@ -74,10 +79,13 @@ def close_finding(tx: Change, finding: Finding, reason: str) -> None:
         withdraw_requests(tx, [request_key(finding.edition)], reason)
 
 
-def request_answer(tx: Change, paper: Row[Any]) -> None:
-    """The limit runs from receipt, and the issuer receives the task today."""
+def request_answer(tx: Change, paper: OutgoingPaper) -> None:
+    """Give an act's issuer the task of answering an issued finding of unlawfulness.
+
+    The time limit runs from receipt, and the issuer receives the task today.
+    """
     today = localtime(tx.now).date()
-    finding = load_finding(tx.connection, parse_id(paper.subject.partition(":")[2]), today)
+    finding = load_finding(tx.connection, Subject.parse(paper.subject).id, today)
     if finding is None or finding.row.closed or finding.row.verdict == Verdict.LAWFUL:
         return
     due = Deadlines(tx.connection).due(ANSWER_LIMIT, today)
@@ -95,21 +103,24 @@ def request_answer(tx: Change, paper: Row[Any]) -> None:
 
 
 def _answering_body(connection: Connection, issuer: str, today: date) -> Body:
-    """The People's Committee answers for its chair and its predecessors too."""
+    """Return the body that answers for an issuer.
+
+    The People's Committee answers for its chair and its predecessors too.
+    """
     current = unit.c.last_day.is_(None) | (unit.c.last_day >= today)
-    units = connection.execute(select(unit).where(current).order_by(unit.c.id)).all()
+    units = fetch_all(connection, Unit, select(unit).where(current).order_by(unit.c.id))
     name = issuer_key(issuer)
-    by_name = {issuer_key(row.name): row for row in units}
+    by_name = {issuer_key(body.name): body for body in units}
     found = by_name.get(name) or by_name.get(f"thuong truc {name}")
     if name.startswith("hoi dong") or " dac khu " in name:
         found = found or by_name.get(territory_key(issuer))
     else:
-        found = next((row for row in units if row.kind == "peoples_committee"), found)
+        found = next((body for body in units if body.kind == "peoples_committee"), found)
     return Body(found.name, found.id) if found else Body(issuer)
 
 
 def refuse_removal(tx: Change) -> None:
-    """The hook `changed`: an act stays in the library while its finding is in progress."""
+    """Refuse a change that removes an act from the library while its finding is in progress."""
     touched = tx.touched.get(entered.name, {})
     if not all(touched.values()):  # else they are all new
         removed = select(findings.c.act).where(findings.c.act.not_in(select(entered.c.id)))
@@ -117,9 +128,10 @@ def refuse_removal(tx: Change) -> None:
             raise UserError("legal_review.act_in_review")
 
 
-def hand_over(tx: Change, old: Row[Any], heir: Row[Any]) -> dict[str, int]:
-    """The heir follows a finding up. A paper that is submitted keeps its issuer."""
-    keys = {row.id: key for key, row in issuing_units(tx.connection).items()}
+def hand_over(tx: Change, old_row: Row[Any], heir_row: Row[Any]) -> dict[str, int]:
+    """Hand a merged unit's findings in progress to its heir. A submitted paper keeps its issuer."""
+    old, heir = Unit.from_row(old_row), Unit.from_row(heir_row)
+    keys = {body.id: key for key, body in issuing_units(tx.connection).items()}
     rows = select_rows(tx, findings, findings.c.unit == old.id, IN_PROGRESS)
     for row in rows:
         is_submitted = active_edition(tx.connection, f"{FINDING}:{row.id}")

@@ -1,4 +1,4 @@
-"""Words a finding's paper and its submission to the council, and follows their issue."""
+"""Writes a finding's paper and its submission to the council, and acts when they are issued."""
 
 from __future__ import annotations
 
@@ -26,6 +26,7 @@ from office.legal_review.rules import FINISHED, Verdict
 from office.library.permissions import READ
 from office.outgoing.issuers import get_issuer
 from office.outgoing.series import issuing_units
+from office.outgoing.tables import OutgoingPaper
 from office.paperwork.drafts import Draft
 from office.paperwork.secrecy import withhold_paper
 from office.tasks.requests import withdraw_requests
@@ -40,7 +41,8 @@ if TYPE_CHECKING:
 
 
 def finding_draft(request: PageRequest, key: str) -> Draft | None:
-    finding = _readable(request, key)
+    """Return the text and facts of a finding's paper, or None if the user may not read it."""
+    finding = _find_readable(request, key)
     if finding is None:
         return None
     row, act = finding.row, finding.act
@@ -70,9 +72,12 @@ def finding_draft(request: PageRequest, key: str) -> Draft | None:
 
 
 def submission_draft(request: PageRequest, key: str) -> Draft | None:
-    """Law 121/2025, Art. 28: the council considers an act at its Standing Committee's request."""
+    """Return the submission with the key `finding-session`, or None if the user may not read it.
+
+    Law 121/2025, Art. 28: the council considers an act at its Standing Committee's request.
+    """
     id, _, session = key.partition("-")
-    finding = _readable(request, id)
+    finding = _find_readable(request, id)
     if finding is None or not session.isdecimal() or session != str(finding.session):
         return None
     act, council = finding.act, request.site.council()
@@ -91,7 +96,7 @@ def submission_draft(request: PageRequest, key: str) -> Draft | None:
         type="submission",
         title=say("submission_title", act=cite(act)),
         facts="\n".join(facts),
-        text="\n".join((*_course(finding), proposal)),
+        text="\n".join((*_history_sentences(finding), proposal)),
         recipients=(say("delegates"), act.issuer),
         session=finding.session,
         parent=(cite(act), act.path),
@@ -100,7 +105,8 @@ def submission_draft(request: PageRequest, key: str) -> Draft | None:
     )
 
 
-def _readable(request: PageRequest, key: str) -> Finding | None:
+def _find_readable(request: PageRequest, key: str) -> Finding | None:
+    """Return the finding whose id is exactly this key, if the user may read the library."""
     if not request.user.may(READ.allowed):
         return None
     with request.site.office.connect() as connection:
@@ -109,12 +115,13 @@ def _readable(request: PageRequest, key: str) -> Finding | None:
 
 
 def _details(finding: Finding) -> list[str]:
+    """Return a sentence each for the finding's passage, grounds and request, where it has them."""
     texts = {name: getattr(finding.row, name) for name in ("passage", "grounds", "request")}
     return [say(f"paper_{name}", words=words) for name, words in texts.items() if words]
 
 
-def _course(finding: Finding) -> list[str]:
-    """Say what was asked, and what came of it."""
+def _history_sentences(finding: Finding) -> list[str]:
+    """Return the sentences that say what the issuer was asked, and how it answered."""
     edition, owed = finding.edition, finding.owed
     if not (edition and owed):
         return []
@@ -127,14 +134,18 @@ def _course(finding: Finding) -> list[str]:
     return [asked, answered, verdict]
 
 
-def issued(tx: Change, paper: Row[Any]) -> None:
+def issued(tx: Change, row: Row[Any]) -> None:
+    """Ask for the answer to an issued finding, or file an issued submission."""
+    paper = OutgoingPaper.from_row(row)
     if paper.subject.startswith(f"{FINDING}:"):
         operations.request_answer(tx, paper)
     elif paper.subject.startswith(f"{SUBMISSION}:"):
         agenda.file_submission(tx, paper)
 
 
-def annulled(tx: Change, paper: Row[Any]) -> None:
+def annulled(tx: Change, row: Row[Any]) -> None:
+    """Withdraw the task of an annulled finding, or the filed copies of an annulled submission."""
+    paper = OutgoingPaper.from_row(row)
     if paper.subject.startswith(f"{FINDING}:"):
         withdraw_requests(tx, [request_key(paper)], paper.reason)
     elif paper.subject.startswith(f"{SUBMISSION}:"):

@@ -3,20 +3,21 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from sqlalchemy import Text, cast, exists, literal, select
 
 from hub.catalogue import LANGUAGES, text
 from office.agenda.links import linked_sessions
+from office.kit.database.records import fetch_all
 from office.kit.rights import Policy
 from office.kit.rights.groups import COMMITTEES, OFFICE
 from office.kit.tables.cells import format_value
 from office.legal_review.acts import acts_by_id
 from office.legal_review.rules import PATH, State, Verdict, state_of_request
-from office.legal_review.tables import findings
+from office.legal_review.tables import StoredFinding, findings
 from office.outgoing import operations as outgoing_papers
-from office.outgoing.tables import outgoing
+from office.outgoing.tables import OutgoingPaper, outgoing
 from office.paperwork.store import Edition, last_editions
 from office.record.life.rules import BASED_ON, ENDED
 from office.tasks import requests
@@ -26,7 +27,7 @@ from office.tasks.tables import tasks
 if TYPE_CHECKING:
     from datetime import date
 
-    from sqlalchemy import ColumnElement, Connection, Row
+    from sqlalchemy import ColumnElement, Connection
 
     from office.library.acts import Act
     from office.record.resolutions.effect import Relation
@@ -36,23 +37,25 @@ STANDING_COMMITTEE = "standing"
 ANSWER_LIMIT = "supervision_reply_complex"  # which is also that for a legal document
 FINDING, SUBMISSION = "legal-finding", "legal-submission"  # the prefixes of their subjects
 
-_ITS_PAPER = (
+_ISSUED_PAPER = (
     outgoing.c.subject == literal(f"{FINDING}:") + cast(findings.c.id, Text),
     outgoing.c.state == outgoing_papers.State.ISSUED,
 )
 _SETTLED = exists().where(
-    *_ITS_PAPER,
+    *_ISSUED_PAPER,
     tasks.c.subject == requests.PREFIX + outgoing.c.subject + ":" + cast(outgoing.c.id, Text),
     tasks.c.status.in_((Status.DONE, Status.WITHDRAWN)),
 )
 STANDING = findings.c.closed == ""
-COUNTED = STANDING | exists().where(*_ITS_PAPER)  # not one that was withdrawn before its issue
+COUNTED = STANDING | exists().where(*_ISSUED_PAPER)  # not one that was withdrawn before its issue
 IN_PROGRESS = STANDING & (findings.c.verdict == Verdict.UNLAWFUL) & ~_SETTLED
 
 
 @dataclass(frozen=True)
 class Finding:
-    row: Row[Any]
+    """A finding with its act, its paper, the issuer's task and its session."""
+
+    row: StoredFinding
     act: Act
     edition: Edition | None  # of its paper, in whatever state
     owed: requests.Request | None  # the answer that this edition asks for
@@ -92,6 +95,7 @@ class Finding:
 
     @property
     def state(self) -> State:
+        """How far it has come. A pending one counts as repealed once the act is out of force."""
         if self.row.closed:
             return State.CLOSED
         if self.row.verdict == Verdict.LAWFUL:
@@ -104,15 +108,20 @@ class Finding:
         return State.REPEALED if is_pending and self.act.status in ENDED else state
 
 
-def request_key(edition: Edition | Row[Any]) -> str:
-    """A corrected paper asks anew, so each edition has its own task."""
+def request_key(edition: Edition | OutgoingPaper) -> str:
+    """Return the key of the task that a paper gives.
+
+    A corrected paper asks again, so each edition has its own.
+    """
     return f"{edition.subject}:{edition.id}"
 
 
 def load_findings(connection: Connection, which: ColumnElement[bool], today: date) -> list[Finding]:
-    """Return the newest first, without those whose act was removed."""
+    """Return the findings that meet a condition, newest first, except those whose act
+    was removed.
+    """
     query = select(findings).where(which).order_by(findings.c.id.desc())
-    rows = {f"{FINDING}:{row.id}": row for row in connection.execute(query)}
+    rows = {f"{FINDING}:{row.id}": row for row in fetch_all(connection, StoredFinding, query)}
     if not rows:
         return []
     acts = acts_by_id(connection, {row.act for row in rows.values()}, today)
@@ -142,7 +151,7 @@ def load_finding(connection: Connection, id: int, today: date) -> Finding | None
 
 
 def say(key: str, **values: object) -> str:
-    """Papers, tasks and agendas are in Vietnamese, whoever makes them."""
+    """Return a text of this package in Vietnamese, the language of papers, tasks and agendas."""
     return text(LANGUAGES[0], f"legal_review.{key}", **values)
 
 

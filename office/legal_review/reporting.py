@@ -15,6 +15,7 @@ from office.paperwork.secrecy import WITHHELD
 
 
 def list_work(connection: Connection, first: date, last: date) -> Iterator[SupervisionWork]:
+    """Yield the findings whose papers were issued between two days, unless they are withheld."""
     query = (
         select(*outgoing.c["day", "notation", "title"], *findings.c["reviewer", "unit"])
         .join(findings, outgoing.c.subject == f"{FINDING}:" + cast(findings.c.id, Text))

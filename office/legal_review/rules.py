@@ -1,4 +1,4 @@
-"""Whose acts a council reviews, and how far a finding is."""
+"""Decides whose acts a council reviews, and what state a finding is in."""
 
 import re
 from datetime import timedelta
@@ -47,7 +47,10 @@ ESCALATED = (State.OVERDUE, State.UNRESOLVED)
 
 
 def scope_of(issuer: str, profile: Profile) -> Scope:
-    """Law 121/2025, Art. 27. A commune's decisions are for its own council, not the province's."""
+    """Return which of an issuer's acts this council reviews, by Law 121/2025, Art. 27.
+
+    A commune's decisions are for its own council, not the province's.
+    """
     body = _BODY.fullmatch(issuer_key(issuer))
     if body is None:
         return Scope.NONE
@@ -64,7 +67,9 @@ def scope_of(issuer: str, profile: Profile) -> Scope:
 
 
 def state_of_request(status: Status, report: str) -> State:
-    """`status` is that of the issuer's task today, and `report` the state of its last answer."""
+    """Return a finding's state from the `status` of the issuer's task and the state of its last
+    `report`.
+    """
     if status is Status.DONE:
         return State.RESOLVED
     if status is Status.WITHDRAWN:

@@ -11,17 +11,17 @@ from office.library.permissions import KEEP, READ
 from office.record.life.rules import LIBRARY
 from office.registers.books import IN
 
-ONE = f"{PATH}/findings/{{id}}"
+FINDING_PAGE = f"{PATH}/findings/{{id}}"
 
 SLICE = Slice(
     pages=[
         Page(PATH, READ.allowed, views.index),
         Page(f"{PATH}/acts/{{act}}", WRITE.allowed, views.add, views.add),
-        Page(ONE, READ.allowed, views.show),
-        Page(f"{ONE}/edit", WRITE.allowed, views.edit, views.edit),
-        Page(f"{ONE}/close", WRITE.allowed, views.close, views.close),
-        Page(f"{ONE}/judge", WRITE.allowed, post=views.judge),
-        Page(f"{ONE}/agenda/{{session}}", RECORD_KEEPERS, post=views.change_agenda),
+        Page(FINDING_PAGE, READ.allowed, views.show),
+        Page(f"{FINDING_PAGE}/edit", WRITE.allowed, views.edit, views.edit),
+        Page(f"{FINDING_PAGE}/close", WRITE.allowed, views.close, views.close),
+        Page(f"{FINDING_PAGE}/judge", WRITE.allowed, post=views.judge),
+        Page(f"{FINDING_PAGE}/agenda/{{session}}", RECORD_KEEPERS, post=views.change_agenda),
         Page(f"{IN}/{{id}}/library", KEEP.allowed, post=arrivals.add_to_library),
     ],
     entries=[

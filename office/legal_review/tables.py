@@ -1,8 +1,11 @@
 """The findings, and how many warnings each act has."""
 
+from datetime import date
+
 from sqlalchemy import BigInteger, Column, Date, ForeignKey, Integer, Table, Text
 
 from db.tables import office
+from office.kit.database.records import Record
 from office.kit.rights.tables import unit
 
 findings = Table(
@@ -24,6 +27,25 @@ findings = Table(
     Column("item", Text, nullable=False, server_default=""),
     sqlite_autoincrement=True,
 )
+
+
+class StoredFinding(Record, frozen=True):
+    """A reviewing body's finding on another body's act."""
+
+    stored_in = findings
+
+    id: int
+    act: int
+    owner: str
+    reviewer: str
+    unit: int | None
+    day: date
+    verdict: str
+    passage: str
+    grounds: str
+    request: str
+    closed: str
+
 
 # Not logged: a job fills it, so that the list need not read every text.
 checks = Table(

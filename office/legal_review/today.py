@@ -13,30 +13,37 @@ from office.legal_review.rules import ESCALATED, PATH, State
 
 
 def today(request: PageRequest) -> Iterator[Todo]:
-    """An act that nobody has reviewed is no to-do, since the law sets no date for that."""
+    """Yield a to-do for each group of findings that waits for the user.
+
+    An act that nobody has reviewed is no to-do, since the law sets no date for that.
+    """
     if not request.user.may(WRITE.allowed):
         return
     with request.site.office.connect() as connection:
         found = load_findings(connection, IN_PROGRESS, request.today)
         obsolete = obsolete_items(connection, request) if request.user.may(OFFICE) else []
-    own = [finding for finding in found if may(actor_of(request), WRITE, finding.row)]
-    piles = {"submit": [one for one in own if one.state is State.DRAFT and one.is_editable]}
-    placed = placements_of(request.site, own) if own else []
-    piles["agenda"] = [
+    writable = [finding for finding in found if may(actor_of(request), WRITE, finding.row)]
+    groups = {
+        "submit": [
+            finding for finding in writable if finding.state is State.DRAFT and finding.is_editable
+        ]
+    }
+    placed = placements_of(request.site, writable) if writable else []
+    groups["agenda"] = [
         finding
-        for finding in own
+        for finding in writable
         if finding.state in ESCALATED and request.user.may(OFFICE)
         if (meetings := next_meetings(request.site, finding, placed))
         if not any(meeting.has_item for meeting in meetings)
     ]
-    piles["remove"] = list({finding.row.id: finding for finding, _ in obsolete}.values())
+    groups["remove"] = list({finding.row.id: finding for finding, _ in obsolete}.values())
     language = request.user.language
-    for name, pile in piles.items():
-        if pile:
-            is_listed = len(pile) > 1 and name != "remove"  # the list shows those in progress
+    for name, group in groups.items():
+        if group:
+            is_listed = len(group) > 1 and name != "remove"  # the list shows those in progress
             yield Todo(
-                title=text(language, f"legal_review.todo_{name}", count=len(pile)),
-                detail=cite(pile[0].act) if len(pile) == 1 else "",
-                path=f"{PATH}?view=open" if is_listed else pile[0].act.path,
+                title=text(language, f"legal_review.todo_{name}", count=len(group)),
+                detail=cite(group[0].act) if len(group) == 1 else "",
+                path=f"{PATH}?view=open" if is_listed else group[0].act.path,
                 act=text(language, "registers.open"),
             )

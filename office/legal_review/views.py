@@ -15,6 +15,7 @@ from office.kit.paging import Paginator
 from office.kit.rendering import render
 from office.kit.rights import actor_of, may, require
 from office.kit.shortcuts import or_404
+from office.kit.subjects import Subject
 from office.legal_review import agenda, operations
 from office.legal_review.acts import (
     WITH_CHECKS,
@@ -55,6 +56,7 @@ if TYPE_CHECKING:
 
 
 def index(request: PageRequest) -> Response:
+    """List the acts of one view, each with its warnings and its latest finding."""
     unreviewed = entered.c.id.not_in(select(findings.c.act).where(COUNTED))
     with request.site.office.connect() as connection:
         reviewed = reviewed_acts(connection)
@@ -89,8 +91,8 @@ def index(request: PageRequest) -> Response:
 
 
 def section(request: PageRequest, subject: str) -> dict[str, object] | None:
-    """Whoever reads an act in the library also reads its findings."""
-    id, language = act_id(subject.partition(":")[2]), request.user.language
+    """Return the review panel of an act's page. Whoever reads the act also reads its findings."""
+    id, language = act_id(Subject.parse(subject).key), request.user.language
     if not id:
         return None
     with request.site.office.connect() as connection:
@@ -110,6 +112,7 @@ def section(request: PageRequest, subject: str) -> dict[str, object] | None:
 
 
 def _describe(connection: Connection, request: PageRequest, finding: Finding) -> dict[str, object]:
+    """Return the template values of one finding."""
     obsolete = agenda.obsolete_items_of(connection, request, finding)
     placed = agenda.placements_of(request.site, [finding])
     is_escalated = finding.state in ESCALATED
@@ -126,6 +129,7 @@ def _describe(connection: Connection, request: PageRequest, finding: Finding) ->
 
 
 def add(request: PageRequest) -> Response:
+    """Show or save the form of a new finding on an act."""
     id = act_id(request.path["act"])
 
     def build_form(connection: Connection) -> FindingForm:
@@ -135,24 +139,26 @@ def add(request: PageRequest) -> Response:
 
     with request.site.office.connect() as connection:
         act = or_404(acts_by_id(connection, [id], request.today).get(id))
-    return _fill(request, act, build_form)
+    return _show_or_save(request, act, build_form)
 
 
 def edit(request: PageRequest) -> Response:
     def build_form(connection: Connection) -> FindingForm:
-        finding = _get_own(connection, request)
+        finding = _get_writable(connection, request)
         if not finding.is_editable:
             raise UserError("legal_review.locked")
         return finding_form(request, reviewers(connection, request), finding.row)
 
     with request.site.office.connect() as connection:
-        finding = _get_own(connection, request)
-    return _fill(request, finding.act, build_form, finding.row.id)
+        finding = _get_writable(connection, request)
+    return _show_or_save(request, finding.act, build_form, finding.row.id)
 
 
-def _fill(
+def _show_or_save(
     request: PageRequest, act: Act, build_form: Callable[[Connection], FindingForm], id: int = 0
 ) -> Response:
+    """Save a finding's form if it was sent and is valid, and otherwise show it."""
+
     def save(tx: Change, form: FindingForm) -> int:
         return operations.save_finding(tx, act_id(act.key), form.data, id)
 
@@ -169,25 +175,31 @@ def _fill(
 
 
 def show(request: PageRequest) -> Response:
+    """Redirect to the page of a finding's act."""
     with request.site.office.connect() as connection:
         finding = or_404(load_finding(connection, parse_id(request.path["id"]), request.today))
     return request.redirect(finding.act.path)
 
 
 def close(request: PageRequest) -> Response:
+    """Ask for a reason, and close a finding."""
+
     def perform(tx: Change, reason: str) -> None:
-        operations.close_finding(tx, _get_own(tx.connection, request), reason)
+        operations.close_finding(tx, _get_writable(tx.connection, request), reason)
 
     with request.site.office.connect() as connection:
-        finding = _get_own(connection, request)
+        finding = _get_writable(connection, request)
     return confirm_action(request, "legal_review.close", cite(finding.act), perform)
 
 
 def judge(request: PageRequest) -> Response:
-    """Any member of the committee may, whereas a task's page lets only its owner decide."""
+    """Accept or refuse the issuer's answer.
+
+    Any member of the committee may do so here, whereas a task's page lets only its owner decide.
+    """
 
     def work(tx: Change) -> str:
-        finding = _get_own(tx.connection, request)
+        finding = _get_writable(tx.connection, request)
         answer = finding.owed.report if finding.owed else None
         if answer is None or request.form.get("seen") != str(answer.id):
             raise UserError("tasks.moved_on")
@@ -199,6 +211,7 @@ def judge(request: PageRequest) -> Response:
 
 
 def change_agenda(request: PageRequest) -> Response:
+    """Put a finding on a meeting's agenda, or take it off."""
     context = get_session(request)
     with request.site.office.connect() as connection:
         finding = or_404(load_finding(connection, parse_id(request.path["id"]), request.today))
@@ -209,7 +222,8 @@ def change_agenda(request: PageRequest) -> Response:
     return request.redirect(finding.act.path)
 
 
-def _get_own(connection: Connection, request: PageRequest) -> Finding:
+def _get_writable(connection: Connection, request: PageRequest) -> Finding:
+    """Return the finding in the address, or raise NotFound unless the user may change it."""
     finding = or_404(load_finding(connection, parse_id(request.path["id"]), request.today))
     require(actor_of(request), WRITE, finding.row)
     return finding
