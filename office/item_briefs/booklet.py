@@ -1,4 +1,4 @@
-"""The briefs of a whole meeting on paper."""
+"""Lays out the briefs of a whole meeting for printing."""
 
 from __future__ import annotations
 
@@ -44,6 +44,9 @@ def printout(request: PageRequest, name: str, briefs: Mapping[str, Brief]) -> Pr
 
 
 def _paragraphs(language: str, line: Line) -> Iterator[Paragraph]:
+    """Yield the printed paragraphs of one line: its lead, its text with the source, and
+    its aside.
+    """
     t = partial(text, language)
     # A copy keeps no colours, so changed words are named.
     words = "".join(

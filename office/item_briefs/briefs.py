@@ -49,7 +49,7 @@ def load_brief(request: PageRequest, item: str, language: str, *, preview: bool 
         parts = list(papers.parts())
         if request.user.roles_in(places[0][0]) & (MEMBERS | KEEPERS):
             parts += record_parts(request, connection, places, language)
-        hidden = _hidden(connection, places)
+        hidden = _hidden_keys(connection, places)
     if papers.unprepared:
         request_extracts(request.site.office, papers.unprepared)
     parts.sort(key=lambda part: list(PartName).index(part.name))
@@ -64,7 +64,10 @@ def open_places(connection: Connection, reader: Reader, item: str) -> list[Place
     if session is None or session in reader.deleted or not item:
         return []
     appraised = appraised_items(connection, session) if session in reader.private else {}
-    places = [(session, item), *(place for place, own in appraised.items() if own == item)]
+    places = [
+        (session, item),
+        *(place for place, appraising in appraised.items() if appraising == item),
+    ]
     secret = select(paper_items.c.session, paper_items.c.item).where(
         paper_items.c.session.in_([at for at, _ in places])
     )
@@ -72,14 +75,17 @@ def open_places(connection: Connection, reader: Reader, item: str) -> list[Place
     return [] if places[0] in withheld else [place for place in places if place not in withheld]
 
 
-def _hidden(connection: Connection, places: Collection[Place]) -> set[str]:
-    it = hidden_lines.c
-    here = or_(*((it.session == session) & (it.item == item) for session, item in places))
-    return set(connection.scalars(select(it.line).where(here)))
+def _hidden_keys(connection: Connection, places: Collection[Place]) -> set[str]:
+    """Return the keys of the lines that a clerk has hidden for these items."""
+    hidden = hidden_lines.c
+    here = or_(*((hidden.session == session) & (hidden.item == item) for session, item in places))
+    return set(connection.scalars(select(hidden.line).where(here)))
 
 
 def _finish(part: Part, hidden: set[str], language: str, *, preview: bool) -> Part:
-    """Take out the hidden lines, and say of how many the rest are a selection."""
+    """Remove a part's hidden lines, or only mark them in a preview, and note how many were
+    selected.
+    """
     lines = [replace(line, hidden=line.key in hidden) for line in part.lines]
     count = sum(line.quoted and not line.hidden for line in lines)
     notes = part.notes
@@ -101,7 +107,11 @@ def _without_repeated_leads(lines: list[Line]) -> list[Line]:
             shared += 1
         if shared == len(line.lead) < len(above):
             shared -= 1  # else it would seem to stand under the deeper heading
-        lead = [it for at, it in enumerate(line.lead) if at >= shared or _NEGATES.search(it)]
+        lead = [
+            heading
+            for at, heading in enumerate(line.lead)
+            if at >= shared or _NEGATES.search(heading)
+        ]
         result.append(replace(line, lead=lead))
         above = line.lead
     return result

@@ -25,21 +25,18 @@ def select_changes(
     """Quote the changed clauses: removals and changed figures first, and bare headings last."""
     changed = [difference for difference in differences if difference.counts]
     quotations = []
-    for difference in sorted(changed, key=_weight):
+    for difference in sorted(changed, key=_rank):
         was, now = difference.old, difference.new
         clause = now or was
         assert clause is not None
         is_cell = not clause.place.level and not clause.text.endswith((".", ";", ":"))
         if is_cell or not clause.text or len(clause.text) > LONGEST:
             continue
-        side = [own for it in differences if (own := it.new if now else it.old)]
-        on_page = [it for it in (new if now else old) if it.page == clause.page]
-        cells = (it for it in (new if now else old) if it.in_table and it.parent)
-        if any(it.parent and f"{it.parent.words} {it.text}" in clause.text for it in cells):
-            continue  # a table's cells would run together
-        printed = (
-            it.y for it in on_page if it.words[:OPENING] == clause.text[: len(it.words[:OPENING])]
-        )
+        sides = (other.new if now else other.old for other in differences)
+        side = [other for other in sides if other]
+        paragraphs = new if now else old
+        if _joins_cells(clause, paragraphs):
+            continue
         is_reworded = difference.fate is Fate.CHANGED and was is not None
         quotations.append(
             Quotation(
@@ -50,15 +47,34 @@ def select_changes(
                 article=clause.place.article,
                 clause=clause.place.clause,
                 page=clause.page,
-                y=next(printed, 0),
-                scanned=any(it.scanned for it in (*old, *new)),
+                y=_height_on_page(clause, paragraphs),
+                scanned=any(paragraph.scanned for paragraph in (*old, *new)),
                 fate=difference.fate,
             )
         )
     return Extract(quotations[:MOST], len(changed))
 
 
-def _weight(difference: ClauseDiff) -> int:
+def _joins_cells(clause: Clause, paragraphs: Sequence[Paragraph]) -> bool:
+    """Return whether a clause's text runs on into the cells of a table below it."""
+    return any(
+        cell.in_table and cell.parent and f"{cell.parent.words} {cell.text}" in clause.text
+        for cell in paragraphs
+    )
+
+
+def _height_on_page(clause: Clause, paragraphs: Sequence[Paragraph]) -> int:
+    """Return the `y` of the paragraph with which a clause begins, or 0 if none is found."""
+    for paragraph in paragraphs:
+        if paragraph.page == clause.page and clause.text.startswith(paragraph.words[:OPENING]):
+            return paragraph.y
+    return 0
+
+
+def _rank(difference: ClauseDiff) -> int:
+    """Return 0 for a removal or a changed figure, 2 for a bare heading, and 1 for any
+    other change.
+    """
     clause = difference.new or difference.old
     if clause and not clause.text.endswith((".", ";", ":", "”")):
         return 2

@@ -58,6 +58,8 @@ _SETS_FIGURES = re.compile(r"(?i)\b(?:mức|giá|phí|tỷ lệ|dự toán|vốn
 
 
 class Candidate(NamedTuple):
+    """A clause that may be quoted, with what decides its rank."""
+
     position: int
     weight: int  # the index of its weightiest kind
     turn: int  # how many of that weight its list has before it
@@ -65,14 +67,16 @@ class Candidate(NamedTuple):
 
 
 def select_decisions(paragraphs: Sequence[Paragraph]) -> Extract:
-    """Choose the largest amount and the first of each other kind, then some of each list."""
+    """Choose a draft's main clauses: the largest amount and the first of each other kind, then some
+    of each list.
+    """
     clauses = list(_clauses(paragraphs))
     candidates = list(_candidates(clauses, paragraphs))
     if any(candidate.weight == 0 for candidate in candidates):  # the amounts say what it is for
         candidates = [candidate for candidate in candidates if candidate.weight >= 0]
     firsts = {candidate.weight: candidate.position for candidate in reversed(candidates)}
     if amounts := [candidate for candidate in candidates if candidate.weight == 0]:
-        firsts[0] = max(amounts, key=lambda it: _largest_amount(it.quotation.text)).position
+        firsts[0] = max(amounts, key=lambda amount: _largest_amount(amount.quotation.text)).position
 
     def rank(candidate: Candidate) -> tuple[bool, bool, int, int]:
         is_first = firsts[candidate.weight] == candidate.position
@@ -91,13 +95,16 @@ def select_decisions(paragraphs: Sequence[Paragraph]) -> Extract:
             chosen.append(candidate)
             texts = longer
     quotations = [candidate.quotation for candidate in sorted(chosen)]
-    if not any(it.has_table for it in quotations) and (table := _first_table(paragraphs)):
-        others = [it for it in quotations if it.text != table.text]
+    if not any(quotation.has_table for quotation in quotations) and (
+        table := _first_table(paragraphs)
+    ):
+        others = [quotation for quotation in quotations if quotation.text != table.text]
         quotations = [*others[: MOST - 1], table]
     return Extract(quotations, max(len(clauses), len(quotations)))
 
 
 def _largest_amount(text: str) -> float:
+    """Return the largest sum of money that a text names, in đồng."""
     amounts = [0.0]
     for figure, unit in _MONEY.findall(text):
         number = float(figure.replace(".", "").replace(",", "."))
@@ -118,6 +125,7 @@ def _first_table(paragraphs: Sequence[Paragraph]) -> Quotation | None:
 def _candidates(
     clauses: Sequence[list[Paragraph]], paragraphs: Sequence[Paragraph]
 ) -> Iterator[Candidate]:
+    """Yield the clauses that set something and are short enough to quote."""
     tabled = {paragraph.parent for paragraph in paragraphs if paragraph.in_table}
     turns: Counter[tuple[Paragraph | None, int]] = Counter()
     for position, clause in enumerate(clauses):
@@ -131,9 +139,14 @@ def _candidates(
 
 
 def _clauses(paragraphs: Sequence[Paragraph]) -> Iterator[list[Paragraph]]:
-    """Yield the clauses of the articles. A heading is none, and a lead-in yields its items."""
+    """Yield the clauses of the articles.
+
+    A heading is skipped, and a lead-in too long to quote gives way to its items.
+    """
     parents = {paragraph.parent for paragraph in paragraphs if not paragraph.in_table}
-    start = next((at for at, it in enumerate(paragraphs) if it.text.startswith("QUYẾT NGHỊ")), None)
+    start = next(
+        (at for at, each in enumerate(paragraphs) if each.text.startswith("QUYẾT NGHỊ")), None
+    )
     taken: set[Paragraph] = set()
     for position, paragraph in enumerate(paragraphs):
         is_operative = article_of(paragraph) or (
@@ -169,5 +182,7 @@ def _weigh(clause: Sequence[Paragraph], *, has_table: bool) -> int | None:
     # The figures themselves stand in a table, which the line opens.
     is_bare_reference = clause[0].level == UNNUMBERED and text.startswith("(")
     points_to_table = has_table or clause[-1].opens_list or _SEE_TABLE.search(text)
-    sets_figures = _SETS_FIGURES.search(" ".join([text, *(it.words for it in clause[0].ancestors)]))
+    sets_figures = _SETS_FIGURES.search(
+        " ".join([text, *(above.words for above in clause[0].ancestors)])
+    )
     return 0 if points_to_table and sets_figures and not is_bare_reference else None

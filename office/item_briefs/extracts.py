@@ -45,7 +45,7 @@ _SELECTORS = {
 }
 
 
-class Version(Struct, frozen=True):
+class BriefVersion(Struct, frozen=True):
     """What a brief needs to know of a document's version."""
 
     id: int
@@ -67,15 +67,15 @@ class PrepareArgs(Struct, frozen=True):
     version: int
 
 
-def load_versions(connection: Connection, condition: ColumnElement[bool]) -> list[Version]:
+def load_versions(connection: Connection, condition: ColumnElement[bool]) -> list[BriefVersion]:
     """Return the versions with pages that meet a condition, the newest of each document last."""
     query = select_versions(condition & (renditions.c.state == "ready"))
     rows = connection.execute(query.order_by(versions.c.document, versions.c.number))
-    return [msgspec.convert(row, Version, from_attributes=True) for row in rows]
+    return [msgspec.convert(row, BriefVersion, from_attributes=True) for row in rows]
 
 
 def load_extract(
-    connection: Connection, version: Version, against: Version | None = None
+    connection: Connection, version: BriefVersion, against: BriefVersion | None = None
 ) -> Extract | None:
     """Return a version's extract, or its changes from another. None if it is not prepared."""
     current = _key(version, against) | {"stamp": stamp_of(version, against)}
@@ -83,13 +83,13 @@ def load_extract(
     return None if content is None else msgspec.convert(content, Extract)
 
 
-def stamp_of(version: Version, against: Version | None) -> str:
+def stamp_of(version: BriefVersion, against: BriefVersion | None) -> str:
     """Return a string that changes when OCR has read more pages, or the selection changes."""
     return fingerprint_of((EDITION, version.remarks, against and against.remarks))
 
 
 def request_extracts(office: Engine, wanted: Collection[int]) -> None:
-    """Queue the versions that are not queued yet. Only then is the write lock taken."""
+    """Queue the preparation of versions. The write lock is taken only if one is not queued yet."""
     with office.connect() as connection:
         queued = {args.version for args in active_args(connection, PREPARE)}
     if not queued.issuperset(wanted):
@@ -111,7 +111,8 @@ def _enqueue(connection: Connection, wanted: Iterable[int]) -> None:
         enqueue(connection, PREPARE, PrepareArgs(version))
 
 
-def _key(version: Version, against: Version | None) -> dict[str, object]:
+def _key(version: BriefVersion, against: BriefVersion | None) -> dict[str, object]:
+    """Return the primary key of a version's extract, or of its changes from another version."""
     part = PartName.CHANGES if against else PARTS[version.kind]
     return {
         "rendition": version.rendition,
@@ -121,6 +122,7 @@ def _key(version: Version, against: Version | None) -> dict[str, object]:
 
 
 def _prepare(job: Job[PrepareArgs]) -> None:
+    """Store a version's extract, and for a main text its changes from each earlier version."""
     document = select(versions.c.document).filter_by(id=job.args.version).correlate(None)
     condition = documents.c.id.in_(document) & documents.c.kind.in_(PARTS)
     with job.office.connect() as connection:
@@ -128,17 +130,19 @@ def _prepare(job: Job[PrepareArgs]) -> None:
     if not found or found[-1].id != job.args.version:
         return
     *earlier, version = found
-    paragraphs = _read(job.office, version)
+    paragraphs = _load_paragraphs(job.office, version)
     _store(job.office, version, None, _SELECTORS[PARTS[version.kind]](paragraphs))
     for old in earlier if version.kind in MAIN_TEXTS else ():
-        was, now = (load_source(job.office, job.settings, it.rendition) for it in (old, version))
+        was, now = (
+            load_source(job.office, job.settings, side.rendition) for side in (old, version)
+        )
         is_readable = any(was.pages) and any(now.pages)
         differences = compare_sources(was, now)[0] if is_readable else []
-        changes = select_changes(differences, _read(job.office, old), paragraphs)
+        changes = select_changes(differences, _load_paragraphs(job.office, old), paragraphs)
         _store(job.office, version, old, changes)
 
 
-def _read(office: Engine, version: Version) -> list[Paragraph]:
+def _load_paragraphs(office: Engine, version: BriefVersion) -> list[Paragraph]:
     query = select(*pages.c["number", "scanned", "paragraphs"]).filter_by(
         rendition=version.rendition
     )
@@ -148,7 +152,10 @@ def _read(office: Engine, version: Version) -> list[Paragraph]:
     return read_paragraphs([row.paragraphs for row in rows], scanned)
 
 
-def _store(office: Engine, version: Version, against: Version | None, extract: Extract) -> None:
+def _store(
+    office: Engine, version: BriefVersion, against: BriefVersion | None, extract: Extract
+) -> None:
+    """Save an extract, unless one of its versions has been erased meanwhile."""
     key = _key(version, against)
     sources = renditions.c.id.in_((key["rendition"], key["against"]))
     with write(office) as connection:

@@ -1,4 +1,6 @@
-"""What a clerk can do to a brief, and what a state secret does to it."""
+"""Hides lines, saves answers and links records for a clerk, and deletes what becomes a state
+secret.
+"""
 
 from __future__ import annotations
 
@@ -29,10 +31,10 @@ LONGEST_ANSWER = 1000
 
 
 def set_hidden(tx: Change, session: int, item: str, line: str, *, hidden: bool) -> None:
-    own = {"session": session, "item": item, "line": line}
-    existing = tx.connection.scalar(select(hidden_lines.c.id).filter_by(**own))
+    key = {"session": session, "item": item, "line": line}
+    existing = tx.connection.scalar(select(hidden_lines.c.id).filter_by(**key))
     if hidden and not existing:
-        tx.insert(hidden_lines, **own)
+        tx.insert(hidden_lines, **key)
     elif existing and not hidden:
         tx.delete(hidden_lines, existing)
 
@@ -45,8 +47,8 @@ def save_answer(tx: Change, line: Line, answer: str, seen: str) -> None:
     if len(answer) > LONGEST_ANSWER:
         raise UserError("parts.too_long", count=len(answer), limit=LONGEST_ANSWER)
     rendition = tx.connection.scalar(select(versions.c.rendition).filter_by(id=line.version))
-    own = {"rendition": rendition, "line": line.key}
-    existing = tx.connection.execute(select(answers).filter_by(**own)).first()
+    key = {"rendition": rendition, "line": line.key}
+    existing = tx.connection.execute(select(answers).filter_by(**key)).first()
     stored = existing.text if existing else ""
     if stored != answer and seen != fingerprint_of(stored):
         raise UserError("item_briefs.answered_meanwhile", answer=stored)
@@ -55,7 +57,7 @@ def save_answer(tx: Change, line: Line, answer: str, seen: str) -> None:
     elif existing:
         tx.delete(answers, existing.id)
     elif answer:
-        tx.insert(answers, **own, text=answer)
+        tx.insert(answers, **key, text=answer)
 
 
 def link_petition(tx: Change, session: int, item: str, code: str) -> int:
@@ -100,6 +102,7 @@ def forget_item(tx: Change, session: int, items: Collection[str]) -> None:
 
 
 def _forget(tx: Change, which: ColumnElement[bool]) -> None:
+    """Delete the extracts, and blank the answers, of the renditions that meet a condition."""
     gone = select(renditions.c.id).where(which)
     quoting = extracts.c.rendition.in_(gone) | extracts.c.against.in_(gone)
     tx.connection.execute(extracts.delete().where(quoting))

@@ -27,7 +27,7 @@ if TYPE_CHECKING:
     from sqlalchemy import Connection
 
     from hub.web.requests import PageRequest
-    from office.item_briefs.extracts import Version
+    from office.item_briefs.extracts import BriefVersion
     from office.item_briefs.quotations import Quotation
 
 SHOWN = 3
@@ -43,7 +43,7 @@ class ItemPapers:
         self,
         request: PageRequest,
         connection: Connection,
-        readable: Sequence[Version],
+        readable: Sequence[BriefVersion],
         language: str,
     ) -> None:
         self._request, self._connection, self._language = request, connection, language
@@ -53,6 +53,7 @@ class ItemPapers:
         self.unprepared: set[int] = set()
 
     def parts(self) -> Iterator[Part]:
+        """Yield the parts of the brief for the newest version of each paper."""
         for version in self._newest:
             if version.kind is Kind.DRAFT_RESOLUTION:
                 yield self._warnings(version)
@@ -63,15 +64,18 @@ class ItemPapers:
             elif version.kind in PARTS:
                 yield self._selection(version)
 
-    def _selection(self, version: Version) -> Part:
+    def _selection(self, version: BriefVersion) -> Part:
+        """Return the part that quotes a paper's selected clauses."""
         name, extract = PARTS[version.kind], self._extract(version)
         lines = [self._line(quotation, version) for quotation in extract.quotations]
         notes = [self._t("item_briefs.unread_pages")] if version.has_unread_pages else []
         notes += self._withdrawal_notes(version)
         return replace(self._part(name, version, lines), notes=notes, total=extract.total)
 
-    def _withdrawal_notes(self, version: Version) -> list[str]:
-        """Say which later versions were withdrawn, since the brief has gone back to this one."""
+    def _withdrawal_notes(self, version: BriefVersion) -> list[str]:
+        """Return a note on each later version that was withdrawn, which is why this one
+        is shown.
+        """
         later = (versions.c.document == version.document) & (versions.c.number > version.number)
         query = select_versions(later & withdrawn_from(reader_of(self._request)))
         return [
@@ -79,7 +83,8 @@ class ItemPapers:
             for row in self._connection.execute(query.order_by(versions.c.number))
         ]
 
-    def _warnings(self, version: Version) -> Part:
+    def _warnings(self, version: BriefVersion) -> Part:
+        """Return the part that lists the library's warnings on a draft."""
         lines = [
             Line(
                 key=fingerprint_of((version.document, entry.title)),
@@ -92,24 +97,30 @@ class ItemPapers:
         ]
         return self._part(PartName.WARNINGS, version, lines)
 
-    def _changes(self, version: Version) -> Part | None:
-        """Compare with the version that the reader opened last, or else that the committee read."""
-        own = [it for it in self._readable if it.document == version.document]
+    def _changes(self, version: BriefVersion) -> Part | None:
+        """Return the part with a text's changes, or None if there is nothing to compare it with.
+
+        It is compared with the version that the reader opened last, else with the one that the
+        committee read. Without an appraisal, it is compared with the version before.
+        """
+        history = [other for other in self._readable if other.document == version.document]
         query = select(openings.c.version).filter_by(person=self._request.session.person)
         opened = set(
-            self._connection.scalars(query.where(openings.c.version.in_([it.id for it in own])))
+            self._connection.scalars(
+                query.where(openings.c.version.in_([other.id for other in history]))
+            )
         )
-        last_opened = next((it for it in reversed(own) if it.id in opened), None)
+        last_opened = next((other for other in reversed(history) if other.id in opened), None)
         read = self._rendition_read_by_committee(version)
-        appraised = next((it for it in own if it.rendition == read), None)
+        appraised = next((other for other in history if other.rendition == read), None)
         if last_opened and last_opened is not version:
             old, since = last_opened, "you"
         elif appraised and appraised is not version:
             old, since = appraised, "committee"
         elif read and not appraised:
             return self._unknown_changes(version)
-        elif len(own) > 1 and not read:
-            old, since = own[-2], "version"
+        elif len(history) > 1 and not read:
+            old, since = history[-2], "version"
         else:
             return None
         extract = self._extract(version, old)
@@ -123,26 +134,27 @@ class ItemPapers:
             lines = [self._statement("item_briefs.changes_in_tables", version)]
         return replace(part, title=title, lines=lines, total=extract.total)
 
-    def _unknown_changes(self, version: Version) -> Part:
+    def _unknown_changes(self, version: BriefVersion) -> Part:
+        """Return a part that says that the committee read a text which this reader cannot open."""
         line = self._statement("item_briefs.committee_read_another", version)
         part = self._part(PartName.CHANGES, version, [line])
         return replace(part, title=self._t("item_briefs.changes_since_committee"))
 
-    def _rendition_read_by_committee(self, version: Version) -> int | None:
+    def _rendition_read_by_committee(self, version: BriefVersion) -> int | None:
         """Return the text that the latest appraisal read, or None without an appraisal."""
-        reports = [it for it in self._newest if it.kind is Kind.VERIFICATION]
-        is_only_text = sum(it.kind is version.kind for it in self._newest) == 1
+        reports = [other for other in self._newest if other.kind is Kind.VERIFICATION]
+        is_only_text = sum(other.kind is version.kind for other in self._newest) == 1
         if not (reports and is_only_text):  # of several drafts, nothing says which it appraised
             return None
-        report = max(reports, key=lambda it: it.id)
+        report = max(reports, key=lambda other: other.id)
         return text_read_for(self._request.site, self._connection, report.rendition, version.id)
 
-    def _with_answers(self, part: Part, version: Version) -> Part:
+    def _with_answers(self, part: Part, version: BriefVersion) -> Part:
         """Put each recorded answer beside its point. Unanswered points come first."""
         query = select(answers.c.line, answers.c.text).filter_by(rendition=version.rendition)
         recorded = dict(self._connection.execute(query).all())
         # An uploaded response may answer the other points, and nothing here can tell.
-        has_response = any(it.kind is Kind.RESPONSE for it in self._newest)
+        has_response = any(other.kind is Kind.RESPONSE for other in self._newest)
         is_complete = not has_response and any(line.key in recorded for line in part.lines)
         lines = []
         for line in part.lines:
@@ -154,26 +166,29 @@ class ItemPapers:
         notes = [*part.notes, self._t("item_briefs.see_response")] if has_response else part.notes
         return replace(part, lines=lines, notes=notes, source=version.body or part.source)
 
-    def _extract(self, version: Version, against: Version | None = None) -> Extract:
+    def _extract(self, version: BriefVersion, against: BriefVersion | None = None) -> Extract:
+        """Return a stored extract. If it is not ready, note the version and return an empty one."""
         extract = load_extract(self._connection, version, against)
         if extract is None:
             self.unprepared.add(version.id)
         return extract or Extract()
 
-    def _part(self, name: PartName, version: Version, lines: list[Line]) -> Part:
+    def _part(self, name: PartName, version: BriefVersion, lines: list[Line]) -> Part:
+        """Return a part with its title and the name of the paper that it rests on."""
         source = self._t(f"documents.kind_{version.kind}")
         if version.kind is Kind.DRAFT_RESOLUTION:
             source = self._t("compare.draft", number=version.number)
         if version.state is not State.ISSUED:  # only the committee that appraises it reads it
             source = self._t("item_briefs.unissued", source=source, title=version.title)
-        elif sum(it.kind is version.kind for it in self._newest) > 1:
+        elif sum(other.kind is version.kind for other in self._newest) > 1:
             source = f"{source}: {version.title}"
         title = self._t(f"item_briefs.part_{name}")
         return Part(
             name=name, title=title, lines=lines, shown=SHOWN, version=version.id, source=source
         )
 
-    def _statement(self, key: str, version: Version) -> Line:
+    def _statement(self, key: str, version: BriefVersion) -> Line:
+        """Return a line with a text of the catalogue instead of a quotation."""
         return Line(
             key=fingerprint_of((version.id, key)),
             pieces=[(self._t(key), "")],
@@ -182,7 +197,8 @@ class ItemPapers:
             page=1,
         )
 
-    def _line(self, quotation: Quotation, version: Version) -> Line:
+    def _line(self, quotation: Quotation, version: BriefVersion) -> Line:
+        """Return a quotation as a line, with its labels and its place in the paper."""
         key = "item_briefs.attached_article" if quotation.attached else "item_briefs.article"
         clause = self._t("item_briefs.clause", number=quotation.clause) if quotation.clause else ""
         labels = (

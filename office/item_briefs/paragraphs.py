@@ -109,6 +109,7 @@ def read_paragraphs(pages: Pages, scanned: Collection[int] = ()) -> list[Paragra
 
 
 def _pieces(pages: Pages, scanned: Collection[int]) -> Iterator[Paragraph]:
+    """Yield each page's paragraphs without headers. Some are only pieces that a break has cut."""
     read = [read_page(number, page) for number, page in enumerate(pages, 1)]
     heads = set(headers_of(read))
     for number, page in enumerate(read, 1):
@@ -122,13 +123,14 @@ def _pieces(pages: Pages, scanned: Collection[int]) -> Iterator[Paragraph]:
 
 
 def _is_beside(words: Words, other: Words) -> bool:
+    """Return whether two paragraphs stand side by side, as the cells of a table do."""
     return other is not words and max(words[0].top, other[0].top) < min(
         words[-1].middle, other[-1].middle
     )
 
 
 def _continues(before: Paragraph, piece: Paragraph) -> bool:
-    """Say whether a line or a page has cut a paragraph here."""
+    """Return whether a piece continues the paragraph before it, which a line or a page has cut."""
     if before.in_table or piece.in_table or _SIGNATURE.match(piece.text):
         return False
     is_closed = before.text.endswith(_ENDS_SENTENCE)
@@ -150,11 +152,13 @@ def _continues(before: Paragraph, piece: Paragraph) -> bool:
 
 
 def _stands_alone(piece: Paragraph) -> bool:
+    """Return whether a piece is a title or a closing formula, which continues no paragraph."""
     is_title = piece.text.isupper() and piece.text[0].isalpha() and " " in piece.text
     return is_title or piece.text.startswith("Trên đây là") or bool(ENACTED.match(piece.text))
 
 
 def _without_signatures(paragraphs: Sequence[Paragraph]) -> Iterator[Paragraph]:
+    """Yield the paragraphs except the signature blocks, and mark those after one as attached."""
     signed = skipping = False
     for paragraph in paragraphs:
         if _SIGNATURE.match(paragraph.text) and len(paragraph.text.partition(":")[0]) < FULL_LINE:
@@ -167,6 +171,7 @@ def _without_signatures(paragraphs: Sequence[Paragraph]) -> Iterator[Paragraph]:
 
 
 def _set_parents(paragraphs: Sequence[Paragraph]) -> None:
+    """Give each paragraph the heading or lead-in that it stands under."""
     above: list[tuple[float, Paragraph]] = []
     for paragraph, following in pairwise([*paragraphs, None]):
         assert paragraph is not None

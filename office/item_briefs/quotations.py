@@ -63,7 +63,7 @@ def clause_at(paragraphs: Sequence[Paragraph], position: int) -> list[Paragraph]
         return whole_list
     clause = [first]
     for paragraph in paragraphs[position + 1 :]:
-        listed = any(own.opens_list and own in paragraph.ancestors for own in clause)
+        listed = any(member.opens_list and member in paragraph.ancestors for member in clause)
         listed |= paragraph.parent in clause and _follows_item(paragraph)
         limits = paragraph.level == UNNUMBERED or (
             paragraph.level >= BULLET and paragraph.parent in (first, first.parent)
@@ -76,6 +76,7 @@ def clause_at(paragraphs: Sequence[Paragraph], position: int) -> list[Paragraph]
 
 
 def _follows_item(paragraph: Paragraph) -> bool:
+    """Return whether a paragraph is plain text that stands under an item of a list."""
     is_plain = paragraph.level == UNNUMBERED and not paragraph.in_table
     after_item = paragraph.parent is not None and paragraph.parent.is_item
     return is_plain and after_item and not ENACTED.match(paragraph.text)
@@ -87,11 +88,13 @@ def _list_with_condition(paragraphs: Sequence[Paragraph], position: int) -> list
     if not item.is_item or item.parent is None:
         return []
     near = paragraphs[max(0, position - LONGEST_LIST) : position + LONGEST_LIST]
-    items = [it for it in near if it.parent is item.parent and it.level == item.level]
-    followed = {it.parent for it in near if it.parent in items and _follows_item(it)}
+    items = [other for other in near if other.parent is item.parent and other.level == item.level]
+    followed = {other.parent for other in near if other.parent in items and _follows_item(other)}
     if followed != {items[-1]}:
         return []
-    return [it for it in near if (it in items or it.parent in items) and not it.in_table]
+    return [
+        other for other in near if (other in items or other.parent in items) and not other.in_table
+    ]
 
 
 def quote(clause: Sequence[Paragraph], strong: re.Pattern[str] | None = None) -> Quotation | None:
@@ -127,13 +130,14 @@ def article_of(paragraph: Paragraph) -> str:
 
 
 def _clause_number(paragraph: Paragraph) -> str:
-    own = (it for it in (*paragraph.ancestors, paragraph) if not it.amending)
-    numbers = (re.match(r"\w+", it.text) for it in own if it.level == CLAUSE)
+    """Return the number of the paper's own clause in which a paragraph stands, or ""."""
+    unquoted = (other for other in (*paragraph.ancestors, paragraph) if not other.amending)
+    numbers = (re.match(r"\w+", other.text) for other in unquoted if other.level == CLAUSE)
     return next((number[0] for number in numbers if number), "")
 
 
 def _governs(above: Paragraph) -> bool:
-    """Say whether the paragraphs below depend on this one, as on "Không áp dụng đối với:"."""
+    """Return whether the paragraphs below depend on this one, as on "Không áp dụng đối với:"."""
     is_sentence = above.text.endswith(".") and len(above.text) > LONGEST_HEADING
     is_preamble = (
         above.parent is None and above.level == UNNUMBERED and _PREAMBLE.search(above.text)
@@ -142,6 +146,7 @@ def _governs(above: Paragraph) -> bool:
 
 
 def _marked(text: str, strong: re.Pattern[str]) -> list[Piece]:
+    """Split a text into pieces, with each match of a pattern marked as strong."""
     pieces, end = [], 0
     for match in strong.finditer(text):
         pieces += [(text[end : match.start()], ""), (match[0], "strong")]

@@ -14,6 +14,7 @@ from office.item_briefs.shapes import Line, Part, PartName
 from office.item_briefs.tables import links
 from office.kit.council.profile import module_on
 from office.kit.search.sources import joined
+from office.kit.subjects import PartKey
 from office.kit.tables.cells import format_value
 from office.ledger import tables as ledger
 from office.ledger.thread import HEAD, spoken_threads
@@ -41,10 +42,10 @@ def record_parts(
     promise_ids, petition_ids = _linked(connection, places)
     if not (promise_ids or petition_ids):
         return
-    own = constituency(connection, request)
-    own_petitions = own.petition_ids(connection) if petition_ids else set()
+    communes = constituency(connection, request)
+    own_petitions = communes.petition_ids(connection) if petition_ids else set()
     lines = {
-        PartName.PROMISES: _promises(request, connection, promise_ids, own, language),
+        PartName.PROMISES: _promises(request, connection, promise_ids, communes, language),
         PartName.PETITIONS: _petitions(request, connection, petition_ids, own_petitions, language),
     }
     for name, found in lines.items():
@@ -53,14 +54,19 @@ def record_parts(
 
 
 def _is_elsewhere(line: Line) -> bool:
+    """Return whether a line is not about the reader's own communes. Only those have a label."""
     return not line.label
 
 
 def _linked(connection: Connection, places: Collection[Place]) -> tuple[set[str], set[int]]:
-    """Return what somebody has linked to the item, and what the ledger has confirmed with it."""
+    """Return the ids of the promises and petitions of some items.
+
+    They are those that a clerk has linked, and those that the ledger connects with the item or with
+    them.
+    """
     here = or_(*((links.c.session == session) & (links.c.item == item) for session, item in places))
     rows = connection.execute(select(links.c.promise, links.c.petition).where(here)).all()
-    resolutions = [f"{session}:{item}" for session, item in places]
+    resolutions = [str(PartKey(session, item)) for session, item in places]
     confirmed = ledger.links.c.agreed & ledger.links.c.resolution.in_(resolutions)
     promise_ids = {row.promise for row in rows if row.promise}
     promise_ids.update(connection.scalars(select(ledger.links.c.spoken).where(confirmed)))
@@ -80,14 +86,15 @@ def _linked(connection: Connection, places: Collection[Place]) -> tuple[set[str]
 
 
 def _promises(
-    request: PageRequest, connection: Connection, ids: set[str], own: Places, language: str
+    request: PageRequest, connection: Connection, ids: set[str], communes: Places, language: str
 ) -> Iterator[Line]:
+    """Yield a line for each of these promises that the reader may know of."""
     if not (ids and module_on("supervision")):
         return
     t = partial(text, language)
     for promise, _, judgement in judged_promises(connection, request.today):
         if promise.id in ids and request.user.knows_of(promise.session):
-            is_local = not own.everywhere and own.are_named_in(promise.text)
+            is_local = not communes.everywhere and communes.are_named_in(promise.text)
             yield Line(
                 key=f"promise:{promise.id}",
                 pieces=[(promise.text, "")],
@@ -95,20 +102,21 @@ def _promises(
                 where=format_value(promise.day),
                 aside_label=joined(
                     promise.body,
-                    promise.due and t("item_briefs.due", day=format_value(promise.due)),
+                    t("item_briefs.due", day=format_value(promise.due)) if promise.due else None,
                 ),
                 aside=describe(judgement, language),
             )
 
 
 def _petitions(
-    request: PageRequest, connection: Connection, ids: set[int], own: set[int], language: str
+    request: PageRequest, connection: Connection, ids: set[int], local_ids: set[int], language: str
 ) -> Iterator[Line]:
+    """Yield a line for each of these petitions."""
     if not (ids and module_on("petitions")):
         return
     has_sheet = may_see(request.site, request.user, VOTERS)
     for petition in describe_petitions(connection, request.today, ids, language):
-        is_local = petition.id in own
+        is_local = petition.id in local_ids
         yield Line(
             key=f"petition:{petition.id}",
             pieces=[(petition.text, "")],

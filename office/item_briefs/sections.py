@@ -47,7 +47,11 @@ _CAUSES = re.compile(r"(?i)(?:về )?(?:nguyên nhân|bài học|giải pháp)\b
 
 def select_appraisal(paragraphs: Sequence[Paragraph]) -> Extract:
     """Quote the closing section, and after it the recommendations that stand elsewhere."""
-    headings = [it for it in paragraphs if _is_heading(it) and _CLOSING.fullmatch(it.words)]
+    headings = [
+        paragraph
+        for paragraph in paragraphs
+        if _is_heading(paragraph) and _CLOSING.fullmatch(paragraph.words)
+    ]
     closing = _under(paragraphs, headings[-1]) if headings else set()
     parents = {paragraph.parent for paragraph in paragraphs} - {*headings[-1:]}
 
@@ -55,13 +59,16 @@ def select_appraisal(paragraphs: Sequence[Paragraph]) -> Extract:
         is_sentence = paragraph.text.endswith((":", ".", ";"))
         is_title = _is_heading(paragraph) and not is_sentence and paragraph not in parents
         sentences = re.split(r"(?<=\.)\s", paragraph.words)
-        is_own = any(_RECOMMENDS.search(it) and not _OTHERS.match(it) for it in sentences)
+        is_own = any(_RECOMMENDS.search(text) and not _OTHERS.match(text) for text in sentences)
         return is_own and paragraph not in closing and not is_title
 
     found = _extract(
         [*_clauses(paragraphs, closing.__contains__), *_clauses(paragraphs, recommends)]
     )
-    marked = [replace(it, is_point=not _TO_COUNCIL.search(it.text)) for it in found.quotations]
+    marked = [
+        replace(quotation, is_point=not _TO_COUNCIL.search(quotation.text))
+        for quotation in found.quotations
+    ]
     return Extract(marked, found.total)
 
 
@@ -76,8 +83,10 @@ def select_shortcomings(paragraphs: Sequence[Paragraph]) -> Extract:
             is_heading = _is_heading(paragraph) and (below or not paragraph.text.endswith("."))
             is_bare = is_heading or (paragraph.opens_list and below)
             wanted |= below if is_bare else {paragraph, *below}
-    causes = {it for it in wanted if _CAUSES.match(it.words)}
-    wanted = {it for it in wanted if causes.isdisjoint([it, *it.ancestors])}
+    causes = {paragraph for paragraph in wanted if _CAUSES.match(paragraph.words)}
+    wanted = {
+        paragraph for paragraph in wanted if causes.isdisjoint([paragraph, *paragraph.ancestors])
+    }
     return _extract(list(_clauses(paragraphs, wanted.__contains__)))
 
 
@@ -106,6 +115,10 @@ def _under(paragraphs: Sequence[Paragraph], heading: Paragraph) -> set[Paragraph
 def _clauses(
     paragraphs: Sequence[Paragraph], is_wanted: Callable[[Paragraph], bool]
 ) -> Iterator[list[Paragraph]]:
+    """Yield the wanted clauses.
+
+    A wanted heading or lead-in gives way to the paragraphs under it.
+    """
     parents = {paragraph.parent for paragraph in paragraphs if not paragraph.in_table}
     taken: set[Paragraph] = set()
     inherited: set[Paragraph] = set()
@@ -122,5 +135,6 @@ def _clauses(
 
 
 def _extract(clauses: list[list[Paragraph]]) -> Extract:
+    """Quote the first clauses that are not too long, and count them all."""
     quotations = [quotation for clause in clauses if (quotation := quote(clause))]
     return Extract(quotations[:MOST], len(clauses))

@@ -52,6 +52,7 @@ class AgendaLine(NamedTuple):
 
 @json_errors
 def for_tablet(request: PageRequest) -> Response:
+    """Respond with the brief of `?item=` as JSON."""
     wanted = request.query.get("language", "")
     language = wanted if wanted in LANGUAGES else request.user.language
     return compressed_json(request, load_brief(request, request.query.get("item", ""), language))
@@ -75,21 +76,23 @@ def for_delegate(request: PageRequest) -> Response:
 
 
 def preview(request: PageRequest, refusal: UserError | None = None) -> Response:
-    """Show the brief of `?item=` with the keys that hide a line."""
+    """Show a clerk the brief of `?item=`, with the buttons that hide a line."""
     context = get_session(request)
     if "item" not in request.query:
         return request.redirect(list_path(context.number))
     line = _agenda_line(context, request.query["item"])
     brief = load_brief(request, line.id, request.user.language, preview=True)
-    it = promises.c
-    recent = select(it.id, it.session, it.body, it.text).order_by(it.day.desc(), it.id)
-    linked = select(links.c.id, petitions.c.code, it.body, it.text).select_from(
+    promise = promises.c
+    recent = select(promise.id, promise.session, promise.body, promise.text).order_by(
+        promise.day.desc(), promise.id
+    )
+    linked = select(links.c.id, petitions.c.code, promise.body, promise.text).select_from(
         links.outerjoin(petitions, petitions.c.id == links.c.petition).outerjoin(
-            promises, it.id == links.c.promise
+            promises, promise.id == links.c.promise
         )
     )
     here = (links.c.session == context.number) & (links.c.item == line.id)
-    known = it.session.is_(None) | it.session.not_in(request.user.hidden_meetings())
+    known = promise.session.is_(None) | promise.session.not_in(request.user.hidden_meetings())
     with request.site.office.connect() as connection:
         is_open = bool(open_places(connection, reader_of(request), line.id))
         own_links = connection.execute(linked.where(here, known).order_by(links.c.id)).all()
@@ -114,6 +117,7 @@ def preview(request: PageRequest, refusal: UserError | None = None) -> Response:
 
 
 def edit(request: PageRequest) -> Response:
+    """Apply a clerk's change to a brief, and return to its preview."""
     context = get_session(request)
     item = _agenda_line(context, request.query.get("item", "")).id
     brief = load_brief(request, item, request.user.language, preview=True)
@@ -129,11 +133,13 @@ def edit(request: PageRequest) -> Response:
 
 
 def _apply(tx: Change, request: PageRequest, context: SessionContext, brief: Brief) -> None:
+    """Hide, show or answer a line, or link or unlink a record, as the form says."""
     form, place = request.form, (context.number, brief.item)
     act = form.get("act", "")
     if act in ("hide", "show", "answer"):
         parts = (part for part in brief.parts if act != "answer" or part.name is PartName.APPRAISAL)
-        line = next((it for part in parts for it in part.lines if it.key == form.get("line")), None)
+        lines = (line for part in parts for line in part.lines)
+        line = next((line for line in lines if line.key == form.get("line")), None)
         if line is None or (act == "answer" and context.meeting.host):
             raise UserError("item_briefs.line_gone")
         if act == "answer":
@@ -154,6 +160,7 @@ def _apply(tx: Change, request: PageRequest, context: SessionContext, brief: Bri
 
 
 def _agenda_line(context: SessionContext, item: str) -> AgendaLine:
+    """Return an item's number and title, or raise NotFound if it is not on the agenda."""
     meeting = context.meeting
     or_404(item if item in meeting.agenda else None)
     return AgendaLine(item, meeting.agenda.index(item) + 1, meeting.items[item].title)
