@@ -47,11 +47,6 @@ class TaskVisitor(Struct, frozen=True, kw_only=True):
     on_paper: bool = False
 
     @property
-    def hold(self) -> TaskRole:
-        """The former name of `role`."""
-        return self.role
-
-    @property
     def by_pin(self) -> bool:
         """Whether the visitor came through My work, with a card and PIN."""
         return self.home.startswith(OWN)

@@ -201,7 +201,7 @@ def two_papers(shop):
     with shop.change() as tx:
         paper = {"sender": "Sở Tài chính", "title": "Về kho đạn", "arrived": shop.today}
         first, _ = (book.enter(tx, book.BLANK | paper | {"due": None}, CLERK) for _ in range(2))
-        row = tx.connection.execute(select(incoming).filter_by(id=first)).mappings().one()
+        row = book.read_paper(tx.connection, first)
         order = {"assignee": CLERK, "handler": "Chị Lan", "due": shop.today + 3 * DAY}
         assign(tx, row, order | {"instruction": "Dự thảo trả lời."})
     return order

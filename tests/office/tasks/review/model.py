@@ -10,7 +10,6 @@ from hub.meeting.questioning.promises import RewordPromise, WithdrawPromise
 from hub.meeting.sitting.notes import RemoveNote, WriteNote
 from hub.meeting.state.host_state import NoteKind
 from office.incoming import book
-from office.kit.database.records import get_or_404
 from office.kit.tables.cells import format_value
 from office.outgoing.recall import recall
 from office.outgoing.tables import outgoing
@@ -104,7 +103,7 @@ class IncomingPaper(Source):
 
     def _amend(self, **values):
         self.change(
-            lambda tx: book.amend(tx, get_or_404(tx.connection, IncomingPaper, 1), **values),
+            lambda tx: book.amend(tx, book.read_paper(tx.connection, 1), **values),
             **values,
         )
 
