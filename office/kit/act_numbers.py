@@ -52,7 +52,7 @@ class ActNumber(NamedTuple):
         return self.separator.join(filter(None, (self.serial, self.year, self.code)))
 
     def fits(self, other: "ActNumber") -> bool:
-        """Return whether another number has every part that this one gives."""
+        """Return whether another number agrees with every part that this one has."""
         return (
             self.serial == other.serial
             and self.year in ("", other.year)
@@ -88,7 +88,10 @@ def find_numbers(query: str) -> Iterator[tuple[slice, ActNumber]]:
 
 
 def spell_numbers(query: str) -> str:
-    """Return a query with its numbers as the register writes them, apart from other words."""
+    """Return a query with its act numbers as the register writes them.
+
+    A number that is joined to the word before it gets a space.
+    """
     query = _JOINED.sub(r"\1 ", unicodedata.normalize("NFC", query))
     for span, number in reversed(list(find_numbers(query))):
         query = f"{query[: span.start]}{number}{query[span.stop :]}"

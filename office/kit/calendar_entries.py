@@ -1,4 +1,4 @@
-"""What the `calendar` hook of a slice is asked, and what it yields."""
+"""The types of a slice's `calendar` hook: the query that it gets and the entries that it yields."""
 
 from collections.abc import Mapping
 from datetime import date
@@ -20,7 +20,7 @@ class Audience(IntEnum):
 
 
 class CalendarQuery(Struct, frozen=True, kw_only=True):
-    """The days wanted, both included, and for whom. By default that is nobody."""
+    """The days wanted, both included, and the user who asks. By default there is no user."""
 
     site: Site
     first: date

@@ -82,7 +82,7 @@ class Change:
         return self.request.form.get("dependents", "") if self.request else ""
 
     def touch(self, table: Table, *ids: Id) -> None:
-        """Tell the `changed` hooks of a write that is not logged."""
+        """Note rows that were written without the log, so that the `changed` hooks see them too."""
         self.touched[table.name] = dict.fromkeys(ids, False) | self.touched.get(table.name, {})
 
     @property
@@ -169,6 +169,7 @@ class Change:
                 self._rows[at] = (change_id, position, name, id, rewrite(before), rewrite(after))
 
     def _check_conflict(self, table: Table, id: Id, stored: str, values: Values) -> None:
+        """Raise EditConflict if a form would overwrite what was saved elsewhere since it opened."""
         if (edit := editing.get()) is None:
             return
         elsewhere = (changes.c.actor != self.by.actor) | changes.c.at.in_(edit.sent_elsewhere)
@@ -185,6 +186,7 @@ class Change:
             check_overwrite(edit.form, sorted(columns), decode(table, stored), values, name_choice)
 
     def _revert(self, revision: Revision) -> None:
+        """Restore a row to what it was before a revision. Raise Stale if it has changed since."""
         table = load_metadata().tables[revision.table]
         if revision.after is None:
             self.insert(table, **revision.before or {})
@@ -196,11 +198,9 @@ class Change:
             self.update(table, revision.id, **revision.before)
 
     def _read(self, table: Table, id: Id) -> str:
-        row = (
-            self.connection.execute(select(table).where(primary_key_of(table) == id))
-            .mappings()
-            .first()
-        )
+        """Return a row as the log encodes it. Raise Stale if it does not exist."""
+        query = select(table).where(primary_key_of(table) == id)
+        row = self.connection.execute(query).mappings().first()
         if row is None:
             raise Stale("data.gone")
         return encode(row)
@@ -215,6 +215,7 @@ class Change:
         self._rows.append((self.id, len(self._rows), table.name, str(id), before, after))
 
     def _write_log(self) -> None:
+        """Write this change and its rows to the log, chained to the previous change's digest."""
         if not self._rows:
             self.id = 0
             return
@@ -241,6 +242,7 @@ def change(engine: Engine, acting_user: ActingUser, now: int) -> Iterator[Change
 
 
 def _call_hooks(tx: Change) -> None:
+    """Call every slice's `changed` hook, if the change has written anything."""
     for office_slice in slices() if tx.touched else ():
         if office_slice.changed:
             office_slice.changed(tx)

@@ -65,6 +65,8 @@ class Part(StrEnum):
 
 
 class Declaration(NamedTuple):
+    """Says what an erasure does to some columns, and by which key it finds their rows."""
+
     key: Column[Any]
     whose: Whose
     fate: Fate
@@ -80,12 +82,18 @@ class Erased(NamedTuple):
 
 
 def deleted(key: Column[Any], whose: Whose, part: Part | None = None) -> None:
-    """Declare that these rows are a sender's own. The table must not be logged."""
+    """Declare that these rows are a sender's own, so that an erasure deletes them.
+
+    The table must not be logged.
+    """
     _declare(Declaration(key, whose, Fate.DELETED, tuple(key.table.c.keys()), part))
 
 
 def blanked(key: Column[Any], whose: Whose, part: Part, *names: str) -> None:
-    """Declare that these columns are a sender's own. The table must not be logged."""
+    """Declare that these columns are a sender's own, so that an erasure empties them.
+
+    The table must not be logged.
+    """
     _declare(Declaration(key, whose, Fate.BLANKED, names, part))
 
 
@@ -116,7 +124,8 @@ def _declare(declaration: Declaration) -> None:
 def declarations(*fates: Fate) -> list[Declaration]:
     """Return the declarations with these fates. A table comes before those that it refers to."""
     tables = reversed(load_metadata().tables.values())
-    return [it for table in tables for it in table.info.get(_INFO, ()) if it.fate in fates]
+    declared = (declaration for table in tables for declaration in table.info.get(_INFO, ()))
+    return [declaration for declaration in declared if declaration.fate in fates]
 
 
 def erase_rows(
@@ -137,6 +146,7 @@ def _erase(
     ids: Collection[object] | Select[Any],
     erased: Erased,
 ) -> None:
+    """Delete or blank the senders' rows of one declaration, and note the result in `erased`."""
     table, is_deleted = declared.key.table, declared.fate is Fate.DELETED
     columns = [table.c[name] for name in declared.names]
     blanks = {column: None if column.nullable else "" for column in columns}
@@ -150,4 +160,4 @@ def _erase(
         erased.parts.append(declared.part)
     for column in columns:
         for key in column.foreign_keys:
-            erased.references[key.column.table].update(filter(None, (it[column] for it in rows)))
+            erased.references[key.column.table].update(filter(None, (row[column] for row in rows)))

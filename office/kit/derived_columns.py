@@ -41,6 +41,7 @@ def name_key(name: str) -> str:
 
 
 def text_column(name: str, *, index: bool = False) -> Column[str]:
+    """Return a text column that may not be NULL."""
     return Column(name, Text, nullable=False, index=index)
 
 

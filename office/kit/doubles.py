@@ -25,14 +25,17 @@ unconfirmed_form: ContextVar[Mapping[str, str]] = ContextVar("unconfirmed_form")
 
 
 class AlreadyListed(Exception):
-    """It is no UserError, so that it passes the handler and reaches the kit."""
+    """A form is adding something that its list may already have.
+
+    This is no UserError, so that it passes the handler and reaches the kit, which asks the user.
+    """
 
     def __init__(self, typed: str) -> None:
         super().__init__()
         self.typed = typed
 
 
-class _Sameness(Struct, frozen=True):
+class _DuplicateRule(Struct, frozen=True):
     texts: tuple[str, ...]
     columns: tuple[str, ...]
     unless: Ended | None
@@ -47,7 +50,7 @@ def listed_once(
     columns `same`. Those must include whatever keeps a row from other users, such as its body.
     `unless` returns the condition under which an earlier row no longer counts, as when withdrawn.
     """
-    return {"sameness": _Sameness(texts, same, unless)}
+    return {"sameness": _DuplicateRule(texts, same, unless)}
 
 
 def wording(value: object) -> str:
@@ -56,20 +59,23 @@ def wording(value: object) -> str:
 
 
 def ask_if_listed(typed: str, is_listed: bool) -> None:
-    """Raise AlreadyListed, unless no form is being handled or its user has confirmed it."""
+    """Raise AlreadyListed if `is_listed`, so that the user is asked to confirm.
+
+    Nothing is raised if no form is being handled, or its user has already confirmed it.
+    """
     form = unconfirmed_form.get(None)
     if is_listed and form:
         raise AlreadyListed(typed)
 
 
 def check_new_name(name: str, listed: Iterable[str]) -> None:
-    """Ask whether a typed person is another than their namesake in a list."""
+    """Ask the user to confirm a typed name if the list already has a person of that name."""
     ask_if_listed(name, any(same_name(name, other) for other in listed))
 
 
 def check_new_row(connection: Connection, table: Table, row: RowMapping) -> None:
-    """Ask whether a typed row, which has just been inserted, repeats an earlier one."""
-    sameness: _Sameness | None = table.info.get("sameness")
+    """Ask the user to confirm a row that was just inserted, if it repeats an earlier one."""
+    sameness: _DuplicateRule | None = table.info.get("sameness")
     if sameness is None or not (form := unconfirmed_form.get(None)):
         return
     typed = set(map(wording, form.values())) - {""}
@@ -89,10 +95,11 @@ def check_new_row(connection: Connection, table: Table, row: RowMapping) -> None
         query = query.where(~sameness.unless(table))
     new = [wording(row[name]) for name in worded]
     others = connection.execute(query).all()
-    ask_if_listed(row[text], any(all(map(is_alike, map(wording, it), new)) for it in others))
+    is_repeat = any(all(map(is_alike, map(wording, other), new)) for other in others)
+    ask_if_listed(row[text], is_repeat)
 
 
 def is_alike(first: str, second: str) -> bool:
-    """Compare two wordings. One that has no accents at all may stand for one that has."""
+    """Return whether two wordings are equal. One without any accent may match one with accents."""
     is_bare = first.isascii() != second.isascii()
     return first == second or (is_bare and normalize_text(first) == normalize_text(second))

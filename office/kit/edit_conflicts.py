@@ -30,13 +30,19 @@ class Editing(Struct, frozen=True):
 
 
 class Clash(Struct, frozen=True):
+    """A value that the user has sent (`mine`), and the one that a colleague saved (`theirs`)."""
+
     field: str | None  # None for a choice, or if several fields hold the same text
     mine: str
     theirs: str
 
 
 class EditConflict(Exception):
-    """It is no UserError, so that it passes the handler and reaches the kit."""
+    """A form would overwrite what was saved elsewhere after it was opened.
+
+    This is no UserError, so that it passes the handler and reaches the kit, which shows both
+    values.
+    """
 
     def __init__(self, clashes: list[Clash]) -> None:
         super().__init__()
@@ -111,7 +117,10 @@ def choice_name(connection: Connection, table: Table, column: str, value: object
 
 
 def _number_fields(form: dict[str, str], column: str, number: str) -> list[str]:
-    """Small numbers are often equal by chance, so the field must also be named after the column."""
+    """Return the form's fields that hold this number and are named after the column.
+
+    The name must match too, because small numbers are often equal by chance.
+    """
     return [
         name
         for name, value in form.items()

@@ -127,6 +127,7 @@ def as_docx(export: Export) -> bytes:
 
 
 def _fill_run(run: CT_R, value: Value) -> None:
+    """Write a value into a cell's run. Marked text gets a run for each piece."""
     if not isinstance(value, MarkedText):
         run.text = _plain_text(value)
         return
@@ -140,6 +141,7 @@ def _fill_run(run: CT_R, value: Value) -> None:
 
 
 def _new_document(title: str) -> Document:
+    """Return an empty document in landscape A4."""
     document = docx.Document()
     properties = document.core_properties
     page = document.sections[0]

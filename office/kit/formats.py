@@ -82,5 +82,6 @@ def parse_lines(lines: Iterable[str]) -> list[str]:
 
 
 def _to_iso_order(raw_value: str) -> str:
+    """Turn `30/4/2026` into `2026-04-30` and `30/4` into `04-30`. Leave other text as it is."""
     match = _DAY.fullmatch(raw_value)
     return "-".join(part.zfill(2) for part in match.group(3, 2, 1) if part) if match else raw_value

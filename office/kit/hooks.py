@@ -172,6 +172,8 @@ class ConfirmationNeeded(Exception):
 
 
 class PromiseResult(NamedTuple):
+    """What has become of one promise: a verdict, and the tasks that it rests on."""
+
     shape: str  # a kind of the macro `state`
     verdict: str  # in the user's language, as are the tasks
     tasks: Sequence[str]
@@ -215,6 +217,7 @@ class DeliveryStatus(Struct):
 
     @property
     def withdrawn(self) -> str:
+        """The reasons why the paper is recalled, replaced or no longer sent, or ""."""
         return "; ".join(filter(None, (self.recalled, self.replaced, self.needless)))
 
 

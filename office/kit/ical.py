@@ -77,6 +77,7 @@ def _event_lines(appointment: Appointment, organizer: str) -> Iterator[str]:
 
 
 def _time_lines(starts: str, ends: str) -> Iterator[str]:
+    """Yield an event's start and end: whole days if it has no hour, or else times in UTC."""
     if "T" not in starts:
         last = date.fromisoformat(max(starts, ends)[:10])
         yield f"DTSTART;VALUE=DATE:{date.fromisoformat(starts):%Y%m%d}"
@@ -100,6 +101,7 @@ def _format_utc(local: datetime) -> str:
 
 
 def _escape(value: str) -> str:
+    """Return a text as one iCalendar value, on a single line."""
     escaped = value.replace("\\", "\\\\").replace(";", "\\;").replace(",", "\\,")
     return "".join(filter(str.isprintable, " ".join(escaped.split())))
 

@@ -31,7 +31,10 @@ def open_image(source: IO[bytes], *more_formats: str) -> Image.Image:
 
 
 def _is_cut_off(heic: IO[bytes]) -> bool:
-    """Whether the box of pixels runs past the file's end. libheif accepts missing tiles."""
+    """Return whether a HEIC file's box of pixels runs past the end of the file.
+
+    libheif itself accepts missing tiles.
+    """
     length = heic.seek(0, SEEK_END)
     end = 0
     for _ in range(_MAX_BOXES):

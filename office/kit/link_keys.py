@@ -38,6 +38,7 @@ class LinkKeys(Struct, frozen=True):
     path: str
 
     def new(self, connection: Connection, link: int, now: int) -> str:
+        """Make and return a new key for a link, and delete the link's expired keys."""
         key = secrets.token_urlsafe(32)
         keys = self.table
         connection.execute(keys.delete().where(keys.c.link == link, keys.c.expires_at <= now))
@@ -46,6 +47,7 @@ class LinkKeys(Struct, frozen=True):
         return key
 
     def drop(self, connection: Connection, key: str) -> None:
+        """Delete a key, so that it opens nothing any more."""
         connection.execute(self.table.delete().filter_by(digest=digest_of(key)))
 
     def url(self, settings: Settings, key: str) -> str:

@@ -11,7 +11,10 @@ PLANNED_MEETING = EVERY_MEETING | {"publishing", "archive", "settings"}
 
 
 def for_meeting(route: str, host: Host) -> bool:
-    """Say whether a body's meeting has a route. The overview leads to the meeting's own page."""
+    """Return whether a body's meeting has the page at this route.
+
+    It always has the overview, which leads to the meeting's own page.
+    """
     if route == SESSION or not route.startswith(SESSION_ROOTS):
         return True
     segment = route.removeprefix(f"{SESSION}/").partition("/")[0]

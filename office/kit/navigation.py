@@ -78,19 +78,26 @@ def build_navigation(request: PageRequest) -> Navigation:
         links[head.area].append(structs.replace(link, counted=[]))  # Today has the counts
         if not number:
             tabs = _tabs(request, pages, current) or tabs
-    areas = [_area_link(request.user.language, *pair) for pair in links.items() if pair[1]]
+    language = request.user.language
+    areas = [_area_link(language, area, listed) for area, listed in links.items() if listed]
     return Navigation(areas=areas, tabs=tabs)
 
 
 def _menu_path(request: PageRequest, path: str) -> str:
-    """Name the workspace in a link, because the user may have followed one into the other."""
+    """Return a menu link's address, with the workspace if the page serves both bodies.
+
+    The user may have followed some link into the other workspace.
+    """
     if path not in shared_routes() or not serves_delegation(request):
         return path
     return f"{path}?workspace={menu_workspace(request, path)}"
 
 
 def _tabs(request: PageRequest, pages: dict[str, Entry], current: str | None) -> list[Link]:
-    """A row's own page leads back by its crumb, so only an entry's lists have tabs."""
+    """Return the tabs of an entry's pages, if there are several and one of them is shown.
+
+    A row's own page has no tabs: it leads back by its breadcrumb.
+    """
     at_list = request.user.path in pages or any(
         _matches_route(request, route) for entry in pages.values() for route in entry.pages
     )
@@ -128,10 +135,12 @@ def make_link(
 
 
 def shown_session(request: PageRequest) -> int:
+    """Return the number of the session in the request's path, or 0."""
     return session_number(request.path.get("session", ""))
 
 
 def active_entries() -> list[Entry]:
+    """Return the entries of all slices that are switched on, in the menu's order."""
     entries = (entry for slice_ in active_slices() for entry in slice_.entries)
     return sorted(entries, key=lambda entry: (entry.last, entry.order))
 
@@ -150,6 +159,7 @@ def current_path(request: PageRequest, entries: dict[str, Entry]) -> str | None:
 
 
 def has_own_machine(request: PageRequest) -> bool:
+    """Return whether the council runs on a machine of its own, not on a province's server."""
     return not request.site.auth.settings.on_province_server
 
 
@@ -164,7 +174,7 @@ def is_outside(request: PageRequest) -> bool:
 def _outside_navigation(
     request: PageRequest, entries: dict[str, Entry], current: str | None
 ) -> Navigation:
-    """A department or commune has a few pages and no areas."""
+    """Return the menu of a department or commune, which has a few pages and no areas."""
     ordered = sorted(entries.items(), key=lambda pair: pair[1].outside)
     groups = {path: {path: entry} for path, entry in ordered if entry.outside}
     others: dict[str, Entry] = {}
@@ -238,6 +248,7 @@ def _last_opened(request: PageRequest, schedule: Schedule, entry: Entry) -> int 
 
 
 def _may_open(request: PageRequest, entry: Entry, session: int | None) -> bool:
+    """Return whether the user may open an entry's page, in this session if it needs one."""
     route = urlsplit(entry.path).path
     if "{session}" not in route:
         return may_see(request.site, request.user, route)
@@ -263,6 +274,7 @@ def _route_pattern(route: str) -> re.Pattern[str]:
 
 
 def _count(request: PageRequest, entry: Entry) -> int:
+    """Return an entry's counter, or 0 if it has none or counting fails."""
     try:
         if entry.count and entry.path in shared_routes():
             return call_in_workspace(preferred_workspace(request, entry.path), entry.count, request)

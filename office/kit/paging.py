@@ -59,6 +59,7 @@ class Paginator:
         return f"{self._path}?{urlencode({**self._query, 'page': number - 1 + self._first})}"
 
     def slice(self, rows: Sequence[T]) -> Sequence[T]:
+        """Return this page's part of all rows."""
         return rows[self.offset : self.end]
 
 

@@ -87,6 +87,7 @@ class ParsedUploads(Generic[Content]):
             connection.execute(delete(upload).where(upload.c.id == request.path.get("upload", "")))
 
     def _is_requested(self, request: PageRequest) -> ColumnElement[bool]:
+        """Return the condition for the URL's upload, if it is this session's and not expired."""
         condition = (upload.c.id == request.path.get("upload", "")) & (upload.c.kind == self._kind)
         return (
             condition
@@ -95,6 +96,7 @@ class ParsedUploads(Generic[Content]):
         )
 
     def _pack(self, request: PageRequest, content: Content) -> dict[str, object]:
+        """Return the columns for compressed content and its expiry. Refuse too large content."""
         packed = zlib.compress(msgspec.msgpack.encode(content), COMPRESSION_LEVEL)
         if len(packed) > MAX_BYTES:
             raise UserError("office.upload_too_large")

@@ -41,11 +41,11 @@ class Paper(FPDF):
     def footer(self) -> None:
         """Print the mark; fpdf2 calls this at the end of each page."""
         if self._mark:
-            broken_off = self._family, self.text_shaping
+            interrupted = self._family, self.text_shaping
             self.set_y(-12)
             self.write_in(SANS, 9, bold=True)
             self.cell(0, 5, self._mark, align="C")
-            self._family, self.text_shaping = broken_off
+            self._family, self.text_shaping = interrupted
 
     def normalize_text(self, text: str) -> str:
         """Choose fallback fonts and shaping; fpdf2 calls this before it measures or writes text.

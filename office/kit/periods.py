@@ -14,14 +14,14 @@ from office.kit.formats import to_iso_date
 
 
 class Period(Struct, frozen=True):
-    """Both days are included, and None leaves that end open."""
+    """A range of days. Both are included, and None leaves that end open."""
 
     first: date | None = None
     last: date | None = None
 
     @classmethod
     def parse(cls, query: Mapping[str, str]) -> Self:
-        """Raise `UserError` for a day that can't be read."""
+        """Read `from` and `to` of a query. Raise `UserError` for a day that can't be read."""
         days = (to_iso_date(query.get(name, "")) for name in ("from", "to"))
         return cls(*(date.fromisoformat(day) if day else None for day in days))
 

@@ -1,4 +1,4 @@
-"""What every process of the office does first: it lets the hub go before it."""
+"""Lowers the priority of the office's processes, so that the hub goes first."""
 
 import os
 from contextlib import suppress
@@ -14,7 +14,10 @@ def lower_priority() -> None:
 
 
 def use_batch_scheduling() -> None:
-    """A thread that wakes waits for its turn: it interrupts neither the hub nor its siblings."""
+    """Use batch scheduling, where the system has it.
+
+    A thread that wakes then waits for its turn, and interrupts neither the hub nor its siblings.
+    """
     if hasattr(os, "SCHED_BATCH"):
         with suppress(OSError):
             os.sched_setscheduler(0, os.SCHED_BATCH, os.sched_param(0))

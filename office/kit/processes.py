@@ -175,12 +175,14 @@ class FunctionChild:
         return self._exchange((function, args), seconds)
 
     def close(self) -> None:
+        """Stop the process if it is running. The next call starts a new one."""
         if self._running:
             process, pipe = self._running
             self._running = None
             self._stop(process, pipe)
 
     def _exchange(self, call: object, seconds: float) -> bytes:
+        """Send one call to the process, starting it if need be, and return its answer."""
         try:
             process, pipe = self._running or self._start()
             with time_limit(process, seconds), suppress(OSError, EOFError):
@@ -244,7 +246,10 @@ def make_file(function: Callable[[*Arguments], bytes], *args: *Arguments) -> byt
 
 
 def apart(shape: object, function: Callable[[*Arguments], Result], *args: *Arguments) -> Result:
-    """Like `make_file`, for a result of the type `shape`. A `UserError` is raised again here."""
+    """Call a function in a pooled child process, and return its result as the type `shape`.
+
+    A `UserError` in the child is raised again here.
+    """
     answer = make_file(_call_and_encode, function, args)
     reason, values, result = msgpack.decode(answer, type=tuple[str, dict[str, str | int], Raw])
     if reason:
@@ -253,6 +258,7 @@ def apart(shape: object, function: Callable[[*Arguments], Result], *args: *Argum
 
 
 def _call_and_encode(function: Callable[..., object], args: tuple[object, ...]) -> bytes:
+    """Call a function in the child, and encode its result or its `UserError` for `apart`."""
     try:
         return msgpack.encode(("", {}, function(*args)))
     except UserError as error:

@@ -6,20 +6,21 @@ of what remains is stored in a logged row, and `verify` reports the redaction.
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 import msgspec
 from sqlalchemy import select
 
+from office.kit.database.records import fetch_all
 from office.kit.database.rows import Values, change_digest, encode, primary_key_of
-from office.kit.database.tables import changed_rows, changes, redactions
+from office.kit.database.tables import ChangedRow, changed_rows, changes, redactions
 from office.kit.derived_columns import derived_values
 from office.kit.search.index import index
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Collection, Iterable
 
-    from sqlalchemy import Column, Connection, Row, Table
+    from sqlalchemy import Column, Connection, Table
 
     from office.kit.changes import Change
 
@@ -39,11 +40,9 @@ def redact_rows(
     query = select(changed_rows).filter_by(table_name=table.name)
     if column.primary_key:  # avoids reading a large table's whole history
         query = query.where(changed_rows.c.row_id.in_([*map(str, values)]))
-    revisions = connection.execute(query).all()
+    revisions = fetch_all(connection, ChangedRow, query)
     ids = {
-        revision.row_id
-        for revision in revisions
-        if _decode(revision.after or revision.before)[column.name] in values
+        revision.row_id for revision in revisions if _last_values(revision)[column.name] in values
     }
     affected = (revision for revision in revisions if revision.row_id in ids)
     _redact_revisions(tx, affected, lambda _: replacements)
@@ -69,7 +68,7 @@ def redact_texts(
 
     connection = tx.connection
     revisions = select(changed_rows).filter_by(table_name=table.name, row_id=str(id))
-    _redact_revisions(tx, connection.execute(revisions).all(), replacements_for)
+    _redact_revisions(tx, fetch_all(connection, ChangedRow, revisions), replacements_for)
     tx.rewrite_lines(table, [str(id)], lambda line: _redact_line(line, replacements_for))
     current = connection.execute(select(table).where(primary_key_of(table) == id)).first()
     if current and (replacements := replacements_for(current._asdict())):
@@ -77,19 +76,21 @@ def redact_texts(
 
 
 def _overwrite(connection: Connection, table: Table, id: int, replacements: Values) -> None:
+    """Update a row without logging that, and index it again."""
     connection.execute(table.update().where(primary_key_of(table) == id).values(replacements))
     index(connection, table, id)
 
 
 def _redact_revisions(
-    tx: Change, revisions: Iterable[Row[Any]], replacements_for: Callable[[Values], Values]
+    tx: Change, revisions: Iterable[ChangedRow], replacements_for: Callable[[Values], Values]
 ) -> None:
+    """Rewrite logged revisions, and log the new digest of each change that this alters."""
     connection = tx.connection
     change_ids = set()
     for revision in revisions:
         redacted = {
-            side: _redact_line(getattr(revision, side), replacements_for)
-            for side in ("before", "after")
+            "before": _redact_line(revision.before, replacements_for),
+            "after": _redact_line(revision.after, replacements_for),
         }
         if redacted != {"before": revision.before, "after": revision.after}:
             statement = changed_rows.update().filter_by(
@@ -99,6 +100,13 @@ def _redact_revisions(
             change_ids.add(revision.change)
     for change_id in sorted(change_ids):
         tx.insert(redactions, change=change_id, digest=_redacted_digest(connection, change_id))
+
+
+def _last_values(revision: ChangedRow) -> Values:
+    """Return a row as a revision left it, or as it was before the revision deleted it."""
+    line = revision.after or revision.before
+    assert line is not None  # the log has every row on at least one side
+    return _decode(line)
 
 
 def _decode(line: str) -> Values:
@@ -115,6 +123,7 @@ def _redact_line(line: str | None, replacements_for: Callable[[Values], Values])
 
 
 def _redacted_digest(connection: Connection, change_id: int) -> str:
+    """Compute a change's digest from its rows as the log now has them."""
     previous = connection.scalar(select(changes.c.digest).filter_by(id=change_id - 1)) or ""
     *header, _ = connection.execute(select(changes).filter_by(id=change_id)).one()
     rows = select(changed_rows).filter_by(change=change_id).order_by(changed_rows.c.position)

@@ -36,7 +36,11 @@ def explain_lost_page(handler: Handler, request: PageRequest) -> Response:
 
 
 def _page_instead(request: PageRequest) -> str | None:
-    """Return where a refused address leads: a PIN's own page, or word that the matter is gone."""
+    """Return where to redirect a user who was refused a page, or None.
+
+    Somebody with a PIN goes to their own page for the matter. Somebody who has a notice that leads
+    here is told that its page is gone.
+    """
     # A meeting's leader passes the guard with a PIN, but reads only that meeting's rows.
     if request.user.session and not grants_posts(request.session):
         return find_own_page(request.site, request.user)
@@ -44,6 +48,7 @@ def _page_instead(request: PageRequest) -> str | None:
 
 
 def _was_notified_of(request: PageRequest) -> bool:
+    """Return whether the user has a notice that leads to the requested office page."""
     user = request.user
     if not user.path.startswith("/office/") or not may_see(request.site, user, NOTICE_CLOSED):
         return False
@@ -52,6 +57,7 @@ def _was_notified_of(request: PageRequest) -> bool:
 
 
 def render_refusal(request: PageRequest, error: UserError, origin: str = "") -> Response:
+    """Show an error on a page of its own, with a link back to `origin` or a page above it."""
     if preview := request.path.get(PREVIEW_GONE.get(error.reason, "")):
         origin = request.user.path.rpartition(f"/{preview}")[0]
     way_back = nearest_page(request, origin)

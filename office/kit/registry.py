@@ -167,4 +167,5 @@ def shared_slices() -> list[Slice]:
 
 @cache
 def shared_routes() -> frozenset[str]:
+    """Return the paths of the pages that serve both the council and the delegation."""
     return frozenset(page.path for entry in shared_slices() for page in entry.pages)

@@ -74,6 +74,7 @@ def render(
 
 
 def _status(request: PageRequest, context: dict[str, object]) -> int:
+    """Return the HTTP status that follows from a page's `refusal` or its form's errors."""
     refusal = context.get("refusal")
     if refusal:
         return error_status(refusal) if isinstance(refusal, UserError) else 400

@@ -1,4 +1,7 @@
-"""Say whether two entries mean one person. A post or an address proves nothing either way."""
+"""Compares two entries' names and births, to find out whether they mean one person.
+
+A post or an address proves nothing either way.
+"""
 
 import re
 import unicodedata
@@ -36,10 +39,14 @@ def spelt(name: str) -> str:
 
 
 def same_name(first: str, second: str) -> bool:
-    """Compare names as typed, with or without "ông" or "bà". Equal ones may be namesakes'."""
+    """Return whether two typed names are the same, with or without "ông" or "bà".
+
+    They may still be those of two people.
+    """
     return _bare(first) == _bare(second)
 
 
 def _bare(name: str) -> str:
+    """Return a name as it is compared, without punctuation or an honorific."""
     words = re.findall(r"\w+", unicodedata.normalize("NFC", name.casefold()))
     return spelt(_HONORIFIC.sub("", " ".join(words)))

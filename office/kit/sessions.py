@@ -20,7 +20,10 @@ def next_session(request: PageRequest) -> int | None:
 
 
 def screen_session(request: PageRequest) -> int:
-    """Return the session of a live screen's request. A requested one needs a role in it."""
+    """Return the session that a live screen asks for, or else the user's next one.
+
+    Raise NotFound if the user has no role in the session that is asked for.
+    """
     requested = session_number(request.form.get("session") or request.query.get("session", ""))
     if requested and not request.user.roles_in(requested):
         raise NotFound

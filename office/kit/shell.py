@@ -64,6 +64,7 @@ def build_shell(request: PageRequest, session: int = 0) -> Shell:
 
 
 def _job_title(request: PageRequest) -> str:
+    """Return what stands below the user's name: a leader's title, a post, or else their roles."""
     meeting = request.site.council_session()
     person = meeting.people.get(request.session.person)
     # Leading the council is not a post, so a leader's title takes precedence over their posts.

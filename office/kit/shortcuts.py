@@ -18,14 +18,14 @@ T = TypeVar("T")
 
 
 def or_404(value: T | None) -> T:
-    """Return the value unless it is `None`."""
+    """Return the value, or raise NotFound if it is `None`."""
     if value is None:
         raise NotFound
     return value
 
 
 def truthy_or_404(value: T | None) -> T:
-    """Return the value unless it is `None`, empty, zero or false."""
+    """Return the value, or raise NotFound if it is `None`, empty, zero or false."""
     return or_404(value or None)
 
 

@@ -2,11 +2,10 @@
 
 from base64 import urlsafe_b64encode
 from collections.abc import Iterator
-from typing import Any
 from urllib.parse import urlsplit
 
 from msgspec import Struct
-from sqlalchemy import BigInteger, Column, Connection, Row, Table, Text, select
+from sqlalchemy import BigInteger, Column, Connection, Table, Text, select
 
 from db.engine import write
 from db.tables import office
@@ -19,12 +18,16 @@ from hub.web.rendering import format_timestamp
 from hub.web.requests import PageRequest
 from office.kit.acts import run_idempotent
 from office.kit.changes import Change
+from office.kit.database.records import Record, fetch_first
 from office.kit.holdings import Departure, Held, Holding
 from office.kit.shortcuts import or_404
 
 
 def subscription_table(name: str) -> Table:
-    """Return a table that is not logged: an undo must not bring a revoked address back."""
+    """Define a table of subscriptions.
+
+    It is not logged, because an undo must not bring a revoked address back.
+    """
     return Table(
         name,
         office,
@@ -33,6 +36,15 @@ def subscription_table(name: str) -> Table:
         Column("digest", Text, nullable=False, unique=True),
         Column("made_at", BigInteger, nullable=False),
     )
+
+
+class Subscription(Record, frozen=True):
+    """A row of a `subscription_table`: one person's secret address."""
+
+    person: str
+    seed: str
+    digest: str
+    made_at: int
 
 
 class Subscriptions(Struct, frozen=True):
@@ -93,6 +105,7 @@ class Subscriptions(Struct, frozen=True):
         )
 
     def _revoke(self, request: PageRequest, tx: Change, person: str) -> None:
+        """Delete a person's address, if they have one, and audit that."""
         if tx.connection.execute(self.table.delete().filter_by(person=person)).rowcount:
             self._audit(request, tx, AuditAction.LINK_ENDED, person)
 
@@ -100,16 +113,22 @@ class Subscriptions(Struct, frozen=True):
         with write(request.site.auth.engine) as connection:
             record_audit(connection, action, tx.by, person, tx.now, purpose=str(self.table.name))
 
-    def _find(self, request: PageRequest, **values: str) -> Row[Any] | None:
-        """Reopening an account does not bring back an address made before it was closed."""
+    def _find(self, request: PageRequest, **values: str) -> Subscription | None:
+        """Return the subscription with these values, unless its account was closed after it began.
+
+        Reopening an account therefore does not bring an old address back.
+        """
         with request.site.office.connect() as connection:
-            row = connection.execute(select(self.table).filter_by(**values)).first()
+            row = fetch_first(connection, Subscription, select(self.table).filter_by(**values))
         if row is None:
             return None
         closings = entries_about(request.site.auth, AuditAction.ACCOUNT_CLOSED, row.person)
         return None if any(closing.at > row.made_at for closing in closings) else row
 
     def _key(self, request: PageRequest, seed: str) -> str:
-        """It can be shown again for a second phone, yet a copy of the database opens nothing."""
+        """Derive an address's key from its seed and the hub's secret.
+
+        So it can be shown again for a second phone, yet a copy of the database opens nothing.
+        """
         digest = request.site.auth.key.digest(self.purpose, seed.encode())
         return urlsafe_b64encode(digest).decode().rstrip("=")

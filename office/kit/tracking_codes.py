@@ -13,7 +13,10 @@ _LETTERS = re.compile(r"[^\W\d_]+")
 
 
 def make_code(key: Key, prefix: str, id: int, reissued: int = 0) -> str:
-    """Digits alone can be read out by telephone: `ĐT 4821 9377 0312 0007`."""
+    """Return the code of a row, such as `ĐT 4821 9377 0312 0007`.
+
+    After the prefix it has only digits, so that it can be read out by telephone.
+    """
     return " ".join((prefix, *re.findall(".{1,4}", _digits(key, id, reissued))))
 
 
@@ -30,12 +33,13 @@ def claimed_id(digits: str) -> int:
 
 
 def id_in_code(key: Key, digits: str, reissued: int = 0) -> int:
-    """Return the id that the digits of a code open; 0 if they open none."""
+    """Return the id in a code if its secret digits are right, or else 0."""
     id = claimed_id(digits)
     valid = (_digits(candidate, id, reissued).encode() for candidate in key.with_fallbacks)
     return id if any(hmac.compare_digest(digits.encode(), value) for value in valid) else 0
 
 
 def _digits(key: Key, id: int, reissued: int) -> str:
+    """Return a row's secret digits, followed by its id."""
     digest = key.digest("look-up", (f"{id}/{reissued}" if reissued else str(id)).encode())
     return f"{int.from_bytes(digest, 'big') % 10**SECRET:0{SECRET}}{id:04}"

@@ -12,14 +12,19 @@ if TYPE_CHECKING:
     from sqlalchemy import ColumnElement, Row, Table
 
     from office.kit.changes import Change
+    from office.kit.rights.tables import Unit
 
 
-def belongs_to_body(table: Table, body: Row[Any]) -> ColumnElement[bool]:
-    """Match a unit's rows, including those that named it before it was registered as a unit."""
+def belongs_to_body(table: Table, body: Unit | Row[Any]) -> ColumnElement[bool]:
+    """Return the condition that a row belongs to a unit.
+
+    This includes rows that named the unit before it was registered as one.
+    """
     return or_(table.c.unit == body.id, table.c.unit.is_(None) & (table.c.body == body.name))
 
 
 def select_rows(tx: Change, table: Table, *conditions: ColumnElement[bool]) -> list[Row[Any]]:
+    """Return a table's matching rows, ordered by id."""
     return list(tx.connection.execute(select(table).where(*conditions).order_by(table.c.id)))
 
 

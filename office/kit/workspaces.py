@@ -44,10 +44,10 @@ def workspaces_at(request: PageRequest, path: str) -> list[str]:
     if rule is None or not serves_delegation(request):
         return [COUNCIL_WORK]
     allowed = rule.allowed
-    if isinstance(allowed, frozenset) and not request.user.may(
-        type(allowed)(allowed - DELEGATION_POSTS)
-    ):
-        return [DELEGATION_WORK]
+    if isinstance(allowed, frozenset):
+        council_roles = type(allowed)(allowed - DELEGATION_POSTS)
+        if not request.user.may(council_roles):
+            return [DELEGATION_WORK]
     return [COUNCIL_WORK, DELEGATION_WORK]
 
 
@@ -64,4 +64,5 @@ def menu_workspace(request: PageRequest, path: str) -> str:
 
 
 def each_workspace(request: PageRequest) -> list[str]:
+    """Return all workspaces that the user may enter."""
     return [COUNCIL_WORK, DELEGATION_WORK] if serves_delegation(request) else [COUNCIL_WORK]

@@ -78,6 +78,7 @@ class Bulk:
             enqueue(tx.connection, self.job, args, owner=request.acting_user.actor)
 
     def _run_batch(self, tx: Change, args: BulkArgs, number: int) -> None:
+        """Run the step on one batch and mark the batch as done, unless it already is."""
         condition = (action_batches.c.act == args.act) & (action_batches.c.number == number)
         if pending := tx.connection.scalar(select(action_batches.c.pending).where(condition)):
             self.steps[args.step](tx, args.actor, msgspec.json.decode(pending))
@@ -87,6 +88,7 @@ class Bulk:
             tx.connection.execute(statement)
 
     def _run(self, job: Job[BulkArgs]) -> Outcome:
+        """Run all batches, each in a change of its own. A refused one does not stop the rest."""
         acting_user = ActingUser(job.owner or "", job.args.address)
         message_key = "parts.bulk_done"
         for number in range(job.args.portions):

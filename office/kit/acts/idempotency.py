@@ -35,6 +35,7 @@ def submission_key(request: PageRequest) -> str:
 
 
 def is_resubmission(connection: Connection, request: PageRequest) -> bool:
+    """Return whether the same submission has already been recorded."""
     query = select(action_batches.c.act).where(action_batches.c.act == submission_key(request))
     return connection.scalar(query.limit(1)) is not None
 
@@ -66,6 +67,7 @@ def run_idempotent(
 def record_batches(
     connection: Connection, request: PageRequest, rows: list[dict[str, object]]
 ) -> None:
+    """Store the batches of this submission, and delete those of expired submissions."""
     connection.execute(action_batches.delete().where(action_batches.c.at < request.now - RETENTION))
     numbered = [{"number": number, **row} for number, row in enumerate(rows)]
     connection.execute(

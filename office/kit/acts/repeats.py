@@ -65,17 +65,25 @@ def sent_elsewhere(request: PageRequest) -> Select[int]:
 
 
 def _account_prefix(request: PageRequest) -> str:
+    """Return the beginning that all keys of this account's or link's submissions share."""
     sender = request.session.person if request.user.session else request.user.path
     return f"{fingerprint_of(sender)}:"
 
 
 def _page_prefix(request: PageRequest) -> str:
-    """Unlike its id, a page's time outlasts a refusal and the Back button."""
+    """Return the beginning that the keys of all submissions from one opened page share.
+
+    It uses the time at which the page opened. Unlike the page's id, that outlasts a refusal and the
+    Back button.
+    """
     return f"{_account_prefix(request)}{request.form_opened}:"
 
 
 def _claim(request: PageRequest, key: str) -> str:
-    """Return where the first submission led, waiting for it if need be, or "" for the first."""
+    """Record a first submission and return "", or return where the first one redirected to.
+
+    A repeat waits for the first to end, and raises Unfinished if that takes too long.
+    """
     deadline = time.monotonic() + WAIT_SECONDS
     while time.monotonic() < deadline:
         with write(request.site.office) as connection:
@@ -95,6 +103,7 @@ def _claim(request: PageRequest, key: str) -> str:
 
 
 def _finish(request: PageRequest, key: str, location: str) -> None:
+    """Store where a submission redirected to. Without a redirect, forget the submission."""
     with write(request.site.office) as connection:
         if location:
             sealed = request.site.auth.key.seal(location.encode())  # it may hold a link's key

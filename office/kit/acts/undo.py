@@ -19,6 +19,8 @@ if TYPE_CHECKING:
 
 
 class ActionSummary(NamedTuple):
+    """What an action did to how many rows. `act` is the key of its submission."""
+
     act: str
     verb: str  # added, changed, deleted or undone
     rows: int
@@ -38,12 +40,10 @@ def undo_action(request: PageRequest, *tables: Table) -> None:
     """Undo the action named in the form. Raise UserError if it touched any other table."""
 
     def undo(tx: Change) -> bool:
-        for change_id in undoable_changes(
-            tx.connection, request.form.get("undo", ""), request.session.person
-        ):
-            if {revision.table for revision in tx.undo(change_id)} - {
-                table.name for table in tables
-            }:
+        key, allowed = request.form.get("undo", ""), {table.name for table in tables}
+        for change_id in undoable_changes(tx.connection, key, request.session.person):
+            touched = {revision.table for revision in tx.undo(change_id)}
+            if touched - allowed:
                 raise UserError("data.not_yours")
         return True
 
@@ -73,6 +73,11 @@ def get_action_summary(
 
 
 def change_verb(before: object, after: object, undoes: object) -> str:
+    """Return the word for a change: undone, deleted, changed or added.
+
+    Only the truth of the arguments counts: whether there was a row before and after the change, and
+    whether it undid another.
+    """
     if undoes:
         return "undone"
     if not after:

@@ -83,6 +83,7 @@ class Reply(msgspec.Struct, frozen=True):
         return ServiceError(reason, answer, status=self.status, secrets=self.secrets, **options)
 
     def _unusable(self, reason: str, answer: str = "") -> ServiceError:
+        """Return a temporary error. Unless the status rules it out, the service may have acted."""
         not_done = 400 <= self.status < 500 or self.status == 503
         return self.error(reason, answer, temporary=True, maybe_done=not not_done)
 
@@ -168,6 +169,7 @@ def _check_proxy_addresses(host: str) -> None:
 
 
 def _checked_host(url: str, allow_http: bool) -> str:
+    """Return a URL's host. Refuse an invalid URL, and plain HTTP unless allowed or local."""
     try:
         parsed = httpx2.URL(url.strip())
         host = parsed.host
@@ -181,6 +183,7 @@ def _checked_host(url: str, allow_http: bool) -> str:
 
 
 def _read(response: httpx2.Response, limit: int, deadline: float) -> Iterator[bytes]:
+    """Yield a response's body. Raise an error if it exceeds `limit` bytes or the deadline."""
     size = 0
     for chunk in response.iter_raw():
         size += len(chunk)
@@ -192,6 +195,7 @@ def _read(response: httpx2.Response, limit: int, deadline: float) -> Iterator[by
 
 
 def _explain(error: httpx2.HTTPError, host: str) -> ServiceError:
+    """Turn the client's error into a `ServiceError` that says what went wrong."""
     if isinstance(error, httpx2.ConnectError | httpx2.ConnectTimeout | httpx2.ProxyError):
         return ServiceError(
             _connect_reason(error), certificate_fault(error), temporary=True, host=host
@@ -202,6 +206,7 @@ def _explain(error: httpx2.HTTPError, host: str) -> ServiceError:
 
 
 def _connect_reason(error: BaseException | None) -> str:
+    """Return the catalogue key that says why a connection could not be made."""
     while error:
         if isinstance(error, socket.gaierror):
             return "connections.no_host"

@@ -44,6 +44,7 @@ def recording(office: Engine, name: str, now: int) -> Iterator[None]:
 
 
 def _record(office: Engine, name: str, **values: object) -> None:
+    """Update or insert a connection's status. A failure to do so is only logged."""
     update = connection_status.update().filter_by(name=name).values(values)
     try:
         with write(office) as connection:

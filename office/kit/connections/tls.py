@@ -4,7 +4,7 @@ import ssl
 
 
 def tls_context() -> ssl.SSLContext:
-    """Trust the machine's authorities, to which a province can add its own.
+    """Return a TLS context that trusts the machine's authorities, to which a province can add.
 
     Python 3.13 changed both flags' defaults. Its strict mode refuses authorities that browsers
     accept, such as those that Easy-RSA made before 2026. Chain, name and dates are still checked.

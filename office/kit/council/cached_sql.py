@@ -1,4 +1,4 @@
-"""Building an SQL expression often takes longer than running it, so common ones are built once."""
+"""Caches SQL expressions, because building one often takes longer than running it."""
 
 from collections.abc import Callable
 from functools import lru_cache, wraps

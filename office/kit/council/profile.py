@@ -38,7 +38,10 @@ LEVEL_WORDS = {
 
 
 class Profile(Struct, frozen=True, kw_only=True):
-    """Without a `level`, the council has saved no profile, and `name` is only the portal's."""
+    """A council's level, name and place, and the modules that it has switched off.
+
+    Without a `level`, the council has saved no profile, and `name` is only the portal's.
+    """
 
     level: CouncilLevel | None = None
     name: str = ""  # Hội đồng nhân dân xã Tân Phú
@@ -55,17 +58,17 @@ class Profile(Struct, frozen=True, kw_only=True):
 
     @property
     def level_word(self) -> str:
-        """`xã`; `tỉnh` if there is no profile."""
+        """The level as a word, such as `xã`. It is `tỉnh` if there is no profile."""
         return LEVEL_WORDS[self.level or CouncilLevel.PROVINCE]
 
     @property
     def territory(self) -> str:
-        """`xã Tân Phú`; empty if there is no profile."""
+        """The level and name, such as `xã Tân Phú`. It is empty if there is no profile."""
         return self.name.removeprefix(f"{COUNCIL} ") if self.level else ""
 
     @property
     def short_name(self) -> str:
-        """`Tân Phú`; empty if there is no profile."""
+        """The name alone, such as `Tân Phú`. It is empty if there is no profile."""
         return self.territory.removeprefix(f"{self.level_word} ")
 
 

@@ -17,7 +17,7 @@ _served: ContextVar[tuple[Engine, dict[object, Any]] | None] = ContextVar("serve
 
 @contextmanager
 def serving(office: Engine) -> Iterator[None]:
-    """Let `read_once` read this database. Entering asks it nothing."""
+    """Let `read_once` read this database within the block. Entering runs no query."""
     token = _served.set((office, {}))
     try:
         yield

@@ -1,4 +1,4 @@
-"""What the council says of itself. The table has one row, or none until something is saved.
+"""The council's profile and its portal's look: one row, or none until something is saved.
 
 Its migrations are in `office/publishing/look/`.
 """

@@ -13,11 +13,12 @@ DELEGATION_WORK = "delegation"
 
 
 def for_delegation() -> bool:
+    """Return whether the running page or job works for the delegation."""
     return delegation_wording.get()
 
 
 def current_workspace() -> str:
-    """Return the council's, unless the caller runs inside `call_in_workspace`."""
+    """Return the current workspace: the council's, unless `call_in_workspace` has set the other."""
     return DELEGATION_WORK if for_delegation() else COUNCIL_WORK
 
 
@@ -29,6 +30,7 @@ def workspace_key(name: str) -> str:
 def call_in_workspace(
     workspace: str, function: Callable[[*Arguments], Result], *args: *Arguments
 ) -> Result:
+    """Call a function with this workspace as the current one, and return its result."""
     context = copy_context()
     context.run(delegation_wording.set, workspace == DELEGATION_WORK)
     return context.run(function, *args)

@@ -12,7 +12,7 @@ from office.kit.council.workspace import (
 
 
 def workspace_column() -> Column[str]:
-    """A new row belongs to the current workspace."""
+    """Return the column `workspace`, which a new row fills with the current workspace."""
     return Column(
         "workspace",
         Text,

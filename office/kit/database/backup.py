@@ -52,7 +52,7 @@ RECHECK_SECONDS = 120.0  # for reading the files of earlier backups again
 def verify_office(
     store: Store, data_dir: Path, database_url: str = "", *, skip_marked: bool = False
 ) -> VerifiedOffice:
-    """Verify the office's tables and their files in `store`. Raise Misfit on damage.
+    """Verify the office's tables and their files in `store`. Raise VerificationError on damage.
 
     `skip_marked` excuses the files that the tables mark as damaged.
     """
@@ -109,8 +109,8 @@ def add_to_backup(
 ) -> VerifiedOffice:
     """Add the office's data to a backup and verify it.
 
-    If this raises Misfit, the backup still contains everything that was readable. If it raises
-    TablesOutdated, the caller begins again with the same `copier`.
+    If this raises VerificationError, the backup still contains everything that was readable. If it
+    raises TablesOutdated, the caller begins again with the same `copier`.
     """
     if not settings.database_url:
         with progress.step("cli.backup_step_tables"):
@@ -123,9 +123,8 @@ def add_to_backup(
         try:
             verified = verify_office_tables(folder)
         except VerificationError as error:
-            verify_office_tables(
-                settings.data_dir, settings.database_url
-            )  # is the original at fault?
+            # If the original is damaged too, this raises its error instead.
+            verify_office_tables(settings.data_dir, settings.database_url)
             raise BackupMismatch(partial_backup.parent) from error
     lost -= verified.damaged  # or one lost thumbnail would fail every later backup
     if verified.needed:
@@ -150,7 +149,7 @@ def prune_files(folder: Path, packed: set[str]) -> None:
 
 
 def extract(source: Path, folder: Path, copy: Callable[[Path, Path], None] = copy_record) -> None:
-    """Extract all office tables from a folder or dump into `folder`, or raise Misfit."""
+    """Extract all office tables from a folder or dump into `folder`, or raise VerificationError."""
     try:
         with write_errors(folder.parent):
             if not source.is_dir():
@@ -207,6 +206,7 @@ def copy_office(
 
 
 def write_sidecar(backup: Path, suffix: str, content: str) -> None:
+    """Write a small text file beside a backup, unless there is nothing to write."""
     if content:
         with write_errors(backup.parent):
             backups.sibling_path(backup, suffix).write_text(content, encoding="ascii")
@@ -214,6 +214,7 @@ def write_sidecar(backup: Path, suffix: str, content: str) -> None:
 
 
 def verify_office_tables(data_dir: Path, database_url: str = "") -> VerifiedOffice:
+    """Verify the office's tables, but not its files. A folder without an office passes."""
     with _open_read_only(data_dir, database_url) as engine:
         return VerifiedOffice() if engine is None else verify_tables(engine, data_dir)
 
@@ -238,6 +239,7 @@ def _open_read_only(data_dir: Path, database_url: str) -> Iterator[Engine | None
 
 @contextmanager
 def _as_folder(backup: Path) -> Iterator[Path]:
+    """Yield a backup as a folder. A dump is extracted into a temporary one."""
     if backup.is_dir():
         yield backup
         return

@@ -82,10 +82,11 @@ class FileCopier:
         return lost | self._copy_all({digest: sizes[digest] for digest in damaged})
 
     def require_current(self, needed: Set[str], lost: Set[str]) -> None:
-        """Raise TablesOutdated unless the copied tables can stay. Real damage raises nothing.
+        """Raise TablesOutdated if the tables must be copied again, because a file has been deleted.
 
-        The first attempts also give way to a deletion whose file was copied in time, because it
-        may be an erasure. Later ones need only be whole, or a busy office would never be copied.
+        Real damage raises nothing here. The first attempts also start again after a deletion whose
+        file was copied in time, because it may be an erasure. Later ones need only be whole, or a
+        busy office would never be copied.
         """
         self._attempts += 1
         missing = needed & lost
@@ -129,11 +130,15 @@ class FileCopier:
         return bool(unreadable and unreadable & self._needed_now(wait=True))
 
     def _is_mounted(self, source: Store) -> bool:
+        """Return whether the store is there: a folder must hold one of the known files."""
         with self._live_tables() as connection:
             return not isinstance(source, FolderStore) or has_files(source.root, connection.engine)
 
     def _needed_now(self, *, wait: bool = False) -> frozenset[str]:
-        """With `wait`, let a transaction end first: it deletes a file before it commits."""
+        """Return the files that the live tables need.
+
+        With `wait`, let a running transaction end first: it deletes a file before it commits.
+        """
         settings = self._settings
         if wait:
             engine = office_engine(settings.data_dir, settings.database_url)
@@ -153,6 +158,7 @@ class FileCopier:
             engine.dispose()
 
     def _copy_all(self, sizes: Mapping[str, int]) -> set[str]:
+        """Copy files if there is room for all, and return the digests of the unreadable ones."""
         if not sizes:
             return set()
         # Each file passes through a temporary file.
@@ -164,6 +170,7 @@ class FileCopier:
         return {digest for digest in digests if not self._copy_one(source, digest)}
 
     def _copy_one(self, source: Store, digest: str) -> bool:
+        """Copy one file and check the copy. Return False if the original is not intact."""
         file = self._target.path(storage_key(digest))
         scratch = None if self._is_encrypted else self._folder  # a deleted file can be recovered
         with write_errors(self._folder):
@@ -180,7 +187,10 @@ class FileCopier:
         return True
 
     def _find_damaged(self, digests: list[str]) -> Iterator[str]:
-        """Read files until the time is up, in random order so that later backups reach the rest."""
+        """Yield the damaged ones among earlier copies, reading until the time is up.
+
+        The order is random, so that later backups reach the rest.
+        """
         seconds, self._recheck_seconds = self._recheck_seconds, 0.0  # once for all attempts
         deadline = time.monotonic() + seconds
         random.shuffle(digests)
@@ -189,6 +199,7 @@ class FileCopier:
                 yield digest
 
     def _is_intact_on_disk(self, digest: str) -> bool:
+        """Return whether a copy matches its digest when read from the disk, not from the cache."""
         with suppress(OSError), self._target.path(storage_key(digest)).open("rb") as file:
             os.posix_fadvise(file.fileno(), 0, 0, os.POSIX_FADV_DONTNEED)
             return is_intact(self._target, digest)
@@ -214,6 +225,7 @@ def _read_until_error(store: Store, digest: str) -> Iterator[bytes]:
 
 @contextmanager
 def write_errors(folder: Path) -> Iterator[None]:
+    """Turn an error in writing to a folder into `BackupWriteError`."""
     try:
         yield
     except (OSError, sqlite3.OperationalError, DBAPIError) as error:

@@ -3,6 +3,7 @@
 from sqlalchemy import BigInteger, Column, ForeignKey, Index, Integer, LargeBinary, Table, Text
 
 from db.tables import office
+from office.kit.database.records import Record
 
 changes = Table(
     "office_change",
@@ -26,6 +27,20 @@ changed_rows = Table(
     Column("after", Text),  # NULL where it was deleted
     Index(None, "table_name", "row_id", "change"),
 )
+
+
+class ChangedRow(Record, frozen=True):
+    """The log's entry for one row in one change, with the row before and after as JSON."""
+
+    stored_in = changed_rows
+
+    change: int
+    position: int
+    table_name: str
+    row_id: str
+    before: str | None
+    after: str | None
+
 
 # Redacted changes, each with the digest of what remains of it. This table is itself logged.
 redactions = Table(

@@ -73,6 +73,7 @@ def read_dump(file: Path, folder: Path) -> None:
 
 
 def _load(file: Path, target: Connection) -> Iterator[Table]:
+    """Copy a dump's rows into the target's tables of the same names, and yield each table."""
     table_names = set(sa.inspect(target).get_table_names())
     with dump.contents(file) as contents:
         for name, names, rows in dump.tables_in(contents):
@@ -86,13 +87,17 @@ def _load(file: Path, target: Connection) -> Iterator[Table]:
 
 
 def _value_parser(column: Column[Any]) -> Callable[[bytes], object]:
+    """Return the function that turns a dump's bytes into a value of this column."""
     kind: Any = str if _is_json(column) else column.type.python_type
     parse = kind.fromisoformat if kind in (date, datetime, time) else kind
     return dump.READERS.get(kind, lambda raw_value: parse(raw_value.decode()))
 
 
 def _is_json(column: Column[Any]) -> bool:
-    """JSON is copied as text, because decoding would confuse its `null` with SQL's NULL."""
+    """Return whether a column holds JSON.
+
+    That is copied as text, because decoding would confuse its `null` with SQL's NULL.
+    """
     return isinstance(column.type, sa.JSON)
 
 

@@ -42,7 +42,10 @@ class VerifiedOffice(NamedTuple):
 
 
 def verify_tables(engine: Engine, data: Path) -> VerifiedOffice:
-    """Verify a snapshot of the tables. Raise Misfit, or NotReadable if the schema is newer."""
+    """Verify a snapshot of the tables.
+
+    Raise VerificationError on damage, and NotReadable if the schema is newer.
+    """
     try:
         with progress.step("progress.database"), engine.connect() as connection:
             return _verify(connection)
@@ -54,7 +57,7 @@ def verify_tables(engine: Engine, data: Path) -> VerifiedOffice:
 
 
 def verify_files(verified: VerifiedOffice, is_intact: Callable[[str], bool]) -> None:
-    """Check every file. Raise Misfit if one that a row refers to is missing or altered."""
+    """Check every file. Raise VerificationError if a needed one is missing or altered."""
     digests = progress.track("progress.files", verified.files)
     lost = [digest for digest in digests if not is_intact(digest) and digest in verified.needed]
     if lost:
@@ -80,6 +83,7 @@ def stream(connection: Connection, query: Select[Any]) -> Result[Any]:
 
 
 def _verify(connection: Connection) -> VerifiedOffice:
+    """Check the hash chain and every logged table, and collect what is known about the files."""
     applied_names = applied_migrations(connection)
     existing = set(inspect(connection).get_table_names())
     if not applied_names and changes.name not in existing:
@@ -88,14 +92,11 @@ def _verify(connection: Connection) -> VerifiedOffice:
         raise NotReadable("newer")
     if connection.dialect.name == "sqlite":
         check_file(connection, "office")
-    names = (
-        set(load_metadata().tables)
-        if applied_names == set(find_migrations())
-        else existing & set(load_metadata().tables)
-    )
-    unused = (
-        _unused_tables(connection, names & existing) if changed_rows.name in existing else set()
-    )
+    names = set(load_metadata().tables)
+    if applied_names != set(find_migrations()):  # an older schema lacks some of them
+        names &= existing
+    has_log = changed_rows.name in existing
+    unused = _unused_tables(connection, names & existing) if has_log else set()
     tables = [reflect(connection, name) for name in sorted(names - unused)]
     redacted = _redacted_digests(connection) if redactions.name in names else {}
     digests = tuple(progress.track("progress.changes", _verify_chain(connection, redacted)))
@@ -157,11 +158,13 @@ def _erased_files(connection: Connection) -> set[str]:
 
 
 def _has(connection: Connection, column: Column[Any]) -> bool:
+    """Return whether the database, whose schema may be older, has a column."""
     found = inspect(connection).get_columns(column.table.name)
     return any(other["name"] == column.name for other in found)
 
 
 def _verify_chain(connection: Connection, redacted: Mapping[int, str]) -> Iterator[str]:
+    """Check each change against its digest, and yield the digests in order."""
     query = select(changes.outerjoin(changed_rows)).order_by(changes.c.id, changed_rows.c.position)
     previous = ""
     width = len(changes.c)
@@ -193,6 +196,7 @@ def _compare_with_log(connection: Connection, table: Table) -> None:
 
 
 def _require_same(table: Table, id: str, earlier: str | None, later: str | None) -> None:
+    """Raise VerificationError unless two encoded rows agree in the earlier one's columns."""
     if earlier == later:
         return
     # A migration may have added or dropped columns in between.

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from typing import TYPE_CHECKING, Any
 
 from msgspec import Struct
@@ -11,19 +11,27 @@ from sqlalchemy import ColumnElement, Table, select
 
 from hub.errors import NotFound, UserError
 from office.kit.changes import change, history
+from office.kit.database.records import Record, fetch_all
 from office.kit.database.rows import primary_key_of
 from office.kit.files.content import send_file
-from office.kit.files.tables import attachments, files, uploads
+from office.kit.files.tables import (
+    AttachedFile,
+    StoredAttachment,
+    StoredUpload,
+    attachments,
+    files,
+    uploads,
+)
 from office.kit.files.upload_jobs import ReceivedFile, upload_job
 from office.kit.files.uploads import start_upload
 from office.kit.jobs import JobKind, Outcome
 from office.kit.jobs.display import JobSummary, describe
-from office.kit.jobs.tables import State, jobs
+from office.kit.jobs.tables import State, StoredJob, jobs
 from office.kit.rights import Policy, actor_of, may, permitted
 from office.kit.slice import Page
 
 if TYPE_CHECKING:
-    from sqlalchemy import Connection, Row, RowMapping
+    from sqlalchemy import Connection, Row
     from starlette.responses import Response
 
     from hub.web.requests import PageRequest
@@ -42,13 +50,14 @@ class AttachmentPanel(Struct, frozen=True, kw_only=True):
     page: str
     may_change: bool
     may_add: bool
-    files: Sequence[AnyRow]
-    removed: Sequence[AnyRow]
-    unfinished: Sequence[AnyRow]
+    files: Sequence[AttachedFile]
+    removed: Sequence[AttachedFile]
+    unfinished: Sequence[StoredUpload]
     jobs: Sequence[JobSummary]
 
     @staticmethod
     def size(count: int) -> str:
+        """Format a number of bytes as whole megabytes or kilobytes."""
         return f"{round(count / 2**20)} MB" if count >= 2**20 else f"{max(1, count >> 10)} KB"
 
 
@@ -64,6 +73,7 @@ class Attachments(Struct, frozen=True):
     takes: ColumnElement[bool] | None = None  # limits which rows accept new files
 
     def pages(self) -> list[Page]:
+        """Return the routes that upload, download, remove and restore a row's files."""
         path = f"{self.path}/{{id}}/files"
         return [
             Page(path, self.write.allowed, post=self._start_upload),
@@ -75,9 +85,12 @@ class Attachments(Struct, frozen=True):
             ),
         ]
 
-    def panel(self, request: PageRequest, row: AnyRow | RowMapping) -> AttachmentPanel:
+    def panel(
+        self, request: PageRequest, row: Record | AnyRow | Mapping[Any, Any]
+    ) -> AttachmentPanel:
         """Build the attachment panel. The caller must check that the user may read the row."""
-        id = getattr(row, "_mapping", row)[primary_key_of(self.table).name]
+        key = primary_key_of(self.table).name
+        id = row[key] if isinstance(row, Mapping) else getattr(row, key)
         page = f"{self.path}/{id}"
         may_change = may(actor_of(request), self.write, row)
         # Read jobs first, so that a file whose job ends meanwhile appears twice rather than not at
@@ -85,7 +98,7 @@ class Attachments(Struct, frozen=True):
         unfinished, pending_jobs = pending_uploads(request, f"{page}/files")
         query = select(attachments, files).join(files).where(_attached_to(self.table.name, id))
         with request.site.office.connect() as connection:
-            rows = connection.execute(query.order_by(attachments.c.id)).all()
+            rows = fetch_all(connection, AttachedFile, query.order_by(attachments.c.id))
         return AttachmentPanel(
             page=page,
             may_change=may_change,
@@ -97,6 +110,7 @@ class Attachments(Struct, frozen=True):
         )
 
     def _accepts_files(self, request: PageRequest, id: object) -> bool:
+        """Return whether a row meets the condition `takes`, if there is one."""
         if self.takes is None:
             return True
         with request.site.office.connect() as connection:
@@ -127,15 +141,18 @@ class Attachments(Struct, frozen=True):
         return request.redirect(f"{self.path}/{attachment.row_id}")
 
     def _get_record_id(self, request: PageRequest, policy: Policy) -> object:
+        """Return the id of the row in the URL. Raise NotFound unless the policy permits the row."""
         allowed = permitted(actor_of(request), policy, self.table)
         if self.narrow:
             allowed &= self.narrow(request)
         row = _get_row(request, self.table, request.path["id"], allowed)
         return getattr(row, primary_key_of(self.table).name)
 
-    def _get_attachment(self, request: PageRequest, policy: Policy) -> AnyRow:
+    def _get_attachment(self, request: PageRequest, policy: Policy) -> StoredAttachment:
+        """Return the attachment in the URL. Raise NotFound unless the policy permits its row."""
         of_record = _attached_to(self.table.name, self._get_record_id(request, policy))
-        return _get_row(request, attachments, request.path["file"], of_record)
+        row = _get_row(request, attachments, request.path["file"], of_record)
+        return StoredAttachment.from_row(row)
 
 
 def read_ticks(request: PageRequest) -> list[str]:
@@ -144,17 +161,18 @@ def read_ticks(request: PageRequest) -> list[str]:
     return [word[:20] for word in words[:MAX_TICKS]]
 
 
-def pending_uploads(request: PageRequest, action: str) -> tuple[Sequence[AnyRow], list[JobSummary]]:
+def pending_uploads(
+    request: PageRequest, action: str
+) -> tuple[list[StoredUpload], list[JobSummary]]:
     """Return the user's incomplete uploads to a page, and the unfinished jobs of complete ones."""
     conditions = uploads.c.owner == request.session.person, uploads.c.page == action
     pending = select(jobs).where(
         *conditions, jobs.c.id == uploads.c.job, jobs.c.state != State.DONE
     )
     with request.site.office.connect() as connection:
-        pending_jobs = connection.execute(pending.order_by(jobs.c.id)).all()
-        unfinished = connection.execute(
-            select(uploads).where(*conditions).filter_by(job=None)
-        ).all()
+        pending_jobs = fetch_all(connection, StoredJob, pending.order_by(jobs.c.id))
+        incomplete = select(uploads).where(*conditions).filter_by(job=None)
+        unfinished = fetch_all(connection, StoredUpload, incomplete)
     return unfinished, [describe(request, job) for job in pending_jobs]
 
 
@@ -182,6 +200,7 @@ def attachment_history(connection: Connection, table: Table, id: object) -> list
 
 
 def attach_upload(tx: Change, file: ReceivedFile) -> Outcome:
+    """Attach a received file to the row on whose page its upload began."""
     attach(tx, file.args["table"], file.args["id"], file.digest, file.name)
     row = {"table": file.args["table"], "row": file.args["id"]}
     return Outcome("files.attached", row, link=file.args["page"])

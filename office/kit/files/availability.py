@@ -14,6 +14,7 @@ SAMPLE = 5  # files, of which one must be there
 
 
 def is_available(store: Store, office: Engine) -> bool:
+    """Return whether the store can be reached and, if it is a folder, is writable and mounted."""
     try:
         if isinstance(store, FolderStore):
             return is_writable(store.root) and has_files(store.root, office)
@@ -24,17 +25,24 @@ def is_available(store: Store, office: Engine) -> bool:
 
 
 def nearest_existing(folder: Path) -> Path:
-    """A folder is made with its first file; until then its parent counts."""
+    """Return the folder or, if it does not exist, its nearest parent that does.
+
+    A folder is only made with its first file.
+    """
     return next(path for path in (folder, *folder.absolute().parents) if os.path.lexists(path))
 
 
 def is_writable(root: Path) -> bool:
+    """Return whether this process may write in a folder, or could create it."""
     folder = nearest_existing(root)
     return folder.is_dir() and os.access(folder, os.R_OK | os.W_OK | os.X_OK)
 
 
 def has_files(root: Path, office: Engine) -> bool:
-    """A share that is not mounted looks like a sound, empty folder."""
+    """Return whether the folder holds one of a few known files, or the office knows of none.
+
+    A share that is not mounted looks like a sound, empty folder.
+    """
     digests: list[str] = []
     with suppress(SQLAlchemyError), office.connect() as connection:  # it may not exist yet
         sample = select(files.c.digest).filter_by(damaged=False).limit(SAMPLE)

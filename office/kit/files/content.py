@@ -53,6 +53,7 @@ def save_file(office: Engine, settings: Settings, content: IO[bytes], now: int) 
 
 
 def inspect_file(content: IO[bytes], now: int) -> FileInfo:
+    """Read a file to find its digest, size and type."""
     content.seek(0)
     digest = hash_chunks(iter(partial(content.read, CHUNK_SIZE), b""))
     return FileInfo(digest, content.seek(0, SEEK_END), detect_type(content), now)
@@ -72,12 +73,14 @@ def register_files(connection: Connection, infos: Iterable[FileInfo]) -> None:
 
 
 def put_file(settings: Settings, digest: str, content: IO[bytes]) -> None:
+    """Write a file's content to the store under its digest."""
     content.seek(0)
     with store_errors():
         open_store(settings).put(storage_key(digest), content)  # overwriting repairs a damaged copy
 
 
 def mark_intact(connection: Connection, *digests: str) -> None:
+    """Record that these files are in the store, neither damaged nor erased."""
     intact = {"damaged": False, "erased": None}
     connection.execute(_UPDATE, [{"which": digest, **intact} for digest in digests])
 
@@ -108,6 +111,7 @@ def is_intact(store: Store, digest: str) -> bool:
 
 
 def hash_chunks(chunks: Iterable[bytes]) -> str:
+    """Return the SHA-256 of the joined chunks, in hexadecimal."""
     digest = hashlib.sha256()
     for chunk in chunks:
         digest.update(chunk)

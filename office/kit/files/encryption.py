@@ -21,12 +21,14 @@ ENCRYPTED_CHUNK_SIZE = CHUNK_SIZE + 40  # with its nonce and its tag
 
 
 def key_for(settings: Settings, purpose: str) -> Key:
+    """Derive the key for one purpose from the installation's key, which must not be lost."""
     if is_missing(settings.keys_dir):  # loading would generate a new key
         raise UserError("files.upload_gone")
     return load_key(settings.keys_dir).derive(purpose)
 
 
 def encrypt_file(key: Key, content: IO[bytes]) -> Iterator[bytes]:
+    """Return a header and then the file's chunks, each encrypted by itself."""
     content.seek(0)
     return chain([HEADER], map(key.seal, iter(partial(content.read, CHUNK_SIZE), b"")))
 

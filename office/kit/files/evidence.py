@@ -3,25 +3,26 @@
 from __future__ import annotations
 
 import io
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from msgspec import Struct
 from sqlalchemy import Table, func, select
 
 from hub.errors import NotFound, UserError
 from hub.web.download import MEDIA_TYPES, safe_name
+from office.kit.database.records import fetch_all
 from office.kit.files.attachments import attach
 from office.kit.files.content import save_file, send_file
 from office.kit.files.file_types import detect_type, with_extension
 from office.kit.files.quota import require_quota
 from office.kit.files.store import require_disk_space
-from office.kit.files.tables import attachments, files
+from office.kit.files.tables import AttachedFile, attachments, files
 from office.kit.formats import parse_id
 
 if TYPE_CHECKING:
     from collections.abc import Iterable
 
-    from sqlalchemy import ColumnElement, Connection, Row
+    from sqlalchemy import ColumnElement, Connection
     from starlette.responses import Response
 
     from hub.web.requests import PageRequest
@@ -37,12 +38,11 @@ class Evidence(Struct, frozen=True):
 
     table: Table
 
-    def of(self, connection: Connection, ids: Iterable[int]) -> list[Row[Any]]:
+    def of(self, connection: Connection, ids: Iterable[int]) -> list[AttachedFile]:
         """Return the attachments of some rows, with their size and type."""
         query = select(attachments, files).join(files).filter(attachments.c.removed_at.is_(None))
-        return list(
-            connection.execute(query.where(self._attached_to(ids)).order_by(attachments.c.id))
-        )
+        query = query.where(self._attached_to(ids)).order_by(attachments.c.id)
+        return fetch_all(connection, AttachedFile, query)
 
     def keep_uploads(self, request: PageRequest, id: int) -> tuple[StoredFiles, UserError | None]:
         """Store a form's files of supported types. Call it outside a change.
@@ -73,10 +73,9 @@ class Evidence(Struct, frozen=True):
             content = io.BytesIO(upload.content)
             digest = save_file(request.site.office, settings, content, request.now)
             stored.append((digest, safe_name(with_extension(upload.name, type))))
-        rejected = "”, “".join(
-            [safe_name(upload.name) for upload, type in uploads if not type][:MAX_FILES]
-        )
-        return stored, UserError("files.unfit_file", name=rejected) if rejected else None
+        rejected = [safe_name(upload.name) for upload, type in uploads if not type]
+        names = "”, “".join(rejected[:MAX_FILES])
+        return stored, UserError("files.unfit_file", name=names) if names else None
 
     def amend(self, tx: Change, id: int, added: StoredFiles, removed: str) -> None:
         """Detach the file whose digest is `removed`, and attach the `added` files."""
@@ -97,7 +96,7 @@ class Evidence(Struct, frozen=True):
         return same_table & attachments.c.row_id.in_(map(str, ids))
 
 
-def send_attachment(request: PageRequest, rows: Iterable[Row[Any]]) -> Response:
+def send_attachment(request: PageRequest, rows: Iterable[AttachedFile]) -> Response:
     """Respond with the URL's `{file}` if it is one of these attachments."""
     for attachment in rows:
         if attachment.id == parse_id(request.path["file"]):

@@ -32,7 +32,7 @@ _SIGNATURES = {
 }
 _MEMBERS = {"docx": "word/document.xml", "xlsx": "xl/workbook.xml", "pptx": "ppt/presentation.xml"}
 _WORD_PART = re.compile(r"word/[^/]+\.xml")  # Word Online writes "document2.xml"
-_LONGEST_LINKS = 1 << 16
+_MAX_RELATIONSHIPS_BYTES = 1 << 16
 _STREAMS = {"doc": "WordDocument", "xls": "Workbook", "ppt": "PowerPoint Document"}
 _STREAMS["ooxml"] = "EncryptedPackage"  # encrypted DOCX, XLSX and PPTX look the same
 _EXTENSION_ALIASES = {"jpeg": "jpg", "tiff": "tif", "heif": "heic", "csv": "txt", "mov": "mp4"}
@@ -62,16 +62,18 @@ def with_extension(name: str, type: str) -> str:
 
 
 def _package_type(content: IO[bytes]) -> str:
+    """Return the type of a ZIP file: `docx`, `xlsx`, `pptx`, or else `zip`."""
     with ZipFile(content) as package:
         members = set(package.namelist())
         usual = next((name for name, member in _MEMBERS.items() if member in members), "")
         if usual or "_rels/.rels" not in members:  # nothing is unpacked
             return usual or "zip"
-        is_small = package.getinfo("_rels/.rels").file_size < _LONGEST_LINKS
+        is_small = package.getinfo("_rels/.rels").file_size < _MAX_RELATIONSHIPS_BYTES
         return "docx" if is_small and _WORD_PART.fullmatch(Package(package).main_part()) else "zip"
 
 
 def _compound_type(content: IO[bytes]) -> str:
+    """Return the type of an OLE compound file, such as `doc`, or "" if it is unknown."""
     from olefile import OleFileIO
 
     content.seek(0)
@@ -80,6 +82,7 @@ def _compound_type(content: IO[bytes]) -> str:
 
 
 def _text_type(head: bytes) -> str:
+    """Return `txt`, or "" if a file's beginning is empty, is markup or has control characters."""
     is_utf16 = head.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE))
     text = head.decode("utf-16" if is_utf16 else "utf-8-sig", errors="replace")
     return "" if re.search(r"\A\s*(<|\Z)|[\x00-\x08\x0e-\x19]", text) else "txt"

@@ -15,9 +15,10 @@ from hub.meeting.base import SECOND
 from office.kit.changes import Change, change, history
 from office.kit.database import rows
 from office.kit.database.migrate import load_metadata
+from office.kit.database.records import fetch_all
 from office.kit.files.content import is_intact, storage_key
 from office.kit.files.store import PARTS, open_store, store_errors
-from office.kit.files.tables import attachments, files, uploads
+from office.kit.files.tables import StoredAttachment, StoredFile, attachments, files, uploads
 from office.kit.files.uploads import part_key
 from office.kit.jobs import Job, JobKind, Outcome
 from office.kit.pieces import pieces
@@ -41,6 +42,7 @@ def is_needed() -> ColumnElement[bool]:
 
 
 def clean_up(job: Job) -> Outcome:
+    """Delete old uploads, removed attachments and the files that nothing uses any more."""
     _mark_used(job)  # first, so a file outlives its last attachment
     with store_errors():
         _remove_uploads(job)
@@ -49,9 +51,12 @@ def clean_up(job: Job) -> Outcome:
 
 
 def check(job: Job) -> Outcome:
+    """Compare every needed file with its digest. Mark the damaged ones, and fail if any is."""
     store = open_store(job.settings)
     with job.office.connect() as connection:
-        used = connection.execute(select(files).where(is_needed()).order_by(files.c.digest)).all()
+        used = fetch_all(
+            connection, StoredFile, select(files).where(is_needed()).order_by(files.c.digest)
+        )
     for number, file in enumerate(used[job.done :], job.done):
         job.progress(number, len(used))
         with store_errors():
@@ -68,6 +73,7 @@ def check(job: Job) -> Outcome:
 
 
 def _mark_used(job: Job) -> None:
+    """Set `used_at` to now for every file that a row points to."""
     with job.office.connect() as connection:
         used = connection.scalars(select(files.c.digest).where(is_used()).order_by(files.c.digest))
         chunks = list(chunked(used))
@@ -80,6 +86,7 @@ def _mark_used(job: Job) -> None:
 
 
 def _remove_uploads(job: Job) -> None:
+    """Delete expired uploads, and the stored parts that belong to no upload."""
     store = open_store(job.settings)
     with write(job.office) as connection:
         connection.execute(
@@ -109,14 +116,18 @@ def _remove_attachments(job: Job) -> None:
 
 
 def _is_orphan(table: Table) -> ColumnElement[bool]:
+    """Return the condition that an attachment's row of this table has been deleted."""
     ids = select(cast(rows.primary_key_of(table), Text))
     return (attachments.c.table_name == table.name) & attachments.c.row_id.not_in(ids)
 
 
 def _delete_expired(tx: Change, unused: Select[Any]) -> None:
-    """Read them again under the lock, because one may have been restored meanwhile."""
+    """Delete the selected attachments, except those whose record was deleted only recently.
+
+    They are read again under the lock, because one may have been restored meanwhile.
+    """
     before = tx.now - UNUSED_RETENTION
-    for row in tx.connection.execute(unused).all():
+    for row in fetch_all(tx.connection, StoredAttachment, unused):
         was_removed = row.removed_at is not None and row.removed_at < before
         table = load_metadata().tables.get(row.table_name)
         revisions = (
@@ -127,6 +138,7 @@ def _delete_expired(tx: Change, unused: Select[Any]) -> None:
 
 
 def _remove_unused(job: Job) -> int:
+    """Delete the files that have long been unused, and return how many were found."""
     store = open_store(job.settings)
     unused = ~is_used() & (files.c.used_at < job.now - UNUSED_RETENTION)
     with job.office.connect() as connection:

@@ -37,6 +37,7 @@ class DatabaseStore:
         self._engine = _engine(database_url)
 
     def put(self, key: str, content: IO[bytes]) -> None:
+        """Write the chunks under a temporary key, then give them the real key in one step."""
         temporary_key = f"{PARTS}/half-{secrets.token_hex(8)}"
         for position in count():
             chunk = content.read(CHUNK)
@@ -72,6 +73,7 @@ class DatabaseStore:
 
     @contextmanager
     def _transaction(self) -> Iterator[Connection]:
+        """Yield a connection in a transaction, and turn database errors into `OSError`."""
         try:
             # A commit would wait for ever for a standby that is gone.
             with (

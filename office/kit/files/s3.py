@@ -50,6 +50,8 @@ def open_bucket(endpoint: str, bucket: str, region: str, key: str, secret: str) 
 
 
 class BucketStore:
+    """A store in an S3 bucket. `uploader` sends large files, and has no read timeout."""
+
     def __init__(self, client: S3Store, uploader: S3Store) -> None:
         self._client = client
         self._uploader = uploader
@@ -65,7 +67,10 @@ class BucketStore:
             (self._uploader if large else self._client).put(key, content, max_concurrency=1)
 
     def read(self, key: str) -> Iterator[bytes]:
-        """Request each chunk separately, so that a slow consumer cannot cause a timeout."""
+        """Yield a file in chunks.
+
+        Each is requested separately, so that a slow consumer cannot cause a timeout.
+        """
         with _os_errors():
             size = self._client.head(key)["size"]
             for start in range(0, size, CHUNK_SIZE):
@@ -87,6 +92,7 @@ class BucketStore:
 
 @contextmanager
 def _os_errors(*extra_types: type[Exception]) -> Iterator[None]:
+    """Turn the S3 client's errors, and those of `extra_types`, into `BucketUnavailable`."""
     error_types: tuple[type[Exception], ...] = (BaseError, *extra_types)
     try:
         yield

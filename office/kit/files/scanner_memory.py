@@ -23,6 +23,8 @@ MACHINE_ID = Path("/etc/machine-id")
 
 
 class Note(Struct, frozen=True):
+    """The content of a note file: whether a scanner was installed on a machine at some time."""
+
     is_installed: bool
     at: int = 0  # nanoseconds
     machine: str = ""  # a data folder may be copied to another
@@ -51,6 +53,7 @@ def _write(settings: Settings, folder: Path, *, is_installed: bool) -> None:
 
 
 def _newest(settings: Settings) -> Note:
+    """Return the newest note about this machine, from all folders that may hold one."""
     data = settings.data_dir.absolute()
     files = {data / FILE}
     if settings.database_url:  # a cluster's hubs and portal have their folders side by side
@@ -63,6 +66,7 @@ def _newest(settings: Settings) -> Note:
 
 
 def _read(file: Path) -> Note | None:
+    """Return the note in a file, or None if there is no such file."""
     try:
         return json.decode(file.read_bytes(), type=Note)
     except (FileNotFoundError, NotADirectoryError):
@@ -78,6 +82,7 @@ def _province_folder(settings: Settings) -> Path | None:
 
 
 def _machine() -> str:
+    """Return this machine's id, or "" if it has none."""
     with suppress(OSError):
         return MACHINE_ID.read_text("ascii", "replace").strip()
     return ""

@@ -54,6 +54,7 @@ def open_store(settings: Settings) -> Store:
 
 
 def storage_key(digest: str) -> str:
+    """Return the key under which the store holds the file with this digest."""
     return f"{digest[:2]}/{digest}"
 
 
@@ -123,6 +124,7 @@ class FolderStore:
 
 
 def _sync(folder: Path) -> None:
+    """Write a folder's entries to disk."""
     descriptor = os.open(folder, os.O_RDONLY)
     try:
         os.fsync(descriptor)

@@ -1,9 +1,12 @@
 """Metadata of files, uploads and attachments. The content is in the store."""
 
+from typing import Any
+
 from sqlalchemy import JSON, BigInteger, Boolean, Column, ForeignKey, Index, Integer, Table, Text
 
 from db.tables import office
 from office.kit import citizen_words
+from office.kit.database.records import Record
 
 # A file is kept as long as any foreign key points to its digest.
 files = Table(
@@ -16,6 +19,20 @@ files = Table(
     Column("damaged", Boolean, nullable=False),
     Column("erased", Boolean),  # its content was deleted on purpose, though a row may point to it
 )
+
+
+class StoredFile(Record, frozen=True):
+    """What is known about a file in the store."""
+
+    stored_in = files
+
+    digest: str
+    size: int
+    type: str
+    used_at: int
+    damaged: bool
+    erased: bool | None
+
 
 uploads = Table(
     "file_upload",
@@ -35,6 +52,27 @@ uploads = Table(
     Column("updated_at", BigInteger, nullable=False),
 )
 
+
+class StoredUpload(Record, frozen=True):
+    """A file that a user is sending in parts, or has just sent."""
+
+    stored_in = uploads
+
+    id: str
+    owner: str
+    address: str
+    page: str
+    name: str
+    size: int
+    modified: str
+    received: int
+    parts: list[str]
+    kind: str
+    args: dict[str, Any]
+    job: int | None
+    updated_at: int
+
+
 attachments = Table(
     "attachment",
     office,
@@ -48,5 +86,30 @@ attachments = Table(
     Index(None, "table_name", "row_id"),
     sqlite_autoincrement=True,
 )
+
+
+class StoredAttachment(Record, frozen=True):
+    """The link, under a file name, from a row of any table to a stored file."""
+
+    stored_in = attachments
+
+    id: int
+    table_name: str
+    row_id: str
+    file: str
+    name: str
+    added_at: int
+    removed_at: int | None
+
+
+class AttachedFile(StoredAttachment, frozen=True):
+    """An attachment joined with what is known about its file."""
+
+    digest: str
+    size: int
+    type: str
+    damaged: bool
+    erased: bool | None
+
 
 citizen_words.exempt(attachments, "name")  # the files of a petition or an answer are records

@@ -66,6 +66,7 @@ def _receive(
     then: UploadSequel | None,
     job: Job[UploadArgs],
 ) -> Outcome | None:
+    """Check and store a completed upload, then call `keep` and `then` with it."""
     with job.office.connect() as connection:
         upload = connection.execute(select(uploads).filter_by(id=job.args.upload)).first()
     if upload is None:
@@ -94,12 +95,14 @@ def _receive(
 
 
 def delete_parts(job: Job, upload: UploadRow) -> None:
+    """Delete an upload's parts from the store, ignoring errors."""
     with suppress(OSError):  # the clean-up job deletes any that remain
         for part in upload.parts:
             open_store(job.settings).delete(part_key(upload.id, part))
 
 
 def _save(job: Job, upload: UploadRow, content: IO[bytes]) -> str:
+    """Store an upload's content, encrypted if its arguments ask for that. Return its digest."""
     if SEALED not in upload.args:
         return save_file(job.office, job.settings, content, job.now)
     require_disk_space(job.settings, job.settings.data_dir, 2 * upload.size)
@@ -109,6 +112,7 @@ def _save(job: Job, upload: UploadRow, content: IO[bytes]) -> str:
 
 
 def _decrypt_part(job: Job, upload: UploadRow, part: Iterator[bytes]) -> Iterator[bytes]:
+    """Return the chunks of one part, decrypted if the upload is an encrypted one."""
     if SEALED not in upload.args:
         return part
     try:
@@ -138,6 +142,7 @@ def open_upload(job: Job, upload: UploadRow, *, scan: bool = True) -> Iterator[I
 
 
 def _scan(job: Job, upload: UploadRow, content: IO[bytes]) -> None:
+    """Scan an upload for viruses. If it is infected, delete its parts before raising the error."""
     try:
         viruses.scan(job.settings, content)
     except UserError as error:

@@ -14,10 +14,11 @@ from db.engine import write
 from hub.catalogue import text
 from hub.errors import UserError
 from hub.web.download import safe_name
+from office.kit.database.records import fetch_all, fetch_first
 from office.kit.files.encryption import SEALED, key_for
 from office.kit.files.quota import require_quota
 from office.kit.files.store import CHUNK_SIZE, PARTS, open_store, require_disk_space, store_errors
-from office.kit.files.tables import uploads
+from office.kit.files.tables import StoredUpload, uploads
 from office.kit.jobs import enqueue
 from office.kit.jobs.args import UploadArgs
 from office.kit.registry import job_kinds
@@ -32,7 +33,7 @@ if TYPE_CHECKING:
     from hub.web.requests import PageRequest
     from office.kit.jobs import JobKind
 
-    UploadRow = Row[*tuple[Any, ...]]
+    UploadRow = Row[*tuple[Any, ...]]  # the released `open_upload` and `screen` take raw rows
 
 PATH = "/office/uploads/{upload}"
 MAX_OPEN_UPLOADS = 200  # per user
@@ -66,8 +67,8 @@ def start_upload(
         file = _parse_file_info(request, limit_mb or settings.file_limit_mb)
         _require_space(settings, file["size"])
         with write(request.site.office) as connection:
-            begun = connection.execute(select(uploads).filter_by(**file, job=None))
-            # With other boxes ticked, it must not do what the earlier attempt asked for.
+            begun = fetch_all(connection, StoredUpload, select(uploads).filter_by(**file, job=None))
+            # An earlier attempt is resumed only if the same boxes are ticked.
             same = [row.id for row in begun if row.args.get("ticks") == args.get("ticks")]
             values = {**file, "kind": job_kind.name, "args": dict(args)}
             upload_id = same[0] if same else _insert(connection, request, values)
@@ -83,12 +84,12 @@ def error_response(request: PageRequest, error: UserError) -> Response:
     return PlainTextResponse(message, ERROR_STATUS.get(error.reason, 400))
 
 
-def get_upload(request: PageRequest) -> UploadRow:
+def get_upload(request: PageRequest) -> StoredUpload:
     """Return the upload named in the URL. Another user's upload is reported as gone."""
     upload_id = request.path["upload"]
     with request.site.office.connect() as connection:
         query = select(uploads).filter_by(id=upload_id, owner=request.session.person)
-        upload = connection.execute(query).first() if upload_id.isalnum() else None
+        upload = fetch_first(connection, StoredUpload, query) if upload_id.isalnum() else None
     if upload is None:
         raise UserError("files.upload_gone")
     return upload
@@ -125,10 +126,12 @@ def append(request: PageRequest, offset: int, content: bytes) -> int:
 
 
 def part_key(upload: str, part: str) -> str:
+    """Return the key under which the store holds one part of an upload."""
     return f"{PARTS}/{upload}-{part}"
 
 
 def _parse_file_info(request: PageRequest, limit: int) -> dict[str, Any]:
+    """Return the columns that identify the form's file. Refuse an empty or too large one."""
     size = request.form.get("size", "")[:20]
     if not size.isdecimal() or not int(size):
         raise UserError("files.empty")
@@ -139,6 +142,7 @@ def _parse_file_info(request: PageRequest, limit: int) -> dict[str, Any]:
 
 
 def _insert(connection: Connection, request: PageRequest, values: dict[str, Any]) -> str:
+    """Insert an upload and return its id. Refuse it if the user has too many unfinished ones."""
     unfinished = select(uploads.c.id).filter_by(owner=request.session.person, job=None)
     if len(connection.scalars(unfinished).all()) >= MAX_OPEN_UPLOADS:
         raise UserError("files.too_many", limit=MAX_OPEN_UPLOADS)
@@ -151,6 +155,7 @@ def _insert(connection: Connection, request: PageRequest, values: dict[str, Any]
 
 
 def _require_space(settings: Settings, size: int) -> None:
+    """Refuse `size` more bytes if they exceed the quota or would fill the disk."""
     require_quota(settings, size)
     if not settings.s3_bucket:
         with store_errors():

@@ -59,7 +59,7 @@ def remember_scanner(settings: Settings) -> None:
 
 
 def is_scanner_gone(settings: Settings) -> bool:
-    """Return whether only the memory of a scanner holds files up."""
+    """Return whether files are held up because a scanner that this machine once had is missing."""
     if settings.clamd_socket or DEBIAN_SOCKET.exists():
         return False
     return scanner_memory.is_expected(settings)
@@ -131,6 +131,7 @@ def _verdict(address: str, file: IO[bytes], seconds: float) -> str:
 
 
 def _send(address: str, file: IO[bytes], seconds: float) -> str:
+    """Stream a file to the scanner's socket, and return its answer."""
     with socket.socket(socket.AF_UNIX) as line:
         line.settimeout(seconds)
         line.connect(address)

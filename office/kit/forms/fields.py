@@ -76,6 +76,7 @@ class Field(wtforms.Field):
         self.longest = longest or self.longest
 
     def tidy(self, raw_value: str) -> str:
+        """Clean typed text before it is parsed: compose its accents and collapse its whitespace."""
         return tidy(raw_value)
 
     def parse(self, raw_value: str) -> object:
@@ -184,6 +185,7 @@ class DateField(Field):
         raise self._diagnose(numbers)
 
     def _diagnose(self, numbers: list[int]) -> Invalid:
+        """Return the error that best explains why these numbers are no date, with a suggestion."""
         if len(numbers) == 3 and numbers[0] in YEARS:
             numbers = numbers[::-1]
         if len(numbers) == 3 and (numbers[2] in YEARS or numbers[2] < 100):

@@ -28,7 +28,7 @@ _SECRET = re.compile("password|secret|^answer$")  # passwords must arrive byte f
 _OWN_CONFLICT_CHECK = re.compile("seen|version|was:.*")
 
 
-class Sending(msgspec.Struct, frozen=True):
+class FormMetadata(msgspec.Struct, frozen=True):
     """What `safe-forms.ts` adds to a form."""
 
     id: str
@@ -38,23 +38,28 @@ class Sending(msgspec.Struct, frozen=True):
 
 
 def handle_safely(handler: Handler, request: PageRequest) -> Response:
+    """Run a POST handler with normalized input and, for a form sent by our script, all guards.
+
+    These stop repeats and overwrites, and return the typed text with a refusal.
+    """
     described = request.form.get(SENDING)
     request = _normalize(request)
     if described is None:
         return _ask_if_needed(handler, request.user.path, request)
     try:
-        sending = msgspec.json.decode(described, type=Sending)
+        metadata = msgspec.json.decode(described, type=FormMetadata)
     except msgspec.DecodeError:
         raise UserError("doors.form_expired") from None
     response = _respond(
-        handler, msgspec.structs.replace(request, form_opened=sending.opened), sending
+        handler, msgspec.structs.replace(request, form_opened=metadata.opened), metadata
     )
-    names = dict.fromkeys(sending.typed)
+    names = dict.fromkeys(metadata.typed)
     typed = (value for name in names for value in request.form_lists.get(name, ()))
     return with_unsent(response, request.user.language, typed)
 
 
 def _normalize(request: PageRequest) -> PageRequest:
+    """Return the request with its texts normalized, except passwords, and without `SENDING`."""
     lists = {
         name: values if _SECRET.search(name) else [normalized(value) for value in values]
         for name, values in request.form_lists.items()
@@ -78,17 +83,18 @@ def _ask_if_needed(handler: Handler, page: str, request: PageRequest) -> Respons
         unconfirmed_form.reset(token)
 
 
-def _respond(handler: Handler, request: PageRequest, sending: Sending) -> Response:
+def _respond(handler: Handler, request: PageRequest, metadata: FormMetadata) -> Response:
+    """Run the handler once, watching for edit conflicts. Show a refusal that it has not caught."""
     checks_itself = any(map(_OWN_CONFLICT_CHECK.fullmatch, request.form))
-    edit = Editing(sending.opened, request.form, sent_elsewhere(request))
+    edit = Editing(metadata.opened, request.form, sent_elsewhere(request))
     token = editing.set(None if checks_itself else edit)
     try:
-        return handle_once(partial(_ask_if_needed, handler, sending.page), request, sending.id)
+        return handle_once(partial(_ask_if_needed, handler, metadata.page), request, metadata.id)
     except UserError as error:
         fits_in_page = not _has_files(request) and not any(map(_SECRET.search, request.form))
         if isinstance(error, Unfinished) and fits_in_page:
-            return _offer_again(request, "forms/unfinished.html", sending.page)
-        return render_refusal(request, error, sending.page)
+            return _offer_again(request, "forms/unfinished.html", metadata.page)
+        return render_refusal(request, error, metadata.page)
     finally:
         editing.reset(token)
 
@@ -98,6 +104,7 @@ def _has_files(request: PageRequest) -> bool:
 
 
 def _offer_again(request: PageRequest, template: str, page: str, **values: object) -> Response:
+    """Show a page from which the user can send the same form again."""
     return render(
         request,
         template,

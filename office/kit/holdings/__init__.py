@@ -42,19 +42,21 @@ class Departure(Struct, frozen=True, kw_only=True):
 
     @property
     def keeps_nothing(self) -> bool:
+        """Whether the person is left with no role and no post."""
         return not (self.after.roles or self.after.posts)
 
     @property
     def leaves_staff(self) -> bool:
         """Whether somebody who is no delegate loses their last post, but keeps their account."""
-        had, has = (
-            any(post.role in INSIDE | DELEGATION_POSTS for post in who.posts)
-            for who in (self.before, self.after)
-        )
-        return had and not (has or self.closing or Role.DELEGATE in self.before.roles)
+        staff_posts = INSIDE | DELEGATION_POSTS
+        had_post = any(post.role in staff_posts for post in self.before.posts)
+        has_post = any(post.role in staff_posts for post in self.after.posts)
+        is_delegate = Role.DELEGATE in self.before.roles
+        return had_post and not (has_post or self.closing or is_delegate)
 
     @property
     def left_units(self) -> set[int]:
+        """The units in which the person had a post and keeps none."""
         return {post.unit for post in self.before.posts} - {post.unit for post in self.after.posts}
 
     def keeps(self, roles: Roles) -> bool:
@@ -62,18 +64,21 @@ class Departure(Struct, frozen=True, kw_only=True):
         return bool(roles & (self.after.roles | {post.role for post in self.after.posts}))
 
     def able(self, policy: Policy, row: object = None) -> tuple[str, ...]:
-        """Return the colleagues to whom a policy gives a row."""
-        return tuple(person for person, who in self.colleagues.items() if may(who, policy, row))
+        """Return the colleagues whom a policy gives access to a row."""
+        return tuple(
+            person for person, colleague in self.colleagues.items() if may(colleague, policy, row)
+        )
 
     def members(self, unit: int | None) -> tuple[str, ...]:
+        """Return the colleagues who hold a post in a unit."""
         return tuple(
             person
-            for person, who in self.colleagues.items()
-            if any(post.unit == unit for post in who.posts)
+            for person, colleague in self.colleagues.items()
+            if any(post.unit == unit for post in colleague.posts)
         )
 
     def head(self, among: Collection[str], unit: int | None = None) -> str:
-        """Return one of these who heads a unit, by default one of the leaver's; or ""."""
+        """Return the first of `among` who heads a unit, by default one of the leaver's, or ""."""
         for wanted in [unit] if unit else [post.unit for post in self.before.posts]:
             for person in among:
                 posts = self.colleagues[person].posts

@@ -31,18 +31,21 @@ def departure_of(
     roles: frozenset[Role] | None = None,
     closing: bool = False,
 ) -> Departure:
-    """Compare the committed posts with those that `connection` has for `day`, by default today.
+    """Describe what a person loses, and which colleagues could take their work.
 
+    This compares the committed posts with those that `connection` has for `day`, by default today.
     `roles` are those that remain, by default all.
     """
     site, day = request.site, max(day or request.today, request.today)
-    everybody = sorted(accounts.list_accounts(site.auth), key=lambda one: sort_key(one.name))
-    closing = closing or any(one.person == person and one.closed for one in everybody)
+    users = sorted(accounts.list_accounts(site.auth), key=lambda user: sort_key(user.name))
+    closing = closing or any(user.person == person and user.closed for user in users)
     posts = _posts_on(connection, day)
-    own = tuple(held for held in site.posts_of(person) if held.holder == person)
-    units = {held.unit for held in own}
-    everybody.sort(key=lambda one: units.isdisjoint(held.unit for held in posts[one.person]))
-    before = Actor(person, accounts.standing_roles(site.auth, person) | _listed(site, person), own)
+    own_posts = tuple(held for held in site.posts_of(person) if held.holder == person)
+    units = {held.unit for held in own_posts}
+    # Colleagues of the same unit come first.
+    users.sort(key=lambda user: units.isdisjoint(held.unit for held in posts[user.person]))
+    roles_before = accounts.standing_roles(site.auth, person) | _session_roles(site, person)
+    before = Actor(person, roles_before, own_posts)
     kept_roles = before.roles if roles is None else roles
     obstacle = get_obstacle(connection, Action.SERVE, person, day)
     is_suspended = obstacle is Obstacle.SUSPENDED and not closing
@@ -61,14 +64,16 @@ def departure_of(
         before=before,
         after=Actor(person) if closing else remaining,
         colleagues={
-            one.person: Actor(
-                one.person, one.standing | _listed(site, one.person), tuple(posts[one.person])
+            user.person: Actor(
+                user.person,
+                user.standing | _session_roles(site, user.person),
+                tuple(posts[user.person]),
             )
-            for one in everybody
-            if not one.closed and one.person not in (person, *unable)
+            for user in users
+            if not user.closed and user.person not in (person, *unable)
         },
-        names={one.person: one.name for one in everybody},
-        without_password=frozenset(one.person for one in everybody if not one.has_password)
+        names={user.person: user.name for user in users},
+        without_password=frozenset(user.person for user in users if not user.has_password)
         - identities.linked_people(site.auth),
     )
     if departure.leaves_staff:
@@ -76,13 +81,14 @@ def departure_of(
     return departure
 
 
-def _listed(site: Site, person: str) -> frozenset[Role]:
+def _session_roles(site: Site, person: str) -> frozenset[Role]:
     """Return the roles that the sessions give somebody, less the duties that have ended."""
     roles = site.roles_of(person)
     return roles - (DUTIES - site.roles_today(person)) if roles & DUTIES else roles
 
 
 def _posts_on(connection: Connection, day: date) -> defaultdict[str, list[Post]]:
+    """Return everybody's posts that are in force on a day, by person."""
     query = select(post, unit.c.kind, unit.c.name).join_from(post, unit).where(post_in_force(day))
     posts = defaultdict(list)
     for row in connection.execute(query.order_by(post.c.id)):

@@ -32,8 +32,8 @@ REVIEW, REVIEWED, CHOICE = "review", "reviewed", "held:"
 END, KEEP, TO = "end", "keep", "to:"
 
 
-class Line(NamedTuple):
-    """Things of one kind with one choice."""
+class ChoiceLine(NamedTuple):
+    """A line of the review page: things of one kind that share one form field and its options."""
 
     field: str
     things: Sequence[Held]
@@ -42,8 +42,10 @@ class Line(NamedTuple):
 
 
 class Listing(NamedTuple):
+    """The lines of the review page for one kind of holding."""
+
     holding: Holding
-    lines: list[Line]
+    lines: list[ChoiceLine]
 
 
 class ReviewNeeded(Exception):
@@ -56,7 +58,10 @@ class ReviewNeeded(Exception):
 
 
 def holdings() -> list[Holding]:
-    """Return all kinds, also of modules that are off: their work is back once they are on."""
+    """Return all kinds of holding, those that give access last.
+
+    Modules that are off count too, because their work is back once they are on.
+    """
     declared = (holding for entry in slices() for holding in entry.holdings)
     return sorted(declared, key=lambda holding: (holding.is_access, holding.on_devices))
 
@@ -82,7 +87,10 @@ def leave_posts(
     roles: frozenset[Role] | None = None,
     closing: bool = False,
 ) -> None:
-    """Hand over after a form's change has ended posts before `day`. Its undo does not undo this."""
+    """Hand over a person's work after a form's change has ended their posts before `day`.
+
+    The hand-over is a change of its own, so undoing the form's change does not undo it.
+    """
     if tx.request:
         departure = departure_of(
             tx.connection, tx.request, person, day=day, roles=roles, closing=closing
@@ -123,7 +131,11 @@ def list_work(connection: Connection, departure: Departure, *, propose: bool) ->
     """
     return [
         Listing(
-            holding, [_shared(departure, it, propose) for it in _lines(departure, holding, things)]
+            holding,
+            [
+                _for_shared_form(departure, line, propose)
+                for line in _lines(departure, holding, things)
+            ],
         )
         for holding in holdings()
         if _can_act(holding) and not holding.on_devices
@@ -131,13 +143,14 @@ def list_work(connection: Connection, departure: Departure, *, propose: bool) ->
     ]
 
 
-def _shared(departure: Departure, line: Line, propose: bool) -> Line:
+def _for_shared_form(departure: Departure, line: ChoiceLine, propose: bool) -> ChoiceLine:
+    """Return a line with a field that names its person, and with the option to decide later."""
     request, field = departure.request, f"{line.field}@{departure.person}"
     options = {KEEP: text(request.user.language, "holdings.later")} | line.options
     chosen = request.form.get(field, "")
     if chosen not in options:
         chosen = line.chosen if propose and line.chosen in options else KEEP
-    return Line(field, line.things, options, chosen)
+    return ChoiceLine(field, line.things, options, chosen)
 
 
 def is_answered(request: PageRequest, listings: Sequence[Listing]) -> bool:
@@ -165,6 +178,7 @@ def carry_out(tx: Change, departure: Departure, listings: Sequence[Listing]) -> 
 
 
 def _apply(tx: Change, departure: Departure, holding: Holding, thing: Held, choice: str) -> None:
+    """End a thing or hand it over, as the choice says. Any other choice keeps it."""
     if choice == END and holding.end:
         holding.end(tx, departure, thing.id)
     elif choice.startswith(TO) and holding.hand_over:
@@ -175,15 +189,16 @@ def sign_out_devices(request: PageRequest, person: str) -> None:
     """End whatever a lost device of this person could still use."""
     with change(request.site.office, request.acting_user, request.now) as tx:
         departure = departure_of(tx.connection, request, person)
-        _end(tx, departure, [it for it in holdings() if it.on_devices], everything=True)
+        _end(tx, departure, [kind for kind in holdings() if kind.on_devices], everything=True)
 
 
 def end_access(tx: Change, departure: Departure) -> None:
     """End the permits and links that are still somebody's, and leave their work alone."""
-    _end(tx, departure, [it for it in holdings() if it.is_access], everything=False)
+    _end(tx, departure, [kind for kind in holdings() if kind.is_access], everything=False)
 
 
 def _end(tx: Change, departure: Departure, kinds: Sequence[Holding], *, everything: bool) -> None:
+    """End the person's things of these kinds."""
     for holding in kinds:
         if holding.end:
             for thing in _find(tx.connection, departure, holding, everything):
@@ -224,6 +239,7 @@ def render_listings(
 
 
 def _can_act(holding: Holding) -> bool:
+    """Return whether things of this kind can be handed over or ended."""
     return bool(holding.hand_over or holding.end)
 
 
@@ -236,25 +252,28 @@ def _is_later(departure: Departure) -> bool:
 
 
 def _keeps_for_now(departure: Departure) -> bool:
+    """Return whether things stay with the person by default: on suspension, or until later."""
     return departure.suspended or _is_later(departure)
 
 
 def _find(
     connection: Connection, departure: Departure, holding: Holding, everything: bool
 ) -> list[Held]:
+    """Return the things of one kind that the person loses, or with `everything` all they hold."""
     if departure.work_only and holding.is_access and not everything:
         return []
     return [thing for thing in holding.find(connection, departure) if thing.lost or everything]
 
 
-def _lines(departure: Departure, holding: Holding, things: Sequence[Held]) -> Iterator[Line]:
+def _lines(departure: Departure, holding: Holding, things: Sequence[Held]) -> Iterator[ChoiceLine]:
+    """Yield a line for each thing. In a long list, things with the same choices share a line."""
     by_field: dict[str, list[Held]] = {}
     for thing in things:
         own, shared = _fields(holding, thing)
         by_field.setdefault(own if len(things) <= LISTED_SINGLY else shared, []).append(thing)
     for field, alike in by_field.items():
         options = _options(departure, holding, alike[0])
-        yield Line(field, alike, options, _choice(departure, holding, alike[0]))
+        yield ChoiceLine(field, alike, options, _choice(departure, holding, alike[0]))
 
 
 def _fields(holding: Holding, thing: Held) -> tuple[str, str]:
@@ -264,6 +283,7 @@ def _fields(holding: Holding, thing: Held) -> tuple[str, str]:
 
 
 def _options(departure: Departure, holding: Holding, thing: Held) -> dict[str, str]:
+    """Return the labels of the choices for a thing: keep it, end it, or hand it to somebody."""
     t = partial(text, departure.request.user.language)
     options = {}
     if not thing.lost or _keeps_for_now(departure):
@@ -279,6 +299,7 @@ def _options(departure: Departure, holding: Holding, thing: Held) -> dict[str, s
 
 
 def _choice(departure: Departure, holding: Holding, thing: Held) -> str:
+    """Return the form's choice for a thing if that is still offered, or else the default."""
     form = departure.request.form
     chosen = next((form[field] for field in _fields(holding, thing) if field in form), None)
     if chosen and chosen in _options(departure, holding, thing):

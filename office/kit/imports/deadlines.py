@@ -17,9 +17,10 @@ if TYPE_CHECKING:
 
 
 def settle_deadline(row: Row, field: str) -> date | None:
-    """Return the day that a cell's words name. Where they name none, the field's own rules apply.
+    """Return the day that a deadline's words name, such as the last day of a quarter.
 
-    A cell with unread words is an error until the user has chosen a day.
+    Return None if they name none; the field's own rules then apply. A cell with words that were not
+    understood is an error until the user has chosen a day.
     """
     value = row.value(field)
     is_date = not isinstance(value, str) and as_date(value)[0]

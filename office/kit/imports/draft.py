@@ -52,14 +52,17 @@ class Draft(Struct, frozen=True, kw_only=True):
 
     @property
     def mark(self) -> str:
+        """A fingerprint of the valid rows, which shows whether the user has seen these ones."""
         return fingerprint_of(self.records)
 
     @property
     def faulty(self) -> list[SeenRow]:
+        """The rows that are neither valid nor left out."""
         return [row for row in self.review.rows if not row.why and row.id not in self.records]
 
     @property
     def doubles(self) -> int:
+        """The number of rows that are left out as duplicates."""
         return sum(row.why.endswith(DUPLICATE) for row in self.review.rows)
 
     @property
@@ -73,6 +76,7 @@ class Draft(Struct, frozen=True, kw_only=True):
 
     @property
     def unfinished(self) -> bool:
+        """Whether any error remains to be corrected."""
         return any(problem.severity is Severity.ERROR for problem in self.problems)
 
     @property

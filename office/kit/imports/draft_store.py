@@ -94,10 +94,11 @@ class DraftStore:
         self._connection.execute(drafts.delete().where(self._is_requested))
 
     def _sealed(self, packed: bytes) -> bytes:
+        """Encrypt a packed draft, if this store has a key."""
         return self._key.seal(packed) if self._key else packed
 
     def _unsealed(self, stored: bytes) -> bytes:
-        """Return a packed draft, or nothing if another installation's key has sealed it."""
+        """Decrypt a stored draft. Return no bytes if another installation's key encrypted it."""
         try:
             return self._key.unseal(stored) if self._key else stored
         except ValueError:
@@ -105,6 +106,7 @@ class DraftStore:
 
 
 def _pack(draft: Draft) -> bytes:
+    """Encode and compress a draft. Raise UserError if it is still too large."""
     packed = zlib.compress(msgspec.msgpack.encode(draft), 1)
     if len(packed) > MAX_BYTES:
         raise UserError("office.upload_too_large")

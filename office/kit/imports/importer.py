@@ -116,7 +116,11 @@ class Importer:
 
     @property
     def _draft_key(self) -> str:
-        """An unfinished import stays with the body for which it was begun."""
+        """The kind under which drafts are stored.
+
+        It names the workspace, so that an unfinished import stays with the body for which it was
+        begun.
+        """
         return workspace_key(self.name) if "workspace" in self.table.c else self.name
 
     def _drafts(self, connection: Connection, request: PageRequest) -> DraftStore:
@@ -141,6 +145,7 @@ class Importer:
             )
 
     def _index(self, request: PageRequest, error: UserError | None = None) -> Response:
+        """Show the upload form with unfinished and recent imports, or send the empty template."""
         if "template" in request.query:
             return self._download_workbook(request, None)
         with request.site.office.connect() as connection:
@@ -151,11 +156,12 @@ class Importer:
         return render(request, "imports/front.html", importer=self, refusal=error, **context)
 
     def _upload(self, request: PageRequest) -> Response:
+        """Read the uploaded file into a draft and redirect to its preview, or start an undo."""
         if "undo" in request.form:
             return self._start_undo(request)
         try:
             name, content = _get_uploaded_file(request)
-            decisions = Decisions(layouts=self._memory(request).recall())
+            decisions = Decisions(layouts=self._layout_store(request).recall())
             draft = self._read(request, Draft(name=name, decisions=decisions), content)
             with write(request.site.office) as connection:
                 draft_id = self._drafts(connection, request).add(draft)
@@ -165,17 +171,23 @@ class Importer:
         return request.redirect(url if draft.review.rows else f"{url}?tab=columns")
 
     def _start_undo(self, request: PageRequest) -> Response:
+        """Undo the earlier import that the form names."""
         with change(request.site.office, request.acting_user, request.now) as tx:
             changes = undoable_changes(tx.connection, request.form["undo"], request.session.person)
             self._bulk.start(tx, request, "undo", changes, size=1)
         return request.redirect(f"{self.path}?done={submission_key(request)}")
 
     def _undo_batch(self, tx: Change, actor: Actor, changes: list[int]) -> None:
-        """Undo a change, and roll that back unless it began by importing a row."""
+        """Undo one change of an import.
+
+        This fails and is rolled back unless the change began by importing a row that the actor may
+        write.
+        """
         revisions = tx.undo(*changes)
         first = revisions[0]
         added = first.after if first.table == self.table.name and not first.before else None
-        require(actor, self.write, added if added and self.is_imported(added) else None)
+        imported = added if added and self.is_imported(added) else None
+        require(actor, self.write, imported)
         self.undone(tx, revisions)
 
     def is_imported(self, row: Mapping[str, Any]) -> bool:
@@ -232,12 +244,16 @@ class Importer:
                     self._drafts(connection, request).delete()
                 return request.redirect(self.path)
             case "forget":
-                self._memory(request).forget(reused_signatures(stored.review))
+                self._layout_store(request).forget(reused_signatures(stored.review))
         return request.redirect(
             request.user.path + return_query(request.form, stored.review, draft.review)
         )
 
     def _store(self, request: PageRequest) -> Response:
+        """Store the draft's valid rows, and keep the draft only if it still has errors.
+
+        If the valid rows are not those that the user saw, show the preview again instead.
+        """
         response = request.redirect(f"{self.path}?done={submission_key(request)}")
         with change(request.site.office, request.acting_user, request.now) as tx:
             if is_resubmission(tx.connection, request):
@@ -252,7 +268,9 @@ class Importer:
                 drafts.save(draft.without(draft.stored.union(draft.records)))
             else:
                 drafts.delete()
-        self._memory(request).keep(layouts_to_save(draft.review, draft.decisions), request.now)
+        self._layout_store(request).keep(
+            layouts_to_save(draft.review, draft.decisions), request.now
+        )
         return response
 
     def to_store(self, request: PageRequest, draft: Draft) -> list[Record]:
@@ -274,6 +292,7 @@ class Importer:
         return decode(self.table, values)
 
     def _read_again(self, request: PageRequest, draft: Draft) -> Draft:
+        """Parse a draft again with its current decisions, and save it."""
         draft = replace(draft, stale=True)
         try:
             draft = replace(self._read(request, draft), stale=False)
@@ -304,6 +323,7 @@ class Importer:
         return self._select_identities(actor).add_columns(*columns)
 
     def _read(self, request: PageRequest, draft: Draft, content: bytes | None = None) -> Draft:
+        """Parse a draft in a child process. Raise UserError if the file is unreadable."""
         try:
             return read_in_child(self.reader(request).read, draft, content)
         except Unreadable as error:
@@ -324,6 +344,7 @@ class Importer:
         return download(request, make_file(build_workbook, title, headings, rows), f"{title}.xlsx")
 
     def _labels(self, language: str) -> Labels:
+        """Return what the preview calls the table, its fields and their choices."""
         fields = self.form(language).fields
         choice_fields = (field for field in fields.values() if isinstance(field, ChoiceField))
         return Labels(
@@ -337,6 +358,7 @@ class Importer:
 
     @cached_property
     def _schema(self) -> schema.Schema:
+        """The description of the file's table, derived from the form's fields."""
         fields = self.form(LANGUAGES[0]).fields
         columns = {
             name: (*_translations(fields[name].key), *self.headings.get(name, ()))
@@ -371,12 +393,13 @@ class Importer:
 
     @property
     def _identity(self) -> Any:
+        """The function that computes a row's duplicate key from its values."""
         return self.table.c.identity.info["derive"]
 
     def _select_identities(self, actor: Actor) -> Select[Any]:
         return select(self.table.c.identity).where(permitted(actor, self.read, self.table))
 
-    def _memory(self, request: PageRequest) -> LayoutStore:
+    def _layout_store(self, request: PageRequest) -> LayoutStore:
         return LayoutStore(request.site.office, self.name, layouts)
 
 
@@ -385,6 +408,7 @@ def _translations(key: str) -> tuple[str, ...]:
 
 
 def _choice_pattern(field: ChoiceField) -> str:
+    """Return a pattern that matches any of a field's choices, in any language."""
     labels = (
         canonical_words(label) for key in field.choices.values() for label in _translations(key)
     )
@@ -392,6 +416,7 @@ def _choice_pattern(field: ChoiceField) -> str:
 
 
 def _get_uploaded_file(request: PageRequest) -> tuple[str, bytes]:
+    """Return the name and content of the uploaded file, or else of the pasted text."""
     if request.upload and request.upload.name:
         return tidy(request.upload.name[:200]), request.upload.content
     if (pasted := request.form.get("pasted", "")).strip():

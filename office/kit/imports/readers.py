@@ -77,6 +77,7 @@ class FormReader(Struct, frozen=True, dict=True):
         return parsed.without(draft.stored)
 
     def open(self, content: bytes, name: str) -> Sequence[Grid]:
+        """Return a file's sheets."""
         return open_file(content, name)
 
     def date_fields(self) -> Sequence[str]:
@@ -84,13 +85,14 @@ class FormReader(Struct, frozen=True, dict=True):
         return [name for name, field in fields.items() if isinstance(field, DateField)]
 
     def arrange(self, blocks: list[Block]) -> None:
-        """Exclude section headings that appear between the rows, and tell the rows of them."""
+        """Leave out the section headings between the rows, and give each row its headings."""
         for block in blocks:
             _exclude_headings([row for row in block.rows if not row.why])
             exclude_state_headings(block)
         follow_headings(blocks)
 
     def records(self, rows: list[Row]) -> dict[str, Record]:
+        """Return the rows to store, by their ids. Each subclass implements this."""
         raise NotImplementedError
 
     def values(
@@ -120,11 +122,8 @@ class FormReader(Struct, frozen=True, dict=True):
                 row.report("office.import.cell_invalid", name, **details)
             if row.has(name) and not field.errors and not isinstance(field, LongTextField):
                 row.put(name, field.typed)  # the preview shows what will be stored
-        return (
-            None
-            if any(problem.severity is Severity.ERROR for problem in row.problems)
-            else form.data
-        )
+        has_errors = any(problem.severity is Severity.ERROR for problem in row.problems)
+        return None if has_errors else form.data
 
 
 def reject(row: Row, field: str, language: str, key: str) -> None:
@@ -134,7 +133,10 @@ def reject(row: Row, field: str, language: str, key: str) -> None:
 
 
 def reject_future(row: Row, days: Mapping[str, date | None], today: date, language: str) -> bool:
-    """Report each day of something done that lies after today. Return whether there is one."""
+    """Report an error for each of these days that lies after today. Return whether any does.
+
+    The days are those of something that has already been done.
+    """
     ahead = [field for field, day in days.items() if day and day > today]
     for field in ahead:
         reject(row, field, language, "parts.day_to_come")
@@ -142,7 +144,10 @@ def reject_future(row: Row, days: Mapping[str, date | None], today: date, langua
 
 
 def leave_out_finished(row: Row, field: str, language: str) -> None:
-    """Leave out a row whose work has ended. If the user wants it, ask for an open state."""
+    """Leave out a row whose work has ended.
+
+    If the user wants to keep the row, report that only open work can be imported.
+    """
     by_heading = any(
         problem.key == "office.import.from_heading" and problem.field == field
         for problem in row.problems
@@ -175,6 +180,7 @@ class Reader(FormReader, frozen=True, dict=True):
         return {row.id: record for row in rows if (record := self._record(row))}
 
     def _record(self, row: Row) -> Record | None:
+        """Return a row's record, or None if it is invalid or left out as a duplicate."""
         if names_several(row.lines("name")):
             name = abbreviate_value(row.written("name"))
             row.report("office.import.several_names", "name", value=name)
@@ -219,6 +225,7 @@ class Reader(FormReader, frozen=True, dict=True):
         return {self._folded_identity(values): values for values in self.known.values()}
 
     def _folded_identity(self, values: Mapping[str, Any]) -> str:
+        """Return the identity that the values would have without their diacritics."""
         return self.identity(
             {name: normalize_text(format_value(value)) for name, value in values.items()}
         )
@@ -292,6 +299,7 @@ def _fields(form: type[Form], language: str) -> dict[str, Field]:
 
 
 def _cell_text(row: Row, field: Field) -> str:
+    """Return a cell as the text that a user would type into the form's field."""
     value = row.value(field.name)
     if isinstance(field, DateField) and not isinstance(value, str) and (day := as_date(value)[0]):
         return format_value(day)  # also from a day's serial number, or one with an hour
@@ -301,6 +309,7 @@ def _cell_text(row: Row, field: Field) -> str:
 
 
 def build_workbook(title: str, headings: Sequence[str], rows: Sequence[Sequence[str]]) -> bytes:
+    """Return an XLSX file with these headings and rows."""
     from office.kit.export import Export, as_xlsx  # the hub never loads it
 
     return as_xlsx(Export(title, "", headings, rows))

@@ -1,4 +1,4 @@
-"""Gives a row its status from its cell and its headings, or asks."""
+"""Decides an imported row's status from its cell and its headings, or asks the user."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ if TYPE_CHECKING:
 
 
 class StatusReading(NamedTuple):
-    """A status, or else the words that stand in the way of one."""
+    """The status that a text names. If it names none, `unread` has the words not understood."""
 
     status: str
     unread: str = ""
@@ -59,7 +59,7 @@ class Statuses:
     def read(
         self, words: str, today: date = date.max, *, is_heading: bool = False
     ) -> StatusReading:
-        """Read a label in either language, or an office's own words."""
+        """Return the status that a text names, by its label in any language or in other words."""
         if re.fullmatch(r"[\w ,.]+", words) and normalize_text(words) in self._by_label:
             return StatusReading(self._by_label[normalize_text(words)])
         reading = read_state(words, today, is_heading=is_heading)
@@ -69,7 +69,11 @@ class Statuses:
         return StatusReading(self.by_stage[next(stages)])
 
     def settle(self, row: Row, field: str, today: date = date.max) -> str:
-        """Return a row's status: "" if nothing names one, `UNDECIDED` until the user answers."""
+        """Return a row's status, from its cell or else from its heading.
+
+        The result is "" if neither names one, and `UNDECIDED` until the user has answered a
+        question.
+        """
         if row.is_unclear(field):
             return UNDECIDED
         heading = self._find_heading(row)
@@ -79,15 +83,18 @@ class Statuses:
         status, unread = self.read(written, today)
         if not status:
             return self._ask(row, field, "status", written, words=unread)
-        around = self.read(heading.text, today, is_heading=True).status if heading else ""
-        differs = around and (around in self.ended) != (status in self.ended)
+        heading_status = self.read(heading.text, today, is_heading=True).status if heading else ""
+        differs = heading_status and (heading_status in self.ended) != (status in self.ended)
         if heading and differs and field not in row.corrected:
             subject = f"{heading.text}|{written}"
             return self._ask(row, field, "status_differs", subject, heading=heading.text)
         return status
 
     def settle_note(self, row: Row, field: str, usual: str, today: date) -> str:
-        """Return the status that a note on progress names. For prose, propose the `usual` one."""
+        """Return the status that a note on progress names.
+
+        If it names none, ask the user, and propose the `usual` status.
+        """
         status, unread = self.read(row.written(field), today)
         offered = tuple(sorted(self._offered, key=lambda choice: choice.value != usual))
         return status or row.put_question(
@@ -95,7 +102,11 @@ class Statuses:
         )
 
     def confirm_ended(self, row: Row, field: str, status: str, *notes: str) -> str:
-        """Return an ended status, unless the row's remark or a note says that work is left."""
+        """Return `status`, which says that the work has ended, unless a remark contradicts it.
+
+        If the row's remark or one of the notes says that work is left, ask the user and return the
+        answer.
+        """
         remark = next(filter(says_unfinished, (row.remark, *notes)), "")
         if not remark or field in row.corrected:
             return status
@@ -108,9 +119,10 @@ class Statuses:
     def _find_heading(self, row: Row) -> Heading | None:
         """Return the nearest heading that speaks of a state."""
         headings = reversed(row.headings)
-        return next((one for one in headings if read_state(one.text).plain_words), None)
+        return next((heading for heading in headings if read_state(heading.text).plain_words), None)
 
     def _settle_by_heading(self, row: Row, field: str, heading: Heading, today: date) -> str:
+        """Return the status that a row's heading names, or ask if that is uncertain."""
         status = self.read(heading.text, today, is_heading=True).status
         if not (status and heading.is_certain):
             subject = f"{row.sheet}|{heading.text}"
@@ -119,7 +131,10 @@ class Statuses:
         return status
 
     def _ask(self, row: Row, field: str, about: str, subject: str, **quoted: str) -> str:
-        """Ask once for all rows with this subject, and hold them back meanwhile."""
+        """Ask once for the status of all rows with this subject, and return the answer.
+
+        Until the user has answered, these rows have an error.
+        """
         values = {name: abbreviate_value(words) for name, words in quoted.items()}
         offered = (*choices(UNDECIDED), *self._offered)
         subject = fingerprint_of(normalize_text(subject) or subject)

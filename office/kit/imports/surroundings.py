@@ -1,4 +1,4 @@
-"""What stands around a row: its sheet's name, the headings above it, and merged cells."""
+"""Reads what surrounds an imported row: its sheet's name, the headings above, merged cells."""
 
 from __future__ import annotations
 
@@ -26,7 +26,10 @@ def line_of(row: Row) -> str:
 
 
 def rank_of(line: str) -> int:
-    """Return the kind of a heading's marker: "II." ends all that "I." began."""
+    """Return a number for the kind of a heading's marker, such as Roman numerals or letters.
+
+    A heading ends the section that the last one of its kind began: "II." ends "I.".
+    """
     marker = split_marker(line)[0]
     return next((at for at, rank in enumerate(_RANKS) if re.fullmatch(rank, marker)), _UNMARKED)
 
@@ -58,6 +61,7 @@ def follow_headings(blocks: list[Block]) -> None:
 
 
 def _begin_section(sections: list[tuple[int, Heading]], line: str) -> list[tuple[int, Heading]]:
+    """Return the sections that are open below a new heading, each with its rank."""
     rank = rank_of(line)
     ranks = [rank for rank, _ in sections]
     if rank in ranks:
@@ -80,13 +84,13 @@ def join_merged_rows(block: Block, joined: Mapping[str, str]) -> None:
             above = row
             continue
         row.put(key, "\n".join(above.lines(key)))
-        own = [
+        differing = [
             field
             for field in row.fields
             if field != "order" and row.written(field) not in ("", above.written(field))
         ]
-        if row.wanted or not set(own) <= set(joined):
+        if row.wanted or not set(differing) <= set(joined):
             continue
         row.leave_out("continued")
-        for field in (field for field in own if joined[field] not in above.corrected):
+        for field in (field for field in differing if joined[field] not in above.corrected):
             above.put(joined[field], "\n".join((*above.lines(joined[field]), *row.lines(field))))

@@ -22,7 +22,7 @@ from office.kit.council.workspace import call_in_workspace
 from office.kit.jobs import queue
 from office.kit.jobs.display import notify_owner
 from office.kit.jobs.kinds import Interrupted, Job, Outcome, Retry
-from office.kit.jobs.tables import State
+from office.kit.jobs.tables import State, StoredJob
 
 if TYPE_CHECKING:
     from collections.abc import Callable
@@ -31,7 +31,6 @@ if TYPE_CHECKING:
 
     from hub.settings import Settings
     from office.kit.jobs.kinds import JobKind
-    from office.kit.jobs.queue import JobRow
     from office.kit.jobs.slots import Slot
 
 log = logging.getLogger(__name__)
@@ -52,7 +51,7 @@ class Attempt:
         office: Engine,
         settings: Settings,
         kind: JobKind,
-        row: JobRow,
+        row: StoredJob,
         slot: Slot | None = None,
         defer: Callable[[str], None] | None = None,
     ) -> None:
@@ -88,10 +87,11 @@ class Attempt:
             self._end(State.DONE, outcome)
 
     def is_stuck(self) -> bool:
+        """Return whether the job has reported no progress for longer than its timeout."""
         return monotonic() - self._last_progress > self._kind.timeout.total_seconds()
 
     def renew(self, **values: object) -> bool:
-        """Extend the lease; False if it is lost."""
+        """Extend the lease, and save the progress and `values`. Return False if it is lost."""
         with write_rows(self._office) as connection:
             now = queue.queue_time(connection)
             return queue.update_leased(connection, self._row, now, **self._progress, **values)
@@ -112,6 +112,7 @@ class Attempt:
         self.renew(state=State.WAITING, lease=None, due_at=due_at, outcome=to_builtins(reason))
 
     def _handle_fault(self, fault: Exception) -> None:
+        """Log an unexpected error, and count it as a failed attempt."""
         if is_busy(fault):
             log.warning("job %d (%s) found the database locked", self._row.id, self._kind.name)
         else:
@@ -122,6 +123,9 @@ class Attempt:
         return call_in_workspace(self._row.workspace, self._kind.run, self._job())
 
     def _job(self) -> Job:
+        """Return the context that the kind's function gets."""
+        assert self._row.updated_at is not None  # `queue.claim` has set both
+        assert self._row.lease is not None
         return Job(
             id=self._row.id,
             args=self._kind.load_args(self._row.args),
@@ -130,19 +134,24 @@ class Attempt:
             now=self._row.updated_at,
             office=self._office,
             settings=self._settings,
-            progress=self._report,
+            progress=self._report_progress,
             lease=self._row.lease,
             require_slot=self._require_slot,
             slot_is_wanted=lambda: self._slot is not None and self._slot.is_wanted(),
         )
 
     def _require_slot(self) -> None:
+        """End this run if it still needs a slot, so that the job starts again with one."""
         if self._defer:
             self._defer(self._kind.name)
             self.release()
             raise Interrupted
 
-    def _report(self, done: int, total: int) -> None:
+    def _report_progress(self, done: int, total: int) -> None:
+        """Note the job's progress, and save it at most once a second.
+
+        Raise Interrupted if the lease is lost.
+        """
         self._last_progress = monotonic()
         self._progress = {"done": done, "total": total}
         if self._last_progress - self._last_saved < PROGRESS_SECONDS:
@@ -156,6 +165,7 @@ class Attempt:
                 raise Interrupted
 
     def _end(self, state: State, outcome: Outcome | None) -> None:
+        """Store the job's final state, and notify its owner if it failed or ended unseen."""
         row = self._row
         unseen = row.attempts > 1 or monotonic() - self._started > WATCHED_SECONDS
         should_notify = state != State.DONE or (unseen and not self._kind.quiet)
@@ -175,7 +185,10 @@ class Attempt:
 
 
 def _error_outcome(error: Exception) -> Outcome:
-    """Report only the exception's type, because its message may quote private data."""
+    """Return the outcome of a job that raised an error.
+
+    It names only the exception's type, because its message may quote private data.
+    """
     if isinstance(error, OSError) and error.errno in (errno.ENOSPC, errno.EDQUOT):
         return Outcome("files.no_room")
     return Outcome("jobs.fault", {"error": type(error).__name__})

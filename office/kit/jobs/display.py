@@ -13,16 +13,15 @@ from hub.auth.service import MINUTE
 from hub.catalogue import catalogue, fill
 from hub.clock import localtime
 from office.kit.database.rows import primary_key_of
-from office.kit.jobs.tables import ACTIVE, State, jobs
+from office.kit.jobs.tables import ACTIVE, State, StoredJob, jobs
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Mapping
 
-    from sqlalchemy import Connection
+    from sqlalchemy import Connection, Row
 
     from hub.web.requests import PageRequest
     from office.kit.jobs.kinds import JobKind
-    from office.kit.jobs.queue import JobRow
 
 PATH = "/office/jobs"
 _RECENT = (
@@ -51,7 +50,8 @@ class JobSummary(Struct, frozen=True, kw_only=True):
     periodic: bool
 
 
-def describe(request: PageRequest, job: JobRow) -> JobSummary:
+def describe(request: PageRequest, job: StoredJob | Row[*tuple[Any, ...]]) -> JobSummary:
+    """Return what a page shows of a job, in the user's language."""
     language = request.user.language
     outcome = job.outcome
     scheduled = job.periodic and job.state == State.WAITING and job.due_at and not job.attempts
@@ -91,10 +91,12 @@ def recent_jobs(
 
 
 def notify_owner(
-    connection: Connection, job: JobRow, state: State, language: str, now: int
+    connection: Connection, job: StoredJob, state: State, language: str, now: int
 ) -> None:
+    """Tell a job's owner that it is done or has been given up."""
     from office.kit.notices import notify  # avoids an import cycle
 
+    assert job.owner is not None  # the caller has checked it
     key = "jobs.notice_done" if state == State.DONE else "jobs.notice_given_up"
     notify(
         connection, job.owner, key, now, link=PATH, title=_translate(language, job.kind, job.args)
@@ -102,17 +104,24 @@ def notify_owner(
 
 
 def in_language(values: dict[str, Any], language: str) -> dict[str, Any]:
-    """Let a value such as `detail:en` stand for `detail`. A job does not know its reader."""
+    """Return the values, with one such as `detail:en` in place of `detail` for its language.
+
+    A job does not know its reader, so it may store a value in each language.
+    """
     end = f":{language}"
     return values | {name.removesuffix(end): values[name] for name in values if name.endswith(end)}
 
 
 def _translate(language: str, key: str, values: dict[str, Any]) -> str:
-    """Tolerate missing keys and values, because another version may have written the row."""
+    """Return the catalogue's text for a key, filled with the values.
+
+    Missing keys and values are tolerated, because another version may have written the row.
+    """
     return fill(catalogue(language).get(key, key), defaultdict(str, in_language(values, language)))
 
 
 def _format_time(at: int | None, now: int) -> str:
+    """Return the hour, with the date unless it is today's, or "" without a time."""
     if not at:
         return ""
     then = localtime(at)

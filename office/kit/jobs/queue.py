@@ -17,17 +17,17 @@ from hub.clock import localtime, machine_time
 from hub.errors import UserError
 from hub.meeting.base import SECOND
 from office.kit.council.workspace import current_workspace
+from office.kit.database.records import fetch_all
 from office.kit.jobs.kinds import Interrupted
-from office.kit.jobs.tables import ACTIVE, STOPPED, State, jobs
+from office.kit.jobs.tables import ACTIVE, STOPPED, State, StoredJob, jobs
 
 if TYPE_CHECKING:
     from collections.abc import Iterable
 
-    from sqlalchemy import Connection, Row
+    from sqlalchemy import Connection
 
     from office.kit.jobs.kinds import Args, Job, JobKind, Outcome
 
-    JobRow = Row[*tuple[Any, ...]]
 
 LEASE = 30 * SECOND
 CLOCK_JUMP = timedelta(days=30)  # a job this overdue suggests a wrong clock
@@ -105,7 +105,10 @@ def schedule(connection: Connection, kinds: Iterable[JobKind], now: int) -> None
 
 
 def next_turn(every: timedelta, now: int) -> int:
-    """A period of days ends at midnight, when a sleeping council wakes for all such jobs."""
+    """Return when a periodic job that runs now is due again.
+
+    A period of days ends at midnight, when a sleeping council wakes for all such jobs.
+    """
     due_at = now + microseconds(every)
     return due_at if every < timedelta(days=1) else start_of_day(due_at)
 
@@ -125,29 +128,32 @@ def run_now(connection: Connection, kind: JobKind) -> None:
 
 def postpone_after_clock_jump(connection: Connection, kinds: Iterable[JobKind], now: int) -> None:
     """Postpone deleting jobs by one period after a clock jump, so the clock can be corrected."""
-    leapt = jobs.c.due_at.between(1, now - microseconds(CLOCK_JUMP)), jobs.c.state != State.RUNNING
+    far_overdue = (
+        jobs.c.due_at.between(1, now - microseconds(CLOCK_JUMP)),
+        jobs.c.state != State.RUNNING,
+    )
     later = {
         kind.name: now + microseconds(kind.every) for kind in kinds if kind.every and kind.deletes
     }
     if later:
-        overdue = jobs.update().where(jobs.c.periodic.in_(later), *leapt)
+        overdue = jobs.update().where(jobs.c.periodic.in_(later), *far_overdue)
         due_at = case(later, value=jobs.c.periodic)
         connection.execute(overdue.values(state=State.WAITING, due_at=due_at, updated_at=now))
 
 
-def latest_job(connection: Connection, kind: JobKind, **args: object) -> JobRow | None:
+def latest_job(connection: Connection, kind: JobKind, **args: object) -> StoredJob | None:
     """Return the newest job with these arguments, among the last 50 of its kind."""
     query = select(jobs).filter_by(kind=kind.name).order_by(jobs.c.id.desc()).limit(50)
-    recent = connection.execute(query).all()
+    recent = fetch_all(connection, StoredJob, query)
     return next((job for job in recent if args.items() <= job.args.items()), None)
 
 
 def is_due(connection: Connection, kinds: Iterable[str], now: int) -> bool:
-    """Whether any job of these kinds is due."""
+    """Return whether any job of these kinds is due."""
     return connection.scalar(_NEXT_DUE, _parameters(kinds, now)) is not None
 
 
-def claim(connection: Connection, kinds: Iterable[str], now: int) -> JobRow | None:
+def claim(connection: Connection, kinds: Iterable[str], now: int) -> StoredJob | None:
     """Lease the next job that is due or whose lease has expired."""
     first = _NEXT_DUE.with_for_update(skip_locked=True).scalar_subquery()
     statement = jobs.update().values(
@@ -159,17 +165,18 @@ def claim(connection: Connection, kinds: Iterable[str], now: int) -> JobRow | No
         updated_at=now,
     )
     statement = statement.where(jobs.c.id == first).returning(jobs)
-    return connection.execute(statement, _parameters(kinds, now)).first()
+    row = connection.execute(statement, _parameters(kinds, now)).first()
+    return None if row is None else StoredJob.from_row(row)
 
 
-def update_leased(connection: Connection, job: JobRow, now: int, **values: object) -> bool:
-    """Renew a job's lease and set `values`; False, and nothing changed, if the lease is lost."""
+def update_leased(connection: Connection, job: StoredJob, now: int, **values: object) -> bool:
+    """Renew a job's lease and set `values`. If the lease is lost, only return False."""
     statement = jobs.update().where(jobs.c.id == job.id, jobs.c.lease == job.lease)
     changed = {"due_at": now + LEASE, "updated_at": now, **values}
     return connection.execute(statement.values(changed)).rowcount == 1
 
 
-def final_values(kind: JobKind, job: JobRow, state: State, now: int) -> dict[str, object]:
+def final_values(kind: JobKind, job: StoredJob, state: State, now: int) -> dict[str, object]:
     """Return the column values of a finished job. A periodic job is reset and rescheduled."""
     values: dict[str, object] = {"state": state, "lease": None, "due_at": None, "updated_at": now}
     if job.periodic and kind.every:
@@ -177,7 +184,7 @@ def final_values(kind: JobKind, job: JobRow, state: State, now: int) -> dict[str
     return values
 
 
-def cancel(connection: Connection, kind: JobKind, job: JobRow) -> None:
+def cancel(connection: Connection, kind: JobKind, job: StoredJob) -> None:
     """Cancel a job. A running one stops when it next reports progress."""
     active = jobs.update().where(jobs.c.id == job.id, jobs.c.state.in_(ACTIVE))
     cancelled = active.values(final_values(kind, job, State.CANCELLED, queue_time(connection)))
@@ -186,7 +193,7 @@ def cancel(connection: Connection, kind: JobKind, job: JobRow) -> None:
 
 
 def call_stopped(
-    connection: Connection, kind: JobKind, job: JobRow, reason: Outcome | None
+    connection: Connection, kind: JobKind, job: StoredJob, reason: Outcome | None
 ) -> None:
     """Call a kind's `stopped`, if it has one."""
     if kind.stopped is None:
@@ -240,5 +247,8 @@ def microseconds(span: timedelta) -> int:
 
 
 def _parameters(kinds: Iterable[str], now: int) -> dict[str, object]:
-    """Kinds that only a newer version knows are left to its workers."""
+    """Return the parameters of `_NEXT_DUE`.
+
+    It names the kinds, so those that only a newer version knows are left to its workers.
+    """
     return {"kinds": list(kinds), "now": now, "lease_end": now + LEASE}

@@ -13,9 +13,10 @@ from hub.auth.posts import POST_HOLDERS
 from hub.auth.service import DAY
 from hub.catalogue import text
 from hub.errors import NotFound
+from office.kit.database.records import fetch_all, fetch_first
 from office.kit.jobs import Job, JobKind, queue
 from office.kit.jobs.display import PATH, describe
-from office.kit.jobs.tables import ACTIVE, State, jobs
+from office.kit.jobs.tables import ACTIVE, State, StoredJob, jobs
 from office.kit.registry import job_kinds
 from office.kit.rendering import render
 from office.kit.roles import OFFICE, TECHNICAL
@@ -32,16 +33,18 @@ RETENTION = 30 * DAY
 
 
 def user_jobs(request: PageRequest) -> Response:
-    return _list(request, "jobs.mine", jobs.c.owner == request.session.person)
+    """List the jobs that the user has started."""
+    return _render_list(request, "jobs.mine", jobs.c.owner == request.session.person)
 
 
 def server_jobs(request: PageRequest) -> Response:
     """List periodic jobs, and ownerless jobs that have not succeeded."""
     of_note = jobs.c.periodic.is_not(None) | (jobs.c.state != State.DONE)
-    return _list(request, "jobs.server", jobs.c.owner.is_(None) & of_note)
+    return _render_list(request, "jobs.server", jobs.c.owner.is_(None) & of_note)
 
 
 def count_failed(request: PageRequest) -> int:
+    """Count the failed jobs that have no owner, for the menu."""
     failed = jobs.c.owner.is_(None), jobs.c.state.in_((State.GIVEN_UP, State.REFUSED))
     with request.site.office.connect() as connection:
         return connection.execute(select(func.count()).where(*failed)).scalar_one()
@@ -51,7 +54,8 @@ def todos(request: PageRequest) -> list[Todo]:
     """Return the user's active and failed jobs for the home page."""
     query = select(jobs).filter_by(owner=request.session.person).order_by(jobs.c.id.desc()).limit(5)
     with request.site.office.connect() as connection:
-        rows = connection.execute(query.where(jobs.c.state.in_((*ACTIVE, State.GIVEN_UP)))).all()
+        is_open = jobs.c.state.in_((*ACTIVE, State.GIVEN_UP))
+        rows = fetch_all(connection, StoredJob, query.where(is_open))
     look = text(request.user.language, "jobs.look")
     return [
         Todo(title=job.title, detail=job.outcome, path=PATH, act=look, running=job.busy)
@@ -59,10 +63,11 @@ def todos(request: PageRequest) -> list[Todo]:
     ]
 
 
-def _list(request: PageRequest, title_key: str, condition: ColumnElement[bool]) -> Response:
+def _render_list(request: PageRequest, title_key: str, condition: ColumnElement[bool]) -> Response:
     newest = select(jobs).order_by(jobs.c.due_at.is_(None), jobs.c.id.desc()).limit(MAX_LISTED)
     with request.site.office.connect() as connection:
-        summaries = [describe(request, job) for job in connection.execute(newest.where(condition))]
+        listed = fetch_all(connection, StoredJob, newest.where(condition))
+        summaries = [describe(request, job) for job in listed]
     return render(request, "jobs/front.html", whose=title_key, jobs=summaries)
 
 
@@ -70,12 +75,10 @@ def update_job(request: PageRequest) -> Response:
     """Cancel, resume or dismiss a job."""
     number = int(request.path["job"]) if re.fullmatch(r"\d{1,9}", request.path["job"]) else 0
     with write(request.site.office) as connection:
-        job = connection.execute(select(jobs).filter_by(id=number)).first()
-        owners = (
-            (request.session.person, None)
-            if request.user.may(TECHNICAL)
-            else (request.session.person,)
-        )
+        job = fetch_first(connection, StoredJob, select(jobs).filter_by(id=number))
+        owners: list[str | None] = [request.session.person]
+        if request.user.may(TECHNICAL):
+            owners.append(None)  # the server's own jobs
         if job is None or job.owner not in owners or job.kind not in job_kinds():
             raise NotFound
         match request.form.get("act"):

@@ -32,7 +32,7 @@ class Slot:
         self._since = monotonic()
 
     def is_wanted(self) -> bool:
-        """Whether the turn is over, and another council waits or the server has gone."""
+        """Return whether the turn is over, and another council waits or the server has gone."""
         if monotonic() - self._since < TURN_SECONDS:
             return False
         try:
@@ -44,7 +44,10 @@ class Slot:
 
 @contextmanager
 def take_slot(settings: Settings, is_needed: Callable[[], bool]) -> Iterator[Slot | None]:
-    """Wait for a slot; None if it is no longer needed. Raise OSError if the server gives none."""
+    """Wait for a slot and yield it, or None if it is no longer needed.
+
+    Raise OSError if the server gives none.
+    """
     with socket.socket(socket.AF_UNIX) as connection:
         connection.settimeout(POLL_SECONDS)
         connection.connect(settings.province_socket)
@@ -53,6 +56,7 @@ def take_slot(settings: Settings, is_needed: Callable[[], bool]) -> Iterator[Slo
 
 
 def _wait(connection: socket.socket, is_needed: Callable[[], bool]) -> bool:
+    """Wait until the server grants a slot. Return False as soon as it is no longer needed."""
     deadline = monotonic() + WAIT_SECONDS
     while monotonic() < deadline:
         try:

@@ -1,12 +1,14 @@
 """The table of the job queue."""
 
 from enum import StrEnum
+from typing import Any
 
 from sqlalchemy import JSON, BigInteger, Column, Index, Integer, Table, Text
 
 from db.tables import office
 from office.kit import citizen_words
 from office.kit.council.workspace import COUNCIL_WORK
+from office.kit.database.records import Record
 
 
 class State(StrEnum):
@@ -42,5 +44,28 @@ jobs = Table(
     Index(None, "due_at"),
     sqlite_autoincrement=True,
 )
+
+
+class StoredJob(Record, frozen=True):
+    """A job as the queue stores it. The function that runs it gets a `Job` instead."""
+
+    stored_in = jobs
+
+    id: int
+    kind: str
+    args: dict[str, Any]
+    workspace: str
+    owner: str | None
+    periodic: str | None
+    state: str
+    due_at: int | None
+    lease: str | None
+    attempts: int
+    done: int
+    total: int
+    seconds_left: int | None
+    outcome: dict[str, Any] | None  # the fields of an `Outcome`
+    updated_at: int | None
+
 
 citizen_words.copied(jobs, "args", "outcome")

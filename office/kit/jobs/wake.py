@@ -16,6 +16,7 @@ from hub.clock import localtime
 from hub.meeting.base import SECOND
 from office.kit.council.profile import call_with_profile
 from office.kit.council.store import load_profile
+from office.kit.database.records import Record, fetch_all
 from office.kit.jobs.queue import microseconds, next_turn
 from office.kit.jobs.tables import State, jobs
 from office.kit.notices.rules import mail_time
@@ -29,11 +30,20 @@ if TYPE_CHECKING:
 
     from hub.settings import Settings
     from office.kit.jobs.kinds import JobKind
-    from office.kit.jobs.queue import JobRow
 
     Kinds = Mapping[str, JobKind]
 
 PAUSE = 10 * 60 * SECOND  # before a job is run again for work that its last run left undone
+
+
+class PeriodicJob(Record, frozen=True):
+    """The one row of a periodic kind. Unlike other jobs, it always has both times."""
+
+    id: int
+    kind: str
+    state: str
+    due_at: int
+    updated_at: int
 
 
 def next_wake(office: Engine, settings: Settings, now: int) -> int:
@@ -79,6 +89,7 @@ def bring_forward(connection: Connection, kinds: Kinds, now: int) -> None:
 def _needed_times(
     connection: Connection, settings: Settings, kinds: Kinds, now: int
 ) -> Iterator[int]:
+    """Yield the time that each kind's `next_run` asks for, with a pause after a recent try."""
     for row in _periodic_rows(connection, kinds):
         next_run = kinds[row.kind].next_run
         if next_run and (at := next_run(connection, settings, now)) is not None:
@@ -86,18 +97,19 @@ def _needed_times(
             yield max(at, row.updated_at + PAUSE) if was_tried else at
 
 
-def _periodic_rows(connection: Connection, kinds: Kinds) -> list[JobRow]:
+def _periodic_rows(connection: Connection, kinds: Kinds) -> list[PeriodicJob]:
     names = [name for name, kind in kinds.items() if kind.every]
     query = select(jobs).where(jobs.c.periodic.in_(names), jobs.c.due_at >= 0)
-    return list(connection.execute(query))
+    return fetch_all(connection, PeriodicJob, query)
 
 
 def _is_frequent(kind: JobKind) -> bool:
+    """Return whether a kind runs more often than once a day."""
     return kind.every is not None and kind.every < timedelta(days=1)
 
 
-def _awaits_turn(kind: JobKind, row: JobRow) -> bool:
-    """Whether a frequent job only waits for its period to pass.
+def _awaits_turn(kind: JobKind, row: PeriodicJob) -> bool:
+    """Return whether a frequent job only waits for its period to pass.
 
     False for a retry, a run that was asked for, and one whose worker may have died.
     """
@@ -105,9 +117,10 @@ def _awaits_turn(kind: JobKind, row: JobRow) -> bool:
         return False
     if row.state == State.WAITING:
         return bool(kind.every and row.due_at == row.updated_at + microseconds(kind.every))
-    return bool(row.state != State.RUNNING and row.due_at > row.updated_at)
+    return row.state != State.RUNNING and row.due_at > row.updated_at
 
 
 def _next_fixed_wake(after: int) -> int:
+    """Return the next midnight or hour of the morning's mail, whichever comes first."""
     morning = int(mail_time(localtime(after), None).timestamp()) * SECOND
     return min(morning, next_turn(timedelta(days=1), after))

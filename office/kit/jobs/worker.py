@@ -17,7 +17,7 @@ from office.kit.jobs import queue, wake
 from office.kit.jobs.attempt import Attempt
 from office.kit.jobs.kinds import Outcome
 from office.kit.jobs.slots import take_slot
-from office.kit.jobs.tables import jobs
+from office.kit.jobs.tables import StoredJob, jobs
 from office.kit.stored_settings.store import current_settings
 
 if TYPE_CHECKING:
@@ -27,7 +27,6 @@ if TYPE_CHECKING:
 
     from hub.settings import Settings
     from office.kit.jobs.kinds import JobKind
-    from office.kit.jobs.queue import JobRow
     from office.kit.jobs.slots import Slot
 
 log = logging.getLogger(__name__)
@@ -112,6 +111,7 @@ class Worker:
         return True
 
     def _begin_pass(self, prepare: Callable[[Connection], None]) -> object:
+        """Make the frequent jobs due, and return the ids of the newest change and job."""
         with write(self._office) as connection:
             now = queue.queue_time(connection)
             queue.schedule(connection, self._kinds.values(), now)
@@ -120,6 +120,7 @@ class Worker:
             return connection.execute(_NEWEST).one()
 
     def _finish_pass(self) -> bool:
+        """Run jobs until none is due. Return False if the worker cannot go on."""
         finished = Event()
         threads = self._start_threads(finished, POLL_SECONDS)
         healthy, renewed_at = True, monotonic()
@@ -136,6 +137,7 @@ class Worker:
         return healthy
 
     def _needs_pass(self, newest: object) -> bool:
+        """Return whether the last pass has added a change or a job, or left work that is due."""
         with self._office.connect() as connection:
             now = queue.queue_time(connection)
             if connection.execute(_NEWEST).one() != newest:
@@ -148,10 +150,12 @@ class Worker:
             return not (self._running or self._is_due(self._kinds))
 
     def _is_cut_off(self) -> bool:
+        """Return whether the province's server has given no slot for too long."""
         since = self._no_slots_since
         return since is not None and monotonic() - since > NO_SLOTS_SECONDS
 
     def _stop(self) -> None:
+        """Stop claiming jobs, and return the running ones to the queue."""
         self.stopping.set()
         with self._claiming:
             unfinished = self._running.copy()
@@ -171,6 +175,7 @@ class Worker:
         return threads
 
     def _work(self, step: Callable[[], object], finished: Event, poll: float) -> None:
+        """Call `step` every `poll` seconds until `finished`. Wait longer after a database error."""
         pause = 0.0
         while not finished.wait(pause):
             pause = RENEW_SECONDS
@@ -180,11 +185,15 @@ class Worker:
             self._resting.set()
 
     def _run_light(self) -> None:
+        """Run the due jobs that need no slot."""
         while self._run_next(self._light_kinds, defer=self._deferred.add):
             pass
 
     def _run_heavy(self) -> None:
-        """Queue anew for each job, behind the councils that have come meanwhile."""
+        """Run the due jobs that need a slot.
+
+        It asks for a new slot for each job, behind the councils that have come meanwhile.
+        """
         try:
             while self._needs_slot():
                 self._run_in_slot()
@@ -196,12 +205,14 @@ class Worker:
             self._no_slots_since = None
 
     def _run_in_slot(self) -> None:
+        """Wait for a slot, and run one heavy job in it."""
         with take_slot(self._settings, self._keeps_waiting) as slot:
             self._no_slots_since = None
             if slot:
                 self._run_next(self._heavy_kinds, slot=slot)
 
     def _keeps_waiting(self) -> bool:
+        """Note that the province's server answers, and return whether a slot is still needed."""
         self._no_slots_since = None  # the server has taken us into its queue
         return self._needs_slot()
 
@@ -224,7 +235,7 @@ class Worker:
         slot: Slot | None = None,
         defer: Callable[[str], None] | None = None,
     ) -> bool:
-        """Make one attempt; False if no job is due."""
+        """Make one attempt at the next due job of these kinds. Return False if none is due."""
         with self._claiming:
             if self.stopping.is_set() or not (claimed := self._claim(kinds())):
                 return False
@@ -239,7 +250,8 @@ class Worker:
         self._after_job()
         return True
 
-    def _claim(self, kinds: Collection[str]) -> tuple[Settings, JobRow] | None:
+    def _claim(self, kinds: Collection[str]) -> tuple[Settings, StoredJob] | None:
+        """Lease the next due job of these kinds, and return it with the current settings."""
         if not self._is_due(kinds):
             return None
         settings = current_settings(self._office, self._settings)
@@ -252,7 +264,10 @@ class Worker:
 
 @contextmanager
 def _log_database_errors() -> Iterator[None]:
-    """A job whose state could not be saved runs again when its lease expires."""
+    """Log a database error instead of raising it.
+
+    A job whose state could not be saved runs again when its lease expires.
+    """
     try:
         yield
     except (SQLAlchemyError, OSError) as failure:

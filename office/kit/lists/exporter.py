@@ -68,10 +68,11 @@ class Exporter:
     def page(self) -> Page:
         path = f"{self.listing.path}/export"
         return Page(
-            path, self.read.allowed, get=self._send, post=self.start, fields=MAX_FORM_FIELDS
+            path, self.read.allowed, get=self._download, post=self.start, fields=MAX_FORM_FIELDS
         )
 
     def start(self, request: PageRequest) -> Response:
+        """Queue the export of the chosen rows, and redirect back to the list."""
         selection = self.listing.selection(request.form.get("query", ""))
         language = request.user.language
         visible = permitted(actor_of(request), self.read, self.listing.table)
@@ -90,6 +91,7 @@ class Exporter:
         return request.redirect(f"{self.listing.path}?{selection.query(page=selection.page)}")
 
     def _notes(self, request: PageRequest, selection: Selection) -> Iterator[str]:
+        """Yield the parts of the line below the title: council, time, search and filters."""
         if council := request.site.council():
             yield council
         yield text(
@@ -102,6 +104,7 @@ class Exporter:
                 yield self.listing.describe(column, selection, request.user.language)
 
     def _make(self, job: Job[ExportArgs]) -> Outcome:
+        """Write and store the file, and return an outcome that links to it."""
         from office.kit.export import Export, as_docx, as_xlsx  # the hub never loads these
 
         language = job.args.language
@@ -119,6 +122,7 @@ class Exporter:
         return Outcome("parts.exported", {"name": name, "digest": digest}, link, is_file=True)
 
     def _rows(self, job: Job[ExportArgs]) -> Iterator[list[Value]]:
+        """Yield the cells of each exported row, loading the rows in batches."""
         table = self.listing.table
         ids = job.args.ids
         language = job.args.language
@@ -145,7 +149,8 @@ class Exporter:
         """Return a batch of rows as they may be exported."""
         return rows
 
-    def _send(self, request: PageRequest) -> Response:
+    def _download(self, request: PageRequest) -> Response:
+        """Send the file that the user's job in `?job=` has made."""
         outcomes = select(jobs.c.outcome).where(
             jobs.c.id.in_(parse_ids([request.query.get("job", "")]))
         )

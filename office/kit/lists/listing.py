@@ -56,6 +56,7 @@ class ListColumn:
     states: Mapping[str, str] = field(default_factory=dict)
 
     def show(self, value: Any, language: str) -> str:
+        """Format a cell's value for display."""
         if value in self.choices:
             return text(language, self.choices[value])
         if type(value) is int:
@@ -85,6 +86,7 @@ class Selection:
 
     @property
     def conditions(self) -> int:
+        """The number of active filters. The search counts as one."""
         return len(self.filters) + bool(self.words)
 
     def query(self, **changes: Any) -> str:
@@ -103,6 +105,7 @@ class Selection:
         return "&".join(_encode_pair(name, value) for name, value in pairs.items() if value)
 
     def without(self, name: str) -> str:
+        """Return the query string without one filter."""
         return self.query(
             filters={key: values for key, values in self.filters.items() if key != name}
         )
@@ -139,16 +142,14 @@ class Listing:
         sort = params.get("sort", "")
         page = params.get("page", "")
         filters = {column.name: self._filter_values(column.name, params) for column in self.filters}
+        is_sortable = any(sort in (column.name, f"-{column.name}") for column in self.columns)
+        sizes = {str(size): size for size in PAGE_SIZES}
         return Selection(
             words=params.get("q", "")[:200] if self.searchable else "",
             filters={name: values for name, values in filters.items() if any(values)},
-            sort=sort
-            if any(sort in (column.name, f"-{column.name}") for column in self.columns)
-            else "",
+            sort=sort if is_sortable else "",
             page=max(1, int(page[:9])) if page.isdecimal() else 1,
-            size=next(
-                (size for size in PAGE_SIZES if str(size) == params.get("size")), _DEFAULT.size
-            ),
+            size=sizes.get(params.get("size", ""), _DEFAULT.size),
         )
 
     @property
@@ -156,6 +157,7 @@ class Listing:
         return "words" in self.table.c
 
     def is_dated(self, name: str) -> bool:
+        """Return whether a filter is a range of dates."""
         return isinstance(self.table.c[name].type, Date)
 
     def describe(self, column: ListColumn, selection: Selection, language: str) -> str:
@@ -165,6 +167,7 @@ class Listing:
         return f"{text(language, column.label)}: {summary}"
 
     def where(self, selection: Selection) -> ColumnElement[bool]:
+        """Return the condition that a row matches a selection's filters and search words."""
         return all_of(*self._conditions(selection))
 
     def rows(self, selection: Selection) -> Select[Any]:
@@ -194,6 +197,7 @@ class Listing:
         return _sort_key(self.table, name)
 
     def _filter_values(self, name: str, params: Mapping[str, str]) -> tuple[str, ...]:
+        """Return a filter's values in a query. A date filter has its first and last day."""
         if self.is_dated(name):
             return params.get(f"{name}.0", ""), params.get(f"{name}.1", "")
         values = {value for key, value in params.items() if value and key.partition(".")[0] == name}
@@ -215,7 +219,10 @@ class Listing:
 
 @cached_sql
 def all_of(*conditions: ColumnElement[bool]) -> ColumnElement[bool]:
-    """The same conditions give the same object, so that what is built on it is cached too."""
+    """Join conditions with AND.
+
+    The same conditions give the same object, so that what is built on it is cached too.
+    """
     return and_(true(), *conditions)
 
 
@@ -239,6 +246,7 @@ def is_between(
 
 @cached_sql
 def _sort_key(table: Table, name: str) -> ColumnElement[Any]:
+    """Return what to sort a column by: its `_order` column if it has one. Empty text is NULL."""
     column = table.c.get(f"{name}_order", table.c[name])
     return func.nullif(column, "") if column.type.python_type is str else column
 
@@ -257,15 +265,18 @@ def ordered_rows(
 
 @cached_sql
 def _counts(
-    table: Table, visible: ColumnElement[bool], *each: ColumnElement[bool]
+    table: Table, visible: ColumnElement[bool], *conditions: ColumnElement[bool]
 ) -> Select[*tuple[Any, ...]]:
-    return select(*(func.count().filter(one) for one in each)).select_from(table).where(visible)
+    """Select, for each condition, how many visible rows meet it."""
+    counts = (func.count().filter(condition) for condition in conditions)
+    return select(*counts).select_from(table).where(visible)
 
 
 @cached_sql
 def _commonest(
     column: ColumnElement[Any], key: ColumnElement[Any], visible: ColumnElement[bool]
 ) -> Select[Any, Any]:
+    """Select a column's most common values, each with its sort key."""
     texts = select(func.min(key), column).where(visible, column != "")
     return texts.group_by(column).order_by(func.count().desc(), column).limit(MAX_OPTIONS)
 

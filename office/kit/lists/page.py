@@ -28,6 +28,8 @@ MAX_SELECTED = 20_000
 
 
 class Tab(NamedTuple):
+    """A tab above a list, which stands for a query string."""
+
     name: str
     query: str
     saved: int = 0  # the id of a saved view
@@ -83,7 +85,10 @@ class ListPage:
     def _read(
         self, connection: Connection, visible: ColumnElement[bool]
     ) -> Sequence[Mapping[Any, Any]]:
-        """Load the page by id, because sorting whole rows takes five times as long."""
+        """Return the rows of this page.
+
+        They are loaded by id, because sorting whole rows takes five times as long.
+        """
         rows = _with_ids(self.listing.rows(self.around_ids()), self.listing.table)
         return connection.execute(rows, {"ids": self.ids(connection, visible)}).mappings().all()
 
@@ -97,12 +102,14 @@ class ListPage:
 
     @property
     def unread_days(self) -> list[str]:
+        """The values of the date filters that could not be parsed."""
         dated = (
             values for name, values in self.selection.filters.items() if self.listing.is_dated(name)
         )
         return [value for pair in dated for value in pair if value and not parse_filter_date(value)]
 
     def options(self, column: ListColumn) -> list[str]:
+        """Return the values that a filter offers, including those that are selected."""
         selected = self.selection.filters.get(column.name, ())
         return list(dict.fromkeys((*self._options[column.name], *selected)))
 
@@ -119,16 +126,18 @@ def _with_ids(rows: Select[Any], table: Table) -> Select[Any]:
 
 
 def _tabs(connection: Connection, request: PageRequest, listing: Listing) -> list[Tab]:
+    """Return a list's tabs: all rows, the list's own views, and then the user's saved views."""
     tabs = []
     for key, query in {"parts.all": "", **listing.views}.items():
         tabs.append(Tab(text(request.user.language, key), listing.selection(query).query()))
     for name, query in listing.named_views.items():
         tabs.append(Tab(name, listing.selection(query).query()))
     saved = get_saved_views(connection, request, listing)
-    return tabs + [Tab(view["name"], view["query"], view["id"]) for view in saved]
+    return tabs + [Tab(view.name, view.query, view.id) for view in saved]
 
 
 def parse_ids(texts: Iterable[str]) -> list[int]:
+    """Return the texts that are valid ids as numbers, and drop the others."""
     return [int(value) for value in texts if re.fullmatch(r"[0-9]{1,9}", value)]
 
 

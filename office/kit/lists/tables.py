@@ -3,6 +3,7 @@
 from sqlalchemy import Boolean, Column, Integer, Table, Text
 
 from db.tables import office
+from office.kit.database.records import Record
 
 saved_views = Table(
     "saved_view",
@@ -15,3 +16,16 @@ saved_views = Table(
     Column("query", Text, nullable=False),
     sqlite_autoincrement=True,
 )
+
+
+class SavedView(Record, frozen=True):
+    """A list's search, filters and order, which its owner has saved under a name."""
+
+    stored_in = saved_views
+
+    id: int
+    path: str
+    owner: str
+    shared: bool
+    name: str
+    query: str

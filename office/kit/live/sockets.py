@@ -38,6 +38,7 @@ def changes_page(
 async def _listen(
     tables: str | tuple[str, ...], read_state: StateReader | None, scale: int, socket: WebSocket
 ) -> None:
+    """Register a socket with its watcher until the page goes away or `LIFE_SECONDS` have passed."""
     state = socket.app.state
     person = socket.state.user.session.person
     if not hasattr(state, "watchers"):

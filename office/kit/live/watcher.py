@@ -59,6 +59,8 @@ class RecentChanges(NamedTuple):
 
 @dataclass(eq=False)
 class Listener:
+    """An open page that wants to hear of changes to some tables."""
+
     socket: WebSocket
     person: str
     tables: str | tuple[str, ...]  # table name prefixes
@@ -67,6 +69,7 @@ class Listener:
 
 
 def read_changes(site: Site, previous_id: int | None) -> RecentChanges:
+    """Return the latest change, and the tables written since the change `previous_id`."""
     pace = VOTING_PACE if has_open_vote(site.at_hand()) else NORMAL_PACE
     latest = select(changes.c.id, changes.c.at).order_by(changes.c.id.desc()).limit(1)
     with site.office.connect() as connection:
@@ -94,6 +97,7 @@ class Watcher:
         self._task: asyncio.Task[None] | None = None
 
     def has_capacity(self, person: str) -> bool:
+        """Return whether there is room for another listener, in all and for this person."""
         count = sum(listener.person == person for listener in self._listeners)
         has_room = len(self._listeners) < MAX_LISTENERS * self._scale
         return has_room and count < MAX_LISTENERS_PER_USER
@@ -106,6 +110,7 @@ class Watcher:
         self._pending.pop(listener, None)
 
     def start(self) -> None:
+        """Start polling, unless that is already running."""
         if self._task is None or self._task.done():
             self._last_id, self._states = None, {}
             self._task = asyncio.create_task(self._watch(), name="office changes")

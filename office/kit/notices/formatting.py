@@ -1,9 +1,8 @@
 """Translates notices for pages and mail."""
 
 from collections import defaultdict
-from typing import Any
-
-from sqlalchemy import Row
+from collections.abc import Mapping
+from typing import Any, Protocol
 
 from hub.catalogue import catalogue, fill
 from office.kit.council.modules import topics_off
@@ -14,8 +13,21 @@ from office.kit.council.workspace import (
 from office.kit.notices.rules import topic_of
 
 
-def format_notice(notice: Row[Any], language: str) -> tuple[str, str]:
-    """Return headline and detail. Missing texts are tolerated, as notices outlive versions."""
+class NoticeContent(Protocol):
+    """A notice or a queued mail: a catalogue key, and the facts for its placeholders."""
+
+    @property
+    def key(self) -> str: ...
+
+    @property
+    def facts(self) -> Mapping[str, Any]: ...
+
+
+def format_notice(notice: NoticeContent, language: str) -> tuple[str, str]:
+    """Return a notice's headline and detail in a language.
+
+    Missing texts and facts are tolerated, because notices outlive versions.
+    """
     words = call_in_workspace(notice.facts.get("workspace", COUNCIL_WORK), catalogue, language)
     facts = defaultdict(lambda: "…", notice.facts)
     headline = words.get(notice.key, words["notices.title"])

@@ -1,16 +1,15 @@
 """Creates, lists and counts notices, and marks them as read."""
 
-from collections.abc import Sequence
 from datetime import date
-from typing import Any
 from urllib.parse import urlsplit
 
-from sqlalchemy import Connection, Row, Select, delete, insert, select, update
+from sqlalchemy import Connection, Select, delete, insert, select, update
 
 from office.kit.council.cached_sql import cached_sql
 from office.kit.council.modules import topics_off
+from office.kit.database.records import fetch_all, fetch_first
 from office.kit.notices.mail import PATH, schedule_mail, sending_time
-from office.kit.notices.tables import notice
+from office.kit.notices.tables import Notice, notice
 from office.kit.zalo.consent import person_recipient
 from office.kit.zalo.outbox import queue_message
 
@@ -29,8 +28,9 @@ def notify(
     due: date | None = None,
     **facts: str | int,
 ) -> None:
-    """Tell a person, in the caller's transaction.
+    """Add a notice to a person's inbox, and queue its mail and Zalo message.
 
+    This happens in the caller's transaction.
     `key` names the headline in the catalogue and `key_detail`, if there is one, a second line;
     `facts` fill their placeholders. `link` is the path that the notice opens.
     """
@@ -56,10 +56,16 @@ def _unread_keys(person: str) -> Select[str]:
     return select(notice.c.key).where(notice.c.person == person, notice.c.read_at.is_(None))
 
 
-def list_notices(connection: Connection, person: str) -> Sequence[Row[Any]]:
+def list_notices(connection: Connection, person: str) -> list[Notice]:
     """Return a person's notices, the newest first."""
     query = select(notice).where(notice.c.person == person).order_by(notice.c.id.desc())
-    return [row for row in connection.execute(query) if not row.key.startswith(topics_off())]
+    notices = fetch_all(connection, Notice, query)
+    return [entry for entry in notices if not entry.key.startswith(topics_off())]
+
+
+def find_notice(connection: Connection, person: str, id: int) -> Notice | None:
+    """Return a notice by its id, or None if this person has no such notice."""
+    return fetch_first(connection, Notice, select(notice).filter_by(id=id, person=person))
 
 
 def mark_read(connection: Connection, person: str, first: int, last: int, now: int) -> None:

@@ -14,13 +14,14 @@ from hub.errors import UserError
 from hub.meeting.base import SECOND
 from office.kit.council.modules import is_link_off, topics_off
 from office.kit.council.workspace import COUNCIL_WORK, DELEGATION_WORK, call_in_workspace
+from office.kit.database.records import fetch_first
 from office.kit.jobs import Job, JobKind, Outcome, Retry, enqueue
 from office.kit.jobs.tables import jobs
 from office.kit.notices.formatting import format_notice
 from office.kit.notices.readers import SignIn, can_follow_links, sign_in_of
 from office.kit.notices.rules import mail_time, topic_of
 from office.kit.notices.sender import deliver_mail, mail_job, report_fault, send_all
-from office.kit.notices.tables import mailbox, notice
+from office.kit.notices.tables import Mailbox, Notice, mailbox, notice
 from office.kit.registry import slices
 from office.kit.rights.closed_accounts import account_is_open
 
@@ -41,7 +42,9 @@ class TrialArgs(Struct, frozen=True):
     language: str
 
 
-class Entry(NamedTuple):
+class DigestEntry(NamedTuple):
+    """One notice in a digest, in its reader's language."""
+
     headline: str
     detail: str
     link: str
@@ -49,20 +52,23 @@ class Entry(NamedTuple):
 
 
 class Digest(NamedTuple):
-    box: Row[Any] | None
-    entries: list[Entry]
-    settled: list[int]  # the notices that wait no longer once it is sent
-    by_pin: bool
+    """One mail with a person's due notices. `box` is None if they get no mail."""
+
+    box: Mailbox | None
+    entries: list[DigestEntry]
+    settled: list[int]  # the ids of the notices that stop waiting once it is sent
+    by_pin: bool  # its reader signs in with a card and PIN
 
 
-def get_mailbox(connection: Connection, person: str) -> Row[Any] | None:
+def get_mailbox(connection: Connection, person: str) -> Mailbox | None:
     """Return a person's mail settings, or None if they have saved none."""
-    return connection.execute(select(mailbox).where(mailbox.c.person == person)).first()
+    return fetch_first(connection, Mailbox, select(mailbox).where(mailbox.c.person == person))
 
 
-def receiving_mailbox(connection: Connection, person: str) -> Row[Any] | None:
+def receiving_mailbox(connection: Connection, person: str) -> Mailbox | None:
     """Return a person's mail settings if they have an address and their account is open."""
-    return connection.execute(select(mailbox).filter_by(person=person).where(RECEIVES_MAIL)).first()
+    query = select(mailbox).filter_by(person=person).where(RECEIVES_MAIL)
+    return fetch_first(connection, Mailbox, query)
 
 
 def is_closed_address(connection: Connection, address: str) -> bool:
@@ -72,6 +78,7 @@ def is_closed_address(connection: Connection, address: str) -> bool:
 
 
 def sending_time(now: int, due: date | None) -> int:
+    """Return when to send a new notice: now if its work is due, or else with the next digest."""
     return int(mail_time(localtime(now), due).timestamp()) * SECOND
 
 
@@ -111,6 +118,7 @@ def mail_notices(job: Job[DigestArgs]) -> None:
 
 
 def _digests(job: Job[DigestArgs], faults: dict[int, Retry]) -> Iterator[Digest]:
+    """Yield digests of the job's waiting notices, until only those in `faults` are left."""
     query = select(notice).where(_waiting(job.args.person, job.args.at)).order_by(notice.c.id)
     while True:
         with job.office.connect() as connection:
@@ -124,28 +132,33 @@ def _digests(job: Job[DigestArgs], faults: dict[int, Retry]) -> Iterator[Digest]
 def _prepare_digest(
     connection: Connection, job: Job[DigestArgs], rows: Sequence[Row[Any]], faults: dict[int, Retry]
 ) -> Digest:
-    """Word the notices that are still worth mailing. Those that fail are added to `faults`."""
+    """Translate the notices that are still worth mailing. Add those that fail to `faults`."""
     # Notices are also shown in the office, so they do not wait for a server to be configured.
     box = receiving_mailbox(connection, job.args.person) if job.settings.sends_mail else None
     sign_in = sign_in_of(job.settings, box.person) if box else SignIn.STAFF
     has_pages = box and can_follow_links(connection, job.settings, box.person, job.now)
     entries = []
     for row in rows:
-        if box is None or row.read_at is not None or topic_of(row.key) in box.muted.split():
+        pending = Notice.from_row(row)  # the slices' hooks get the row itself
+        if box is None or pending.read_at is not None or topic_of(pending.key) in box.muted.split():
             continue
-        if not (has_pages or row.link.startswith("/account")):
+        if not (has_pages or pending.link.startswith("/account")):
             continue
         try:
             if not (is_outdated(connection, row, job.now) or _mailed_with_link(job, row, sign_in)):
-                entries.append(Entry(*format_notice(row, box.language), row.link, row.id))
+                headline, detail = format_notice(pending, box.language)
+                entries.append(DigestEntry(headline, detail, pending.link, pending.id))
         except Exception as error:
-            faults[row.id] = report_fault(job, error)
+            faults[pending.id] = report_fault(job, error)
     settled = [row.id for row in rows if row.id not in faults]
     return Digest(box, entries, settled, sign_in is SignIn.PIN)
 
 
 def _mailed_with_link(job: Job, row: Row[Any], sign_in: SignIn) -> bool:
-    """Offer the slices a notice of somebody without a password. Return whether one took it."""
+    """Let the slices mail a notice with a link of their own. Return whether one does.
+
+    Only a notice for somebody without a password is offered to them.
+    """
     if sign_in is SignIn.STAFF:
         return False
     hooks = [entry.mail_with_link for entry in slices() if entry.mail_with_link]
@@ -157,6 +170,7 @@ def _mailed_with_link(job: Job, row: Row[Any], sign_in: SignIn) -> bool:
 
 
 def _send_digest(job: Job, digest: Digest) -> None:
+    """Mail a digest if it has any entry, and mark its notices as no longer waiting."""
     if digest.box and digest.entries:
         _send_entries(job, digest.box, digest.entries, digest.by_pin)
     with write(job.office) as connection:
@@ -186,10 +200,12 @@ def mail_trial(job: Job[TrialArgs]) -> Outcome:
 
 
 def _waiting(person: str, at: int) -> ColumnElement[bool]:
+    """Return the condition for a person's notices that wait for the mail at this time."""
     return (notice.c.person == person) & (notice.c.mail_at == at)
 
 
-def _send_entries(job: Job, box: Row[Any], entries: Sequence[Entry], by_pin: bool) -> None:
+def _send_entries(job: Job, box: Mailbox, entries: Sequence[DigestEntry], by_pin: bool) -> None:
+    """Send one mail with a paragraph for each entry."""
     origin = job.settings.public_origins[0]
     paragraphs = [
         "\n".join(filter(None, (entry.headline, entry.detail, origin + _link(entry, by_pin))))
@@ -199,10 +215,11 @@ def _send_entries(job: Job, box: Row[Any], entries: Sequence[Entry], by_pin: boo
     if not all(entry.link.startswith((TABLET_PATH, "/account")) for entry in entries):
         paragraphs.append(_footer(job, box.language, OWN_PATH if by_pin else PATH))
     several = text(box.language, "notices.digest", count=len(entries))
-    _send(job, box.address, several if entries[1:] else entries[0].headline, paragraphs)
+    subject = several if len(entries) > 1 else entries[0].headline
+    _send(job, box.address, subject, paragraphs)
 
 
-def _link(entry: Entry, by_pin: bool) -> str:
+def _link(entry: DigestEntry, by_pin: bool) -> str:
     """Return the path to mail. For a PIN, the notice's own page replaces a staff page."""
     return (
         f"{OWN_PATH}/{entry.notice}" if by_pin and entry.link.startswith("/office") else entry.link
@@ -210,6 +227,7 @@ def _link(entry: Entry, by_pin: bool) -> str:
 
 
 def _footer(job: Job, language: str, home: str = PATH) -> str:
+    """Return the last lines of a mail, which link to the mail settings."""
     choices = f"{job.settings.public_origins[0]}{home}/settings"
     return f"-- \n{text(language, 'notices.choose')}: {choices}"
 

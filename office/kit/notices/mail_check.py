@@ -13,7 +13,7 @@ from office.kit.notices import smtp
 
 AUTHENTICATION_REQUIRED = 530
 CHECK_SECONDS = 10
-QUOTING = ("admin.mail_sender", "admin.mail_recipient", "notices.mail_refused")
+REASONS_WITH_ANSWER = ("admin.mail_sender", "admin.mail_recipient", "notices.mail_refused")
 # The first match counts: all of these are kinds of OSError.
 CAUSES: tuple[tuple[type[OSError], str], ...] = (
     (socket.gaierror, "admin.mail_no_host"),
@@ -32,6 +32,7 @@ CAUSES: tuple[tuple[type[OSError], str], ...] = (
 
 
 def send_test(settings: Settings, address: str, language: str) -> None:
+    """Send a test message at once. If it fails, raise a `UserError` that explains why."""
     subject = text(language, "notices.trial_subject")
     try:
         smtp.send_mail(settings, address, subject, text(language, "admin.mail_body"), force=True)
@@ -58,14 +59,16 @@ def server_failure(settings: Settings, error: UserError) -> UserError | None:
 
 
 def _explain(settings: Settings, cause: BaseException | None, answer: str | int) -> UserError:
+    """Return an error that names the likely cause, with the server's host, port and answer."""
     port = str(settings.smtp_port or smtp.PORTS[settings.smtp_security])
     reason = _reason(cause)
-    quoted = str(answer) if reason in QUOTING else certificate_fault(cause)
+    quoted = str(answer) if reason in REASONS_WITH_ANSWER else certificate_fault(cause)
     shown = clean_answer(quoted, [settings.smtp_password])
     return UserError(reason, host=settings.smtp_host, port=port, answer=shown)
 
 
 def _reason(cause: BaseException | None) -> str:
+    """Return the catalogue key that explains an error of the mail library."""
     if outage := smtp.outage_of(cause):
         return outage
     if isinstance(cause, smtplib.SMTPNotSupportedError) and "STARTTLS" in str(cause):

@@ -41,6 +41,7 @@ LANGUAGE = LANGUAGES[0]
 
 
 def mail_table(name: str, links: Table) -> Table:
+    """Define a table of queued mails, each for one row of `links`."""
     table = Table(
         name,
         office,
@@ -69,6 +70,7 @@ class Outbox(Struct, frozen=True):
 
     @property
     def job(self) -> JobKind:
+        """The job that sends the waiting mails right after one is posted."""
         return JobKind(self.job_name, self.send_waiting, quiet=True)
 
     def retry_job(self, name: str, minutes: int = 15) -> JobKind:
@@ -77,7 +79,7 @@ class Outbox(Struct, frozen=True):
         return JobKind(name, self.send_waiting, every=every, next_run=self.next_run)
 
     def next_run(self, connection: Connection, settings: Settings, _now: int) -> int | None:
-        """Return when the next mail is due. Without a way to send it, none is worth waking for."""
+        """Return when the next mail is due, or None if there is none or no way to send it."""
         if not self.is_set_up(settings):
             return None
         due_at: int | None = connection.scalar(select(func.min(self.table.c.next_at)))
@@ -119,11 +121,13 @@ class Outbox(Struct, frozen=True):
                 raise UserError(FAULT, **error.values) from error
 
     def _send(self, job: Job, mail: Row[Any]) -> None:
+        """Send one mail and mark it as sent."""
         job.progress(0, 1)
         self.send(job, mail)
         self._update(job, mail, next_at=None, sent_at=job.now, failure="")
 
     def _record_failure(self, job: Job, mail: Row[Any], error: UserError) -> None:
+        """Store why a mail failed, and when to try again if the failure is temporary."""
         retry = isinstance(error, Retry) and job.now < mail.at + RETRY_PERIOD
         next_at = job.now + RETRY_INTERVAL if retry else None
         self._update(job, mail, next_at=next_at, failure=error_message(LANGUAGE, error))

@@ -1,4 +1,4 @@
-"""Tells a job how the reader of a mail signs in. Accounts are in the live database."""
+"""Finds out, for a job, how the reader of a mail signs in. Accounts are in the live database."""
 
 from collections.abc import Collection
 from enum import Enum, auto
@@ -18,6 +18,8 @@ from office.kit.rights.ability import Action, Obstacle, get_obstacle
 
 
 class SignIn(Enum):
+    """A person's strongest way to sign in."""
+
     STAFF = auto()  # a password or single sign-on
     PIN = auto()
     NONE = auto()
@@ -53,7 +55,8 @@ def can_follow_links(connection: Connection, settings: Settings, person: str, no
     for number, timing in schedule.timing.items():
         if timing < Timing.CLOSED:
             roles |= schedule.roles_in(person, number)
-    return bool(roles - (WITHHELD if obstacle is Obstacle.SUSPENDED else {Role.DELEGATE}))
+    lost_roles = WITHHELD if obstacle is Obstacle.SUSPENDED else {Role.DELEGATE}
+    return bool(roles - lost_roles)
 
 
 def able_to_sign_in(

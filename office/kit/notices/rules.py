@@ -6,7 +6,7 @@ DIGEST_HOUR = 7
 
 
 def mail_time(now: datetime, due: date | None) -> datetime:
-    """Return now for what is due today or overdue, else the hour of the next digest."""
+    """Return when to mail a notice: now if it is due today or overdue, else at the next digest."""
     if due is not None and due <= now.date():
         return now
     digest = now.replace(hour=DIGEST_HOUR, minute=0, second=0, microsecond=0)
@@ -14,7 +14,10 @@ def mail_time(now: datetime, due: date | None) -> datetime:
 
 
 def late_reminder_day(now: datetime) -> date | None:
-    """Return today if its digest has left, as the `due` that sends a day's reminder at once."""
+    """Return today's date if today's digest has already been sent, or else None.
+
+    Passed to `notify` as `due`, it makes a late reminder go out at once.
+    """
     return now.date() if now.hour >= DIGEST_HOUR else None
 
 

@@ -43,6 +43,8 @@ mail_is_set_up: Callable[[Settings], bool] = attrgetter("sends_mail")
 
 
 class Enclosure(NamedTuple):
+    """A file that is attached to a mail."""
+
     name: str
     media_type: str
     content: bytes

@@ -61,7 +61,7 @@ def send_mail(
         del message[name]
         message.set_raw(name, _one_line(value))
     for file in sorted(files, key=_is_invitation, reverse=True):
-        _enclose(message, file)
+        _attach(message, file)
     try:
         _deliver(settings, message)
     except (ssl.SSLCertVerificationError, smtplib.SMTPNotSupportedError) as error:
@@ -81,6 +81,7 @@ def send_mail(
 def _message(
     settings: Settings, address: str, subject: str, body: str, sender: str
 ) -> EmailMessage:
+    """Build a plain-text message with its headers."""
     # EmailMessage's own folding drops or adds spaces between encoded words, and encodes a long
     # Message-ID. So these headers are set ready-made and never refolded.
     message = EmailMessage(SMTP.clone(cte_type="7bit", refold_source="none"))
@@ -95,20 +96,24 @@ def _message(
     return message
 
 
-def _method(file: Enclosure) -> str:
+def _calendar_method(file: Enclosure) -> str:
+    """Return the METHOD of an iCalendar file, such as `REQUEST`, or "" for any other file."""
     found = file.media_type == "text/calendar" and re.search(rb"\nMETHOD:(\w+)", file.content)
     return found[1].decode() if found else ""
 
 
 def _is_invitation(file: Enclosure) -> bool:
-    return _method(file) in ("REQUEST", "CANCEL")
+    return _calendar_method(file) in ("REQUEST", "CANCEL")
 
 
-def _enclose(message: EmailMessage, file: Enclosure) -> None:
-    """Outlook acts on one invitation in a mail, and only if it is an alternative to the text."""
+def _attach(message: EmailMessage, file: Enclosure) -> None:
+    """Add a file to a message. The first invitation becomes an alternative to the text.
+
+    Outlook acts on one invitation in a mail, and only if it is such an alternative.
+    """
     kind, _, subtype = file.media_type.partition("/")
     params = {"charset": "utf-8"} if kind == "text" else {}
-    if method := _method(file):
+    if method := _calendar_method(file):
         params["method"] = method  # RFC 6047, 2.4
     if _is_invitation(file) and not message.is_multipart():
         message.add_alternative(file.content, kind, subtype, params=params)
@@ -118,11 +123,15 @@ def _enclose(message: EmailMessage, file: Enclosure) -> None:
 
 
 def _one_line(value: str) -> str:
-    """Prevent header injection, including line breaks hidden in an encoded word `=?…?=`."""
+    """Return a header's value on one line, to prevent header injection.
+
+    This covers line breaks hidden in an encoded word `=?…?=`.
+    """
     return " ".join(value.split()).replace("=?", "= ?")
 
 
 def _encode_subject(subject: str) -> str:
+    """Return a short ASCII subject unchanged, and any other as folded, encoded words."""
     if (
         subject.isascii()
         and subject.isprintable()
@@ -169,13 +178,14 @@ def _domain(settings: Settings) -> str:
 
 
 def outage_of(error: BaseException | None) -> str | None:
-    """Return the reason if the server has refused the mailbox, whatever the mail."""
+    """Return the reason if the server refuses all mail from our mailbox, or else None."""
     _, words = _reply_of(error) or (0, "")
     found = (key for key, pattern in OUTAGE_REPLIES.items() if re.search(pattern, words, re.I))
     return next(found, None)
 
 
 def _reply_of(error: BaseException | None) -> tuple[int, str] | None:
+    """Return the code and text of the server's reply in an error, or None if it has none."""
     answer: bytes | str
     if isinstance(error, smtplib.SMTPRecipientsRefused):
         code, answer = next(iter(error.recipients.values()))

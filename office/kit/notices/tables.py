@@ -34,7 +34,7 @@ class Notice(Record, frozen=True):
     id: int
     person: str
     key: str
-    facts: Any
+    facts: dict[str, Any]
     link: str
     due: date | None
     at: int
@@ -52,5 +52,18 @@ mailbox = Table(
     Column("muted", Text, nullable=False),  # topics that are not mailed, with spaces between
     sqlite_autoincrement=True,
 )
+
+
+class Mailbox(Record, frozen=True):
+    """A person's mail settings: their address, their language and the topics they have muted."""
+
+    stored_in = mailbox
+
+    id: int
+    person: str
+    address: str
+    language: str
+    muted: str
+
 
 citizen_words.masked(notice.c.facts, Whose.CODE, "facts")

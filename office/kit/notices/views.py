@@ -1,8 +1,7 @@
 """The user's notices and mail settings."""
 
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
-from sqlalchemy import Row, select
 from starlette.responses import Response
 
 from db.engine import write
@@ -12,12 +11,13 @@ from hub.web.rendering import may_see
 from hub.web.requests import PageRequest
 from office.kit.changes import change
 from office.kit.council.modules import topics_off
+from office.kit.formats import parse_id
 from office.kit.forms import EmailField, Form
 from office.kit.lists.page import parse_ids
 from office.kit.notices.formatting import format_notice, topics
-from office.kit.notices.inbox import NOTICE_CLOSED, list_notices, mark_read
+from office.kit.notices.inbox import NOTICE_CLOSED, find_notice, list_notices, mark_read
 from office.kit.notices.mail import PATH, enqueue_trial, get_mailbox
-from office.kit.notices.tables import mailbox, notice
+from office.kit.notices.tables import Notice, mailbox
 from office.kit.rendering import render
 from office.kit.shortcuts import or_404
 
@@ -61,24 +61,20 @@ def read_all(request: PageRequest) -> Response:
 def follow(request: PageRequest) -> Response:
     """Mark a notice as read and redirect to its link, if the user may still open that."""
     person = request.session.person
-    wanted = notice.c.id.in_(parse_ids([request.path["notice"]]))
     with write(request.site.office) as connection:
-        row = or_404(
-            connection.execute(select(notice).where(wanted, notice.c.person == person)).first()
-        )
-        mark_read(connection, person, row.id, row.id, request.now)
-    is_closed = row.link.startswith("/office/") and not may_see(
-        request.site, request.user, row.link
-    )
-    return request.redirect(NOTICE_CLOSED if is_closed else row.link)
+        notice = or_404(find_notice(connection, person, parse_id(request.path["notice"])))
+        mark_read(connection, person, notice.id, notice.id, request.now)
+    link = notice.link
+    is_closed = link.startswith("/office/") and not may_see(request.site, request.user, link)
+    return request.redirect(NOTICE_CLOSED if is_closed else link)
 
 
 def settings(request: PageRequest) -> Response:
     """Show the user's address and mailed topics."""
     with request.site.office.connect() as connection:
         box = get_mailbox(connection, request.session.person)
-    form = MailboxForm(request.user.language, stored=box._mapping if box else None)
-    return _settings(request, form, box.muted.split() if box else [])
+    form = MailboxForm(request.user.language, stored=box.as_dict() if box else None)
+    return _render_settings(request, form, box.muted.split() if box else [])
 
 
 def save_settings(request: PageRequest) -> Response:
@@ -88,7 +84,7 @@ def save_settings(request: PageRequest) -> Response:
     form = MailboxForm(language, request.form)
     form.address.required = "trial" in request.form
     if not form.accepted():
-        return _settings(request, form, muted_topics(request, "").split())
+        return _render_settings(request, form, muted_topics(request, "").split())
     values = {**form.data, "language": language}
     with change(request.site.office, request.acting_user, request.now) as tx:
         if box := get_mailbox(tx.connection, person):
@@ -109,7 +105,7 @@ def muted_topics(request: PageRequest, stored: str) -> str:
     return " ".join(sorted({*unticked, *hidden}))
 
 
-def _settings(request: PageRequest, form: MailboxForm, muted: list[str]) -> Response:
+def _render_settings(request: PageRequest, form: MailboxForm, muted: list[str]) -> Response:
     values = {
         "muted": muted,
         "topics": topics(request.user.language),
@@ -118,12 +114,15 @@ def _settings(request: PageRequest, form: MailboxForm, muted: list[str]) -> Resp
     return render(request, "notices/settings.html", form=form, **values)
 
 
-def summarize(request: PageRequest, row: Row[Any]) -> NoticeSummary:
-    lines = format_notice(row, request.user.language)
-    return NoticeSummary(row.id, row.read_at is None, _format_time(request, row.at), *lines)
+def summarize(request: PageRequest, notice: Notice) -> NoticeSummary:
+    """Return a notice as a list shows it, in the user's language."""
+    headline, detail = format_notice(notice, request.user.language)
+    when = _format_time(request, notice.at)
+    return NoticeSummary(notice.id, notice.read_at is None, when, headline, detail)
 
 
 def _format_time(request: PageRequest, at: int) -> str:
+    """Return the hour for a time today, the weekday for the last six days, or else the date."""
     then = localtime(at)
     days = (localtime(request.now).date() - then.date()).days
     if days == 0:

@@ -58,10 +58,13 @@ def restore_capitals(text: str) -> str:
 
 
 def _is_in_capitals(word: str) -> bool:
+    """Return whether a word seems to be in capitals, apart from letters that TCVN3 has none for."""
     return not _TYPED_SMALL.search(word) and any(map(str.isupper, word[1:]))
 
 
 class Run(NamedTuple):
+    """A piece of text in one font."""
+
     text: str
     font: str = ""
 
@@ -77,6 +80,8 @@ class Passage(NamedTuple):
 
 
 class Converted(NamedTuple):
+    """A text in Unicode, and the legacy encodings that it was converted from."""
+
     text: str
     encodings: frozenset[str] = frozenset()
 
@@ -95,17 +100,18 @@ _NO_ACCENTS = score_encodings("")
 
 def to_unicode(passages: Iterable[Passage]) -> dict[Passage, Converted]:
     """Return each passage of one document in composed Unicode (NFC)."""
-    stretches = {passage: tuple(_segments(passage)) for passage in dict.fromkeys(passages)}
+    segments = {passage: tuple(_segments(passage)) for passage in dict.fromkeys(passages)}
     document = _Document()
-    for passage, parts in stretches.items():
-        for stretch in parts:
-            document.note(stretch, passage.group)
+    for passage, parts in segments.items():
+        for segment in parts:
+            document.note(segment, passage.group)
     return {
-        passage: _convert(parts, passage.group, document) for passage, parts in stretches.items()
+        passage: _convert(parts, passage.group, document) for passage, parts in segments.items()
     }
 
 
 def _segments(passage: Passage) -> Iterator[_Segment]:
+    """Split a passage where the encoding of its fonts changes, and score each segment."""
     for by_font, same_encoding in groupby(passage.runs, _encoding_by_font):
         runs = tuple(same_encoding)
         text = to_nfc("".join(run.text for run in runs))
@@ -125,13 +131,15 @@ class _Document:
         self._groups: defaultdict[Hashable, Counter[str]] = defaultdict(Counter)
         self._all = Counter[str]()
 
-    def note(self, stretch: _Segment, group: Hashable) -> None:
-        for encoding in proven_encodings(stretch.scores) if group is not None else ():
-            for counter in (self._fonts[stretch.by_font], self._groups[group], self._all):
+    def note(self, segment: _Segment, group: Hashable) -> None:
+        """Count the encodings that a segment proves, for its font, its group and the document."""
+        for encoding in proven_encodings(segment.scores) if group is not None else ():
+            for counter in (self._fonts[segment.by_font], self._groups[group], self._all):
                 counter[encoding] += 1
 
-    def choose(self, stretch: _Segment, group: Hashable) -> str:
-        scores = stretch.scores
+    def choose(self, segment: _Segment, group: Hashable) -> str:
+        """Return a segment's encoding: the one that it proves, or else the likeliest."""
+        scores = segment.scores
         group_counts = self._groups[group] or self._all
         proven = proven_encodings(scores)
         if proven == [UNICODE]:
@@ -139,7 +147,7 @@ class _Document:
         likely = max(
             proven or LEGACY_ENCODINGS,
             key=lambda old: (
-                old == stretch.by_font,
+                old == segment.by_font,
                 group_counts[old],
                 self._all[old],
                 scores[old],
@@ -147,20 +155,22 @@ class _Document:
         )
         if proven:
             return likely
-        if not self._may_be_old(stretch, likely, group_counts):
+        if not self._may_be_old(segment, likely, group_counts):
             return UNICODE
-        if group is not None and self._is_old(stretch.by_font, likely):
+        if group is not None and self._is_old(segment.by_font, likely):
             return likely if scores[likely].rank() >= scores[UNICODE].rank() else UNICODE
         return likely if reads_better(scores, likely) else UNICODE
 
-    def _may_be_old(self, stretch: _Segment, encoding: str, group_counts: Counter[str]) -> bool:
-        if stretch.by_font:
+    def _may_be_old(self, segment: _Segment, encoding: str, group_counts: Counter[str]) -> bool:
+        """Return whether a segment's font, or else its group, leaves a legacy encoding possible."""
+        if segment.by_font:
             # Retyped cells often keep the name of their old font.
-            counts = self._fonts[stretch.by_font]
+            counts = self._fonts[segment.by_font]
             return counts[encoding] > 0 or not counts[UNICODE]
-        return group_counts[encoding] > 0 and stretch.scores[encoding].plausible > 0
+        return group_counts[encoding] > 0 and segment.scores[encoding].plausible > 0
 
     def _is_old(self, by_font: str, encoding: str) -> bool:
+        """Return whether nearly all proven texts in this kind of font have the legacy encoding."""
         counts = self._fonts[by_font]
         if by_font:
             return counts[encoding] > _OLD_FOR_EACH_NEW * counts[UNICODE]
@@ -173,24 +183,26 @@ def _among_unicode(scores: Scores) -> str:
     return old if scores[old].certain > 1 else UNICODE
 
 
-def _convert(stretches: tuple[_Segment, ...], group: Hashable, document: _Document) -> Converted:
+def _convert(segments: tuple[_Segment, ...], group: Hashable, document: _Document) -> Converted:
+    """Decode a passage's segments, each from its own encoding, and join them."""
     text = ""
     encodings = set()
-    for stretch in stretches:
-        encoding = UNICODE if stretch.by_font == DECODED else document.choose(stretch, group)
-        text += _read(stretch, encoding)
-        if encoding != UNICODE and not stretch.text.isascii():
+    for segment in segments:
+        encoding = UNICODE if segment.by_font == DECODED else document.choose(segment, group)
+        text += _read(segment, encoding)
+        if encoding != UNICODE and not segment.text.isascii():
             encodings.add(encoding)
     # A soft hyphen that remains after decoding is not TCVN3's "ư".
     return Converted(to_nfc(text.replace("\xad", "")), frozenset(encodings))
 
 
-def _read(stretch: _Segment, encoding: str) -> str:
-    if encoding != UNICODE and stretch.scores[UNICODE].certain:
-        return WORD.sub(lambda word: _better_reading(word[0], encoding), stretch.text)
+def _read(segment: _Segment, encoding: str) -> str:
+    """Decode one segment. If it also has Unicode words, decide word by word."""
+    if encoding != UNICODE and segment.scores[UNICODE].certain:
+        return WORD.sub(lambda word: _better_reading(word[0], encoding), segment.text)
     if encoding == TCVN3:
-        return restore_capitals("".join(map(_decode_tcvn3, stretch.runs)))
-    return decode_legacy(stretch.text, encoding)
+        return restore_capitals("".join(map(_decode_tcvn3, segment.runs)))
+    return decode_legacy(segment.text, encoding)
 
 
 def _decode_tcvn3(run: Run) -> str:
@@ -199,4 +211,5 @@ def _decode_tcvn3(run: Run) -> str:
 
 
 def _better_reading(word: str, encoding: str) -> str:
+    """Return a word decoded if that reads better, or else unchanged."""
     return decode_legacy(word, encoding) if reads_better(score_encodings(word), encoding) else word

@@ -86,19 +86,20 @@ def decode_legacy(text: str, encoding: str) -> str:
 
 
 def _vni_letter(code: re.Match[str]) -> str:
-    """A letter has the case of its vowel, whatever the case of the sign after it."""
+    """Return the letter for a VNI code. It has the case of its vowel, not of the sign after it."""
     small = _VNI.get(code[0].lower(), code[0])
     return small.upper() if code[0][0].isupper() else small
 
 
 def is_decodable(word: str, encoding: str) -> bool:
-    """Whether the legacy encoding defines every character of the word."""
+    """Return whether the legacy encoding defines every character of the word."""
     # Word hides TCVN3's "ư", so typists put Unicode's in its place.
     word = word.replace("ư", "") if encoding == TCVN3 else word
     return _LETTERS[encoding].sub("", word).isascii()
 
 
 def encoding_of(font: str) -> str:
+    """Return the encoding that a font's name implies."""
     name = font.lower()
     if name.startswith("vni"):
         return VNI
@@ -106,5 +107,8 @@ def encoding_of(font: str) -> str:
 
 
 def draws_capitals(font: str) -> bool:
-    """TCVN3 has no capitals with tones; fonts such as .VnTimeH draw every letter as one."""
+    """Return whether a TCVN3 font draws every letter as a capital, as .VnTimeH does.
+
+    Such fonts exist because TCVN3 has no capitals with tones.
+    """
     return encoding_of(font) == TCVN3 and any(word.endswith("H") for word in font.split())

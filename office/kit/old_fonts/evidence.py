@@ -42,6 +42,7 @@ Scores = dict[str, Score]
 
 
 def score_encodings(text: str) -> Scores:
+    """Return a text's score under each encoding, summed over its words that are not ASCII."""
     words = [_word_scores(word) for word in WORD.findall(text) if not word.isascii()]
     scores = {
         encoding: Score(*map(sum, zip(*(word[encoding] for word in words), strict=True)))
@@ -59,6 +60,7 @@ def readable_words(text: str) -> int:
 
 @lru_cache(maxsize=16_384)
 def _word_scores(word: str) -> Scores:
+    """Return one word's score under each encoding."""
     scores = dict.fromkeys((UNICODE, *LEGACY_ENCODINGS), Score())
     if _SIGN.fullmatch(word):
         return scores
@@ -77,7 +79,7 @@ def _word_scores(word: str) -> Scores:
 
 
 def reads_better(scores: Scores, encoding: str) -> bool:
-    """Whether the legacy encoding scores well enough to convert a text among Unicode ones."""
+    """Return whether a legacy encoding scores well enough to convert a text among Unicode ones."""
     old = scores[encoding]
     return old.rank() > scores[UNICODE].rank() and old.risky <= old.mended
 

@@ -35,18 +35,19 @@ _COMMON = frozenset(_COMMON_WORDS.split())
 
 
 def _without_tones(word: str) -> tuple[str, int]:
+    """Return a word in lower case without its tone marks, and how many it had."""
     bare, tones = _TONE.subn("", unicodedata.normalize("NFD", word.lower()))
     return to_nfc(bare), tones
 
 
 def is_syllable(word: str) -> bool:
-    """Whether a word is one Vietnamese syllable, or an abbreviation such as "HĐND"."""
+    """Return whether a word is one Vietnamese syllable, or an abbreviation such as "HĐND"."""
     bare, tones = _without_tones(word)
     return bool((tones < 2 and _SYLLABLE.fullmatch(bare)) or _ABBREVIATION.fullmatch(word))
 
 
 def is_plausible(word: str) -> bool:
-    """Whether its letters and vowels are Vietnamese, as in the names "Blơm" and "Êban" too."""
+    """Return whether a word's letters and vowels are Vietnamese, as in "Blơm" and "Êban" too."""
     bare, tones = _without_tones(word)
     if tones > 1 or "ñ" in word.lower() or not re.fullmatch("[a-zăâđêôơư]+", bare):
         return False
@@ -54,7 +55,7 @@ def is_plausible(word: str) -> bool:
 
 
 def is_odd(word: str) -> bool:
-    """Whether it has a capital inside or a tone out of place, as garbled words often do."""
+    """Return whether a word has a capital inside or a tone out of place, as garbled ones do."""
     small = word.lower()
     return not (word.isupper() or word[1:] == small[1:]) or bool(_ODD_END.search(small))
 

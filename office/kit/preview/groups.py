@@ -63,20 +63,20 @@ def group_rows(review: Review, problems: Iterable[Problem]) -> RowGroups:
     single = [problem for group in groups if _is_listed_individually(group) for problem in group]
     rest = [group for group in groups if not _is_listed_individually(group)]
     rows = {row.id: row for row in review.rows}
-    matters: dict[object, ReviewItem] = {}
+    items: dict[object, ReviewItem] = {}
 
-    def matter(row_id: str) -> ReviewItem:
-        return matters.setdefault(
+    def item_for(row_id: str) -> ReviewItem:
+        return items.setdefault(
             row_id if row_id in rows else object(), ReviewItem(rows.get(row_id))
         )
 
     for question in review.questions:
-        matter(question.at).questions.append(question)
+        item_for(question.at).questions.append(question)
     for problem in single:
-        matter(problem.at).problems.append(problem)
+        item_for(problem.at).problems.append(problem)
     return RowGroups(
-        ready=[row for row in review.rows if not row.why and row.id not in matters],
-        look=sorted(matters.values(), key=lambda review_item: not review_item.errors),
+        ready=[row for row in review.rows if not row.why and row.id not in items],
+        look=sorted(items.values(), key=lambda review_item: not review_item.errors),
         left=left_out(review),
         warnings=[group for group in rest if group[0].severity is Severity.WARNING],
         notes=[group for group in rest if group[0].severity is Severity.NOTE],
@@ -104,6 +104,7 @@ def group_problems(problems: Iterable[Problem]) -> list[list[Problem]]:
 
 
 def _is_listed_individually(group: list[Problem]) -> bool:
+    """Return whether a group's problems are shown beside their rows: errors and rare warnings."""
     severity = group[0].severity
     return severity is Severity.ERROR or (
         severity is Severity.WARNING and len(group) <= MAX_INDIVIDUAL_WARNINGS

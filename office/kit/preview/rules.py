@@ -121,6 +121,7 @@ def layouts_to_save(review: Review, decisions: Decisions) -> dict[str, Layout]:
 
 
 def _ids(table: SeenTable) -> set[str]:
+    """Return the ids of a table and of its columns."""
     return {table.id, *(column.id for column in table.columns)}
 
 
@@ -134,6 +135,7 @@ def _changed(form: Mapping[str, str], prefix: str) -> Iterator[tuple[str, str]]:
 def _corrected(
     before: Decisions, form: Mapping[str, str], review: Review, labels: Labels
 ) -> dict[str, dict[str, str]]:
+    """Return the earlier corrections of cells, updated with those that the form has changed."""
     cells = dict(before.cells)
     fields = {row.id: labels.fields.get(row.table, {}) for row in review.rows}
     for name, value in _changed(form, "cell:"):

@@ -58,7 +58,10 @@ class View:
         self.listed = tab_rows[(self.page - 1) * PAGE : self.page * PAGE]
 
     def matters(self) -> list[ReviewItem]:
-        """Return a page of problems, and every question: none is accepted unseen."""
+        """Return the items to review: one page of problems, and every question.
+
+        No question may be accepted unseen.
+        """
         return [
             matter
             for index, matter in enumerate(self.piles.look)
@@ -75,6 +78,7 @@ class View:
         return self.labels.fields.get(row.table, {})
 
     def _filled(self, rows: list[SeenRow]) -> list[str]:
+        """Return the fields that have a value in any of these rows."""
         return [
             field for field in self.fields(rows[0]) if any(row.cells.get(field) for row in rows)
         ]
@@ -86,8 +90,7 @@ def return_query(form: Mapping[str, str], before: Review, after: Review) -> str:
     where = {name: form.get(name, "") for name in ("tab", "page")}
     if action in ("tab", "page", "edit"):
         where = {action: subject} if action == "tab" else where | {action: subject}
-    if {question.id for question in after.unanswered} - {
-        question.id for question in before.questions
-    }:
+    asked_before = {question.id for question in before.questions}
+    if any(question.id not in asked_before for question in after.unanswered):
         where["tab"] = "look"
     return f"?{urlencode(where)}#rows"

@@ -26,6 +26,8 @@ IMPORTED = "imported"
 
 
 class HistoryEntry(NamedTuple):
+    """One line of a row's history, formatted for display."""
+
     when: str
     who: str
     verb: str
@@ -64,7 +66,11 @@ def format_history(
         verb = deed(revision) or change_verb(revision.before, revision.after, revision.undoes)
         steps.append((revision, verb, list(differences(revision, columns, language))))
     imports = {revision.change for revision, verb, _ in steps if verb == IMPORTED}
-    steps = [step for step in steps if step[1] == IMPORTED or step[0].change not in imports]
+    steps = [
+        (revision, verb, changes)
+        for revision, verb, changes in steps
+        if verb == IMPORTED or revision.change not in imports
+    ]
     steps.extend(map(_attachment_step, attachment_history(connection, table, id)))
     steps.sort(key=lambda step: step[0].change)
     logged = (
@@ -79,6 +85,7 @@ def format_history(
 
 
 def _attachment_step(revision: Revision) -> tuple[Revision, str, list[tuple[str, str, str]]]:
+    """Return an attachment's revision with its verb, and the file's name as its difference."""
     file = revision.after or revision.before or {}
     verb = "attached" if revision.after and not file["removed_at"] else "detached"
     return revision, verb, [("parts.story_file", "", str(file["name"]))]
@@ -87,6 +94,7 @@ def _attachment_step(revision: Revision) -> tuple[Revision, str, list[tuple[str,
 def differences(
     revision: Revision, columns: Collection[ListColumn], language: str
 ) -> Iterator[tuple[str, str, str]]:
+    """Yield the label, old text and new text of each of these columns that a revision changed."""
     if revision.before and revision.after:
         for column in columns:
             old = revision.before.get(column.name)

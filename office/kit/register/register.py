@@ -57,6 +57,7 @@ class Register:
 
     @cached_property
     def fields(self) -> dict[str, ListColumn]:
+        """A list column for each field of the form, by name."""
         columns = {}
         for name, form_field in self.form(LANGUAGES[0]).fields.items():
             choices = getattr(form_field, "choices", {})
@@ -113,6 +114,7 @@ class Register:
         return self.form(request.user.language, request.form or None, row)
 
     def visible(self, request: PageRequest) -> ColumnElement[bool]:
+        """Return the condition for the rows that the user may read."""
         return permitted(actor_of(request), self.read, self.table)
 
     def rows(
@@ -148,16 +150,19 @@ class Register:
         return int(tx.insert(self.table, **row, **derived_values(self.table, row)))
 
     def update(self, tx: Change, row: RowMapping, values: Mapping[str, Any]) -> int:
+        """Write values and the derived columns to a row, and return its id."""
         tx.update(self.table, row["id"], **values, **derived_values(self.table, {**row, **values}))
         return int(row["id"])
 
     def _update_all(
         self, values: Mapping[str, object], tx: Change, actor: Actor, ids: list[int]
     ) -> None:
+        """Write the same values to those of the rows that the actor may write."""
         for row in self.rows(tx.connection, actor, self.write, ids):
             self.update(tx, row, values)
 
     def _delete_all(self, tx: Change, actor: Actor, ids: list[int]) -> None:
+        """Delete those of the rows that the actor may write. Refuse if one is still in use."""
         for row in self.rows(tx.connection, actor, self.write, ids):
             try:
                 tx.delete(self.table, row["id"])
@@ -168,6 +173,9 @@ class Register:
         """Undo a change. Roll back if it is another register's, or the actor has lost access."""
         (change_id,) = change_ids
         others = {table.name for table in self.also_writes}
-        for revision in (it for it in tx.undo(change_id) if it.table not in others):
-            same_table = revision.table == self.table.name
-            require(actor, self.write, (revision.after or revision.before) if same_table else None)
+        for revision in tx.undo(change_id):
+            if revision.table in others:
+                continue
+            is_this_register = revision.table == self.table.name
+            row = (revision.after or revision.before) if is_this_register else None
+            require(actor, self.write, row)

@@ -81,6 +81,7 @@ def register_slice(register: Register, area: Area, demo: Path | None = None) -> 
 
 
 def _add_demo_rows(register: Register, file: Path, site: Site) -> None:
+    """Add the rows of a CSV file in a clerk's name, and attach the sample files to the first."""
     lines = file.read_text("utf-8").format(today=localtime(site.now()).date()).splitlines()
     clerk = next(
         (id for id in site.council_session().people if site.roles_of(id) & register.write.all), ""
@@ -96,6 +97,7 @@ def _add_demo_rows(register: Register, file: Path, site: Site) -> None:
 
 
 def _search_hit(register: Register, row: Any) -> Hit:
+    """Return a row as a search hit: its first column is the title, its other texts the body."""
     values = {
         name: getattr(row, name) for name, column in register.fields.items() if not column.choices
     }
@@ -133,6 +135,7 @@ def _list(register: Register, request: PageRequest) -> Response:
 def _get_row(
     register: Register, connection: Connection, request: PageRequest, policy: Policy
 ) -> RowMapping:
+    """Return the row in the URL. Raise NotFound unless the policy permits it to the user."""
     for row in register.rows(
         connection, actor_of(request), policy, parse_ids([request.path["id"]])
     ):
@@ -154,6 +157,7 @@ def _detail(register: Register, request: PageRequest) -> Response:
 def _get_edited_row(
     register: Register, connection: Connection, request: PageRequest
 ) -> RowMapping | None:
+    """Return the row that the form edits, or None if it adds a new one."""
     return _get_row(register, connection, request, register.write) if "id" in request.path else None
 
 
@@ -177,6 +181,7 @@ def _show_form(register: Register, request: PageRequest) -> Response:
 
 
 def _save(register: Register, request: PageRequest) -> Response:
+    """Save the form and redirect to the row. Show it again if it has errors or is a duplicate."""
     actor = actor_of(request)
 
     def save(tx: Change) -> int | None:
@@ -196,6 +201,7 @@ def _save(register: Register, request: PageRequest) -> Response:
 
 
 def _bulk_action(register: Register, request: PageRequest) -> Response:
+    """Apply the chosen action to the selected rows, or undo an earlier action."""
     selection = register.listing.selection(request.form.get("query", ""))
     action = request.form.get("act", "")
     list_url = f"{register.path}?{selection.query(page=selection.page)}"
@@ -232,6 +238,7 @@ def _split_selection(register: Register, request: PageRequest) -> tuple[list[int
 def _confirm_delete(
     register: Register, request: PageRequest, ids: list[int], list_url: str
 ) -> Response:
+    """Show the page that asks whether to delete these rows."""
     with request.site.office.connect() as connection:
         rows = register.rows(connection, actor_of(request), register.write, ids[:MAX_NAMED_ROWS])
     return _render(

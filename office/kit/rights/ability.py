@@ -146,6 +146,7 @@ def only_able(
 
 @cached_sql
 def _obstacles(action: Action, day: date) -> Select[str, str]:
+    """Select each present or former delegate and closed account with its obstacle, or NULL."""
     tables = mandates, suspension, closed_account
     known = union(*(select(table.c.person) for table in tables)).subquery()
     return select(known.c.person, obstacle_to(action, known.c.person, day))

@@ -52,6 +52,7 @@ def actor(
 
 @cached_sql
 def _posts_on(day: date) -> Select[Any]:
+    """Select the posts that the parameter `person` holds or deputizes for on a day."""
     person = bindparam("person", type_=post.c.person.type)
     deputised = exists().where(
         deputy.c.post == post.c.id, deputy.c.person == person, deputy_in_force(day)
@@ -66,6 +67,7 @@ def _posts_on(day: date) -> Select[Any]:
 
 
 def post_role(kind: str, rank: str) -> PostRole:
+    """Return the role that a rank gives in a kind of unit."""
     return PostRole(f"{RIGHTS_OF.get(kind, kind)}_{rank}")
 
 
@@ -100,7 +102,7 @@ def post_is_held(day: Day) -> ColumnElement[bool]:
 
 @cached_sql
 def post_in_force(day: Day) -> ColumnElement[bool]:
-    """Return `post_is_held` for the posts that no suspension keeps their holder from."""
+    """Return the condition that a post is held on a day, and no suspension blocks its holder."""
     return post_is_held(day) & _may_act(post.c.person, day)
 
 
@@ -119,7 +121,7 @@ def _may_act(person: ColumnElement[str], day: Day) -> ColumnElement[bool]:
 
 @cached_sql
 def post_is_staffed(day: date) -> ColumnElement[bool]:
-    """Return `post_in_force` for the posts whose holder's account is open."""
+    """Return the condition that a post is in force on a day, and its holder's account is open."""
     return post_in_force(day) & account_is_open(post.c.person)
 
 

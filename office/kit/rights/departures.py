@@ -33,9 +33,9 @@ def has_left(
     theirs = select(post.c.id).join_from(post, unit).where(post.c.person == person)
     inside = theirs.where(unit.c.kind.in_(INSIDE_KINDS)).correlate_except(post, unit)
     ended = post.c.last_day.between(since, day) | unit.c.last_day.between(since, day)
-    return ~account_is_open(person) | (
-        exists(inside.where(ended)) & ~exists(inside.where(post_is_held(day)))
-    )
+    had_post = exists(inside.where(ended))
+    has_post = exists(inside.where(post_is_held(day)))
+    return ~account_is_open(person) | (had_post & ~has_post)
 
 
 def has_left_unit(
@@ -74,7 +74,7 @@ def clerks(site: Site) -> list[str]:
 
 
 def owner_or_clerks(tx: Change, owner: str) -> list[str]:
-    """Return whom to tell about somebody's work in the office: them, or the clerks if they left."""
+    """Return whom to notify about somebody's work: that person, or the clerks if they have left."""
     today = localtime(tx.now).date()
     if tx.request is None:  # a job knows no roles
         is_gone = tx.connection.scalar(select(has_left(literal(owner), date.min, today)))
@@ -93,7 +93,10 @@ def owner_or_clerks(tx: Change, owner: str) -> list[str]:
 
 
 def notices_of(tx: Change, person: str) -> str:
-    """Return where a notice without a page leads. Without any duty, only the account page opens."""
+    """Return the link for a notice that has no page of its own: the list of notices.
+
+    For somebody without any duty it is the account page, because no other opens.
+    """
     if tx.request is None or actor(tx.connection, person, tx.now).posts:
         return NOTICES_PATH
     site = tx.request.site

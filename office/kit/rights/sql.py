@@ -14,11 +14,13 @@ def permitted(actor: Actor, policy: Policy, table: FromClause) -> ColumnElement[
     granted = _granted(actor, policy, table)
     if not (policy.meeting_column and actor.hidden_meetings):
         return granted
-    known = func.coalesce(table.c[policy.meeting_column], 0).not_in(actor.hidden_meetings)
-    return (granted & known) | _granted(actor, replace(policy, all=frozenset()), table)
+    not_hidden = func.coalesce(table.c[policy.meeting_column], 0).not_in(actor.hidden_meetings)
+    by_unit_or_owner = _granted(actor, replace(policy, all=frozenset()), table)
+    return (granted & not_hidden) | by_unit_or_owner
 
 
 def _granted(actor: Actor, policy: Policy, table: FromClause) -> ColumnElement[bool]:
+    """Return the condition that a row matches one of the actor's grants."""
     granted = tuple(tuple(grant.items()) for grant in grants(actor, policy))
     return _matching(table, granted, bool(policy.delegation))
 
@@ -27,6 +29,10 @@ def _granted(actor: Actor, policy: Policy, table: FromClause) -> ColumnElement[b
 def _matching(
     table: FromClause, granted: tuple[tuple[tuple[str, object], ...], ...], by_workspace: bool
 ) -> ColumnElement[bool]:
+    """Return the condition that a row has all column values of any grant.
+
+    With `by_workspace`, the row must also be in the current workspace.
+    """
     conditions = (
         and_(true(), *(table.c[column] == value for column, value in grant)) for grant in granted
     )

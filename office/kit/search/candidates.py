@@ -64,6 +64,7 @@ class VisibleRows:
         self._rows: dict[int, list[Row[Any]]] = {}
 
     def get(self, ids: list[int]) -> list[Row[Any]]:
+        """Return the visible rows with these ids, in that order."""
         self._read(ids)
         return [row for id in dict.fromkeys(ids) for row in self._rows[id]]
 
@@ -81,6 +82,7 @@ class VisibleRows:
         return found[:count]
 
     def _read(self, ids: list[int]) -> None:
+        """Load the rows of those ids that have not been loaded yet."""
         if new := [id for id in ids if id not in self._rows]:
             self._rows |= {id: [] for id in new}
             query = self._query.where(has_id(self._connection, self._id, new))
@@ -130,6 +132,7 @@ def find_candidates(
 
 
 def _rarest(counts: dict[str, float]) -> list[str]:
+    """Return the rarest terms, as many as have about `MAX_POSTINGS` rows between them."""
     terms, total = [], 0.0
     for term in sorted(counts, key=counts.__getitem__):
         if total and total + counts[term] > MAX_POSTINGS:
@@ -150,6 +153,7 @@ def _read_postings(
 
 
 def _load_statistics(connection: Connection, index: TermIndex, ids: range) -> Statistics:
+    """Return estimates of an index's size and common terms, from a cached sample."""
     table = index.table
     cache = _statistics.setdefault(connection.engine, {})
     key = table.name, ids.start, int(log(len(ids), GROWTH))

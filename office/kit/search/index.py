@@ -65,6 +65,7 @@ def index_new(connection: Connection, table: Table, rows: Sequence[Row[Any]]) ->
 
 
 def _sources_of(table: Table) -> Iterator[OwnSearch | TableSearch]:
+    """Yield the search sources that index a table's rows."""
     for source in (source for slice_ in secrecy_slices() for source in slice_.search):
         if isinstance(source, OwnSearch) and table in source.indexers:
             yield source
@@ -145,7 +146,10 @@ def filter_by_terms(
 def select_matches(
     connection: Connection, query: Query, terms: list[str], term_index: TermIndex
 ) -> Select[Any]:
-    """Like `filter_by_terms`, but begin a statement: the caller adds the joins and the columns."""
+    """Begin a statement for the matching rows, to which the caller adds joins and columns.
+
+    It matches what `filter_by_terms` matches.
+    """
     matches, id, condition = _matches(connection, query, terms, term_index)
     table = term_index.table
     rows = sa.select().select_from(matches.join(table, id == table.c.id))
@@ -153,7 +157,10 @@ def select_matches(
 
 
 def has_id(connection: Connection, id: ColumnElement[Any], ids: list[int]) -> ColumnElement[bool]:
-    """Like `id.in_(ids)`. PostgreSQL's driver takes one array much faster than many parameters."""
+    """Return the condition `id.in_(ids)`.
+
+    On PostgreSQL it passes one array, which the driver takes much faster than many parameters.
+    """
     if connection.dialect.name != "postgresql":
         return id.in_(ids)
     array = sa.literal(f"{{{','.join(map(str, ids))}}}")
@@ -174,6 +181,7 @@ def join_as_written(connection: Connection, *, by_key: bool = False) -> None:
 def _matches(
     connection: Connection, query: Query, terms: list[str], term_index: TermIndex
 ) -> _Matches:
+    """Return the table, id and condition with which this database finds the terms and phrases."""
     table = term_index.table
     phrases = [f" {phrase} " for phrase in query.phrases if " " in phrase]
     if connection.dialect.name == "sqlite":
@@ -199,7 +207,10 @@ def _alias(table: Table) -> FromClause:
 
 
 def _match_postgres(terms: list[str], table: FromClause, ids: tuple[int, int] | None) -> _Matches:
-    """`+ 0` and `OFFSET 0` keep the planner from walking the primary key instead of the index."""
+    """Return a subquery of the ids that have all terms, its id column and a true condition.
+
+    `+ 0` and `OFFSET 0` keep the planner from walking the primary key instead of the index.
+    """
     id = (table.c.id + sa.literal_column("0")).label("id")
     row_terms = sa.func.string_to_array(table.c.terms, sa.literal_column("' '"))
     query = sa.select(id).where(row_terms.bool_op("@>")(sa.cast(terms, sa.ARRAY(sa.Text))))

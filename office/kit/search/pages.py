@@ -20,7 +20,10 @@ _cached_parse = lru_cache(maxsize=4096)(parse)
 
 
 def find_pages(request: PageRequest, query: Query) -> Iterator[tuple[Hit, tuple[int, ...]]]:
-    """Yield each match with its rank. Its text says where the page is, for the next time."""
+    """Yield each page that matches the query, with its rank.
+
+    A hit's text says where the page is in the menu, so that the user finds it the next time.
+    """
     t = partial(text, request.user.language)
     labels = {entry.path: entry.label for entry in active_entries() if not entry.action}
     entries = allowed_entries(request)
@@ -45,7 +48,7 @@ def find_pages(request: PageRequest, query: Query) -> Iterator[tuple[Hit, tuple[
 
 
 def _rank(request: PageRequest, query: Query, entry: Entry) -> tuple[int, ...]:
-    """Rank by having all the words, then by a whole name, then by most of the words."""
+    """Return a page's rank: whether it has all words, then a whole name, then most of the words."""
     t = partial(text, request.user.language)
     title = t(entry.label)
     other_names = ",".join(t(key) for key in (entry.tab, entry.keywords) if key)
@@ -56,7 +59,7 @@ def _rank(request: PageRequest, query: Query, entry: Entry) -> tuple[int, ...]:
 
 
 def _matching_paths(ranks: dict[str, tuple[int, ...]]) -> list[str]:
-    """Fall back on the best partial matches only if no page matches better."""
+    """Return the pages that have all words or a whole name, or else the best partial matches."""
     if paths := [path for path, (has_all, named, *_) in ranks.items() if has_all or named]:
         return paths
     paths = [path for path, (_, _, most_words, *_) in ranks.items() if most_words]
@@ -77,13 +80,18 @@ def _most_words(query: Query, terms: str) -> int:
 
 
 def _named_words(query: Query, name: str) -> int:
-    """Count the words of a name that makes up half the query, as in "how to add a delegate"."""
+    """Return the number of words in a name if the query has them all, or else 0.
+
+    The name must have two words or more, and make up half of the query, as in "how to add a
+    delegate".
+    """
     words = set(_cached_parse(name).words)
     enough = max(2, len(query.words) / 2)
     return len(words) if len(words) >= enough and words.issubset(query.words) else 0
 
 
 def _session_name(request: PageRequest, path: str) -> str:
+    """Return the name of the session that a page belongs to, or ""."""
     rule = request.site.pages.rule_for(path)
     number = rule.session_in(path) if rule else None
     return distinct_names(request.site.sessions.outlines()).get(number, "") if number else ""

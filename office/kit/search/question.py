@@ -41,7 +41,10 @@ _QUOTED = re.compile(r'["“]([^"“”]+)["”]')
 
 
 class Question(Struct, frozen=True, dict=True):
-    """Terms are as in the index: folded words, pairs of them, and words with their diacritics."""
+    """A parsed question.
+
+    Its terms are as in the index: folded words, pairs of them, and words with their diacritics.
+    """
 
     text: str
     words: list[str]
@@ -53,6 +56,7 @@ class Question(Struct, frozen=True, dict=True):
 
     @cached_property
     def is_sentence(self) -> bool:
+        """Whether the text is longer than a few keywords, or has words that only ask."""
         return len(self.text.split()) > KEYWORDS or self.words != folded_words(self.text)
 
     @property
@@ -65,10 +69,14 @@ class Question(Struct, frozen=True, dict=True):
         return self.related | dict.fromkeys(self.terms, 1.0)
 
     def snippet(self, text: str) -> str:
+        """Return an excerpt of a text around its best match."""
         return snippet(self._marked_words(), text)
 
     def highlight(self, text: str) -> list[Piece]:
-        """Mark the matches. Of a sentence, lone syllables match everywhere and stay unmarked."""
+        """Split a text into matching and other pieces.
+
+        For a sentence, single syllables are not marked, because they match everywhere.
+        """
         pieces = highlight(self._marked_words(), text)
         if not self.is_sentence:
             return pieces
@@ -112,6 +120,7 @@ def parse_question(text: str, related_phrases: Mapping[str, float] | None = None
 
 
 def _other_spellings(words: list[str]) -> list[str]:
+    """Return the terms for the same words with i and y exchanged, abbreviated or written out."""
     phrase = f" {' '.join(words)} "
     terms = [spell(pair) for pair in pairs_of(words) for spell in (y_to_i, i_to_y)]
     for short, full in ABBREVIATIONS.items():

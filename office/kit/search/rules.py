@@ -104,6 +104,7 @@ def terms_with_pairs(title: str, text: str) -> str:
 
 
 def pairs_of(words: list[str]) -> list[str]:
+    """Return a term for each two neighbouring words."""
     return [JOINT.join(pair) for pair in pairwise(words)]
 
 
@@ -127,19 +128,18 @@ def snippet(query: Query, text: str) -> str:
     if len(text) <= SNIPPET_LENGTH:
         return text
     match_start, _ = max(_spans(query, text), key=lambda span: span[1] - span[0], default=(0, 0))
-    start = (
-        (text.find(" ", match_start - LEAD, match_start) + 1 or match_start)
-        if match_start > LEAD
-        else 0
-    )
-    rest = text[start:]
-    excerpt = (
-        rest if len(rest) <= SNIPPET_LENGTH else rest[:SNIPPET_LENGTH].rsplit(" ", 1)[0] + " …"
-    )
+    start = 0
+    if match_start > LEAD:
+        word_start = text.find(" ", match_start - LEAD, match_start) + 1
+        start = word_start or match_start
+    excerpt = text[start:]
+    if len(excerpt) > SNIPPET_LENGTH:
+        excerpt = excerpt[:SNIPPET_LENGTH].rsplit(" ", 1)[0] + " …"
     return f"… {excerpt}" if start else excerpt
 
 
 def _spans(query: Query, text: str) -> list[tuple[int, int]]:
+    """Return the start and end of each run of matching words in a text."""
     spans: list[tuple[int, int]] = []
     in_run, words = False, set(query.words)
     for word in _WORD.finditer(text):
@@ -151,15 +151,18 @@ def _spans(query: Query, text: str) -> list[tuple[int, int]]:
 
 
 def folded_words(text: str) -> list[str]:
+    """Return a text's words in lower case and without diacritics."""
     return [*map(_fold_word, _WORD.findall(text))]
 
 
 def _accented(words: list[str]) -> list[str]:
+    """Return the distinct words that have diacritics, in a normalized spelling."""
     return sorted({_normalize_spelling(word) for word in set(words) if not word.isascii()})
 
 
 @lru_cache(maxsize=16_384)  # Vietnamese has some 7,000 syllables
 def _fold_word(word: str) -> str:
+    """Return a word without case and diacritics, or a number without dots and leading zeros."""
     return fold(_normalize_spelling(word)).replace(".", "").lstrip("0") or "0"
 
 

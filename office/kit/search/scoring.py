@@ -57,6 +57,7 @@ class Scorer:
         return cls(question, counts, len(texts), mean_length(texts))
 
     def score(self, terms: str) -> float:
+        """Return the BM25 score of a text, given as its terms."""
         title, text, rest = terms.split(GAP, 2)
         words, is_asked = text.split(), self._words.__contains__
         counts = Counter(filter(is_asked, words))
@@ -82,6 +83,7 @@ class Scorer:
         return score
 
     def exact_matches(self, terms: str) -> int:
+        """Count the question's quoted phrases and documents' numbers that a text has."""
         return sum(f" {phrase} " in terms for phrase in self.question.exact)
 
     def fits(self, terms: str, score: float) -> bool:
@@ -101,7 +103,7 @@ class Scorer:
             return self.exact_matches(terms) > 0
 
         def is_as_typed(word: str) -> bool:
-            return any(f" {it} " in terms for it in question.spellings.get(word, [word]))
+            return any(f" {form} " in terms for form in question.spellings.get(word, [word]))
 
         words = self._pairs or map(_phrase, question.words)
         if any(word in terms and all(map(is_as_typed, word.split())) for word in words):
@@ -125,8 +127,10 @@ class Scorer:
 
 
 def mean_length(texts: Sequence[str]) -> float:
+    """Return the mean number of words in the bodies of texts, given as their terms."""
     return sum(terms.split(GAP)[1].count(" ") - 1 for terms in texts) / max(len(texts), 1)
 
 
 def _phrase(term: str) -> str:
+    """Return a word or pair as it stands among a text's words, with a space on each side."""
     return f" {term.replace(JOINT, ' ')} "

@@ -73,14 +73,8 @@ def search_page(request: PageRequest) -> Response:
     kind = next((label for label in kinds if label == request.query.get("kind")), "")
     rows = [row for row in matches.rows if kind in ("", row.kind)]
     rows.sort(key=partial(_sort_key, newest), reverse=True)
-    first = next(
-        (
-            offset
-            for offset in range(0, len(rows), PAGE_SIZE)
-            if str(offset) == request.query.get("from")
-        ),
-        0,
-    )
+    page_starts = {str(offset): offset for offset in range(0, len(rows), PAGE_SIZE)}
+    first = page_starts.get(request.query.get("from", ""), 0)
     return render(
         request,
         "search/results.html",
@@ -123,6 +117,7 @@ def search(request: PageRequest, query: Query) -> Results:
 
 
 def _rank(source: Source, query: Query, hits: list[tuple[Hit, str]]) -> list[Result]:
+    """Return a source's hits as results, with the ranks that order them among all others."""
     if not (isinstance(source, OwnSearch) and source.ranked):
         return [Result(source.label, hit, query.rank(terms)) for hit, terms in hits]
     # The ranks only place these hits among those of other sources: the first gets the best.
@@ -168,6 +163,7 @@ def _hits(
 
 
 def _sort_key(newest: bool, row: Result) -> tuple[object, ...]:
+    """Return the key by which results are sorted in descending order: by day or by relevance."""
     day = (row.hit.day or date.min).toordinal()
     if newest:
         return day, row.rank

@@ -194,6 +194,7 @@ def without_credentials(url: str) -> str:
 
 
 def _is_valid_text(name: str, value: str) -> bool:
+    """Return whether a setting may store this text. Hosts and URLs have further rules."""
     if len(value) > MAX_LENGTH or not value.isprintable():
         return False
     if name in NETWORK_LISTS:
@@ -214,6 +215,10 @@ def _is_valid_text(name: str, value: str) -> bool:
 
 
 def _is_host(host: str, *, allow_loopback: bool) -> bool:
+    """Return whether a text is a host name or an address that a setting may name.
+
+    Link-local, multicast and unspecified addresses are always refused.
+    """
     try:
         address = ip_address(host)
     except ValueError:

@@ -31,6 +31,7 @@ _refreshing = Lock()  # never held while waiting for a database or a file
 
 
 def read_rows(connection: Connection) -> dict[str, str]:
+    """Return the stored values by name, still encoded or encrypted."""
     return {row.name: row.value for row in connection.execute(select(stored_setting))}
 
 
@@ -115,6 +116,10 @@ async def follow_stored(settings: Settings) -> None:
 
 
 def _merge(settings: Settings, rows: Mapping[str, str], *, secrets: bool) -> Settings:
+    """Return the settings with the usable stored values, except where a setting is fixed.
+
+    Secrets come last, because their key depends on other settings.
+    """
     names = rows.keys() - fixed_names(settings)
     values = {}
     for name in names - SECRETS.keys():

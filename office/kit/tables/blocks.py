@@ -61,11 +61,13 @@ class Block:
         return " ".join(self.headings[column])
 
     def sample(self, column: int) -> list[str]:
+        """Return a column's non-empty texts in the first rows of the body."""
         rows = (row for row in self.body[:SAMPLE] if not self.sheet.rows[row].prose)
         return [text for row in rows if (text := self.sheet.texts(row).get(column))]
 
     @cached_property
     def form(self) -> tuple[str, ...]:
+        """The normalized headings, by which two tables of the same layout are recognised."""
         return tuple(
             normalize_text(self.heading(column))
             for column in self.headings
@@ -87,8 +89,9 @@ class Block:
 
 
 def find_blocks(sheet: Sheet, schema: Schema) -> list[Block]:
+    """Return a sheet's tables: one for each row of headings, and the lists that have none."""
     numbers = list(sheet.rows)
-    headed = {index for index, row in enumerate(numbers) if _is_headings(sheet, row, schema)}
+    headed = {index for index, row in enumerate(numbers) if _is_heading_row(sheet, row, schema)}
     tops = [
         index
         for index in sorted(headed)
@@ -101,25 +104,27 @@ def find_blocks(sheet: Sheet, schema: Schema) -> list[Block]:
         before = numbers[max(index - CAPTION_ROWS, 0) : index]
         above = head if index == tops[0] and not is_list else _caption_rows(sheet, before)
         table_rows, *others = table_and_rest(sheet, numbers[index:end])
-        if (
+        is_one_table = (
             schema.unbroken
             or not others
             or _has_names(sheet, table_rows) == _has_names(sheet, others[0])
-        ):
+        )
+        if is_one_table:
             table_rows = numbers[index:end]
             others = []
-        blocks += _side_by_side(_block(sheet, table_rows, above)) + _blocks_without_header(
-            sheet, others, schema
-        )
+        blocks += _side_by_side(_block(sheet, table_rows, above))
+        blocks += _blocks_without_header(sheet, others, schema)
     return blocks
 
 
 def _has_names(sheet: Sheet, rows: list[int]) -> bool:
+    """Return whether more than a third of the records among these rows are people."""
     kinds = [kind for row in rows if (kind := classify_row(sheet, row))]
     return 3 * kinds.count("person") > len(kinds)
 
 
-def _is_headings(sheet: Sheet, row: int, schema: Schema) -> bool:
+def _is_heading_row(sheet: Sheet, row: int, schema: Schema) -> bool:
+    """Return whether a row holds the headings of one of the schema's tables."""
     texts = list(sheet.texts(row).values())
     if sheet.rows[row].prose or not texts or texts[0][0].isdigit():
         return False
@@ -128,6 +133,7 @@ def _is_headings(sheet: Sheet, row: int, schema: Schema) -> bool:
 
 
 def _is_header_of(table: Table, texts: list[str]) -> bool:
+    """Return whether a row's texts name enough of a table's fields to be its headings."""
     fields = {name for text in texts if (name := table.field_of(text))}
     exact = {name for text in texts if (name := table.exact(text))}
     dated = any(re.search(r"\d[/:h]\d", text) for text in texts[:3])
@@ -138,7 +144,10 @@ def _is_header_of(table: Table, texts: list[str]) -> bool:
 
 
 def _continues(sheet: Sheet, top: int, down: int) -> bool:
-    """Whether a row below the headings holds more of them: `Nam` and `Nữ` under `Năm sinh`."""
+    """Return whether a row below the headings holds more of them.
+
+    An example is `Nam` and `Nữ` under `Năm sinh`.
+    """
     upper = sheet.texts(top)
     lower = sheet.texts(top + down)
     areas = [sheet.area(top, column) for column in upper]
@@ -151,6 +160,7 @@ def _continues(sheet: Sheet, top: int, down: int) -> bool:
 
 
 def _block(sheet: Sheet, rows: list[int], above: list[int], *, headed: bool = True) -> Block:
+    """Return a table of these rows. With `headed`, its first one to three rows are headings."""
     top = rows[0]
     further = takewhile(lambda down: _continues(sheet, top, down), (1, 2))
     heads = [top, *(top + down for down in further)] if headed else []
@@ -231,6 +241,7 @@ def _first_cells(sheet: Sheet, rows: list[int]) -> int:
 
 
 def _listed_from(sheet: Sheet, whole: Sheet, rows: list[int]) -> int:
+    """Return the index of the first paragraph that was split into columns, or the row count."""
     split_rows = (
         index
         for index, row in enumerate(rows)

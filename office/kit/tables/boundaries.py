@@ -17,6 +17,7 @@ RUN = 3  # consecutive rows of another kind that start a new list
 
 
 def is_data(texts: list[str]) -> bool:
+    """Return whether any of a row's texts is a number or a person, as no heading would be."""
     return any(text[0].isdigit() or is_person(text) for text in texts)
 
 
@@ -34,7 +35,7 @@ def classify_row(sheet: Sheet, row: int) -> str:
 
 
 def table_and_rest(sheet: Sheet, rows: list[int]) -> list[list[int]]:
-    """Return a table's own rows, then the stretches that follow it."""
+    """Split rows into a table's own, and the lists that follow it."""
     end = max(index for index, row in enumerate(rows) if not sheet.rows[row].prose) + 1
     if sum(bool(classify_row(sheet, row)) for row in rows[end:]) < RUN:
         return split_lists(sheet, rows)
@@ -49,17 +50,14 @@ def split_lists(sheet: Sheet, rows: list[int]) -> list[list[int]]:
     starts = [0]
     current_kind = ""
     for place, (index, kind) in enumerate(records):
-        if [next_kind for _, next_kind in records[place : place + RUN]] != [
-            kind
-        ] * RUN or kind == current_kind:
+        next_kinds = [next_kind for _, next_kind in records[place : place + RUN]]
+        if next_kinds != [kind] * RUN or kind == current_kind:
             continue
+        if (current_kind, kind) == ("person", "cells"):
+            continue  # people whose names look unusual are still the same list
         after = records[place - 1][0] + 1
-        # People whose names look unusual are still the same list.
-        if (
-            current_kind
-            and (current_kind, kind) != ("person", "cells")
-            and (after < index or "line" in (current_kind, kind))
-        ):
+        has_title = after < index
+        if current_kind and (has_title or "line" in (current_kind, kind)):
             starts.append(after)
-        current_kind = current_kind if (current_kind, kind) == ("person", "cells") else kind
+        current_kind = kind
     return [rows[start:end] for start, end in zip(starts, [*starts[1:], None], strict=True)]

@@ -52,7 +52,7 @@ def tidy(text: str) -> str:
 
 
 def untidy(value: object) -> bool:
-    """Whether a text has decomposed accents, no-break spaces or invisible characters."""
+    """Return whether a text has decomposed accents, no-break spaces or invisible characters."""
     if not isinstance(value, str):
         return False
     return tidy(value) != " ".join(re.split(r"[ \t\r\n]+", value.strip(" \t\r\n")))
@@ -76,6 +76,7 @@ def abbreviate_value(value: object) -> str:
 
 
 def as_text(value: object) -> tuple[str, ProblemKey]:
+    """Parse a value as one line of text, cut to `MAX_TEXT_LENGTH`."""
     if value is None:
         return "", None
     if isinstance(value, bool) or not isinstance(value, str | int | float | date | time):
@@ -110,6 +111,7 @@ def as_integer(value: object, *, inside: bool = False) -> tuple[int | None, Prob
 
 
 def as_date(value: object) -> tuple[date | None, ProblemKey]:
+    """Parse a date from a date cell, a spreadsheet's day number or a text with the day first."""
     if isinstance(value, datetime):
         return value.date(), None
     if isinstance(value, date):
@@ -124,9 +126,8 @@ def as_date(value: object) -> tuple[date | None, ProblemKey]:
         return day, None if day else "office.import.date_lunar"
     text = _without_month_name(text)
     if match := _ISO.fullmatch(text) or _COMPACT.fullmatch(text):
-        return _date(match[1], match[2], match[3]), _date_problem(
-            _date(match[1], match[2], match[3])
-        )
+        day = _date(match[1], match[2], match[3])
+        return day, _date_problem(day)
     if match := _DAY_FIRST.fullmatch(text):
         year = match[3] if len(match[3]) == 4 else f"20{match[3]}"
         day = _date(year, match[2], match[1])
@@ -210,6 +211,7 @@ def as_year(value: object) -> tuple[int | None, ProblemKey]:
 
 
 def as_flag(value: object) -> tuple[bool, ProblemKey]:
+    """Parse a yes or no, such as `x` or `không`. An empty cell is no."""
     if isinstance(value, bool):
         return value, None
     text, problem = as_text(value)

@@ -29,7 +29,10 @@ SHAPES: dict[str, Callable[[str], object]] = {
 
 
 def guess_fields(block: Block, table: Table, assigned: dict[int, str]) -> dict[int, str]:
-    """Return for each field that no heading names the first free column that looks like it."""
+    """Guess columns for the fields that no heading names, and return the fields by column.
+
+    Each field gets the first free column whose cells look like it.
+    """
     guesses: dict[int, str] = {}
     rows = max((len(block.sample(column)) for column in block.headings), default=0)
     for field, shape in sorted(table.shapes.items(), key=lambda item: item[0] not in table.needed):
@@ -46,7 +49,10 @@ def guess_fields(block: Block, table: Table, assigned: dict[int, str]) -> dict[i
 
 
 def _has_shape(shape: str, texts: list[str]) -> bool:
-    """A shape that is not in `SHAPES` is a pattern, which over a third of the cells must match."""
+    """Return whether most of a column's texts have a shape.
+
+    A shape that is not in `SHAPES` is a pattern, which over a third of the texts must match.
+    """
     if shape == "person":  # few family names of the highlands are known here
         return any(map(SHAPES[shape], texts)) and mostly(_may_be_name, texts)
     if shape in SHAPES:
@@ -60,4 +66,5 @@ def _may_be_name(text: str) -> bool:
 
 
 def mostly(fits: Callable[[str], object], texts: list[str]) -> bool:
+    """Return whether more than half of the texts pass a test."""
     return 2 * sum(bool(fits(text)) for text in texts) > len(texts)

@@ -44,7 +44,10 @@ def match_headings(block: Block, table: Table, without: Container[int] = ()) -> 
 
 
 def _field(table: Table, block: Block, column: int) -> str | None:
-    """Read a heading in two rows as one, unless the upper row spans several columns."""
+    """Return the field that a column's heading names, or None.
+
+    A heading in two rows is read as one, unless the upper row spans several columns.
+    """
     heading = block.headings[column]
     spans = any(block.headings.get(column + by, ())[:1] == heading[:1] for by in (-1, 1))
     whole = None if spans else table.exact(" ".join(heading))
@@ -58,13 +61,13 @@ def _field(table: Table, block: Block, column: int) -> str | None:
 
 
 def _joins(block: Block, table: Table, field: str, first: int, other: int) -> bool:
-    """Whether a second column extends a field. A required field needs the same heading."""
+    """Return whether a second column extends a field. A required field needs the same heading."""
     same = block.headings[first][0] == block.headings[other][0]
     return field in table.joined and (same or field not in table.needed)
 
 
 def _spills(block: Block, column: int) -> bool:
-    """Whether a column without a heading holds the last words of its neighbour."""
+    """Return whether a column without a heading holds the last words of its neighbour."""
     sample = block.sample(column)
     words = mostly(lambda text: text[0].isupper() and len(text.split()) < 3, sample)
     left = block.sample(column - 1)
@@ -119,6 +122,7 @@ def assign_columns(block: Block, findings: Findings, ticks: dict[int, TickColumn
 
 
 def _uncertain_fields(block: Block, table: Table, fields: dict[int, str]) -> dict[int, str]:
+    """Return likely fields for the columns that have none, by spelling, ticks or shape."""
     alike = {
         table.like(block.heading(column)): column
         for column in block.headings
@@ -151,6 +155,7 @@ def _uncertain_fields(block: Block, table: Table, fields: dict[int, str]) -> dic
 
 
 def _question(block: Block, table: Table, column: int, likely: str) -> Question:
+    """Return the question which field a column holds, with `likely` as its default answer."""
     fields = dict.fromkeys((likely, *table.needed))
     return Question(
         id=block.column_id(column),
@@ -168,6 +173,7 @@ def _question(block: Block, table: Table, column: int, likely: str) -> Question:
 
 
 def _column_problems(block: Block, table: Table) -> list[Problem]:
+    """Return a problem for each column that is missing, hidden, repeated or unknown."""
     sheet = block.sheet.name
     row = block.top
     problems = [

@@ -36,10 +36,12 @@ class _Column:
 
     @property
     def day_first(self) -> set[tuple[int, int]]:
+        """The pairs among the texts that can only be a day followed by a month."""
         return {pair for pair in self.texts if 0 < pair[1] <= 12 < pair[0] <= 31}
 
     @property
     def month_first(self) -> set[tuple[int, int]]:
+        """The pairs among the texts that can only be a month followed by a day."""
         return {pair for pair in self.texts if 0 < pair[0] <= 12 < pair[1] <= 31}
 
 
@@ -72,10 +74,11 @@ def resolve_date_order(
 
 
 def _collect(column: _Column, block: Block, index: int) -> None:
+    """Add a table's dates to a column. Mark lunar ones, and turn day numbers into numbers."""
     lunar = search_words("âm lịch|âl", block.heading(index))
     for row in block.rows:
-        original = _with_serial(block.sheet.value(row.number, index))
-        if row.why in ("", "by_hand") and (pair := _pair(original)):
+        original = _parse_serial(block.sheet.value(row.number, index))
+        if row.why in ("", "by_hand") and (pair := _first_two_numbers(original)):
             (column.texts if isinstance(original, str) else column.converted).append(pair)
         # The clerk corrects a cell day first, whatever the file does.
         if row.why or column.name in row.corrected or not row.has(column.name):
@@ -84,20 +87,24 @@ def _collect(column: _Column, block: Block, index: int) -> None:
         if lunar:
             row.put(column.name, f"{format_value(value)} âm lịch")
             continue
-        if (number := _with_serial(value)) != value:
+        if (number := _parse_serial(value)) != value:
             row.put(column.name, number)
-        if _pair(number):
+        if _first_two_numbers(number):
             column.rows.append(row)
 
 
-def _with_serial(value: object) -> object:
-    """A CSV file has a spreadsheet's day number as text."""
+def _parse_serial(value: object) -> object:
+    """Turn a spreadsheet's day number, which a CSV file has as text, into a number.
+
+    Any other value is returned as it is.
+    """
     if isinstance(value, str) and _SERIAL.fullmatch(value):
         return int(value) if value.isdecimal() else float(value.replace(",", "."))
     return value
 
 
-def _pair(value: object) -> tuple[int, int] | None:
+def _first_two_numbers(value: object) -> tuple[int, int] | None:
+    """Return a date's first two numbers as they are written, or None if it is no date."""
     if isinstance(value, str):
         match = _DATE.search(format_value(value))
         return (int(match[1]), int(match[3])) if match else None
@@ -106,6 +113,7 @@ def _pair(value: object) -> tuple[int, int] | None:
 
 
 def _settle_texts(column: _Column, rows: list[Row]) -> None:
+    """Swap day and month in text dates if the column is surely month first, or else ask."""
     # A single month-first date may be a typo.
     sure = len(column.month_first) > 1 or not _ambiguous(column, rows)
     if sure and not column.day_first:
@@ -115,34 +123,43 @@ def _settle_texts(column: _Column, rows: list[Row]) -> None:
             _swap(row, column.name)
         return
     pairs = column.month_first
-    certain = [row for row in rows if _pair(row.value(column.name)) in pairs]
+    certain = [row for row in rows if _first_two_numbers(row.value(column.name)) in pairs]
     if _ask(column, rows, "date_order", hold=True) == SWAP:
         for row in certain:
             _swap(row, column.name)
 
 
 def _is_partly_converted(column: _Column) -> bool:
-    """Excel in another locale converts 4/12 wrongly, and leaves 23/11 as text.
+    """Return whether a spreadsheet seems to have swapped day and month in the dates it read.
 
-    A few later days among the converted ones may have been retyped since.
+    Excel in another locale converts 4/12 wrongly, and leaves 23/11 as text. A few later days among
+    the converted ones may have been retyped since.
     """
     late = sum(day > 12 for day, _ in column.converted)
     return bool(column.day_first or column.month_first) and 4 * late <= len(column.converted)
 
 
 def _only_months_differ(column: _Column) -> bool:
-    """12/1, 12/2 and 12/4 may be one week. The first of each month is usual."""
+    """Return whether all dates have the same day, which suggests that it is really the month.
+
+    12/1, 12/2 and 12/4 may be one week. The first of each month is usual, and does not count.
+    """
     pairs = {*column.texts, *column.converted}
     days = {day for day, _ in pairs}
     return len(pairs) > 2 and len(days) == 1 and days != {1}
 
 
 def _ambiguous(column: _Column, rows: list[Row]) -> dict[Row, tuple[int, int]]:
-    pairs = ((row, _pair(row.value(column.name))) for row in rows)
+    """Return the rows whose date is another valid date with day and month swapped."""
+    pairs = ((row, _first_two_numbers(row.value(column.name))) for row in rows)
     return {row: pair for row, pair in pairs if pair and 0 < min(pair) < max(pair) <= 12}
 
 
 def _ask(column: _Column, rows: list[Row], about: str, *, hold: bool) -> str:
+    """Ask once whether the ambiguous dates are day first, then apply and return the answer.
+
+    With `hold`, those rows have an error until the user has answered.
+    """
     if not (ambiguous := _ambiguous(column, rows)):
         return KEEP
     first, (day, month) = next(iter(ambiguous.items()))
@@ -161,6 +178,7 @@ def _ask(column: _Column, rows: list[Row], about: str, *, hold: bool) -> str:
 
 
 def _swap(row: Row, name: str) -> None:
+    """Exchange day and month in one of a row's fields."""
     value = row.value(name)
     if isinstance(value, str):
         row.put(name, _DATE.sub(r"\3/\1/\4", value))

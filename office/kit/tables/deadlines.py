@@ -67,6 +67,7 @@ class DeadlineReading(NamedTuple):
 
 
 def read_deadline(text: str) -> DeadlineReading:
+    """Return the day on which a deadline ends, and the words that were not understood."""
     cell = CellText(in_figures(text[:_LONGEST]) + text[_LONGEST:])
     bare = cell.bare[:_LONGEST]
     for lunar in LUNAR_DATE.finditer(cell.text[:_LONGEST]):  # the solar day may stand beside it
@@ -82,7 +83,8 @@ def read_deadline(text: str) -> DeadlineReading:
     first, last = span
     is_range = bool(match.groupdict().get("first"))
     # "Từ 1/3/2027" names a start, and "tháng 11-2/2027" may not mean what it seems to.
-    if _is_ascending(unit, match, last) if is_range else not match["since"]:
+    is_understood = _is_ascending(unit, match, last) if is_range else not match["since"]
+    if is_understood:
         cell.mark(*match.span())
     for beside in _BESIDE_DAY.finditer(bare) if unit == "day" else ():
         cell.mark(*beside.span())
@@ -115,7 +117,7 @@ def _span(unit: str, match: re.Match[str]) -> tuple[date, date] | None:
 
 
 def _is_ascending(unit: str, match: re.Match[str], last: date) -> bool:
-    """Whether a range begins before it ends. What its start omits is that of its end."""
+    """Return whether a range begins before it ends. What its start omits is that of its end."""
     end = {
         "day": [last.day, last.month, last.year],
         "month": [last.month, last.year],

@@ -19,15 +19,15 @@ _COLUMN_NUMBER = re.compile(r"[(\[-]?(\d\d?|[A-Za-z])[)\]]?")
 
 def exclude_non_records(block: Block) -> None:
     """Mark each excluded row with its reason. The preview still lists it."""
-    foot = ""
+    footer = ""
     for row in block.rows:
         reason = "signature" if row.number in block.closing else _skip_reason(row)
         if reason in ("signature", "remark", "letterhead"):
-            foot = reason
-        elif not _is_listed(row) if foot == "remark" else _is_full(row):
-            foot = ""
-        if reason or foot:
-            row.leave_out(reason or foot)
+            footer = reason
+        elif _ends_footer(row, footer):
+            footer = ""
+        if reason or footer:
+            row.leave_out(reason or footer)
     records = [row for row in block.rows if not row.why]
     hidden = [row for row in records if block.sheet.rows[row.number].hidden]
     _ask_hidden(hidden, filtered=len(hidden) > max(2, len(records) / 4))
@@ -40,7 +40,13 @@ def exclude_non_records(block: Block) -> None:
             row.why = "by_hand"
 
 
+def _ends_footer(row: Row, footer: str) -> bool:
+    """Return whether a row is no longer part of the remarks or signatures above it."""
+    return not _is_listed(row) if footer == "remark" else _is_full(row)
+
+
 def _skip_reason(row: Row) -> str:
+    """Return why a row is no record, such as `total` or `signature`, or "" if it may be one."""
     first = split_marker(row.texts[0])[1] if row.texts else ""
     if len(row.texts) > 1 and all(map(_COLUMN_NUMBER.fullmatch, row.texts)):
         return "headings"
@@ -62,13 +68,14 @@ def _skip_reason(row: Row) -> str:
 
 
 def _is_example(row: Row) -> bool:
+    """Return whether a row is the example that the template came with."""
     same = (row.written(field) in level_variants(text) for field, text in row.rules.example.items())
-    return bool(row.rules.example and search_words(COMMON.example, row.written("note"))) and all(
-        same
-    )
+    is_labelled = bool(row.rules.example and search_words(COMMON.example, row.written("note")))
+    return is_labelled and all(same)
 
 
 def _is_signature(row: Row) -> bool:
+    """Return whether a row belongs to the signatures: a dateline, a signer's post or the like."""
     marked = [bool(search_words(COMMON.signature, text) or is_dateline(text)) for text in row.texts]
     posts = all(
         search_words(COMMON.signer, text) and (text.isupper() or row.key) for text in row.texts
@@ -77,12 +84,13 @@ def _is_signature(row: Row) -> bool:
 
 
 def _is_full(row: Row) -> bool:
-    """Whether a row looks like a record rather than the names under a signature."""
+    """Return whether a row looks like a record rather than the names under a signature."""
     figures = len(row.texts) > 1 and any(text[0].isdigit() for text in row.texts)
     return bool(row.key) and not row.across and (row.numbered or figures)
 
 
 def _is_listed(row: Row) -> bool:
+    """Return whether a row is a single text with a list's marker, as the lines of a remark are."""
     return len(row.texts) == 1 and bool(
         split_marker(row.texts[0])[0] or re.search(r"[-.)]$", row.written("order"))
     )

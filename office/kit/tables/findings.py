@@ -18,6 +18,8 @@ if TYPE_CHECKING:
 
 @dataclass
 class Findings:
+    """What one reading of a file has found so far, and the decisions that it applies."""
+
     schema: Schema
     decisions: Decisions
     problems: list[Problem] = field(default_factory=list)
@@ -28,7 +30,10 @@ class Findings:
     subjects: dict[str, set[str]] = field(default_factory=dict)  # of `Row.ask_once`, by kind
 
     def put_question(self, question: Question) -> str:
-        """Return the clerk's answer, or else the likely one. Each id is asked once."""
+        """Record a question, and return the clerk's answer or else its first choice.
+
+        Each id is asked once.
+        """
         question = self.questions.get(question.id, question)
         answer = self.decisions.answers.get(question.id)
         if answer not in [choice.value for choice in question.choices]:
@@ -37,6 +42,7 @@ class Findings:
         return answer or question.choices[0].value
 
     def review(self) -> Review:
+        """Return the tables, rows and questions for the preview."""
         # The parts of a row are made later than the rows below it.
         places = {row.id: index for index, row in enumerate(self.rows)}
         rows = sorted(self.rows, key=lambda row: places[row.whole_id])

@@ -53,11 +53,12 @@ def split_name_fields(block: Block, table: Table, fields: dict[int, str]) -> dic
 
 
 def _is_headed(block: Block, column: int, pattern: str) -> bool:
+    """Return whether a column exists and its heading matches a pattern."""
     return column in block.headings and bool(search_words(pattern, block.heading(column)))
 
 
 def _holds_rest(block: Block, first: int, column: int) -> bool:
-    """Whether a column holds the ends of names, and neither repeats the other."""
+    """Return whether a column holds the ends of names, and neither repeats the other."""
     if column not in block.headings or part_of_name(block, column) != _OTHER:
         return False
     rows = (block.sheet.texts(row) for row in block.body)

@@ -18,14 +18,14 @@ def split_name(text: str) -> tuple[str, str]:
 
 
 def split_honorific(name: str) -> tuple[str, str]:
-    """Return `Bà` and `Lê Thị Hoa`; a name keeps two words at least."""
+    """Split `Bà Lê Thị Hoa` into `Bà` and `Lê Thị Hoa`. The name keeps at least two words."""
     match = search_words(COMMON.honorific, name)
     rest = name[match.end() :].lstrip(".: ") if match else ""
     return (match[0], rest) if match and re.search("[ '’]", rest) else ("", name)
 
 
 def is_nobody(text: str) -> bool:
-    """Whether this names a unit, a post or a gap rather than a person."""
+    """Return whether this names a unit, a post or a gap rather than a person."""
     name = split_honorific(split_name(text)[0])[1]
     if not any(map(str.isalpha, name)) or len(name.split()) > MOST_WORDS:
         return True
@@ -43,7 +43,7 @@ def is_capitalised(text: str) -> bool:
 
 
 def is_person(text: str) -> bool:
-    """Whether this is very likely a name: capitals, and a title or a common family name."""
+    """Return whether this is very likely a name: capitals, and a title or a common family name."""
     title, name = split_honorific(split_name(text)[0])
     recognised = title or (" " in name and search_words(COMMON.family, name))
     return bool(recognised) and is_capitalised(name) and not is_nobody(text)
@@ -68,7 +68,10 @@ def names_in(lines: list[str]) -> list[str]:
 
 
 def names_several(lines: list[str]) -> bool:
-    """Whether a guest's entry names two people. Two words, as `Hà Nội`, are too few to tell."""
+    """Return whether a guest's entry names two people.
+
+    Two words, as in `Hà Nội`, are too few to count as a name.
+    """
     parts = re.split(r"[,;\n]| và ", "\n".join(lines))
     names = (split_honorific(split_name(part.strip())[0])[1] for part in parts)
     return sum(len(name.split()) > 2 and is_person(name) for name in names) > 1

@@ -40,6 +40,7 @@ def cells_of(line: str) -> tuple[str, str, str] | None:
 
 
 def _split(row: GridRow, hours: str) -> GridRow:
+    """Return a paragraph as a row of number, hours and text, or unchanged if it is in no list."""
     line = " ".join(map(format_value, row.values)).strip()
     marker, line_hours, rest = cells_of(line) or ("", "", line)
     if not (hours or cells_of(line)):

@@ -49,6 +49,7 @@ def read_tables(grids: Iterable[Grid], findings: Findings) -> list[Block]:
 
 
 def _blocks(sheet: Sheet, schema: Schema) -> list[Block]:
+    """Return a sheet's tables. If none has the needed columns, try its numbered paragraphs."""
     blocks = find_blocks(sheet, schema)
     for table in (table for table in schema.tables.values() if table.paragraphs):
         lacking = all(
@@ -60,6 +61,7 @@ def _blocks(sheet: Sheet, schema: Schema) -> list[Block]:
 
 
 def _is_cover(block: Block) -> bool:
+    """Return whether a block is only visible text that heads no table, such as a cover page."""
     return block.table == SKIP and not (block.why or block.form or block.sheet.grid.hidden)
 
 
@@ -68,6 +70,7 @@ def _lines(block: Block) -> list[str]:
 
 
 def _read(block: Block, findings: Findings) -> None:
+    """Assign a table's columns to fields and, if no needed one is missing, build its rows."""
     ticks = tick_columns(block, findings.schema.tables[block.table])
     assign_columns(block, findings, ticks)
     if not findings.schema.tables[block.table].missing(set(block.fields.values())):
@@ -77,6 +80,7 @@ def _read(block: Block, findings: Findings) -> None:
 
 
 def _sheet_problems(grid: Grid) -> list[Problem]:
+    """Return the notes that a sheet was converted from an old font, or is hidden."""
     problems = [
         Problem(key="office.import.recoded", sheet=grid.name, values={"value": encoding})
         for encoding in grid.recoded
@@ -85,6 +89,7 @@ def _sheet_problems(grid: Grid) -> list[Problem]:
 
 
 def _summarize(block: Block, *, tabular: bool) -> SeenTable:
+    """Describe a table and its columns for the preview."""
     aside = {row.number for row in block.rows if row.why == "headings"}  # (1) (2) (3)
     fullest = sorted(
         block.body[:SAMPLE], key=lambda row: (row in aside, -len(block.sheet.texts(row)))

@@ -24,6 +24,7 @@ _DITTO_SIGNS = {'"', "''", "”", "“", "〃", "//", '-"-'}
 
 
 def build_rows(block: Block, findings: Findings) -> list[Row]:
+    """Return a table's rows that are not blank, each with its cells by field."""
     table = findings.schema.tables[block.table]
     sheet = block.sheet
     columns: dict[str, list[int]] = {}
@@ -48,11 +49,12 @@ def build_rows(block: Block, findings: Findings) -> list[Row]:
 
 
 def _is_index(block: Block, column: int, text: str) -> bool:
+    """Return whether a cell holds only the row's number."""
     return block.fields.get(column) == "order" and bool(_INDEX.fullmatch(text))
 
 
 def _is_blank(block: Block, number: int, texts: dict[int, str]) -> bool:
-    """Whether a row holds nothing but its number, as those of a form that nobody filled in."""
+    """Return whether a row holds nothing but its number, as in a form that nobody filled in."""
     formulas = block.sheet.rows[number].formulas
     unknown = (column for column in formulas if block.sheet.value(number, column) is None)
     if any(block.fields.get(column, "order") != "order" for column in unknown):
@@ -61,6 +63,7 @@ def _is_blank(block: Block, number: int, texts: dict[int, str]) -> bool:
 
 
 def _is_across(block: Block, number: int, texts: dict[int, str]) -> bool:
+    """Return whether a row is one text across several fields, as a section's heading is."""
     areas = filter(None, (block.sheet.area(number, column) for column in texts))
     covered = (
         {field for column, field in block.fields.items() if area.left <= column <= area.right}
@@ -72,6 +75,7 @@ def _is_across(block: Block, number: int, texts: dict[int, str]) -> bool:
 
 
 def _cell(block: Block, table: Table, number: int, columns: list[int]) -> Cell:
+    """Return a field's cell in one row, joining its columns or taking a merged value from above."""
     sheet = block.sheet
     field = block.fields[columns[0]]
     texts = sheet.texts(number)

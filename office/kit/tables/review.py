@@ -82,6 +82,7 @@ class SeenTable(Struct, frozen=True, kw_only=True):
     why: str = ""
 
     def layout(self) -> Layout:
+        """Return this table's kind and columns, to remember for later files."""
         return Layout(self.table, {column.letter: column.field for column in self.columns})
 
 

@@ -75,10 +75,12 @@ class Row:
 
     @property
     def rules(self) -> Table:
+        """The schema of this row's table."""
         return self.findings.schema.tables[self.table]
 
     @property
     def key_fields(self) -> list[str]:
+        """The field that identifies a record, followed by the substitutes for required fields."""
         return [*self.rules.needed[:1], *self.rules.instead.values()]
 
     @property
@@ -88,6 +90,7 @@ class Row:
 
     @property
     def numbered(self) -> bool:
+        """Whether the row has a number of its own, such as `3` or `2.1`."""
         return bool(re.fullmatch(r"\d[\d.,]*[a-z]?[.)/]?", self.written("order")))
 
     @property
@@ -96,6 +99,7 @@ class Row:
         return self.answer == KEEP or self.answer in self.findings.schema.tables
 
     def put(self, field: str, value: object) -> None:
+        """Replace a field's value."""
         self.fields[field] = replace(self.fields.get(field, Cell(None)), value=value, formula=False)
 
     def fill(self, field: str, value: object) -> None:
@@ -104,6 +108,7 @@ class Row:
             self.put(field, value)
 
     def leave_out(self, reason: str) -> None:
+        """Exclude the row for a reason, unless the clerk wants it or it already has another."""
         if not self.wanted and self.why in ("", "by_hand"):
             self.why = reason
 
@@ -155,6 +160,7 @@ class Row:
         )
 
     def seen(self) -> SeenRow:
+        """Return the row as the preview shows it."""
         return SeenRow(
             id=self.id,
             sheet=self.sheet,
@@ -168,6 +174,7 @@ class Row:
         )
 
     def report_formulas(self) -> None:
+        """Report each cell that holds a formula, as an error if no result was saved."""
         for field, cell in self.fields.items():
             if field != "order" and cell.formula:
                 empty = cell.value is None
@@ -208,21 +215,23 @@ class Row:
             self.findings.problems.append(problem)
 
     def is_unclear(self, field: str) -> bool:
-        """Whether a cell waits for the clerk to say what it means."""
+        """Return whether a cell waits for the clerk to say what it means."""
         return any(
             problem.field == field and problem.key in UNCLEAR_CELLS for problem in self.problems
         )
 
     def has(self, field: str) -> bool:
-        """Whether a field holds anything."""
+        """Return whether a field holds anything."""
         return self.value(field) not in (None, "")
 
     def value(self, field: str) -> object:
+        """Return a field's value, tidied if it is a text, or None."""
         cell = self.fields.get(field)
         value = cell.value if cell else None
         return cells.tidy(value) if isinstance(value, str) else value
 
     def _read(self, field: str, parse: Callable[[object], tuple[T, str | None]]) -> T:
+        """Parse a field, and report the parser's problem if it has one."""
         value = self.value(field)
         parsed, problem = parse(value)
         if problem:
@@ -230,6 +239,7 @@ class Row:
         return parsed
 
     def text(self, field: str) -> str:
+        """Parse a field as text, and report any problem."""
         return self._read(field, cells.as_text)
 
     def written(self, field: str) -> str:
@@ -237,6 +247,7 @@ class Row:
         return cells.format_value(self.value(field))
 
     def lines(self, field: str) -> list[str]:
+        """Return the lines of a field that are not empty."""
         value = self.fields.get(field, Cell(None)).value
         lines = value.splitlines() if isinstance(value, str) else [self.written(field)]
         return list(filter(None, map(cells.tidy, lines)))
@@ -249,6 +260,7 @@ class Row:
         return text
 
     def whole(self, field: str) -> int | None:
+        """Parse a field as a whole number."""
         return self._read(field, cells.as_integer)
 
     def ordinal(self, field: str) -> int | None:
@@ -259,6 +271,7 @@ class Row:
         return self._read(field, cells.as_date)
 
     def clock(self, field: str) -> time | None:
+        """Parse a field as a time of day."""
         return self._read(field, cells.as_time)
 
     def minutes(self, field: str) -> int | None:

@@ -57,11 +57,13 @@ class Table(Struct, frozen=True, kw_only=True, dict=True, forbid_unknown_fields=
 
     @cached_property
     def headings(self) -> dict[str, str]:
+        """The field for each normalized heading, with and without its part in brackets."""
         pairs = [(name, field) for field, names in self.columns.items() for name in (field, *names)]
         short = {normalize_text(unbracketed(name)): field for name, field in pairs}
         return short | {normalize_text(name): field for name, field in pairs}
 
     def exact(self, heading: str) -> str | None:
+        """Return the field that has exactly this heading, apart from case, accents and brackets."""
         return self.headings.get(normalize_text(heading)) or self.headings.get(
             normalize_text(unbracketed(heading))
         )
@@ -83,19 +85,25 @@ class Table(Struct, frozen=True, kw_only=True, dict=True, forbid_unknown_fields=
         return self.headings[close[0]] if close else None
 
     def heading_of(self, field: str) -> str:
+        """Return the heading that a template gives a field."""
         return self.columns.get(field, (field,))[0]
 
     def check_length(self, count: int) -> None:
+        """Raise `Unreadable` if a file has more rows than this table allows."""
         if count > self.most:
             key = "office.import.table_too_long"
             raise Unreadable(key, value=self.names[0], count=count, limit=self.most)
 
     def missing(self, fields: set[str]) -> list[str]:
+        """Return the required fields that are not among these, nor have a substitute there."""
         return [field for field in self.needed if not {field, self.instead.get(field)} & fields]
 
 
 class Schema(Struct, frozen=True, forbid_unknown_fields=True):
-    """`editions` are patterns that precede a number which grows from one file to the next."""
+    """The kinds of table that one import reads.
+
+    `editions` are patterns that precede a number which grows from one file to the next.
+    """
 
     tables: dict[str, Table]
     editions: tuple[str, ...] = ()

@@ -24,6 +24,7 @@ if TYPE_CHECKING:
 
 
 def choose_tables(blocks: list[Block], findings: Findings) -> None:
+    """Set each block's `table` to its kind, or to SKIP with a reason. The clerk's answers win."""
     schema = findings.schema
     for above, block in zip([None, *blocks], blocks, strict=False):
         _identify(block, above if above and above.sheet.id == block.sheet.id else None, findings)
@@ -45,7 +46,7 @@ def choose_tables(blocks: list[Block], findings: Findings) -> None:
 
 
 def _is_misnamed(block: Block, blocks: list[Block], schema: Schema) -> bool:
-    """Whether only a column's name makes this a second table of its kind, not its cells."""
+    """Return whether only a column's name makes this a second table of its kind, not its cells."""
     table = schema.tables.get(block.table)
     if table is None or block.announced or block.sheet.grid.hidden or not table.shapes:
         return False
@@ -67,6 +68,7 @@ def _matching_tables(block: Block, schema: Schema) -> dict[str, int]:
 
 
 def _identify(block: Block, above: Block | None, findings: Findings) -> None:
+    """Set a block's kind from a saved layout, its sheet, its title, the table above or headings."""
     schema = findings.schema
     fitting = _matching_tables(block, schema)
     by_name = schema.named(block.sheet.name)
@@ -91,11 +93,16 @@ def _identify(block: Block, above: Block | None, findings: Findings) -> None:
 
 
 def _is_titled(block: Block, table: Table, *, below: bool) -> bool:
+    """Return whether a block's caption announces a table.
+
+    Its sheet's name counts too, unless the block stands `below` another.
+    """
     lines = [split_marker(line)[1] for line in block.caption] + [block.sheet.name] * (not below)
     return any(search_words(table.title, line) for line in lines)
 
 
 def _likely_fields(block: Block, table: Table) -> dict[int, str]:
+    """Return the fields by column: by heading and, if a required one is missing, by guessing."""
     fields = match_headings(block, table)
     return (
         fields | guess_fields(block, table, fields)
@@ -119,6 +126,7 @@ def _by_content(block: Block, schema: Schema, identified: set[str]) -> str:
 
 
 def _choose(rivals: list[Block], findings: Findings) -> None:
+    """Keep the likeliest of several tables of one kind, and keep, skip or ask about each other."""
     schema = findings.schema
     key = rivals[0].table
     table = schema.tables[key]
@@ -158,6 +166,7 @@ def _rank(block: Block, schema: Schema, newest: list[int]) -> tuple[int, ...]:
 
 
 def _edition(block: Block, schema: Schema) -> list[int]:
+    """Return the number that follows each of the schema's `editions` in a block's title, or 0."""
     text = canonical_words(" ".join([*block.caption, block.sheet.name]))
     matches = (search_words(pattern, text) for pattern in schema.editions)
     numbers = [(match and parse_numeral(text[match.end() :])) or 0 for match in matches]
@@ -165,18 +174,21 @@ def _edition(block: Block, schema: Schema) -> list[int]:
 
 
 def _is_older(block: Block, schema: Schema, newest: list[int]) -> bool:
+    """Return whether a block has a lower edition number than the newest of its kind."""
     return any(
         0 < edition < last for edition, last in zip(_edition(block, schema), newest, strict=True)
     )
 
 
 def _is_foreign(block: Block, table: Table) -> bool:
+    """Return whether a block's sheet or caption says that it only looks like this table."""
     return any(
         search_words(table.foreign, line) for line in (block.sheet.name, *block.caption[-3:])
     )
 
 
 def _is_part(block: Block, table: Table) -> bool:
+    """Return whether a block's sheet or caption says that it holds only a part of the table."""
     return bool(
         search_words(table.part, block.sheet.name)
         or search_words("^tổ", "".join(block.caption[-1:]))
@@ -184,12 +196,14 @@ def _is_part(block: Block, table: Table) -> bool:
 
 
 def _keys(block: Block, table: Table) -> set[str]:
-    telling = {*table.needed[:1], *table.instead.values()}
-    columns = [column for column, field in _likely_fields(block, table).items() if field in telling]
+    """Return the normalized texts that identify a block's records, for comparing two blocks."""
+    key_fields = {*table.needed[:1], *table.instead.values()}
+    columns = [
+        column for column, field in _likely_fields(block, table).items() if field in key_fields
+    ]
     rows = map(block.sheet.texts, block.body)
-    return {normalize_text(" ".join(row.get(column, "") for column in columns)) for row in rows} - {
-        ""
-    }
+    keys = {normalize_text(" ".join(row.get(column, "") for column in columns)) for row in rows}
+    return keys - {""}
 
 
 def _skip_reason(block: Block, best: Block, table: Table, read: set[str]) -> tuple[str, bool]:
@@ -217,6 +231,7 @@ def _skip_reason(block: Block, best: Block, table: Table, read: set[str]) -> tup
 
 
 def _ask_about_table(block: Block, best: Block, likely: str, findings: Findings) -> str:
+    """Ask which kind a block is, and return the answer or the default."""
     tables = findings.schema.tables
     if layout := findings.decisions.layouts.get(block.signature):
         likely = layout.table if layout.table in tables else SKIP

@@ -40,6 +40,7 @@ class Sheet:
         return self._texts[row]
 
     def area(self, row: int, column: int) -> Area | None:
+        """Return the merged area that covers a cell, or None."""
         return next(
             (area for area in self._areas.get(row, ()) if area.left <= column <= area.right), None
         )

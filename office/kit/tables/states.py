@@ -21,6 +21,8 @@ if TYPE_CHECKING:
 
 
 class Stage(Enum):
+    """How far some work has come, in the words that offices use for any kind of matter."""
+
     NEW = auto()
     WAITING = auto()  # for the office to take it up
     CLASSIFIED = auto()
@@ -197,7 +199,7 @@ def read_state(text: str, today: date = date.max, *, is_heading: bool = False) -
         stages = stages - DONE | {Stage.PARTLY_DONE}
     elif Stage.UNFINISHED in stages and stages & {Stage.HANDLED, Stage.RESOLVED}:
         stages = stages - DONE | {Stage.PARTLY_DONE}  # "đã giải quyết nhưng chưa dứt điểm"
-    is_coherent = not any(stages & one and stages & other for one, other in _CONTRADICTIONS)
+    is_coherent = not any(stages & left and stages & right for left, right in _CONTRADICTIONS)
     for before, phrase in zip([None, *phrases], phrases, strict=False):
         is_apart = before is None or not _depends_on(phrase, before, cell)
         if stages and is_coherent and is_apart and _fits(phrase, cell, stages, today):
@@ -228,7 +230,10 @@ def _scan(cell: CellText) -> Iterator[_Phrase]:
 
 
 def _can_limit(limit: str, stages: set[Stage]) -> bool:
-    """A limit belongs to something done. A percentage may also stand alone, or beside "đang"."""
+    """Return whether a limit such as "một phần" can apply to these stages.
+
+    A limit belongs to something done. A percentage may also stand alone, or beside "đang".
+    """
     if share := re.search(r"(\d{1,9})/(\d{1,9})", limit):
         return 0 < int(share[1]) < int(share[2]) and bool(stages & DONE)
     alone = {Stage.UNDER_WAY, Stage.TIMED} if "%" in limit else set()
@@ -236,7 +241,10 @@ def _can_limit(limit: str, stages: set[Stage]) -> bool:
 
 
 def _depends_on(phrase: _Phrase, before: _Phrase, cell: CellText) -> bool:
-    """Whether two phrases make one with another meaning: "chậm hoàn thành", "xong báo cáo 2"."""
+    """Return whether a phrase and the one before it make one with another meaning.
+
+    Examples are "chậm hoàn thành" and "xong báo cáo 2".
+    """
     if cell.bare[before.end : phrase.start].strip() or _BEGINS_CLAUSE.match(
         cell.bare, phrase.start
     ):
@@ -248,7 +256,7 @@ def _depends_on(phrase: _Phrase, before: _Phrase, cell: CellText) -> bool:
 
 
 def _fits(phrase: _Phrase, cell: CellText, stages: set[Stage], today: date) -> bool:
-    """Whether a phrase leaves the meaning of the stages as it is."""
+    """Return whether a phrase leaves the meaning of the stages as it is."""
     match phrase.kind:
         case _Detail.LIMIT:
             return False
@@ -265,6 +273,7 @@ def _fits(phrase: _Phrase, cell: CellText, stages: set[Stage], today: date) -> b
 
 
 def _is_plain(phrase: _Phrase, cell: CellText) -> bool:
+    """Return whether a phrase surely names a stage, even in a heading about anything else."""
     words = cell.bare[phrase.start : phrase.end]
     if phrase.kind in DONE and (" " in words or words == "xong"):
         return True

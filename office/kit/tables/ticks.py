@@ -80,12 +80,14 @@ def read_ticks(block: Block, columns: dict[int, TickColumn]) -> None:
 
 
 def _text(block: Block, row: int, column: int) -> str:
+    """Return a cell's text. A cell that is merged downwards has the text of its top row."""
     area = block.sheet.area(row, column)
     value = block.sheet.value(area.top if area else row, column)
     return value.strip() if isinstance(value, str) else format_value(value)
 
 
 def _is_ticked(text: str) -> bool | None:
+    """Return whether a cell is ticked, or None if it holds something else than a yes or no."""
     if text.lower() in _TICKS or text in _EMPTY_BOXES:
         return text not in _EMPTY_BOXES
     ticked, problem = as_flag(text.removesuffix("\ufe0f"))

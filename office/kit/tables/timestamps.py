@@ -25,6 +25,7 @@ def parse_timestamp(value: object) -> datetime | None:
 
 
 def _parse(value: object) -> datetime:
+    """Parse a spreadsheet's day number, a Unix time, an ISO text or free text. Raise ValueError."""
     raw_value = str(value).strip()
     if re.fullmatch(r"[0-9]{5}(\.[0-9]+)?", raw_value):
         return _EXCEL_DAY_0 + timedelta(seconds=round(float(raw_value) * 86_400))

@@ -88,6 +88,7 @@ def first_matching_key(patterns: dict[str, str], text: str) -> str | None:
 
 
 def unbracketed(text: str) -> str:
+    """Return a text without its parts in round brackets."""
     return re.sub(r"\([^()]*\)", " ", text).strip()
 
 
@@ -98,7 +99,10 @@ def split_marker(text: str) -> tuple[str, str]:
 
 
 def is_dateline(text: str) -> bool:
-    """Whether this says where and when a paper was signed: `Vinh, ngày 02 tháng 7 năm 2025`."""
+    """Return whether a text says where and when a paper was signed.
+
+    An example is `Vinh, ngày 02 tháng 7 năm 2025`.
+    """
     match = _DATELINE.fullmatch(text)
     return bool(match and not search_words(_NO_PLACE, split_marker(match[1])[1]))
 

@@ -35,6 +35,7 @@ def write_equations(source: str) -> str:
 
 
 def _equation(source: str) -> str:
+    """Return one equation as a line of text, or a note if that is impossible."""
     root = Element("")
     try:
         _copy_math(fragment_fromstring(f"<div>{source}</div>", create_parent=True), root)
@@ -65,7 +66,7 @@ def style_rules(document: HtmlElement) -> Iterator[tuple[str, str]]:
 
 
 def decode_fonts(document: HtmlElement) -> None:
-    """Retype what is set in a font of symbols, or in an old Vietnamese one."""
+    """Convert, in place, the text that is set in a symbol font or an old Vietnamese one."""
     old: list[tuple[HtmlElement, str, Passage]] = []
     for element, place, font in _texts(document):
         if encoding_of(font):
@@ -78,7 +79,7 @@ def decode_fonts(document: HtmlElement) -> None:
 
 
 def _texts(document: HtmlElement) -> Iterator[tuple[HtmlElement, str, str]]:
-    """Yield each element that has a "text" or a "tail", that name, and the font."""
+    """Yield each piece of text as its element, the attribute ("text" or "tail") and its font."""
     rules = {name: font for name, body in style_rules(document) if (font := _family(body))}
     fonts: dict[HtmlElement, str] = {}
     for element in document.iter():
@@ -92,6 +93,7 @@ def _texts(document: HtmlElement) -> Iterator[tuple[HtmlElement, str, str]]:
 
 
 def _own_font(element: HtmlElement, rules: dict[str, str]) -> str:
+    """Return the font that an element sets by its style, `face` or a style rule, or ""."""
     name = element.get("class", "").lower()
     by_rule = (rules.get(key, "") for key in (f"{element.tag}.{name}", f".{name}", element.tag))
     face: str = element.get("face", "").partition(",")[0]

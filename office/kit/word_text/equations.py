@@ -14,7 +14,7 @@ _OFF = ("0", "off", "false")
 
 
 class _UnsupportedError(Exception):
-    """A line cannot say the same."""
+    """The equation has a part, such as a matrix, that cannot be written in one line."""
 
 
 def linear(equation: Element) -> str:
@@ -26,6 +26,7 @@ def linear(equation: Element) -> str:
 
 
 def _row(parent: Element) -> str:
+    """Write an element's children in a row, with brackets where they would run together."""
     written = [(node.tag, text) for node in parent if (text := _write(node))]
     row = ""
     for index, (tag, text) in enumerate(written, 1):
@@ -39,6 +40,7 @@ def _row(parent: Element) -> str:
 
 
 def _write(node: Element) -> str:
+    """Write one element of an equation. Properties and deleted or hidden parts give ""."""
     tag = node.tag.lower()  # the clipboard's HTML has no case
     if tag.endswith("pr") or tag in ("del", "movefrom") or node.find("*/ctrlPr/del") is not None:
         return ""
@@ -48,6 +50,7 @@ def _write(node: Element) -> str:
 
 
 def _parts(node: Element, tag: str) -> list[str]:
+    """Write each child with this tag."""
     return [_row(part) for part in node if part.tag.lower() == tag]
 
 
@@ -56,6 +59,7 @@ def _part(node: Element, tag: str) -> str:
 
 
 def _operand(node: Element, tag: str) -> str:
+    """Write the children with this tag, in brackets unless they make one number or letter."""
     return bracketed(_part(node, tag).strip())
 
 
@@ -65,11 +69,13 @@ def bracketed(text: str) -> str:
 
 
 def _property(node: Element, tag: str, default: str) -> str:
+    """Return the value of one of an element's properties."""
     properties = (entry for part in node if part.tag.lower().endswith("pr") for entry in part)
     return next((entry.get("val", "") for entry in properties if entry.tag.lower() == tag), default)
 
 
 def _indices(node: Element) -> str:
+    """Write an element's subscript and superscript."""
     return shifted(_part(node, "sub"), LOWERED) + shifted(_part(node, "sup"), RAISED)
 
 

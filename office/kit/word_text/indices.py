@@ -10,7 +10,10 @@ _FORMS = {
 
 
 def shifted(text: str, shift: str) -> str:
-    """`shift` is RAISED, LOWERED or empty. Spaces and punctuation around the text stay outside."""
+    """Return raised or lowered text as plain text. `shift` is RAISED, LOWERED or empty.
+
+    Spaces and punctuation around the text stay outside.
+    """
     core = text.strip().rstrip(".,;:")
     if not shift or not any(letter.isalnum() or letter in _FIGURES for letter in core):
         return text

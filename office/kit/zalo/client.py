@@ -1,4 +1,7 @@
-"""Zalo's OAuth and template message (ZNS) calls. The body's `error` decides, not the status."""
+"""Calls Zalo's OAuth and template message (ZNS) APIs.
+
+The `error` in an answer's body says whether a call has failed. The HTTP status does not.
+"""
 
 from base64 import urlsafe_b64encode
 from collections.abc import Mapping
@@ -28,6 +31,8 @@ REASONS = {
 
 
 class Grant(Struct, frozen=True):
+    """The tokens that Zalo has issued. The access token lasts `seconds`."""
+
     access_token: str
     refresh_token: str
     seconds: int
@@ -40,6 +45,7 @@ class _Answer(Struct):
 
 
 def permission_url(settings: Settings, callback: str, state: str, verifier: str) -> str:
+    """Return the address at which an administrator lets our app use the Official Account."""
     query = {
         "app_id": settings.zalo_app_id.strip(),
         "redirect_uri": callback,
@@ -50,6 +56,7 @@ def permission_url(settings: Settings, callback: str, state: str, verifier: str)
 
 
 def request_tokens(settings: Settings, grant_type: str, **proof: str) -> Grant:
+    """Exchange `proof`, an authorization code or a refresh token, for new tokens."""
     secret = settings.zalo_secret.strip()
     reply = http.request(
         "POST",
@@ -92,6 +99,7 @@ def send(
 
 
 def get_template(settings: Settings, token: str) -> dict[str, Any]:
+    """Fetch Zalo's description of the configured message template."""
     query = {"template_id": settings.zalo_template_id.strip()}
     template = _call(settings, token, "GET", "template/info/v2", params=query)
     return template if isinstance(template, dict) else {}
@@ -110,6 +118,7 @@ def check_template(settings: Settings, token: str) -> None:
 def _call(
     settings: Settings, token: str, method: str, path: str, *secrets: str, **options: Any
 ) -> Any:
+    """Call the API and return the answer's `data`, or raise `ServiceError`."""
     reply = http.request(
         method,
         http.join_url(settings.zalo_api_url, path),

@@ -1,38 +1,44 @@
-"""Who has agreed to messages, and at which number."""
+"""Stores who has agreed to Zalo messages, and at which phone number."""
 
 import re
 from collections.abc import Iterable, Mapping
-from typing import Any
 
 from msgspec import Struct
-from sqlalchemy import Connection, Engine, Row, select
+from sqlalchemy import Connection, Engine, select
 
 from db.engine import write
 from hub.errors import NotFound, UserError
 from hub.settings import Settings
+from office.kit.database.records import fetch_first
 from office.kit.files.encryption import key_for
 from office.kit.forms.fields import normalize_phone
 from office.kit.shortcuts import or_404
-from office.kit.zalo.tables import account, consents, messages
+from office.kit.zalo.tables import ZaloConsent, ZaloMessage, account, consents, messages
 
 PERSON = "person:"
 
 
 class ConsentSummary(Struct, frozen=True):
+    """What a recipient is shown of their consent. `refused` means that no message can be sent."""
+
     last_digits: str
     refused: bool
 
 
 class OpenedMessage(Struct, frozen=True):
+    """The page to which a message leads, and whether its reader can still stop messages."""
+
     path: str
     can_stop: bool
 
 
 def person_recipient(person: str) -> str:
+    """Return the recipient key of somebody who has an account."""
     return PERSON + person
 
 
 def address_recipient(address: str) -> str:
+    """Return the recipient key of somebody who is known only by an e-mail address."""
     return f"address:{address.lower()}"
 
 
@@ -42,7 +48,10 @@ def has_account(connection: Connection) -> bool:
 
 
 def mobile_number(raw_value: str) -> str:
-    """Return a normalized Vietnamese mobile number, or "": a text abroad may cost any amount."""
+    """Return a normalized Vietnamese mobile number, or "" for any other input.
+
+    Foreign numbers are refused because a message abroad may cost any amount.
+    """
     number = normalize_phone(raw_value)
     return number if re.fullmatch("0[35789][0-9]{8}", number) else ""
 
@@ -87,20 +96,22 @@ def stop(connection: Connection, recipients: Iterable[str]) -> None:
     connection.execute(consents.delete().where(consents.c.recipient.in_(list(recipients))))
 
 
-def get_consent(connection: Connection, recipient: str) -> Row[Any] | None:
-    return connection.execute(select(consents).filter_by(recipient=recipient)).first()
+def get_consent(connection: Connection, recipient: str) -> ZaloConsent | None:
+    return fetch_first(connection, ZaloConsent, select(consents).filter_by(recipient=recipient))
 
 
-def read_phone(settings: Settings, consent: Row[Any]) -> str:
-    """Return the number, or "" if its key is lost."""
+def read_phone(settings: Settings, consent: ZaloConsent) -> str:
+    """Decrypt a consent's phone number. Return "" if the key is lost."""
     return _unseal(settings, "zalo phone", consent.phone)
 
 
-def read_name(settings: Settings, consent: Row[Any]) -> str:
+def read_name(settings: Settings, consent: ZaloConsent) -> str:
+    """Decrypt a consent's name. Return "" if it has none or the key is lost."""
     return _unseal(settings, "zalo name", consent.name) if consent.name else ""
 
 
 def _unseal(settings: Settings, purpose: str, sealed: bytes) -> str:
+    """Decrypt a text. Return "" if the key is missing or wrong."""
     try:
         return key_for(settings, purpose).unseal(sealed).decode()
     except (ValueError, UserError):
@@ -108,6 +119,7 @@ def _unseal(settings: Settings, purpose: str, sealed: bytes) -> str:
 
 
 def summarize(connection: Connection, settings: Settings, recipient: str) -> ConsentSummary | None:
+    """Return what a recipient is shown of their consent, or None if they have given none."""
     consent = get_consent(connection, recipient)
     if consent is None:
         return None
@@ -118,12 +130,15 @@ def summarize(connection: Connection, settings: Settings, recipient: str) -> Con
 def open_message(
     office: Engine, token: str, form: Mapping[str, str], *, on_portal: bool
 ) -> OpenedMessage:
-    """Serve a message's link. It can stop messages to the number that got it, and to no other."""
+    """Look up the message that a link names, and withdraw its consent if the form has `stop`.
+
+    The link can stop messages to the number that got it, and to no other.
+    """
     if not re.fullmatch("[0-9a-f]{32}", token):
         raise NotFound
     query = select(messages).filter_by(token=token, on_portal=on_portal)
     with office.connect() as connection:
-        message = or_404(connection.execute(query).first())
+        message = or_404(fetch_first(connection, ZaloMessage, query))
         consent = connection.scalar(select(consents.c.id).filter_by(id=message.consent))
     if consent and "stop" in form:
         with write(office) as connection:

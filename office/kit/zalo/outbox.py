@@ -9,17 +9,20 @@ from sqlalchemy import Connection, case, func, select
 from db.engine import write
 from hub.auth.service import DAY, MINUTE
 from hub.clock import localtime
+from office.kit.database.records import fetch_first
 from office.kit.jobs import Job, JobKind, enqueue
 from office.kit.jobs import tables as job_tables
 from office.kit.jobs.queue import queue_time
 from office.kit.zalo.consent import address_recipient, get_consent
-from office.kit.zalo.tables import State, messages
+from office.kit.zalo.tables import State, ZaloMessage, messages
 
 MAX_WAITING = 20_000  # for citizens, and as many for everybody else
 IN_FLIGHT = 5 * MINUTE  # a younger unconfirmed message may still get its answer
 
 
 class Delivery(NamedTuple):
+    """What has become of a message: whether it is still on its way, and when it was sent."""
+
     is_pending: bool
     sent_at: int | None  # set if Zalo has the message, or may have it
 
@@ -35,10 +38,13 @@ def send_to_citizen(connection: Connection, recipient: str, path: str, occasion:
 def delivery_of(connection: Connection, recipient: str, occasion: str, now: int) -> Delivery:
     """Return what has become of a message."""
     query = select(messages).filter_by(occasion=occasion, recipient=recipient)
-    message = connection.execute(query).first()
+    message = fetch_first(connection, ZaloMessage, query)
     if message is None or message.state not in (State.SENT, State.UNCONFIRMED):
         return Delivery(message is not None and message.state == State.WAITING, None)
-    in_flight = message.state == State.UNCONFIRMED and abs(now - message.sent_at) < IN_FLIGHT
+    if message.state == State.SENT:
+        return Delivery(False, message.sent_at)
+    assert message.sent_at is not None  # the statement that makes it unconfirmed sets this too
+    in_flight = abs(now - message.sent_at) < IN_FLIGHT
     return Delivery(in_flight, message.sent_at)
 
 
@@ -60,7 +66,10 @@ def queue_message(
     notice: int | None = None,
     on_portal: bool = False,
 ) -> bool:
-    """Queue a link, for now or for `at`. Zalo sees it, so it must open no case or task."""
+    """Queue a message that links to `path`, for now or for `at`. Return whether it was queued.
+
+    Zalo sees the link, so it must open no case or task.
+    """
     consent = get_consent(connection, recipient)
     if consent is None or consent.refused:
         return False
@@ -93,6 +102,7 @@ def announce_mail(job: Job, address: str) -> None:
 
 
 def hourly(name: str, now: int) -> str:
+    """Return an occasion that changes every hour, so that at most one message an hour is sent."""
     return f"{name} {localtime(now):%Y-%m-%d %H}"
 
 
@@ -113,6 +123,7 @@ def schedule_sending(connection: Connection, at: int = 0) -> None:
 
 
 def _run(job: Job) -> None:
+    """Send a batch of messages, and schedule the next run if one is needed."""
     from office.kit.zalo.sender import send_waiting  # loads the HTTP client
 
     next_run = send_waiting(job)

@@ -1,14 +1,13 @@
-"""The values of a template's parameters. None holds a title or any other words of a matter."""
+"""Fills the parameters of a message template. No value holds a title or other words of a matter."""
 
 import re
 from collections.abc import Mapping
 from typing import Any
 
-from sqlalchemy import Row
-
 from hub.catalogue import LANGUAGES, catalogue, text
 from hub.clock import localtime
 from office.kit.council.profile import COUNCIL, current_profile
+from office.kit.zalo.tables import ZaloMessage
 
 LANGUAGE = LANGUAGES[0]  # Zalo approves a template in one language
 USUAL_LENGTH = 30  # of a text parameter
@@ -16,19 +15,24 @@ NAMES = ("link", "code", "customer_name", "council", "notice_kind", "date")
 
 
 def lengths_in(template: Mapping[str, Any]) -> dict[str, int] | None:
-    """Return the parameters that a template lists with their longest values, or None."""
+    """Return the maximum length of each parameter of a template, or None if it lists none."""
     if not isinstance(listed := template.get("listParams"), list):
         return None
-    return {str(entry.get("name")): _length(entry) for entry in listed if isinstance(entry, dict)}
+    return {
+        str(entry.get("name")): _max_length(entry) for entry in listed if isinstance(entry, dict)
+    }
 
 
-def _length(entry: Mapping[str, Any]) -> int:
+def _max_length(entry: Mapping[str, Any]) -> int:
     length = entry.get("maxLength")
     return length if isinstance(length, int) and length > 0 else USUAL_LENGTH
 
 
-def fill(lengths: Mapping[str, int], message: Row[Any], name: str) -> dict[str, str]:
-    """Return the listed parameters other than the link. Zalo refuses a value that is too long."""
+def fill(lengths: Mapping[str, int], message: ZaloMessage, name: str) -> dict[str, str]:
+    """Return the values of the listed parameters, except the link.
+
+    Each is cut to its length, because Zalo refuses a value that is too long.
+    """
     council = current_profile().name or COUNCIL
     if len(council) > lengths.get("council", USUAL_LENGTH):
         council = council.replace(COUNCIL, "HĐND")
@@ -36,14 +40,17 @@ def fill(lengths: Mapping[str, int], message: Row[Any], name: str) -> dict[str, 
         "code": message.token[:6].upper(),
         "customer_name": name or text(LANGUAGE, "zalo.unnamed"),
         "council": council,
-        "notice_kind": _kind(message.occasion),
+        "notice_kind": _kind_label(message.occasion),
         "date": f"{localtime(message.at):%d/%m/%Y}",
     }
     return {key: _shorten(values[key], length) for key, length in lengths.items() if key in values}
 
 
-def _kind(occasion: str) -> str:
-    """An occasion starts with the name of the module or the event that it comes from."""
+def _kind_label(occasion: str) -> str:
+    """Return the name of a message's kind, chosen by the first word of its occasion.
+
+    An occasion starts with the name of the module or the event that it comes from.
+    """
     words = catalogue(LANGUAGE)
     return words.get(f"zalo.kind_{re.split('[. ]', occasion)[0]}", words["zalo.kind_notice"])
 

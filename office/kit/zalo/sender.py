@@ -4,13 +4,12 @@ Zalo is not known to drop a repeated tracking id. So a message is marked unconfi
 posted, and waits again only if Zalo certainly has not taken it.
 """
 
-from typing import Any
-
-from sqlalchemy import Connection, Row, func, literal, select
+from sqlalchemy import Connection, func, literal, select
 
 from db.engine import write
 from hub.auth.service import DAY, MINUTE
 from office.kit.connections import ServiceError, record_error, record_success
+from office.kit.database.records import fetch_first
 from office.kit.jobs import Job
 from office.kit.notices.mail import PATH, get_mailbox, is_outdated
 from office.kit.notices.rules import topic_of
@@ -18,16 +17,16 @@ from office.kit.notices.tables import notice
 from office.kit.rights.closed_accounts import account_is_open
 from office.kit.zalo import client, parameters, tokens
 from office.kit.zalo.consent import PERSON, get_consent, has_account, read_name, read_phone
-from office.kit.zalo.tables import State, consents, messages
+from office.kit.zalo.tables import State, ZaloConsent, ZaloMessage, consents, messages
 
 BATCH = 100  # then other jobs get their turn
 RETRY_SOON = 2 * MINUTE
 RETRY_LATER = 20 * MINUTE
 KEEP_ALIVE = 7 * DAY  # a refresh token lasts three months
 MAX_WAIT = 7 * DAY
-KEPT = 90 * DAY
+RETENTION = 90 * DAY
 _WAITING = messages.c.next_at >= 0
-_OF_ONE_PERSON = (client.BAD_RECIPIENT, client.UNDELIVERED)
+_RECIPIENT_ERRORS = (client.BAD_RECIPIENT, client.UNDELIVERED)
 _SKIP = messages.update().values(state=State.SKIPPED, next_at=None)
 
 
@@ -50,19 +49,22 @@ def send_waiting(job: Job) -> int | None:
 
 
 def _next_time(connection: Connection) -> int | None:
+    """Return when the next waiting message is due, or None if none waits."""
     at: int | None = connection.scalar(select(func.min(messages.c.next_at)))
     return at
 
 
 def _clean_up(connection: Connection, job: Job) -> None:
+    """Skip the waiting messages if Zalo is off, expire the overdue ones and delete old ones."""
     if not job.settings.uses_zalo:
         connection.execute(_SKIP.where(_WAITING))
     old = messages.update().where(_WAITING, messages.c.at < job.now - MAX_WAIT)
     connection.execute(old.values(state=State.EXPIRED, next_at=None))
-    connection.execute(messages.delete().where(messages.c.at < job.now - KEPT))
+    connection.execute(messages.delete().where(messages.c.at < job.now - RETENTION))
 
 
 def _send_batch(job: Job) -> None:
+    """Send a batch. If Zalo rejects the access token, refresh it and try once more."""
     token = tokens.access_token(job.office, job.settings)
     try:
         _send_with(job, token)
@@ -73,25 +75,29 @@ def _send_batch(job: Job) -> None:
 
 
 def _send_with(job: Job, token: str) -> None:
-    lengths = _probe(job, token)
+    """Send up to `BATCH` due messages with this access token."""
+    lengths = _read_parameter_lengths(job, token)
     due = select(messages).where(messages.c.next_at <= job.now)
     due = due.order_by(messages.c.next_at, messages.c.on_portal, messages.c.id).limit(1)
     for done in range(BATCH):
         job.progress(done, BATCH)
         with write(job.office) as connection:
-            message = connection.execute(due).first()
+            message = fetch_first(connection, ZaloMessage, due)
             if message is None:
                 return
-            is_held = _hold_over_limit(connection, job, message)
-            consent = None if is_held else _claim(connection, job, message)
-        if is_held:
+            is_postponed = _postpone_if_over_limit(connection, job, message)
+            consent = None if is_postponed else _claim(connection, job, message)
+        if is_postponed:
             record_error(job.office, "zalo", job.now, ServiceError("zalo.daily_limit"))
         if consent:
             _send(job, token, message, consent, lengths)
 
 
-def _probe(job: Job, token: str) -> dict[str, int] | None:
-    """Read the template's parameters. An outage found here leaves no message in doubt."""
+def _read_parameter_lengths(job: Job, token: str) -> dict[str, int] | None:
+    """Return the lengths of the template's parameters, or None if they cannot be read.
+
+    This also tests the connection: an outage found here leaves no message in doubt.
+    """
     try:
         template = client.get_template(job.settings, token)
     except ServiceError as error:
@@ -105,8 +111,11 @@ def _probe(job: Job, token: str) -> dict[str, int] | None:
     return parameters.lengths_in(template)
 
 
-def _hold_over_limit(connection: Connection, job: Job, message: Row[Any]) -> bool:
-    """Citizens are counted separately, so that they cannot use up the delegates' messages."""
+def _postpone_if_over_limit(connection: Connection, job: Job, message: ZaloMessage) -> bool:
+    """Postpone the due messages if the daily limit is reached, and return whether it is.
+
+    Citizens are counted separately, so that they cannot use up the delegates' messages.
+    """
     same_group = messages.c.on_portal == message.on_portal
     sent = select(func.count()).where(same_group, messages.c.sent_at > job.now - DAY)
     if connection.execute(sent).scalar_one() < job.settings.zalo_per_day:
@@ -116,7 +125,7 @@ def _hold_over_limit(connection: Connection, job: Job, message: Row[Any]) -> boo
     return True
 
 
-def _claim(connection: Connection, job: Job, message: Row[Any]) -> Row[Any] | None:
+def _claim(connection: Connection, job: Job, message: ZaloMessage) -> ZaloConsent | None:
     """Take a message out of the queue. Return its consent, or None if it is skipped."""
     consent = get_consent(connection, message.recipient)
     path = _merge_notices(connection, job, message) if message.notice else message.path
@@ -130,14 +139,18 @@ def _claim(connection: Connection, job: Job, message: Row[Any]) -> Row[Any] | No
     return consent
 
 
-def _is_reachable(connection: Connection, job: Job, consent: Row[Any]) -> bool:
+def _is_reachable(connection: Connection, job: Job, consent: ZaloConsent) -> bool:
+    """Return whether the account is open, and the number is readable and not refused by Zalo."""
     person = literal(consent.recipient.removeprefix(PERSON))
     is_open = connection.scalar(select(account_is_open(person)))
     return bool(is_open and not consent.refused and read_phone(job.settings, consent))
 
 
-def _merge_notices(connection: Connection, job: Job, message: Row[Any]) -> str | None:
-    """Let one message stand for a person's due notices. Return its path, if any is still news."""
+def _merge_notices(connection: Connection, job: Job, message: ZaloMessage) -> str | None:
+    """Let one message stand for all of a person's due notices, and return the path to link to.
+
+    Return None if all of them are read, muted or outdated.
+    """
     due = _SKIP.filter_by(recipient=message.recipient)
     due = due.where(messages.c.next_at <= job.now, messages.c.notice.is_not(None))
     ids = connection.scalars(due.returning(messages.c.notice)).all()
@@ -155,9 +168,12 @@ def _merge_notices(connection: Connection, job: Job, message: Row[Any]) -> str |
 
 
 def _send(
-    job: Job, token: str, message: Row[Any], consent: Row[Any], lengths: dict[str, int] | None
+    job: Job, token: str, message: ZaloMessage, consent: ZaloConsent, lengths: dict[str, int] | None
 ) -> None:
-    """Raise `ServiceError` if the next message would fail too."""
+    """Post one message and record the result.
+
+    Raise `ServiceError` if the next message would fail too.
+    """
     settings = job.settings
     origin = settings.portal_url if message.on_portal else settings.public_origins[0]
     link = f"{origin}/zalo/{message.token}"
@@ -169,7 +185,7 @@ def _send(
             _record_refusal(job, message, consent, error)
         if error.reason == client.REFUSED:
             record_error(job.office, "zalo", job.now, error)
-        elif error.reason not in _OF_ONE_PERSON:
+        elif error.reason not in _RECIPIENT_ERRORS:
             raise
         return
     with write(job.office) as connection:
@@ -178,12 +194,15 @@ def _send(
     record_success(job.office, "zalo", job.now)
 
 
-def _record_refusal(job: Job, message: Row[Any], consent: Row[Any], error: ServiceError) -> None:
+def _record_refusal(
+    job: Job, message: ZaloMessage, consent: ZaloConsent, error: ServiceError
+) -> None:
+    """Mark a message as refused if its recipient is the cause, or else queue it again."""
     update = messages.update().filter_by(id=message.id).values(sent_at=None)
     with write(job.office) as connection:
         if error.reason == client.BAD_RECIPIENT:
             connection.execute(consents.update().filter_by(id=consent.id).values(refused=True))
-        if error.reason in _OF_ONE_PERSON:
+        if error.reason in _RECIPIENT_ERRORS:
             connection.execute(update.values(state=State.REFUSED))
             return
         # Either time puts it behind the others, in case the fault is its own.

@@ -1,4 +1,7 @@
-"""The Official Account's tokens, consents and messages. Unlogged, so a number can be erased."""
+"""The Official Account's tokens, and the consents and messages of its recipients.
+
+Changes to these tables are not logged, so that a phone number can be erased.
+"""
 
 from enum import StrEnum, auto
 
@@ -6,6 +9,7 @@ from sqlalchemy import BigInteger, Boolean, Column, Index, Integer, LargeBinary,
 
 from db.tables import office
 from office.kit import citizen_words
+from office.kit.database.records import Record
 
 
 class State(StrEnum):
@@ -26,6 +30,17 @@ account = Table(
     Column("leased_at", BigInteger),  # while somebody refreshes them
 )
 
+
+class ZaloAccount(Record, frozen=True):
+    """The council's connection to its Official Account."""
+
+    stored_in = account
+
+    code_digest: str
+    tokens: bytes
+    leased_at: int | None
+
+
 consents = Table(
     "zalo_consent",
     office,
@@ -37,6 +52,20 @@ consents = Table(
     Column("refused", Boolean, nullable=False),  # by Zalo; nothing is sent until it is given again
     sqlite_autoincrement=True,
 )
+
+
+class ZaloConsent(Record, frozen=True):
+    """A recipient's agreement to get messages at a phone number."""
+
+    stored_in = consents
+
+    id: int
+    recipient: str
+    phone: bytes
+    name: bytes | None
+    at: int
+    refused: bool
+
 
 messages = Table(
     "zalo_message",
@@ -56,5 +85,25 @@ messages = Table(
     Index("ix_zalo_message_occasion", "occasion", "recipient", unique=True),
     sqlite_autoincrement=True,
 )
+
+
+class ZaloMessage(Record, frozen=True):
+    """A message that waits or was sent. It carries only a link to a page."""
+
+    stored_in = messages
+
+    id: int
+    recipient: str
+    occasion: str
+    token: str
+    path: str
+    on_portal: bool
+    notice: int | None
+    consent: int | None
+    state: str
+    at: int
+    next_at: int | None
+    sent_at: int | None
+
 
 citizen_words.exempt(consents, "phone", "name")  # `consent.stop` deletes them with their recipient

@@ -17,11 +17,12 @@ from hub.errors import UserError
 from hub.meeting.base import SECOND
 from hub.settings import Settings
 from office.kit.connections import ServiceError
+from office.kit.database.records import fetch_first
 from office.kit.files.encryption import key_for
 from office.kit.fingerprints import digest_of
 from office.kit.jobs.queue import queue_time
 from office.kit.zalo import client
-from office.kit.zalo.tables import account
+from office.kit.zalo.tables import ZaloAccount, account
 
 LEASE = 5 * MINUTE  # longer than the slowest request
 MARGIN = 5 * MINUTE
@@ -37,7 +38,10 @@ class Tokens(Struct, frozen=True):
 
 
 def connect(office: Engine, settings: Settings, code: str, verifier: str) -> None:
-    """Exchange an authorization code. The same code again does nothing."""
+    """Exchange an authorization code for tokens, and store them.
+
+    The same code again does nothing.
+    """
     key = _key(settings)
     with office.connect() as connection:
         now = queue_time(connection)
@@ -51,6 +55,7 @@ def connect(office: Engine, settings: Settings, code: str, verifier: str) -> Non
 
 
 def is_connected(connection: Connection, settings: Settings) -> bool:
+    """Return whether tokens are stored that the current settings can decrypt."""
     try:
         _unseal(settings, connection.scalar(select(account.c.tokens)) or b"")
     except ServiceError:
@@ -62,18 +67,18 @@ def access_token(office: Engine, settings: Settings, rejected: str = "") -> str:
     """Return an access token. Refresh it if it is old, or the one that Zalo has `rejected`."""
     with write(office) as connection:
         now = queue_time(connection)
-        row = connection.execute(select(account)).first()
-        if row is None:
+        stored = fetch_first(connection, ZaloAccount, select(account))
+        if stored is None:
             raise ServiceError("zalo.not_connected")
-        tokens = _unseal(settings, row.tokens)
+        tokens = _unseal(settings, stored.tokens)
         is_fresh = now < tokens.expires_at - MARGIN and tokens.access != rejected
         if is_fresh and tokens.secret_digest == digest_of(settings.zalo_secret):
             return tokens.access
-        if row.leased_at is not None and abs(now - row.leased_at) < LEASE:
+        if stored.leased_at is not None and abs(now - stored.leased_at) < LEASE:
             raise ServiceError(BUSY, temporary=True)
         connection.execute(account.update().values(leased_at=now))
     # It matches nothing if an administrator has connected or disconnected meanwhile.
-    update = account.update().filter_by(tokens=row.tokens).values(leased_at=None)
+    update = account.update().filter_by(tokens=stored.tokens).values(leased_at=None)
     try:
         sealed = _key(settings).seal(_refresh(settings, tokens, now))
     except ServiceError:
@@ -86,7 +91,10 @@ def access_token(office: Engine, settings: Settings, rejected: str = "") -> str:
 
 
 def _refresh(settings: Settings, old: Tokens, now: int) -> bytes:
-    """Return the next pair. Only the old pair decrypts the file, so it is useless afterwards."""
+    """Return the next pair of tokens as JSON, from the pending file or else from Zalo.
+
+    Only the old pair decrypts the file, so it is useless afterwards.
+    """
     key = _key(settings).derive("pending", json.encode(old))
     path = settings.data_dir / PENDING_FILE
     with suppress(OSError, ValueError):
@@ -101,12 +109,14 @@ def _refresh(settings: Settings, old: Tokens, now: int) -> bytes:
 
 
 def _encode(settings: Settings, grant: client.Grant, now: int) -> bytes:
+    """Return the tokens of a grant as JSON. They expire after two days at most."""
     expires_at = now + min(grant.seconds * SECOND, 2 * DAY)
     secret_digest = digest_of(settings.zalo_secret)
     return json.encode(Tokens(grant.access_token, grant.refresh_token, expires_at, secret_digest))
 
 
 def _unseal(settings: Settings, sealed: bytes) -> Tokens:
+    """Decrypt stored tokens. Raise `ServiceError` if that fails."""
     try:
         return json.decode(_key(settings).unseal(sealed), type=Tokens)
     except (ValueError, UserError):
@@ -114,7 +124,10 @@ def _unseal(settings: Settings, sealed: bytes) -> Tokens:
 
 
 def _key(settings: Settings) -> Key:
-    """Bind the tokens to their app and addresses, so that no other server is sent them."""
+    """Return the key that encrypts the tokens.
+
+    It depends on the app and its addresses, so that no other server is sent the tokens.
+    """
     destination = (settings.zalo_app_id, settings.zalo_oauth_url, settings.zalo_api_url)
     parts = [part.strip(" /") for part in destination]
     return key_for(settings, "zalo tokens").derive("destination", json.encode(parts))

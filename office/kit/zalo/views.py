@@ -13,13 +13,17 @@ from office.kit.zalo.outbox import hourly, queue_message
 
 
 def own_consent(request: PageRequest) -> Response:
+    """Show the page on which the signed-in user agrees to messages or stops them."""
     layout = "members/base.html" if request.session.door == Door.SEAT else "office/base.html"
     recipient = consent.person_recipient(request.session.person)
     return _consent_page(request, recipient, layout, request.user.path)
 
 
 def link_consent(request: PageRequest, address: str) -> Response:
-    """Serve the holder of a link that was mailed to `address`. The caller has checked its key."""
+    """Show the consent page to the holder of a link that was mailed to `address`.
+
+    The caller has checked the link's key.
+    """
     if not address:
         raise UserError("zalo.no_address")
     recipient = consent.address_recipient(address)
@@ -27,12 +31,14 @@ def link_consent(request: PageRequest, address: str) -> Response:
 
 
 def message(request: PageRequest) -> Response:
+    """Show the page that a message's link opens."""
     token = request.path["token"]
     opened = consent.open_message(request.site.office, token, request.form, on_portal=False)
     return render(request, "zalo/message.html", message=opened)
 
 
 def _consent_page(request: PageRequest, recipient: str, layout: str, path: str) -> Response:
+    """Save the form if one was sent, or else show the recipient's consent."""
     error = None
     if request.form:
         try:
@@ -54,6 +60,7 @@ def _consent_page(request: PageRequest, recipient: str, layout: str, path: str) 
 
 
 def _save(request: PageRequest, recipient: str, path: str) -> None:
+    """Stop the recipient's messages, or record their consent and queue a test message."""
     # A mailed link does not say who holds it.
     name = accounts.name_of(request.site.auth, request.session.person) if path else ""
     with write(request.site.office) as connection:

@@ -46,7 +46,7 @@ _XML_WORKBOOK = re.compile(r"(<[?!][^>]*>\s*)*<((\w+:)?Workbook|(?P<ods>office:d
 
 
 def is_json(data: bytes) -> bool:
-    """Whether a file is meant as JSON and small enough; all others are for `open_file`."""
+    """Return whether a file is meant as JSON and small enough; all others are for `open_file`."""
     return len(data) <= FILE_LIMIT and bool(_JSON.match(decode_start(data)))
 
 
@@ -68,6 +68,7 @@ def open_file(data: bytes, name: str = "") -> tuple[Grid, ...]:
 
 
 def _read(data: bytes, book: Book) -> None:
+    """Detect a file's format, and read its sheets into the book."""
     if data.startswith(signatures.ZIP):
         _read_package(Package(data), book)
     elif data.startswith(signatures.COMPOUND):
@@ -83,6 +84,7 @@ def _read(data: bytes, book: Book) -> None:
 
 
 def _read_package(package: Package, book: Book) -> None:
+    """Read a ZIP file as XLSX, DOCX or ODS, or raise `Unreadable`."""
     book.has_pictures = package.has_pictures()
     main = package.main_part()
     if main.startswith("xl/") and main.endswith(".xml"):

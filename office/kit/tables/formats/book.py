@@ -61,10 +61,12 @@ def text_cell(spans: Iterable[Span]) -> Cell:
 
 
 def join_spans(lines: Iterable[list[Span]], between: str) -> list[Span]:
+    """Join the non-empty lines into one list of spans, with `between` as the separator."""
     return [span for line in lines if line for span in ((between, PLAIN), *line)][1:]
 
 
 def cell_of(value: Value, font: Font = PLAIN) -> Cell:
+    """Return a cell with one value in one font."""
     if isinstance(value, str):
         return text_cell([(value, font)])
     return Cell(value, struck=font.struck)
@@ -108,10 +110,12 @@ class Sheet:
     prose: set[int] = field(default_factory=set)
 
     def put(self, row: int, column: int, cell: Cell) -> None:
+        """Store one cell, unless it is empty."""
         if cell.is_filled():
             self.fill(range(row, row + 1), range(column, column + 1), cell)
 
     def fill(self, rows: range, columns: range, cell: Cell) -> None:
+        """Store the same cell in a whole range, counting it against the book's limit."""
         if rows.start < 1 or rows.stop > 2**31 or columns.start < 0:
             raise ValueError("a cell outside the sheet")
         self.book.count(cells=len(rows) * len(columns))
@@ -123,6 +127,7 @@ class Sheet:
             self.merged.append(Area(row, column, row + height - 1, column + width - 1))
 
     def put_prose(self, row: int, cell: Cell) -> None:
+        """Store a paragraph that is outside any table as a row of one cell."""
         self.put(row, 0, cell)
         self.prose.add(row)
 

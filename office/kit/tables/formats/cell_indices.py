@@ -24,7 +24,11 @@ _NOTE_MARK = re.compile(r"\((?:\d{1,2}|\*+)\)")
 
 
 def write_indices(spans: list[Span]) -> Iterator[Span]:
-    """A cell that is raised as a whole has no index, and the mark of a note, "(1)", is none."""
+    """Yield a cell's spans with raised and lowered text rewritten as plain text, as in "m²".
+
+    Nothing is rewritten in a cell that is raised as a whole, in a time, or in the mark of a note,
+    "(1)".
+    """
     if len({font.shift for text, font in spans if text.strip()}) < 2:
         yield from spans
         return

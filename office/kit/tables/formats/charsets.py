@@ -51,6 +51,7 @@ def decode(data: bytes) -> str:
 
 
 def _unicode_form(data: bytes) -> str:
+    """Return the codec of a Unicode file, from its byte-order mark or its zero bytes."""
     for mark, form in _MARKS.items():
         if data.startswith(mark):
             return form
@@ -69,6 +70,6 @@ def _single_bytes(data: bytes) -> str:
 
 
 def _has_lost_letters(text: str) -> bool:
-    """Whether words contain question marks, which Excel's plain CSV writes for missing letters."""
+    """Return whether words have question marks, which Excel's CSV writes for missing letters."""
     lost = len(_LOST_LETTER.findall(_ADDRESS.sub("", text)))
     return lost > 1 and lost > len(_ONLY_IN_UNICODE.findall(text))

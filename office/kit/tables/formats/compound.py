@@ -34,7 +34,7 @@ def workbook_stream(data: bytes) -> bytes:
 
 
 def _is_cut_off(data: bytes) -> bool:
-    """Whether the file ends before its directory, which most programs write last."""
+    """Return whether the file ends before its directory, which most programs write last."""
     if len(data) < _HEADER:
         return True
     sector_bits, directory = struct.unpack_from("<H16xI", data, 30)

@@ -19,6 +19,7 @@ if TYPE_CHECKING:
 
 
 def read_docx(package: Package, book: Book) -> None:
+    """Read a document's paragraphs and tables onto one sheet."""
     body, paragraphs = open_docx(package, as_values=True)
     lay_out(_blocks(body, paragraphs), book.add_sheet())
 
@@ -49,6 +50,7 @@ def paragraph_reader(package: Package, *, as_values: bool = False) -> Paragraphs
 
 
 def _blocks(parent: Element, paragraphs: Paragraphs) -> Iterator[Block]:
+    """Yield an element's paragraphs and tables in order, with those of its text boxes."""
     for element in find_nearest(parent, "p", "tbl"):
         if element.tag == "tbl":
             yield table_of(element, paragraphs)
@@ -60,6 +62,7 @@ def _blocks(parent: Element, paragraphs: Paragraphs) -> Iterator[Block]:
 
 
 def table_of(element: Element, paragraphs: Paragraphs) -> Table:
+    """Read a `tbl` element into rows of cells. A merged cell appears in its first row only."""
     table = Table([])
     above = dict[int, TableCell]()
     for row in find_nearest(element, "tr"):
@@ -87,4 +90,5 @@ def _row(row: Element, above: dict[int, TableCell], paragraphs: Paragraphs) -> d
 
 
 def _continues(cell: Element, merge: str) -> bool:
+    """Return whether a cell continues a merged one, above it or to its left."""
     return cell.find(merge) is not None and setting(cell, merge) != "restart"

@@ -30,7 +30,7 @@ _BUTTON = re.compile(r"\s*\w+BUTTON\s+\S+\s+(.+)", re.IGNORECASE)
 
 @dataclass
 class Field:
-    """`mark` is the field's first element; the value is put into it."""
+    """A Word field. `mark` is its first element, into which the value is put."""
 
     mark: Element
     style: str  # of its paragraph
@@ -41,6 +41,7 @@ class Field:
 
     @property
     def name(self) -> str:
+        """The field's type in capitals, such as `SEQ`."""
         instruction = self.instruction.strip().lstrip("\\")
         return re.split(r"[\s\\]|(?<==)", instruction, maxsplit=1)[0].upper()
 
@@ -93,6 +94,7 @@ def _fields(part: Element) -> Iterator[Field]:
 
 
 def _walk(parent: Element, style: str) -> Iterator[tuple[Element, str]]:
+    """Yield the texts and marks of fields in document order, each with its paragraph's style."""
     for element in parent:
         if element.tag in ("fldSimple", "fldChar", "instrText", "t", "sym"):
             yield element, style
@@ -102,6 +104,7 @@ def _walk(parent: Element, style: str) -> Iterator[tuple[Element, str]]:
 
 
 def _value(field: Field) -> Element | None:
+    """Return what a field without stored text prints, a note if that is unknown, or None."""
     if (box := field.mark.find("ffData/checkBox")) is not None:
         return _text("☒" if is_on(box, "checked", is_on(box, "default")) else "☐")
     if (menu := field.mark.find("ffData/ddList")) is not None:
@@ -118,6 +121,7 @@ def _value(field: Field) -> Element | None:
 
 
 def _choice(menu: Element) -> Element:
+    """Return the chosen entry of a drop-down field."""
     entries = dict(enumerate(entry.get("val", "") for entry in menu.findall("listEntry")))
     chosen = integer(child(menu, "result").get("val") or setting(menu, "default"))
     if entries and chosen not in entries:
@@ -126,6 +130,7 @@ def _choice(menu: Element) -> Element:
 
 
 def _number(instruction: str, count: int) -> str:
+    """Return an AUTONUM field's number, in its series and with its separator."""
     series = (_SERIES[word] for word in re.findall(r"\w+", instruction) if word in _SERIES)
     separator = re.search(r'\\s\s*"?([^\s"\\])', instruction)
     return format_number(count, next(series, "1")) + (separator[1] if separator else ".")

@@ -39,6 +39,7 @@ def lay_out(blocks: Iterable[Block], sheet: Sheet, number: int = 1) -> int:
 
 
 def _lay_out_table(table: Table, sheet: Sheet, number: int) -> int:
+    """Put a table on a sheet from a row on, and return the first row that is still free."""
     for row in table.rows:
         if _is_frame(row, table):
             number = lay_out((block for cell in row for block in cell.blocks), sheet, number)
@@ -51,13 +52,14 @@ def _lay_out_table(table: Table, sheet: Sheet, number: int) -> int:
 
 
 def _is_frame(row: list[TableCell], table: Table) -> bool:
-    """Whether a row only positions nested tables. Otherwise they count as cell text."""
+    """Return whether a row only positions nested tables. Otherwise they count as cell text."""
     if not any(isinstance(block, Table) for cell in row for block in cell.blocks):
         return False
     return len(table.rows) == 1 or (len(row) == 1 and row[0].column == 0)
 
 
 def lines_of(blocks: list[Block]) -> Iterator[list[Span]]:
+    """Yield the blocks as lines: one for each paragraph, and one for each row of a table."""
     for block in blocks:
         if isinstance(block, Table):
             for row in block.rows:

@@ -23,7 +23,10 @@ _MOST_LEVELS, _LONGEST_PATTERN = 10, 255
 
 
 class Numbering:
-    """Lists with the same definition share their counters, unless one overrides its start."""
+    """The counters of a document's lists.
+
+    Lists with the same definition share their counters, unless one overrides its start.
+    """
 
     def __init__(self, root: Element) -> None:
         self._levels: dict[str, dict[int, Element]] = {}
@@ -89,6 +92,7 @@ class Numbering:
         return self._starts[name].get(depth, 0)
 
     def _numeral(self, name: str, depth: int, legal: bool) -> str:
+        """Return a level's current number in its series. `legal` asks for Arabic figures."""
         level = self._levels[name].get(depth, Element(""))
         series = _series(level)
         if legal and not series.isdigit():
@@ -119,6 +123,7 @@ def format_number(number: int, first: str) -> str:
 
 
 def _definitions(root: Element) -> dict[str, Element]:
+    """Return the lists' definitions by id, following those that only link to a style."""
     definitions = root.findall("abstractNum")
     styled = {
         style: definition

@@ -49,11 +49,12 @@ def find_nearest(parent: Element, *tags: str) -> Iterator[Element]:
 
 
 def is_mark_deleted(paragraph: Element) -> bool:
+    """Return whether a tracked change has deleted or moved the mark that ends a paragraph."""
     return any(change.tag in IGNORED_TAGS for change in child(paragraph, "pPr/rPr"))
 
 
 def _is_bare_section_break(paragraph: Element) -> bool:
-    """Whether a paragraph only ends a section. It then takes no number of its list."""
+    """Return whether a paragraph only ends a section. It then takes no number of its list."""
     if paragraph.find("pPr/sectPr") is None:
         return False
     content = (element.tag for run in find_nearest(paragraph, "r") for element in run)
@@ -64,7 +65,10 @@ class Paragraphs:
     """Reads paragraphs; they must come in the document's order, to be numbered right."""
 
     def __init__(self, styles: Element, numbering: Element, *, as_values: bool) -> None:
-        """An import reads `as_values`: a tick is "x", and indices are left to `text_cell`."""
+        """Load the styles and lists.
+
+        An import reads `as_values`: a tick is then "x", and indices are left to `text_cell`.
+        """
         self._as_values = as_values
         self._styles = {style.get("styleId", ""): style for style in styles.findall("style")}
         self._font = _font(child(styles, "docDefaults/rPrDefault"), PLAIN)
@@ -77,6 +81,7 @@ class Paragraphs:
         self._normal = next(defaults, "")
 
     def read(self, paragraph: Element) -> list[Span]:
+        """Return a paragraph's printed text with its fonts, beginning with its list label."""
         styles = self.styles_of(paragraph)
         font = self._font
         for style in styles:
@@ -99,6 +104,7 @@ class Paragraphs:
         return (run for run in runs if not self._is_hidden(run, by_style))
 
     def _is_hidden(self, run: Element, by_paragraph: bool) -> bool:
+        """Return whether a run is hidden text. `by_paragraph` is what it inherits."""
         if (properties := run.find("rPr")) is None:
             return by_paragraph
         return is_on(
@@ -120,6 +126,7 @@ class Paragraphs:
         return list(reversed(styles.values()))
 
     def _spans(self, paragraph: Element, font: Font) -> list[Span]:
+        """Return the texts of a paragraph's visible runs, with raised and lowered ones handled."""
         spans: list[Span] = []
         # Word cuts runs anywhere, also inside an index.
         for shift, runs in groupby(self.shown_runs(paragraph), self._shift):
@@ -142,9 +149,11 @@ class Paragraphs:
         ]
 
     def _owners(self, run: Element) -> list[Element]:
+        """Return the elements that set a run's properties: its styles, and then the run itself."""
         return [*self._inherited(setting(child(run, "rPr"), "rStyle")), run]
 
     def _shift(self, run: Element) -> str:
+        """Return RAISED or LOWERED for a run that is off the line, or else ""."""
         if run.find("gap") is not None:
             return ""
         align = ""
@@ -153,6 +162,7 @@ class Paragraphs:
         return SHIFTS.get(align) or _manual_shift(run)
 
     def _label(self, owners: list[Element]) -> str:
+        """Return the next list label for a paragraph, which is given after its styles."""
         name = ""
         depth = 0
         for owner in owners:
@@ -164,7 +174,7 @@ class Paragraphs:
 
 
 def _styles_hide_text(styles: list[Element]) -> bool:
-    """Whether a style chain, base style first, hides its text."""
+    """Return whether a style chain, base style first, hides its text."""
     hidden = False
     for style in styles:
         hidden = is_on(child(style, "rPr"), "vanish", hidden)
@@ -172,7 +182,10 @@ def _styles_hide_text(styles: list[Element]) -> bool:
 
 
 def _manual_shift(run: Element) -> str:
-    """A figure may be moved off the line by its position. For words, that is only layout."""
+    """Return RAISED or LOWERED for a figure that its position moves off the line, or else "".
+
+    For words, a position is only layout.
+    """
     position = setting(child(run, "rPr"), "position")
     if not position or not _FIGURE.fullmatch(run.findtext("t", "")):
         return ""
@@ -183,6 +196,7 @@ def _manual_shift(run: Element) -> str:
 
 
 def _as_index(spans: list[Span], shift: str) -> Iterator[Span]:
+    """Yield raised or lowered spans rewritten as plain text, such as "²"."""
     for _, group in groupby(spans, lambda span: span[1].struck):
         texts, fonts = zip(*group, strict=True)
         text = "".join(texts)
@@ -190,6 +204,7 @@ def _as_index(spans: list[Span], shift: str) -> Iterator[Span]:
 
 
 def _span(element: Element, font: Font) -> Span:
+    """Return the text and font of one element of a run, with symbols decoded."""
     if element.tag in ("gap", MADE_TEXT):  # a gap notes something that is no text
         return element.text or "", font._replace(name=DECODED)
     if element.tag == "sym":
@@ -207,6 +222,7 @@ def _span(element: Element, font: Font) -> Span:
 
 
 def _font(owner: Element, inherited: Font) -> Font:
+    """Return the font that a style or run sets. What it leaves unset is inherited."""
     properties = child(owner, "rPr")
     names = child(properties, "rFonts")
     name = names.get("hAnsiTheme") or names.get("hAnsi") or names.get("ascii") or inherited.name

@@ -22,6 +22,7 @@ Texts = dict[Passage, Converted]
 
 
 def grids_of(book: Book) -> tuple[Grid, ...]:
+    """Return a book's sheets as grids in Unicode. Raise `Unreadable` if they exceed the limits."""
     if sum(map(_gaps, book.sheets)) > CELLS_LIMIT // 2:
         for sheet in book.sheets:
             _compact_columns(sheet)
@@ -37,6 +38,7 @@ def grids_of(book: Book) -> tuple[Grid, ...]:
 
 
 def _gaps(sheet: Sheet) -> int:
+    """Count the empty cells that stand to the left of a filled one."""
     return sum(max(cells) + 1 - len(cells) for cells in sheet.rows.values())
 
 
@@ -93,6 +95,7 @@ def _name(sheet: Sheet) -> Passage:
 
 
 def _passages(sheet: Sheet) -> Iterator[Passage]:
+    """Yield a sheet's name and its texts, grouped by column, for the detection of old fonts."""
     yield _name(sheet)
     for cells in sheet.rows.values():
         for column, cell in cells.items():

@@ -42,6 +42,7 @@ def parse(xml: bytes) -> Element:
 
 
 def _local(name: str) -> str:
+    """Return a name without its namespace prefix."""
     return name.rpartition(":")[2]
 
 

@@ -44,6 +44,7 @@ def read_ods(package: Package, book: Book) -> None:
 
 
 def read_ods_tree(content: Element, book: Book, *other_styles: Element) -> None:
+    """Read the sheets of an OpenDocument tree. Raise `Unreadable` if it is no spreadsheet."""
     if content.find("body/text") is not None:
         raise Unreadable("office.import.file_odt")
     if content.find("body/spreadsheet") is None:
@@ -137,6 +138,8 @@ def _value(cell: Element) -> Value:
 
 
 class Styles:
+    """A document's named styles, with their fonts and number formats."""
+
     def __init__(self, *roots: Element) -> None:
         self._styles = {style.get("name"): style for root in roots for style in root.iter("style")}
         self._formats = {
@@ -174,6 +177,7 @@ class Styles:
         return self.number_format(style.get("parent-style-name"))
 
     def hides(self, table: Element) -> bool:
+        """Return whether a sheet's style hides it."""
         style = self._styles.get(table.get("style-name", ""))
         return style is not None and child(style, "table-properties").get("display") == "false"
 
@@ -189,7 +193,7 @@ def _number_format(style: Element) -> NumberFormat:
 
 
 def _shift(position: str) -> str:
-    """Read a position such as "super 58%", "-33% 58%" or "0% 100%"."""
+    """Return RAISED, LOWERED or "" for a position such as "super 58%", "-33% 58%" or "0% 100%"."""
     if position.startswith(("sub", "-")):
         return LOWERED
     return "" if position.startswith("0") else RAISED

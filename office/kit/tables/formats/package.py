@@ -31,7 +31,10 @@ class Link(NamedTuple):
 
 
 class Package:
-    """Only the parts that are read count towards the limits: pictures cost nothing."""
+    """A ZIP container whose parts are read within size limits.
+
+    Only the parts that are read count towards the limits, so pictures cost nothing.
+    """
 
     def __init__(self, data: bytes | ZipFile) -> None:
         if not isinstance(data, ZipFile) and _END_OF_ZIP not in data:
@@ -55,6 +58,7 @@ class Package:
         return next((name for name in (*declared, *_MAIN_PARTS) if name in self), "")
 
     def read(self, name: str) -> bytes:
+        """Return a part's bytes. Raise `Unreadable` if it is encrypted or exceeds the limit."""
         part = self._parts[name]
         if part.flag_bits & 1:
             raise Unreadable("office.import.file_password")

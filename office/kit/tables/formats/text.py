@@ -42,6 +42,7 @@ class _Record(NamedTuple):
 
 
 def read_text(text: str, book: Book) -> None:
+    """Read CSV or pasted text onto one sheet. Lines outside a table become paragraphs."""
     text = to_nfc(re.sub(r"\r+\n?", "\n", text))
     declared = _DECLARED.match(text)
     lines = text[declared.end() if declared else 0 :].split("\n")
@@ -64,6 +65,7 @@ def read_text(text: str, book: Book) -> None:
 
 
 def _is_prose(record: _Record, separator: str, in_table: bool) -> bool:
+    """Return whether a line is a paragraph rather than a row of a table."""
     if separator not in _PUNCTUATION:
         return len(record.fields) < 2
     # Above a table, a title may have commas of its own; a spreadsheet pads it with more.
@@ -75,12 +77,15 @@ def _separator(lines: list[str]) -> str:
     """Return the separator that makes the most rows of one width; empty for plain lines."""
     sample = [line for line in lines if line.strip(" \t,;")][:_SAMPLE_LINES]
     unusual = [match[1] for line in sample if (match := _AFTER_FIRST_HEADING.match(line))]
-    fits = {separator: _fit(sample, separator) for separator in (*_SEPARATORS, *unusual)}
+    fits = {
+        separator: _count_fitting_rows(sample, separator) for separator in (*_SEPARATORS, *unusual)
+    }
     best = max(fits, key=fits.__getitem__)
     return best if fits[best] else ""
 
 
-def _fit(lines: list[str], separator: str) -> int:
+def _count_fitting_rows(lines: list[str], separator: str) -> int:
+    """Return how many rows of a table this separator makes, or 0 if it makes no table."""
     records = list(_records(lines, separator))
     if (top := _headings_at(records, separator)) is not None:
         return sum(len(record.fields) == len(records[top].fields) for record in records[top:])
@@ -100,7 +105,10 @@ def _fit(lines: list[str], separator: str) -> int:
 
 
 def _headings_at(records: list[_Record], separator: str) -> int | None:
-    """Find the headings of a table that has a space after each comma, as sentences have."""
+    """Return the position of the heading row in a table with a space after each comma, or None.
+
+    Such a table looks like sentences, so only its headings reveal it.
+    """
     for position, record in enumerate(records[:_TITLE_LINES] if separator in _PUNCTUATION else ()):
         if _is_row(record, separator):
             break
@@ -115,7 +123,7 @@ def _headings_at(records: list[_Record], separator: str) -> int | None:
 
 
 def _is_row(record: _Record, separator: str) -> bool:
-    """Whether a line is plainly one of a table, and not a sentence or an entry of a list."""
+    """Return whether a line is plainly one of a table, and not a sentence or an entry of a list."""
     filled = [field for field in record.fields if field.strip()]
     if len(filled) < 2 or (len(filled) == 2 and re.fullmatch(_MARK, filled[0].strip())):
         return False
@@ -127,20 +135,24 @@ def _is_row(record: _Record, separator: str) -> bool:
 
 
 def _is_tight(line: str, separator: str) -> bool:
-    """Whether a program wrote these commas: people put a space after theirs, but for "1,5"."""
+    """Return whether a program wrote a line's commas.
+
+    People put a space after theirs, except in a number such as "1,5".
+    """
     bare = re.sub(r'"[^"]*"', "x", line)
     tight = re.findall(rf"(?<!\d){separator}(?! )|{separator}(?![ \d])|;(?=\d)", bare)
     return len(tight) > bare.count(f"{separator} ")
 
 
 def _records(lines: list[str], separator: str) -> Iterator[_Record]:
+    """Split lines into records. A quoted field may span several lines."""
     if separator == "|":
         lines = _unframed(lines)
     position = failed_at = 0
     while position < len(lines):
         # A quotation that is open before the line where another has failed would fail there too.
         end = position + 1 if position < failed_at else len(lines)
-        fields, line_count = _quoted(lines, range(position, end), separator)
+        fields, line_count = _read_quoted(lines, range(position, end), separator)
         if fields is None:
             failed_at = max(failed_at, position + line_count - 1)
             fields, line_count = _split(lines[position], separator), 1
@@ -148,7 +160,7 @@ def _records(lines: list[str], separator: str) -> Iterator[_Record]:
         position += line_count
 
 
-def _quoted(lines: list[str], within: range, separator: str) -> tuple[list[str] | None, int]:
+def _read_quoted(lines: list[str], within: range, separator: str) -> tuple[list[str] | None, int]:
     """Return the fields of a well-quoted record, or else None, and how many lines were read.
 
     Each record is tried by itself, so that a stray quotation mark swallows no rows.
@@ -186,6 +198,7 @@ def _aligned(records: list[_Record]) -> Iterator[_Record]:
 
 
 def _starts(line: str) -> list[int]:
+    """Return the positions at which the fields of a line aligned with spaces begin."""
     return [field.start() for field in _BETWEEN_GAPS.finditer(line)]
 
 

@@ -58,6 +58,7 @@ def classify_format(number: int, code: str | None) -> NumberFormat:
 
 
 def number_of(number: float) -> Value:
+    """Return a stored number as Excel shows it: to 15 digits, and as an integer if it is whole."""
     if not math.isfinite(number):
         return "#NUM!"
     # Excel shows 15 digits; anything beyond is rounding error.
@@ -109,12 +110,14 @@ def iso_value(text: str) -> Value:
 
 
 def _length(seconds: int) -> Value:
+    """Return a duration as a time of day if it is under 24 hours, or else as text like `26:30`."""
     if seconds < _DAY:
         return _moment(_EPOCH + timedelta(seconds=seconds))
     return f"{seconds // 3600}:{seconds // 60 % 60:02}"
 
 
 def _moment(when: datetime) -> Moment:
+    """Return a cell's date and time, leaving out the part that it does not really have."""
     if when.year == _EPOCH.year:  # spreadsheets store a bare time on this date
         return Moment(hour=when.time())
     return Moment(when.date(), None if when.time() == time() else when.time())

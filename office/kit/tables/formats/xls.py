@@ -52,6 +52,7 @@ def read_xls(data: bytes, book: Book) -> None:
 
 
 def _used(source: xlrd.sheet.Sheet) -> list[tuple[int, int]]:
+    """Return the row and column of every cell that is not empty."""
     rows = enumerate(map(source.row_types, range(source.nrows)))
     return [(row, column) for row, kinds in rows for column, kind in enumerate(kinds) if kind]
 
@@ -93,7 +94,10 @@ def _font(workbook: xlrd.book.Book, index: int) -> Font:
 
 @dataclass
 class Survey:
-    """In `stream`, blank cells are marked unknown so that xlrd skips them. Indexes start at 0."""
+    """What a scan of the workbook's records has found. Indexes start at 0.
+
+    In `stream`, blank cells are marked unknown so that xlrd skips them.
+    """
 
     stream: bytearray
     formulas: set[tuple[int, int, int]] = field(default_factory=set)  # sheet, row, column
@@ -124,6 +128,7 @@ def survey(stream: bytes) -> Survey:
 
 
 def _records(stream: bytes) -> Iterator[tuple[int, int]]:
+    """Yield the offset and type of each record in a workbook stream."""
     offset = 0
     while offset + _HEAD.size <= len(stream):
         kind, length = _HEAD.unpack_from(stream, offset)

@@ -78,11 +78,13 @@ def _read_sheet(root: Element, sheet: Sheet, cells: _Cells) -> None:
 
 
 def _is_hidden(line: Element, size: str) -> bool:
+    """Return whether a row or column is hidden, or has a `size` of zero."""
     return is_true(line.get("hidden")) or float(line.get(size) or 1) == 0
 
 
 @lru_cache(maxsize=512)
 def _column(letters: str) -> int:
+    """Return the index, from 0, of a column's letters."""
     if not re.fullmatch("[A-Za-z]{1,3}", letters):
         raise ValueError("no column")
     number = 0
@@ -98,6 +100,7 @@ def _area(reference: str) -> Area:
 
 
 def _corner(address: str, row: int, column: int) -> tuple[int, int]:
+    """Return the row and column of an address. The arguments stand in for a missing part."""
     letters = address.rstrip(_DIGITS)
     return int(address[len(letters) :] or row), _column(letters) if letters else column
 
@@ -138,6 +141,7 @@ class _Cells:
 
 
 def _styles(root: Element) -> dict[int, tuple[Font, NumberFormat]]:
+    """Return the font and number format of each cell style, by its index."""
     fonts = {
         index: Font(setting(font, "name"), is_on(font, "strike"))
         for index, font in enumerate(root.iterfind("fonts//font"))
@@ -169,6 +173,7 @@ def _font_of(run: Element, of_cell: Font) -> Font:
 
 
 def _unescaped(text: str) -> str:
+    """Return a text with Excel's escapes, such as `_x000D_`, decoded."""
     return _ESCAPED.sub(lambda match: chr(int(match[1], 16)), text).replace("\r\n", "\n")
 
 

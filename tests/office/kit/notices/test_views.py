@@ -1,7 +1,5 @@
 """Reading one's notices, and saying where they are mailed."""
 
-from types import SimpleNamespace
-
 import pytest
 from msgspec.structs import replace
 from playwright.sync_api import Browser, expect
@@ -60,9 +58,10 @@ def test_a_notice_whose_matter_is_gone_says_so_to_its_reader_only(backoffice: Ba
 
 def test_a_notice_that_leads_into_a_module_that_is_off_is_not_mailed(office_db) -> None:
     profile = replace(current_profile(), modules_off=frozenset({"tasks"}))
-    with office_db.connect() as connection:
+    with write(office_db) as connection:
         for link, outdated in (("/office/tasks/7?body=1", True), ("/office/jobs", False)):
-            row = SimpleNamespace(key="jobs.notice_done", link=link, person=CLERK, at=0)
+            notify(connection, CLERK, "jobs.notice_done", 0, link=link, title="")
+            row = connection.execute(notice.select().filter_by(link=link)).one()
             assert call_with_profile(profile, is_outdated, connection, row, 0) is outdated
 
 
