@@ -1,12 +1,13 @@
-"""What a clerk answered where a paper differs from the record.
+"""Stores a clerk's answers on the places where a paper differs from the record.
 
-She may keep her words, or ask for a value of the record to change. Such a request changes nothing
-until the paper is issued: the module then takes it, and makes the change by its own operation.
+The clerk may keep the paper's words, or ask for a value of the record to change. Such a request
+changes nothing until the paper is issued: the module then takes it, and makes the change by its own
+operation.
 """
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, NamedTuple, Self
 
 import msgspec
 from msgspec import Struct
@@ -23,6 +24,19 @@ if TYPE_CHECKING:
 NEW_TASK = "new:"  # begins the keys of a task that the record does not have yet
 
 
+class FieldKey(NamedTuple):
+    """The key of one field of a task in a paper, such as `12:due` or `new:3fa9:text`."""
+
+    task: str
+    name: str
+
+    @classmethod
+    def parse(cls, text: str) -> Self:
+        """Split a key at its last colon. A key without one belongs to no task."""
+        task, _, name = text.rpartition(":")
+        return cls(task, name)
+
+
 class ChangeRequest(Struct, frozen=True):
     """A value that the record is to have once the paper is issued."""
 
@@ -35,20 +49,23 @@ class ChangeRequest(Struct, frozen=True):
     about: str = ""  # the first words of the task that it changes
 
     def require_unchanged(self, current: str) -> None:
-        """Refuse to issue the paper if the record has got a third value meanwhile."""
+        """Raise `UserError` if the record's `current` value is neither the old nor the new one."""
         if current not in (self.was, self.value):
             raise UserError("paperwork.request_overtaken")
 
 
 class Answers(Struct, frozen=True, omit_defaults=True):
+    """The differences that a clerk chose to keep, and the changes asked of the record."""
+
     kept: dict[str, str] = {}  # the reason, if any, by the id of a difference
     requests: dict[str, ChangeRequest] = {}  # by the key of a field
 
     def encode(self) -> str:
+        """Return the JSON to store, or "" if nothing was answered."""
         return msgspec.json.encode(self).decode() if self.kept or self.requests else ""
 
     def pending(self, fields: Iterable[RecordField]) -> dict[str, ChangeRequest]:
-        """Return the requests that were made for the record as it is now."""
+        """Return the requests that still apply: for new tasks, and for unchanged fields."""
         values = {field.key: field.value for field in fields}
         return {
             key: request

@@ -32,7 +32,7 @@ _PLACE = re.compile(r"(?i)địa điểm|hội trường|phòng họp|trụ sở
 
 
 class Difference(Struct, frozen=True):
-    """Words of the record that a paper has otherwise or lacks, or words that it adds."""
+    """A place where a paper changes, omits or adds to the words of the record."""
 
     severity: Severity
     recorded: str
@@ -46,13 +46,13 @@ class Difference(Struct, frozen=True):
 
     @property
     def id(self) -> str:
-        """Names it for as long as both sides read the same."""
+        """An id that stays the same for as long as both sides read the same."""
         return fingerprint_of((self.part, self.recorded, self.written, self.moved))
 
 
 @dataclass
 class _Group:
-    """Lines of the record, and the written lines that stand for them, by their places."""
+    """Lines of the record and the written lines that stand for them, as indexes."""
 
     recorded: list[int]
     written: list[int]
@@ -61,14 +61,14 @@ class _Group:
 
 @dataclass(frozen=True)
 class Comparison:
-    """Both sides of a paper. `quoted` are words that its module knows to be the record's."""
+    """A paper's two versions: as the record words it, and as people have written it."""
 
     record: Sequence[RecordLine]
     body: Sequence[Block]
     titles: tuple[str, str] = ("", "")  # the record's and the written one
     recipients: tuple[Sequence[str], Sequence[str]] = ((), ())  # likewise
-    quoted: Sequence[str] = ()
-    binding: Sequence[str] = ()  # likewise, and somebody is held to them: a body, a deadline
+    quoted: Sequence[str] = ()  # words that its module knows to be the record's
+    binding: Sequence[str] = ()  # such words that bind somebody: a body, a deadline
     names_appointment: bool = False  # a second day, hour or place would mislead its readers
     asks_about_work: bool = True  # False if tasks are made from the issued words themselves
     recommends: bool = False  # as a report does, whose "đề nghị" gives nobody work
@@ -77,6 +77,7 @@ class Comparison:
 
     @cached_property
     def differences(self) -> list[Difference]:
+        """All differences: in the title, then the body, then the recipients."""
         return [*self._in_title(), *self._in_body(), *self._in_recipients()]
 
     def restored_body(self, ids: Collection[str]) -> list[Block]:
@@ -88,21 +89,34 @@ class Comparison:
         return blocks
 
     def restores_title(self, ids: Collection[str]) -> bool:
-        return any(one.part == "title" and one.id in ids for one in self.differences)
+        """Return whether the title's difference is among these ids."""
+        return any(
+            difference.part == "title" and difference.id in ids for difference in self.differences
+        )
 
     def restored_recipients(self, ids: Collection[str], proposed: Sequence[str]) -> list[str]:
-        """Return the written and the restored recipients. The record now has the `proposed`."""
+        """Return the recipients once the differences with these ids are undone.
+
+        `proposed` are the recipients that the record has now, with the requested changes.
+        """
         former, written = self.recipients
-        missing = (one for one in self.differences if one.part == "recipients" and one.id in ids)
+        missing = (
+            difference
+            for difference in self.differences
+            if difference.part == "recipients" and difference.id in ids
+        )
         added = (name for name in proposed if name not in former)
-        names = dict.fromkeys((*added, *(one.recorded for one in missing), *written))
+        names = dict.fromkeys((*added, *(difference.recorded for difference in missing), *written))
         # "Như trên" made recipients of the addressees, and so they go with a restored salutation.
-        undone = (Paragraph(one.written) for one in self.differences if one.id in ids)
+        undone = (
+            Paragraph(difference.written) for difference in self.differences if difference.id in ids
+        )
         gone = {*former, *(name for line in undone for name in addressees_in(line))}
         return [name for name in names if name in proposed or name not in gone]
 
     @cached_property
     def _quoted(self) -> list[str]:
+        """All words that are known to be the record's, with the proposed recipients' names."""
         return [
             *self.quoted,
             *self.binding,
@@ -110,6 +124,7 @@ class Comparison:
         ]
 
     def _in_title(self) -> Iterator[Difference]:
+        """Yield the title's difference, if it has one."""
         recorded, written = self.titles
         if keys_of(recorded) == keys_of(written):
             return
@@ -123,7 +138,10 @@ class Comparison:
         yield Difference(severity, recorded, written, "title")
 
     def _in_recipients(self) -> Iterator[Difference]:
-        """A body that the record's words bind must get the paper."""
+        """Yield each missing and each added recipient.
+
+        A missing one is serious if the record's words bind that body, since it must get the paper.
+        """
         proposed, written = self.recipients
         listed = [keys_of(name) for name in written]
         for name in proposed:
@@ -136,6 +154,7 @@ class Comparison:
                 yield Difference(Severity.WORDING, "", name, "recipients")
 
     def _is_bound(self, name: str) -> bool:
+        """Return whether the record names a body in a task, or as one of a line's facts."""
         keys = keys_of(name)
         for line in (*self.unchanged, *self.record):
             tokens = tokenize(line.text)
@@ -148,10 +167,12 @@ class Comparison:
 
     @cached_property
     def _people_voted_on(self) -> set[str]:
+        """The names of the people in the lines that were voted on."""
         voted = (line for line in (*self.unchanged, *self.record) if line.rule is Rule.VOTED)
         return people_in("\n".join(line.text for line in voted))
 
     def _in_body(self) -> Iterator[Difference]:
+        """Yield the body's moved, changed, removed and added lines, in their order."""
         old, new = [_comparable(line.block) for line in self.record], [*map(_comparable, self.body)]
         steps = SequenceMatcher(None, old, new, autojunk=False).get_opcodes()
         gaps = [(range(a, b), range(c, d)) for how, a, b, c, d in steps if how != "equal"]
@@ -170,7 +191,10 @@ class Comparison:
             yield from sorted(found, key=lambda difference: (difference.start, difference.end))
 
     def _moved(self, at: int, start: int, end: int) -> Difference:
-        """Return one half of a move. Below another heading, a line may mean something else."""
+        """Return the removal or the insertion of the record's line `at`, which was moved.
+
+        A move matters, because a line may mean something else below another heading.
+        """
         line = self.record[at]
         by_rule = {Rule.TEXT: Severity.WORDING, Rule.VOTED: Severity.VOTED}
         severity = by_rule.get(line.rule, Severity.UNCLEAR)
@@ -178,7 +202,10 @@ class Comparison:
         return Difference(severity, line.text, line.text, "body", True, start, end, blocks)
 
     def _groups(self, recorded: list[int], written: list[int], end: int) -> list[_Group]:
-        """Group a changed stretch by its words. A line may have been split, or two joined."""
+        """Match the recorded lines of a changed stretch with the written ones, by their words.
+
+        A line may have been split, or two joined. `end` is the index that follows the stretch.
+        """
         old = [set(keys_of(self.record[at].text)) for at in recorded]
         new = [set(keys_of(plain_text(self.body[at]))) for at in written]
         pairs = similar_pairs(old, new, LEAST_ALIKE)
@@ -190,7 +217,7 @@ class Comparison:
                 _absorb(groups[number - 1], loose_old, loose_new, old, new, 0)
             if number < len(groups):
                 _absorb(groups[number], loose_old, loose_new, old, new, -1)
-            result += _typed_over(loose_old, loose_new, old, new)
+            result += _group_overwritten(loose_old, loose_new, old, new)
             result += groups[number : number + 1]
         placed = []
         for group in reversed(result):
@@ -200,6 +227,7 @@ class Comparison:
         return placed[::-1]
 
     def _judged(self, group: _Group, gap: range) -> Difference:
+        """Return a group's difference with its severity. `gap` is its stretch of the record."""
         lines = [self.record[at] for at in group.recorded]
         blocks = [self.body[at] for at in group.written]
         recorded = "\n".join(line.text for line in lines)
@@ -220,6 +248,7 @@ class Comparison:
         return Difference(severity, recorded, written, start=group.start, end=end, blocks=restored)
 
     def _judge_changed(self, lines: Sequence[RecordLine], written: str) -> Severity:
+        """Return how serious it is that these lines of the record were reworded as `written`."""
         recorded, is_text = " ".join(line.text for line in lines), lines[0].rule is Rule.TEXT
         if isinstance(display_block(lines[0].block), Picture) and not is_text:
             return Severity.CHANGED
@@ -235,22 +264,29 @@ class Comparison:
         return min(severity, Severity.UNCLEAR)
 
     def _is_only_dropped(self, recorded: str, written: str) -> bool:
-        """Whether a proposed line gave way to other words, which name no such thing as it did."""
+        """Return whether a proposed line was replaced by unrelated words, not by other facts.
+
+        That is so if the new words are unlike it and name no date, body or the like where it did.
+        """
         is_rewritten = likeness(set(keys_of(recorded)), set(keys_of(written))) < LEAST_ALIKE
         return is_rewritten and not kinds_named(recorded) & kinds_named(written)
 
     def _is_binding(self, recorded: str) -> bool:
+        """Return whether a line holds any of the `binding` words."""
         keys = keys_of(recorded)
         return any(find_run(keys, keys_of(words)) is not None for words in self.binding)
 
     def _judge_added(self, written: str, gap: range) -> Severity:
-        """Judge a line that stands for none of the record. `gap` are the record's lines there."""
+        """Return how serious an added line is. `gap` is the stretch of the record at its place."""
         if any(line.rule is Rule.VOTED for line in self.record[max(0, gap.start - 1) : gap.stop]):
             return Severity.VOTED
         if gives_work(written, recommends=self.recommends):
             return Severity.WORK
         neighbours = self.record[max(0, gap.start - 1) : gap.stop + 1]
-        in_list = any(it.rule is not Rule.TEXT and _is_list_item(it.text) for it in neighbours)
+        in_list = any(
+            neighbour.rule is not Rule.TEXT and _is_list_item(neighbour.text)
+            for neighbour in neighbours
+        )
         if in_list and _is_list_item(written):
             return Severity.UNCLEAR
         tokens = tokenize(written)
@@ -262,16 +298,15 @@ class Comparison:
         is_appointment = _PLACE.search(written) or any(t.kind in ("date", "time") for t in tokens)
         if self.names_appointment and is_appointment:
             return Severity.UNCLEAR
-        for line in (
-            line for line in (*self.unchanged, *self.record) if line.rule is not Rule.TEXT
-        ):
+        protected = (line for line in (*self.unchanged, *self.record) if line.rule is not Rule.TEXT)
+        for line in protected:
             repeats = likeness(words, set(keys_of(line.text))) >= SECOND_VERSION
             if repeats or (line.rule is Rule.COUNT and tells_of_a_count(written)):
                 return Severity.UNCLEAR
         return Severity.WORDING
 
 
-def _typed_over(
+def _group_overwritten(
     loose_old: list[int], loose_new: list[int], old: Sequence[set[str]], new: Sequence[set[str]]
 ) -> Iterator[_Group]:
     """Group the lines that are hardly alike: by any shared word, and then by their places."""
@@ -300,17 +335,17 @@ def _absorb(
 
     `side` is the end of the unpaired lines that touches the group.
     """
-    for loose, own, words, others, other_words in (
+    for loose, members, words, others, other_words in (
         (loose_new, group.written, new, group.recorded, old),
         (loose_old, group.recorded, old, group.written, new),
     ):
         while loose:
-            covered = set().union(*(words[at] for at in own))
+            covered = set().union(*(words[at] for at in members))
             spare = set().union(*(other_words[at] for at in others)) - covered
             wanted = words[loose[side]] - covered
             if not wanted or len(wanted & spare) < 0.6 * len(wanted):
                 break
-            own.append(loose.pop(side))
+            members.append(loose.pop(side))
 
 
 def _comparable(block: Block) -> str:
@@ -325,4 +360,5 @@ def _is_list_item(line: str) -> bool:
 
 
 def _specifics(line: str) -> set[str]:
+    """Return the figures, names and negations in a line."""
     return {token.key for token in tokenize(line) if token.is_specific}

@@ -12,6 +12,7 @@ from msgspec.structs import asdict, replace
 from sqlalchemy import select
 
 from office.kit.formats import parse_id
+from office.kit.subjects import Subject
 from office.official.document import Block, Paragraph
 from office.official.prose import words_of
 from office.official.texts import dated
@@ -46,7 +47,10 @@ _CLOSING = re.compile(
 
 
 def load_correction(request: PageRequest, key: str) -> Draft | None:
-    """Return the draft of the corrected paper's subject, once somebody has begun to correct it."""
+    """Return the draft of the correction of edition `key`, or None if nobody has begun one.
+
+    It is the corrected paper's own draft, which also goes to that paper's recipients.
+    """
     with request.site.office.connect() as connection:
         corrected = store.get_edition(connection, parse_id(key))
         if corrected is None or key != str(corrected.id) or not is_begun(connection, corrected):
@@ -72,13 +76,13 @@ def load_correction(request: PageRequest, key: str) -> Draft | None:
 
 
 def is_begun(connection: Connection, corrected: Edition) -> bool:
-    """Whether an edition's correction is being written, or has a standing edition."""
+    """Return whether an edition's correction is being written, or was submitted."""
     written = select(texts.c.id).filter_by(subject=correction_subject(corrected))
     return bool(connection.scalar(written) or correction_of(connection, corrected))
 
 
 def begin_correction(connection: Connection, corrected: Edition) -> None:
-    """Start a correction with what people wrote of the corrected paper."""
+    """Start a correction with a copy of the corrected paper's edits, unless it is begun."""
     if not is_begun(connection, corrected):
         stored = store.stored_text(connection, corrected.subject)
         written = replace(stored, submitted_facts="", submitted_text="")
@@ -93,18 +97,22 @@ def correction_of(connection: Connection, corrected: Edition) -> Edition | None:
 
 
 def corrected_edition(connection: Connection, subject: str) -> Edition | None:
-    kind, _, key = subject.partition(":")
-    return store.get_edition(connection, parse_id(key)) if kind == CORRECTION else None
+    """Return the edition that a paper corrects, or None if it is no correction."""
+    parsed = Subject.parse(subject)
+    return store.get_edition(connection, parsed.id) if parsed.kind == CORRECTION else None
 
 
 def first_subject(connection: Connection, subject: str) -> str:
-    """Return the subject of the paper that a correction goes back to. Any other is its own."""
+    """Follow corrections back to the original paper, and return its subject."""
     corrected = corrected_edition(connection, subject)
     return first_subject(connection, corrected.subject) if corrected else subject
 
 
 def replaced_edition(connection: Connection, subject: str) -> Edition | None:
-    """Return the edition that a paper corrects, or else its own that was issued and annulled."""
+    """Return the edition that a paper replaces, if any.
+
+    That is the one it corrects, or else its own last edition that was issued and then annulled.
+    """
     if corrected := corrected_edition(connection, subject):
         return corrected
     annulled = store.load_editions(
@@ -134,4 +142,5 @@ def with_replacement_note(old: Edition | None, blocks: Sequence[Block]) -> tuple
 
 
 def _is_closing(block: Block) -> bool:
+    """Return whether a block is a closing formula, such as "Trân trọng"."""
     return isinstance(block, Paragraph) and bool(_CLOSING.match(block.text))

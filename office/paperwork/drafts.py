@@ -1,4 +1,4 @@
-"""What a module returns for one of its papers."""
+"""Defines the `Draft` that a module returns for a paper, and finds the module that words it."""
 
 from __future__ import annotations
 
@@ -14,6 +14,7 @@ from hub.web.requests import PageRequest
 from office.kit.changes import Change
 from office.kit.council.workspace import for_delegation
 from office.kit.registry import active_slices
+from office.kit.subjects import Subject
 from office.official.document import Annex, Block, Official, Signer
 from office.outgoing.series import COUNCIL, DELEGATION
 
@@ -104,7 +105,11 @@ DraftLoader = Callable[[PageRequest, str], Draft | None]
 
 
 def load_draft(request: PageRequest, subject: str) -> Draft | None:
-    kind, _, key = subject.partition(":")
+    """Ask the module that owns a subject for its draft.
+
+    Return None if no active module words such papers, or the user may not read this one.
+    """
+    kind, key = Subject.parse(subject)
     for office_slice in active_slices():
         if kind in office_slice.papers:
             return cast("DraftLoader", office_slice.papers[kind])(request, key)
@@ -122,4 +127,5 @@ def own_leaders() -> str:
 
 
 def paper_path(subject: str) -> str:
+    """Return the address of a paper's page: `bill:12` gives `/office/papers/bill/12`."""
     return f"{PATH}/{subject.replace(':', '/', 1)}"

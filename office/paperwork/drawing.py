@@ -14,7 +14,10 @@ if TYPE_CHECKING:
 
 
 def inked(was: str, paragraph: Paragraph) -> list[tuple[str, list[str]]]:
-    """Return a paragraph's stretches, each with its tags: "ins" for new words, "b", "i", "u"."""
+    """Split a paragraph into stretches with HTML tags: "b", "i", "u", and "ins" for new words.
+
+    Words are new if the earlier text, `was`, does not have them.
+    """
     runs = runs_of(paragraph)
     if was == paragraph.text:
         return [(words, list(look)) for words, look in runs]

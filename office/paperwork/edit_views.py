@@ -48,16 +48,19 @@ class TextForm(Form):
 
 def _reload(connection: Connection, paper: Paper) -> Paper:
     """Return the paper with the edits stored now, or refuse if it was submitted meanwhile."""
-    now = build_paper(
+    current = build_paper(
         connection, paper.subject, paper.recorded or paper.draft, paper.issuer.council
     )
-    if now.locked or active_edition(connection, paper.subject):
+    if current.locked or active_edition(connection, paper.subject):
         raise UserError("paperwork.locked")
-    return now
+    return current
 
 
 def _save(tx: Change, paper: Paper, **values: str) -> int:
-    """Store edits. What equals the proposal is stored as empty, and so follows the record."""
+    """Store a paper's edited columns, and return 1.
+
+    A value that equals the proposal is stored as empty, so that it keeps following the record.
+    """
     if values.get("recipients"):
         names = parse_list(split_recipients(values["recipients"]))
         if len(names) > MOST_RECIPIENTS:
@@ -77,6 +80,7 @@ def _save(tx: Change, paper: Paper, **values: str) -> int:
 
 
 def edit(request: PageRequest) -> Response:
+    """Show and save the form for a paper's title, text and recipients, or `reset` them."""
     paper = views.get_paper(request, to_edit=True)
 
     def build_form(connection: Connection) -> TextForm:
@@ -126,6 +130,8 @@ def add_recipients(request: PageRequest) -> Response:
 
 
 class _PaperTarget(WordTarget):
+    """Lets an uploaded Word file change a module's paper."""
+
     def __init__(self, paper: Paper) -> None:
         self.paper, self.path = paper, paper.path
 
@@ -157,12 +163,15 @@ class _PaperTarget(WordTarget):
 
 
 def _encoded(paper: Paper, body: Sequence[Block]) -> str:
-    """A paper that names a sealed person stores no checksums of the record's words."""
+    """Encode a body for storing, with the checksums that let it follow the record.
+
+    A paper that names a sealed person stores no checksums of the record's words.
+    """
     return encode_body(body, None if paper.draft.entered else paper.proposed)
 
 
 def upload(request: PageRequest) -> Response:
-    """Take a paper that was finished in Word. With `discard`, undo all that its files changed."""
+    """Take in a paper that was finished in Word. With `discard`, undo all that uploads changed."""
     paper = views.get_paper(request, to_edit=True)
 
     def discard(tx: Change) -> int:
@@ -183,7 +192,7 @@ def upload(request: PageRequest) -> Response:
 
 
 def settle(request: PageRequest) -> Response:
-    """Store the answers on a paper's differences, and give it the record's words where asked."""
+    """Store the answers on a paper's differences, and restore the record's words where asked."""
     paper = views.get_paper(request, to_edit=True)
 
     def work(tx: Change) -> int:

@@ -1,4 +1,4 @@
-"""Knows which words of a drafted paper are the record's.
+"""Finds the words of a drafted paper that come from the record.
 
 A module words a paper by filling the catalogue's sentences with bodies, people, dates, places and
 figures. So a drafted line is matched with its sentence again: the sentence's own words may be
@@ -63,6 +63,8 @@ class Fact(NamedTuple):
 
 
 class _Sentence(NamedTuple):
+    """A line of the catalogue, split at its placeholders."""
+
     literals: tuple[str, ...]  # in lower case; one more than there are placeholders
     placeholders: tuple[str, ...]
 
@@ -88,11 +90,12 @@ def facts_in(line: RecordLine, tokens: Sequence[Token], quoted: Iterable[str]) -
 
 
 def _may_be_verdict(paragraph: Paragraph) -> bool:
-    """A sentence without values may still be the one that the record chose among several."""
+    """Return whether a sentence without values may be one that the record chose among several."""
     return paragraph.style is Style.BODY and not paragraph.text.endswith(":")
 
 
 def _quotations(keys: list[str], quoted: Iterable[str]) -> Iterator[Fact]:
+    """Yield a fact for each place where a line's tokens hold one of the `quoted` phrases."""
     for run in map(keys_of, quoted):
         at = find_run(keys, run)
         while at is not None:
@@ -111,6 +114,7 @@ def _values_in(line: str) -> list[tuple[str, int, int]] | None:
 
 
 def _fit(sentence: _Sentence, words: str, start: int) -> list[tuple[str, int, int]] | None:
+    """Return each placeholder's name and span if the words match a sentence, or else None."""
     first, *rest = sentence.literals
     if not (words.startswith(first, start) and words.endswith(sentence.literals[-1])):
         return None
@@ -126,13 +130,18 @@ def _fit(sentence: _Sentence, words: str, start: int) -> list[tuple[str, int, in
 
 @lru_cache(maxsize=2)
 def _sentences(level: str, for_delegation: bool) -> list[_Sentence]:
-    """Return the lines of the Vietnamese catalogue, those with most words of their own first."""
+    """Return the lines of the Vietnamese catalogue, those with most fixed letters first.
+
+    The arguments only key the cache: the catalogue's wording depends on them.
+    """
     sentences = set()
     for pattern in catalogue(LANGUAGES[0]).values():
         for line in pattern.splitlines():
             numbering = NUMBERING.match(line)
             parts = _PLACEHOLDER.split(line[numbering.end() if numbering else 0 :].rstrip(_ENDING))
             sentences.add(_Sentence(tuple(map(str.lower, parts[::2])), tuple(parts[1::2])))
-    letters = {it: sum(map(str.isalpha, "".join(it.literals))) for it in sentences}
+    letters = {
+        sentence: sum(map(str.isalpha, "".join(sentence.literals))) for sentence in sentences
+    }
     usable = (sentence for sentence in sentences if letters[sentence] >= _FEWEST_LETTERS)
     return sorted(usable, key=lambda sentence: (-letters[sentence], sentence))

@@ -40,9 +40,8 @@ def require_figures(recorded: str, official: Official) -> None:
     """Refuse a paper that changes or omits a figure of these words. `Draft.counts` does so too."""
     record = [RecordLine(block, Rule.COUNT) for block in blocks_of(recorded)]
     for difference in Comparison(record, official.blocks).differences:
-        if difference.severity is Severity.FIXED and changed_figures(
-            difference.recorded, difference.written
-        ):
+        is_fixed = difference.severity is Severity.FIXED
+        if is_fixed and changed_figures(difference.recorded, difference.written):
             raise UserError("paperwork.figure_fixed", line=difference.recorded[:300])
 
 

@@ -1,4 +1,4 @@
-"""Lists how a Word file differs from its paper, and tells who made each difference.
+"""Lists how a Word file differs from its paper, and where each difference was made.
 
 Every difference is offered. The file's `Origin` only decides which are proposed: those that were
 made in the file, and not those that were made here since it was downloaded.
@@ -36,14 +36,14 @@ class Source(StrEnum):
     """Where a difference was made."""
 
     FILE = auto()
-    HERE = auto()
+    HERE = auto()  # in the office, since the file was downloaded
     BOTH = auto()
     UNKNOWN = auto()  # the file has no origin
     BELOW = auto()  # in the file, below the signatures
 
 
 class FileChange(Struct, frozen=True):
-    """A block that the file words otherwise, adds or lacks; or else its title or recipients."""
+    """A block that the file changes, adds or removes, or a change of the title or recipients."""
 
     at: int  # the place of `old` in the paper, or of the block that follows an added one
     old: Block | None
@@ -68,6 +68,7 @@ class FileChange(Struct, frozen=True):
 
 
 def _shape(table: Table) -> set[tuple[tuple[int, int], ...]]:
+    """Return the distinct layouts of a table's rows: how many columns and rows each cell spans."""
     return {tuple((cell.width, cell.height) for cell in row) for row in cells_of(table)}
 
 
@@ -78,6 +79,7 @@ def body_changes(current: Sequence[Block], returned: ReturnedBody) -> list[FileC
 
 
 def with_ids(changes: Iterable[FileChange]) -> list[FileChange]:
+    """Give each change an id from its content, numbered where several are equal."""
     seen: Counter[str] = Counter()
     named = []
     for change in changes:
@@ -109,6 +111,11 @@ def _equal_places(old: Sequence[str], new: Sequence[str]) -> dict[int, int]:
 
 
 class _Merge:
+    """A three-way comparison of the paper (`here`), the `file`, and the download (`base`).
+
+    In its methods, `at` is an index into the paper and `other` an index into the file.
+    """
+
     def __init__(self, current: Sequence[Block], returned: ReturnedBody) -> None:
         self.here, self.file = current, returned.blocks
         self.origin: Origin | None = returned.origin
@@ -122,6 +129,7 @@ class _Merge:
         self.kept = {*self.here_base.values(), *self.file_base.values()}
 
     def changes(self) -> Iterator[FileChange]:
+        """Yield all differences between the paper and the file, in their order."""
         in_file = {base: at for at, base in self.file_base.items()}
         common = [(at, in_file[base]) for at, base in self.here_base.items() if base in in_file]
         gaps = between(common, len(self.here), len(self.file))
@@ -141,12 +149,14 @@ class _Merge:
         for (olds, news), pair in zip_longest(between(relative, len(here), len(file)), pairs):
             for at in (here.start + step for step in olds):
                 source = Source.BOTH if is_contested else Source.HERE
-                yield self._found(at, at, None, Source.FILE if at in self.here_base else source)
+                yield self._build_change(
+                    at, at, None, Source.FILE if at in self.here_base else source
+                )
             for other in (file.start + step for step in news):
                 is_rewritten = is_contested and not self._is_new_paragraph(other)
                 source = Source.BOTH if is_rewritten else Source.FILE
                 source = Source.HERE if other in self.file_base else source
-                yield self._found(here.start + olds.stop, None, other, source)
+                yield self._build_change(here.start + olds.stop, None, other, source)
             if pair:
                 yield from self._change(*pair)
 
@@ -170,13 +180,17 @@ class _Merge:
         return sorted(pair for pair in pairs if self._may_pair(*pair))
 
     def _words(self, block: Block, base_place: int | None) -> set[str]:
-        """Return a line's words. Its place in the download counts as much as all of them."""
+        """Return the words by which a line is paired, with extra ones for its downloaded place."""
         words = set(keys_of(plain_text(block)))
         place = () if base_place is None else (f"{base_place}:{n}" for n in range(len(words) // 2))
         return words.union(place) if words else {plain_text(block)}
 
     def _may_pair(self, at: int, other: int) -> bool:
-        """Two lines that were both in the download, in different places, are not one line."""
+        """Return whether a line of the paper and one of the file can be versions of one line.
+
+        They cannot if both stood in the download, in different places. A line below the signatures
+        pairs only with its equal.
+        """
         if at in self.here_base and other in self.file_base:
             return False
         return other < self.first_below or self.here_marks[at] == self.file_marks[other]
@@ -188,6 +202,7 @@ class _Merge:
         return self.file_base.get(other, int(place) if place.isdecimal() and self.origin else None)
 
     def _is_new_paragraph(self, other: int) -> bool:
+        """Return whether a block of the file is a paragraph that the download did not have."""
         is_paragraph = isinstance(display_block(self.file[other]), Paragraph)
         return is_paragraph and self._marked_place(other) is None
 
@@ -195,16 +210,16 @@ class _Merge:
         """Yield the difference of two paired lines, if they have one."""
         if self.here_marks[at] == self.file_marks[other]:
             if self._is_reformatted(at, other):
-                yield self._found(at, at, other, Source.FILE)
+                yield self._build_change(at, at, other, Source.FILE)
         elif other in self.file_base:
-            yield self._found(at, at, other, Source.HERE)
+            yield self._build_change(at, at, other, Source.HERE)
         else:
             marked = self._marked_place(other)
-            is_own = at in self.here_base and (marked is None or marked in self.kept)
-            yield self._found(at, at, other, Source.FILE if is_own else Source.BOTH)
+            is_only_in_file = at in self.here_base and (marked is None or marked in self.kept)
+            yield self._build_change(at, at, other, Source.FILE if is_only_in_file else Source.BOTH)
 
     def _is_reformatted(self, at: int, other: int) -> bool:
-        """Whether the file has other formatting than the paper, and than it was given."""
+        """Return whether the file formats a block unlike both the paper and the download."""
         old, new = display_block(self.here[at]), display_block(self.file[other])
         if isinstance(old, Table) and isinstance(new, Table) and new.widths:
             widths = zip(shares(old), shares(new), strict=False)
@@ -214,7 +229,10 @@ class _Merge:
         given = formats.get(self.file_base.get(other, -1))
         return format_mark(self.file[other]) not in (format_mark(self.here[at]), given)
 
-    def _found(self, at: int, old: int | None, new: int | None, source: Source) -> FileChange:
+    def _build_change(
+        self, at: int, old: int | None, new: int | None, source: Source
+    ) -> FileChange:
+        """Build the change that puts the file's block `new` in place of the paper's `old`."""
         if old is None and new is not None and new >= self.first_below and source != Source.HERE:
             source = Source.BELOW
         elif self.origin is None:

@@ -6,7 +6,7 @@ until `journal_updates.py` has made them.
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 import msgspec
 from msgspec import Struct
@@ -19,7 +19,7 @@ from office.kit.registry import corrected_papers
 from office.kit.roles import ORGANIZERS_AND_CHAIR
 from office.kit.today import Todo
 from office.outgoing.operations import State
-from office.outgoing.tables import outgoing
+from office.outgoing.tables import OutgoingPaper, outgoing
 from office.paperwork.answers import decode_answers
 from office.paperwork.store import stored_text
 from office.paperwork.tables import journal_updates
@@ -27,7 +27,7 @@ from office.paperwork.tables import journal_updates
 if TYPE_CHECKING:
     from collections.abc import Iterator
 
-    from sqlalchemy import ColumnElement, Connection, Row
+    from sqlalchemy import ColumnElement, Connection
 
     from hub.web.requests import PageRequest
     from office.kit.changes import Change
@@ -60,17 +60,18 @@ class QueuedUpdate(Struct, frozen=True):
 
 
 def requests_of(connection: Connection, subject: str) -> dict[str, ChangeRequest]:
+    """Return the changes of the record that a paper asks for, by field key."""
     return decode_answers(stored_text(connection, subject).answers).requests
 
 
-def queue_update(tx: Change, paper: Row[Any], kind: str) -> None:
-    """Have the hub make the requests of a paper that is being issued, if it has any."""
+def queue_update(tx: Change, paper: OutgoingPaper, kind: str) -> None:
+    """Queue the changes that a newly issued paper asks of its meeting's journal, if any."""
     if requests_of(tx.connection, paper.subject):
         tx.connection.execute(journal_updates.insert().values(paper=paper.id, kind=kind))
 
 
 def queued_updates(connection: Connection, *where: ColumnElement[bool]) -> list[QueuedUpdate]:
-    """Return the updates, the oldest first. An annulled or corrected paper asks for nothing."""
+    """Return the waiting updates, the oldest first. Annulled and corrected papers have none."""
     query = (
         select(journal_updates, *outgoing.c["session", "notation", "link"])
         .join_from(journal_updates, outgoing)
@@ -91,11 +92,12 @@ def _refusal(stored: str) -> Refusal | None:
 
 
 def queued_update(connection: Connection, paper: int) -> QueuedUpdate | None:
+    """Return the waiting update of the edition with this id, if it has one."""
     return next(iter(queued_updates(connection, journal_updates.c.paper == paper)), None)
 
 
 def today(request: PageRequest) -> Iterator[Todo]:
-    """Tell those who keep a meeting's record of changes that it has not taken."""
+    """Yield a to-do for each update that waits or was refused, to the meeting's organizers."""
     with request.site.office.connect() as connection:
         updates = queued_updates(connection)
     language = request.user.language

@@ -70,6 +70,8 @@ class JournalRecord(NamedTuple):
 
 
 class Requester(NamedTuple):
+    """The roles of somebody who asked for a change."""
+
     standing: frozenset[Role] = frozenset()  # the account's own
     roles: frozenset[Role] = frozenset()  # in the meeting
 
@@ -91,6 +93,7 @@ def check_requests(office: Engine, settings: Settings, paper: int, record: Journ
 
 
 def _sketch(live: Connection, session: int, events: Iterable[str]) -> Meeting:
+    """Rebuild a meeting from the events of its outline and those with the given names."""
     event = journal.event.c
     query = select(*event[journal.Row._fields]).where(
         event.meeting == session, event.name.in_(events)
@@ -113,7 +116,10 @@ def _requesters(
 
 
 def _check(steps: Iterable[Step], meeting: Meeting, requesters: Mapping[str, Requester]) -> None:
-    """Try all commands before any is sent, so that a refusal leaves the record as it was."""
+    """Raise `UserError` if any of the commands would be refused.
+
+    All are tried before any is sent, so that a refusal leaves the record as it was.
+    """
     for person, command in steps:
         standing, roles = requesters.get(person, Requester())
         if not roles & command.allowed:
@@ -122,7 +128,10 @@ def _check(steps: Iterable[Step], meeting: Meeting, requesters: Mapping[str, Req
 
 
 class JournalUpdater:
-    """Makes the queued updates. Several hubs may do so at once, and each step is safe to repeat."""
+    """Writes the queued updates into the journals.
+
+    Several hubs may do so at once, and each step is safe to repeat.
+    """
 
     def __init__(self, site: Site, records: Iterable[JournalRecord]) -> None:
         self._site = site
@@ -130,12 +139,14 @@ class JournalUpdater:
         self._refused: dict[int, object] = {}  # not tried again until journal or rights change
 
     def run_once(self) -> None:
+        """Try each queued update once."""
         with self._site.office.connect() as connection:
             updates = queued_updates(connection)
         for update in updates:
             self._try(update)
 
     def _try(self, update: QueuedUpdate) -> None:
+        """Apply one update, or store why it was refused. Skip it if nothing has changed since."""
         site = self._site
         with site.office.connect() as connection:
             edition = get_edition(connection, update.paper)
@@ -148,9 +159,8 @@ class JournalUpdater:
             return
         try:
             self._send(update, edition, requests, requesters)
-            self._finish(
-                update, edition, next((one.by for one in requests.values()), edition.owner)
-            )
+            author = next((request.by for request in requests.values()), edition.owner)
+            self._finish(update, edition, author)
         except UserError as error:
             if error.reason not in (*TRANSIENT, "nothing_changed"):
                 self._store_refusal(update.paper, error)
@@ -163,17 +173,21 @@ class JournalUpdater:
         requests: Mapping[str, ChangeRequest],
         requesters: Mapping[str, Requester],
     ) -> None:
+        """Send an update's commands to the journal, each in the name of who asked for it."""
         site = self._site
         meeting = site.sessions.meeting(update.session, OPEN_SECONDS)
         with site.office.connect() as connection:
             steps = list(self._records[update.kind].steps(connection, edition, requests, meeting))
         _check(steps, meeting, requesters)
-        for person, own in groupby(steps, attrgetter("person")):
+        for person, their_steps in groupby(steps, attrgetter("person")):
             context = CommandContext(person, site.now(), standing=requesters[person].standing)
-            commands = [(_command_id(update.paper, step.command), step.command) for step in own]
+            commands = [
+                (_command_id(update.paper, step.command), step.command) for step in their_steps
+            ]
             site.sessions.ask(update.session, context, commands)
 
     def _finish(self, update: QueuedUpdate, edition: Edition, person: str) -> None:
+        """Take an update off the queue, let its module finish it, and remove its requests."""
         site = self._site
         meeting = site.sessions.meeting(update.session, OPEN_SECONDS)
         with change(site.office, ActingUser(person, ""), site.now()) as tx:
@@ -186,11 +200,11 @@ class JournalUpdater:
 
     def _store_refusal(self, paper: int, error: UserError) -> None:
         refusal = Refusal(ONCE_ISSUED.get(error.reason, error.reason), error.values)
-        own = journal_updates.update().filter_by(paper=paper)
+        update = journal_updates.update().filter_by(paper=paper)
         with write(self._site.office) as connection:
-            connection.execute(own.values(refusal=msgspec.json.encode(refusal).decode()))
+            connection.execute(update.values(refusal=msgspec.json.encode(refusal).decode()))
 
 
 def _command_id(paper: int, command: Command) -> str:
-    """Return the same id on every hub, so that the journal takes the command once."""
+    """Return a command's id. It is the same on every hub, so that the journal takes it once."""
     return sha256(f"paper {paper} {command!r}".encode()).hexdigest()[:32]

@@ -22,9 +22,10 @@ def leader_names(request: PageRequest) -> dict[str, str]:
 
 
 def preferred_signers(request: PageRequest, name: str, capacity: str) -> tuple[Signer, ...]:
-    """Return the leaders who may sign, after the one whom the office's templates name.
+    """Return the leaders who may sign, first the one called `name`.
 
-    Without a name, that is the head. Without a capacity, a leader signs in their own.
+    The name and capacity come from the office's templates. Without a name, the head comes first.
+    Without a capacity, that leader signs in their own.
     """
     heads = [head.signer for head in heads_of(request, own_leaders())]
     if not (name := name or next((head.name for head in heads), "")):

@@ -8,6 +8,7 @@ from urllib.parse import urlencode
 from msgspec.structs import replace
 
 from office.kit.fingerprints import fingerprint_of
+from office.kit.subjects import Subject
 from office.paperwork import edit_views, views
 from office.paperwork.drafts import paper_path
 
@@ -43,7 +44,7 @@ def moved(
         if step == "" or (step == "text" and not request.form):
             query = f"?{urlencode(request.query)}" if request.query else ""
             return request.redirect(f"{paper_path(subject)}/{step}".rstrip("/") + query)
-        kind, _, key = subject.partition(":")
+        kind, key = Subject.parse(subject)
         request = replace(request, path={"kind": kind, "key": key})
         if not needs_seen:
             seen = fingerprint_of(views.get_paper(request).official)

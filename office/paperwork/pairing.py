@@ -19,7 +19,10 @@ def likeness(first: Set[str], second: Set[str]) -> float:
 def similar_pairs(
     old: Sequence[Set[str]], new: Sequence[Set[str]], least: float
 ) -> list[tuple[int, int]]:
-    """Return the places of lines that are at least so alike, in order. No two pairs cross."""
+    """Return the indexes of old and new lines whose likeness is at least `least`, in order.
+
+    The most alike are paired first, and no two pairs cross.
+    """
     scores = {}
     for at, words in enumerate(old):
         middle = at * len(new) // len(old)

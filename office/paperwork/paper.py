@@ -46,13 +46,15 @@ _WORDING = ("title", "facts", "same_facts", "text", "quoted", "fields", "annexes
 
 @dataclass(frozen=True)
 class Paper:
+    """A paper as it is shown: its module's draft, the stored edits, and its last edition."""
+
     subject: str
     draft: Draft
     issuer: Issuer
     stored: StoredText
     edition: Edition | None
     replaces: Edition | None  # the issued or annulled paper that this one names
-    withheld: bool  # its standing edition tells of a state secret
+    withheld: bool  # its standing edition mentions a state secret
     recorded: Draft | None = None  # the record's own, if `draft` has the changes that it asks for
     first_subject: str = ""  # of the paper that a correction goes back to
     tasks_from: tuple[Block, ...] | None = None  # that paper's body, if tasks were made from it
@@ -63,10 +65,12 @@ class Paper:
 
     @property
     def series(self) -> str:
+        """The series in which the register numbers it."""
         return self.issuer.series(self.draft.type)
 
     @property
     def locked(self) -> bool:
+        """Whether it can no longer be edited, because it is submitted, numbered or issued."""
         edition = self.edition
         if edition and self.draft.entered:
             return edition.state != State.ENTERED
@@ -75,9 +79,8 @@ class Paper:
     @property
     def only_entered(self) -> bool:
         """Whether the register has it without its words. It is then worded as the record is now."""
-        return (
-            bool(self.edition and self.locked and self.edition.only_entered) and not self.withheld
-        )
+        is_entered = bool(self.edition and self.locked and self.edition.only_entered)
+        return is_entered and not self.withheld
 
     @property
     def corrects(self) -> bool:
@@ -100,11 +103,13 @@ class Paper:
 
     @property
     def proposed_recipients(self) -> tuple[str, ...]:
+        """The draft's recipients, with the line for the files if they lack one."""
         names = self.draft.recipients
         return names if addressees(names)[1] else (*names, say("paperwork.kept_by"))
 
     @property
     def recipients(self) -> tuple[str, ...]:
+        """The edition's recipients once it is in the register, or else the edited or proposed."""
         if self.edition and (self.locked or self.draft.entered):
             return self.edition.recipients
         return tuple(self.stored.recipients.splitlines()) or self.proposed_recipients
@@ -140,6 +145,7 @@ class Paper:
 
     @property
     def _proposed_text(self) -> str:
+        """The editable text as the record words it, without the user's edits."""
         return self.draft.text if self.stored.text and not self.draft.settled else self._words()[1]
 
     @cached_property
@@ -163,7 +169,10 @@ class Paper:
         return Review(self._comparison(), answers, (self.recorded or draft).fields, draft.fields)
 
     def _comparison(self) -> Comparison:
-        """Compare the body from Word, or else the text, which is all that the editor offers."""
+        """Return the comparison with the record: of the body from Word, or else of the text.
+
+        Without a Word file only the text can differ, since the editor offers nothing else.
+        """
         draft = self.draft
         if draft.settled or self.withheld or not self.words_kept:
             return Comparison((), ())
@@ -190,16 +199,18 @@ class Paper:
         )
 
     def _record_lines(self, blocks: Sequence[Block], facts: Sequence[Block]) -> list[RecordLine]:
+        """Pair each block with the rule for how far it may be changed."""
         marked = {
             Rule.RECORD: facts,
             Rule.VOTED: blocks_of(self.draft.voted),
             Rule.COUNT: blocks_of(self.draft.counts),
         }
-        rules = {plain_text(block): rule for rule, own in marked.items() for block in own}
+        rules = {plain_text(block): rule for rule, covered in marked.items() for block in covered}
         return [RecordLine(block, rules.get(plain_text(block), Rule.TEXT)) for block in blocks]
 
     @cached_property
     def official(self) -> Official:
+        """The document to typeset, still without signers."""
         blocks, type, settled = self.body, self.draft.type, self.draft.settled
         return Official(
             kind="" if type == LETTER else say(f"outgoing.type_{type}").upper(),
@@ -216,7 +227,7 @@ class Paper:
         )
 
     def up_to_date(self) -> Paper:
-        """Return it for copies that must tell what the record says now.
+        """Return the paper as it agrees with the record now, for readers' copies.
 
         An outdated edition gives way to a draft, and so does one whose changes of the record have
         not been made yet. That draft keeps only the edits that agree with the record.
@@ -228,10 +239,12 @@ class Paper:
         if self.locked and not (self.recorded or self.only_entered):
             stored = msgspec.structs.replace(stored, upload="")
         draft, edition = self.recorded or self.draft, None if self.locked else self.edition
-        now = replace(self, draft=draft, recorded=None, stored=stored, edition=edition)
-        if now.review.questions:
-            now = replace(now, stored=msgspec.structs.replace(stored, upload="", text="", title=""))
-        return replace(now, edition=self.edition) if self.only_entered else now
+        current = replace(self, draft=draft, recorded=None, stored=stored, edition=edition)
+        if current.review.questions:
+            current = replace(
+                current, stored=msgspec.structs.replace(stored, upload="", text="", title="")
+            )
+        return replace(current, edition=self.edition) if self.only_entered else current
 
     def _words(self) -> tuple[str, str]:
         """Return facts and text: as they were submitted, or else as they are now."""
@@ -242,6 +255,7 @@ class Paper:
         return self.facts, self.text
 
     def _worded(self, facts: str, text: str) -> tuple[Block, ...]:
+        """Return the blocks of a text, with the facts at its `FACTS_HERE` or else before it."""
         heading = (_enacting_body(self.issuer),) if self.draft.type == RESOLUTION else ()
         before, _, after = text.rpartition(FACTS_HERE)
         before = before.replace(FACTS_HERE, "")
@@ -287,7 +301,7 @@ def build_paper(connection: Connection, subject: str, draft: Draft, council: str
 
 
 def reworded(draft: Draft, answers: Answers) -> Draft:
-    """Return a draft in the words that it has once its requests are met. Its module may refuse."""
+    """Return a draft as it reads once its requests are met. Its module may refuse them."""
     requests = answers.pending(draft.fields)
     if not (requests and draft.reword):
         return draft
@@ -299,6 +313,10 @@ def reworded(draft: Draft, answers: Answers) -> Draft:
 
 
 def _as_requested(draft: Draft, answers: Answers) -> Draft | None:
+    """Return a draft with its requests met, or None if it has none.
+
+    If its module now refuses them, return the draft marked as not ready to submit.
+    """
     try:
         requested = reworded(draft, answers)
     except UserError:  # a value that was good when it was asked for, such as a day

@@ -50,19 +50,21 @@ def named_bodies(
 
 
 def _is_same_body(name: str, other: str) -> bool:
-    """Whether one name is short for the other. A bare `UBND` does not stand for a commune's."""
+    """Return whether one name is short for the other. A bare `UBND` is not a commune's."""
     short, long = sorted((name, other), key=len)
     is_commune = long.split()[1:2] in (["xa"], ["phuong"], ["dac"])
     return short in long and not (is_commune and len(short.split()) == 1)
 
 
 def _shortened(words: str) -> str:
+    """Abbreviate "Ủy ban nhân dân" and "Hội đồng nhân dân"."""
     for short, long in _LONG_NAMES.items():
         words = re.sub(long, short, words)
     return words
 
 
 def _comparable(words: str) -> str:
+    """Abbreviate and normalize words, with a space at each end so that only whole words match."""
     return f" {normalize_text(_shortened(words))} "
 
 

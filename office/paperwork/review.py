@@ -14,7 +14,7 @@ from hub.web.typed_text import one_line, within
 from office.kit.formats import format_days_off, parse_lines, to_iso_date, to_iso_datetime
 from office.kit.slice import SigningNote
 from office.kit.text import capfirst
-from office.paperwork.answers import NEW_TASK, Answers, ChangeRequest
+from office.paperwork.answers import NEW_TASK, Answers, ChangeRequest, FieldKey
 from office.paperwork.drafts import RecordField
 from office.paperwork.rewording import Severity, words_in_place_of
 from office.paperwork.tokens import NUMBERING, tokenize
@@ -60,28 +60,39 @@ class Review:
 
     @cached_property
     def differences(self) -> list[Difference]:
-        return list({one.id: one for one in self.comparison.differences}.values())
+        """The comparison's differences, each id once."""
+        return list(
+            {difference.id: difference for difference in self.comparison.differences}.values()
+        )
 
     @property
     def questions(self) -> list[Difference]:
         """The differences that keep the paper from being submitted."""
-        asked = (one for one in self.differences if one.severity > Severity.WORDING)
-        return [one for one in asked if not self._is_kept(one)]
+        asked = (
+            difference for difference in self.differences if difference.severity > Severity.WORDING
+        )
+        return [difference for difference in asked if not self._is_kept(difference)]
 
     @property
     def kept(self) -> list[Difference]:
-        return [one for one in self.differences if self._is_kept(one)]
+        """The differences that the clerk has confirmed."""
+        return [difference for difference in self.differences if self._is_kept(difference)]
 
     @property
     def reworded(self) -> list[Difference]:
-        return [one for one in self.differences if one.severity is Severity.WORDING]
+        """The differences in mere wording, which need no answer."""
+        return [
+            difference for difference in self.differences if difference.severity is Severity.WORDING
+        ]
 
     @property
     def requests(self) -> dict[str, ChangeRequest]:
+        """The requested changes of the record that still apply."""
         return self.answers.pending(self.fields)
 
     @property
     def overtaken(self) -> dict[str, ChangeRequest]:
+        """The requests whose field somebody has changed in another way since."""
         return self.answers.overtaken(self.fields)
 
     @property
@@ -93,6 +104,7 @@ class Review:
             raise UserError("paperwork.unsettled")
 
     def may_keep(self, difference: Difference) -> bool:
+        """Return whether a clerk may confirm a difference, instead of undoing it."""
         return Severity.WORDING < difference.severity < Severity.CHANGED
 
     def _is_kept(self, difference: Difference) -> bool:
@@ -105,22 +117,22 @@ class Review:
         offers = [
             Offer(field, guess)
             for field in self.requested_fields
-            if field.allowed and (guess := _guess(field, difference)) is not None
+            if field.allowed and (guess := _guess_value(field, difference)) is not None
         ]
         if not offers and difference.severity is Severity.WORK and self.find_assignee:
             return _new_task(difference, self.find_assignee(difference.written))
         return offers
 
     def read_settlement(self, request: PageRequest) -> Settlement:
-        """Read the form. A question without an answer stays open."""
+        """Return the stored answers updated with a form's. A question without one stays open."""
         form, restored = request.form, set()
         dropped = form.get("withdraw", "")
-        present = {one.id for one in self.differences} - {dropped}
+        present = {difference.id for difference in self.differences} - {dropped}
         kept = {id: reason for id, reason in self.answers.kept.items() if id in present}
         requests = {
             key: asked
             for key, asked in (self.requests | self.overtaken).items()
-            if dropped not in (key, key.rpartition(":")[0])
+            if dropped not in (key, FieldKey.parse(key).task)
         }
         for difference in () if dropped else self.questions:
             choice = form.get(f"answer:{difference.id}")
@@ -137,6 +149,7 @@ class Review:
     def _requests_in(
         self, request: PageRequest, difference: Difference, offers: Sequence[Offer]
     ) -> dict[str, ChangeRequest]:
+        """Return the requests that a form makes for a difference's offered fields."""
         recorded = {field.key: field.value for field in self.fields}
         requests = {}
         for field, _ in offers:
@@ -151,12 +164,14 @@ class Review:
         return requests
 
     def signing_notes(self, language: str, path: str) -> Iterator[SigningNote]:
-        """Tell the signer how the paper differs from the record, and what it will change there."""
+        """Yield notes for the signer on how the paper differs from the record and changes it."""
         notes = [describe_request(language, request) for request in self.requests.values()]
-        for difference in (one for one in self.kept if one.severity is Severity.VOTED):
+        for difference in (
+            difference for difference in self.kept if difference.severity is Severity.VOTED
+        ):
             reason = self.answers.kept[difference.id]
             notes.append(text(language, "paperwork.sign_voted", reason=reason))
-        confirmed = sum(one.severity is not Severity.VOTED for one in self.kept)
+        confirmed = sum(difference.severity is not Severity.VOTED for difference in self.kept)
         counts = {"open": len(self.questions), "kept": confirmed, "reworded": len(self.reworded)}
         notes += [
             text(language, f"paperwork.sign_{name}", count=count)
@@ -168,7 +183,10 @@ class Review:
 
 
 def describe_request(language: str, request: ChangeRequest) -> str:
-    was, value = (_shown(request.type, value) or "–" for value in (request.was, request.value))
+    """Return a sentence that names a requested change, with the old and the new value."""
+    was, value = (
+        _format_value(request.type, value) or "–" for value in (request.was, request.value)
+    )
     label = text(language, request.label)
     words = text(language, "paperwork.request", label=label, was=was, value=value)
     if not request.about:
@@ -176,12 +194,16 @@ def describe_request(language: str, request: ChangeRequest) -> str:
     return text(language, "paperwork.request_about", request=words, about=request.about)
 
 
-def _shown(type: str, value: str) -> str:
+def _format_value(type: str, value: str) -> str:
+    """Format a field's value for display on one line."""
     return format_days_off(value) if type == "date" else "; ".join(value.splitlines())
 
 
-def _guess(field: RecordField, difference: Difference) -> str | None:
-    """Return what the written words have for a field, or None if it is not concerned."""
+def _guess_value(field: RecordField, difference: Difference) -> str | None:
+    """Return the value that a difference's written words give a field, as a form shows it.
+
+    Return None if the difference does not concern the field.
+    """
     recorded, written = difference.recorded, difference.written
     if field.lines and not set(field.lines) & set(recorded.splitlines()):
         return None
@@ -191,16 +213,19 @@ def _guess(field: RecordField, difference: Difference) -> str | None:
     if words and written.count(MASK) > recorded.count(MASK):
         return ""  # a word of it may be hidden
     if words is None:
-        unchanged = _shown(field.type, field.value) if field.type == "date" else field.value
+        unchanged = _format_value(field.type, field.value) if field.type == "date" else field.value
         return unchanged if field.lines else None
     if field.type in ("date", "time"):
         keys = (token.key for token in tokenize(words) if token.kind == field.type)
-        return _shown(field.type, next(keys, ""))
+        return _format_value(field.type, next(keys, ""))
     return "\n".join(map(str.strip, words.split(";"))) if field.type == "lines" else words
 
 
 def _new_task(difference: Difference, assignee: str) -> list[Offer]:
-    """Offer a line as a task. Its body and deadline leave the words, since printing adds them."""
+    """Offer an added line as a new task, with fields for its text, assignee and deadline.
+
+    Assignee and deadline are cut out of the text, since printing adds them again.
+    """
     key, numbering = f"{NEW_TASK}{difference.id}", NUMBERING.match(difference.written)
     words = difference.written[numbering.end() if numbering else 0 :]
     deadline = _DEADLINE.search(words)
@@ -216,11 +241,15 @@ def _new_task(difference: Difference, assignee: str) -> list[Offer]:
     return [
         Offer(field(f"{key}:text", "paperwork.task_text", "text"), words),
         Offer(field(f"{key}:assignee", "paperwork.task_body", "body", about=words), assignee),
-        Offer(field(f"{key}:due", "paperwork.task_due", "date", about=words), _shown("date", due)),
+        Offer(
+            field(f"{key}:due", "paperwork.task_due", "date", about=words),
+            _format_value("date", due),
+        ),
     ]
 
 
 def _parse(field: RecordField, typed: str) -> str:
+    """Convert what was typed for a field to its stored form, or raise `UserError`."""
     if field.type == "date":
         return to_iso_date(typed)
     if field.type == "time":
@@ -233,6 +262,7 @@ def _parse(field: RecordField, typed: str) -> str:
 
 
 def _reason(form: Mapping[str, str], difference: Difference) -> str:
+    """Return the typed reason for keeping a difference. Only voted wording needs one."""
     if difference.severity is not Severity.VOTED:
         return ""
     if not (reason := one_line(form.get(f"reason:{difference.id}", ""))):

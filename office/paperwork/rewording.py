@@ -59,7 +59,7 @@ class Severity(IntEnum):
 
 
 def gives_work(line: str, *, recommends: bool = False) -> bool:
-    """Whether a line seems to tell a body or a person to do something.
+    """Return whether a line seems to tell a body or a person to do something.
 
     In a paper that `recommends`, only an outright assignment counts.
     """
@@ -75,12 +75,12 @@ def kinds_named(line: str) -> set[str]:
 
 
 def keeps_counts(recorded: str, written: str) -> bool:
-    """Whether a line has the same figures, choices, negations and people, in the same order."""
+    """Return whether a line keeps its people, and its figures, choices and negations in order."""
     return _counts(recorded) == _counts(written) and people_in(recorded) <= people_in(written)
 
 
 def keeps_verdict(voted: str, written: str) -> bool:
-    """Whether other words for a voted line still decide the same way, and on the same post."""
+    """Return whether a reworded voted line still decides the same way, on the same post."""
     if not (voted and written):
         return True
     if _opens_with_negation(voted) != _opens_with_negation(written):
@@ -98,6 +98,7 @@ def _opens_with_negation(line: str) -> bool:
 
 
 def _counts(line: str) -> list[str]:
+    """Return a line's figures, dates, hours, negations and words for a vote's outcome."""
     return [
         token.key
         for token in tokenize(line)
@@ -106,13 +107,14 @@ def _counts(line: str) -> list[str]:
 
 
 def tells_of_a_count(line: str) -> bool:
+    """Return whether a line seems to state the count or the outcome of a vote."""
     return bool(
         re.search(r"(?i)\d.*tán thành|\d+ phiếu|(?:không|được|đã) thông qua|trúng cử", line)
     )
 
 
 def judge(lines: Sequence[RecordLine], written: str, quoted: Iterable[str]) -> Severity:
-    """Judge the words that stand for some lines of the record. They are empty if none do."""
+    """Return how serious it is that `written` stands for these lines. It is empty if removed."""
     recorded, rule = "\n".join(line.text for line in lines), max(line.rule for line in lines)
     if rule is Rule.VOTED:
         is_kept = people_in(recorded) <= people_in(written) and keeps_verdict(recorded, written)
@@ -131,7 +133,10 @@ def judge(lines: Sequence[RecordLine], written: str, quoted: Iterable[str]) -> S
 
 
 def words_in_place_of(words: str, recorded: str, written: str) -> str | None:
-    """Return what stands where a line had some words, or None if that is still only they."""
+    """Return what `written` has where `recorded` had `words`.
+
+    Return None if `recorded` lacks those words, or they are unchanged.
+    """
     old, new, run = keys_of(recorded), tokenize(written), keys_of(words)
     start = find_run(old, run)
     if start is None:
@@ -146,6 +151,7 @@ def words_in_place_of(words: str, recorded: str, written: str) -> str | None:
 
 
 def _kept_places(old: Sequence[str], new: Sequence[str]) -> dict[int, int]:
+    """Map the index of each token that was kept to its new index."""
     runs = SequenceMatcher(None, old, new, autojunk=len(old) > 2000).get_matching_blocks()
     return {a + step: b + step for a, b, size in runs for step in range(size)}
 
@@ -158,8 +164,10 @@ class _Rewording:
         self.facts: list[Fact] = []
         for line in lines:
             tokens, offset = tokenize(line.text), len(self.old)
-            own = facts_in(line, tokens, quoted)
-            self.facts += [Fact(start + offset, end + offset, exact) for start, end, exact in own]
+            line_facts = facts_in(line, tokens, quoted)
+            self.facts += [
+                Fact(start + offset, end + offset, exact) for start, end, exact in line_facts
+            ]
             self.old += tokens
         self.is_text = all(line.rule is Rule.TEXT for line in lines)
         self.recorded = " ".join(line.text for line in lines)
@@ -169,6 +177,7 @@ class _Rewording:
         self.new_keys = [token.key for token in self.new]
 
     def findings(self) -> Iterator[Severity]:
+        """Yield a severity for each changed stretch of words, and for each fact that it touches."""
         is_reordered = self._keeps_all_facts()
         matcher = SequenceMatcher(None, self.old_keys, self.new_keys, len(self.old) > 2000)
         for how, a, b, c, d in matcher.get_opcodes():
@@ -184,7 +193,7 @@ class _Rewording:
                 yield self._judge_wording(a, b, c, d)
 
     def _keeps_all_facts(self) -> bool:
-        """Whether each fact is still there as a whole, and those of one kind in their order."""
+        """Return whether each fact is still there whole, and those of one kind in their order."""
         searched: dict[str, int] = {}
         for fact in sorted(set(self.facts)):
             kind = self.old[fact.start].kind if fact.end > fact.start else ""
@@ -210,16 +219,15 @@ class _Rewording:
         return Severity.CHANGED if fact.exact or matters else Severity.UNCLEAR
 
     def _judge_wording(self, a: int, b: int, c: int, d: int) -> Severity:
-        """Judge words that were changed around the facts."""
+        """Judge the replacement of the old tokens `a:b` by the new `c:d`, apart from the facts."""
         removed, added = self.old[a:b], self.new[c:d]
         words = self.written[added[0].start : added[-1].end] if added else ""
         novel = [token for token in added if token.is_specific and token.key not in self.old_keys]
         follows_fact = bool(added) and any(fact.exact and fact.end == a for fact in self.facts)
         precedes_fact = any(fact.exact and fact.start == b for fact in self.facts)
-        if novel and (
-            (follows_fact and (added[0].key in _LIST_WORDS or added[0].is_specific))
-            or (precedes_fact and added[-1].key in _LIST_WORDS)
-        ):  # it lengthens a name, a figure or a list
+        appends = novel and follows_fact and (added[0].key in _LIST_WORDS or added[0].is_specific)
+        prepends = novel and precedes_fact and added[-1].key in _LIST_WORDS
+        if appends or prepends:  # it lengthens a name, a figure or a list
             return Severity.UNCLEAR if self.is_text else Severity.CHANGED
         if gives_work(words) or (_ASSIGNEE.search(words) and novel and gives_work(self.written)):
             return Severity.WORK

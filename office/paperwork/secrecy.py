@@ -1,4 +1,4 @@
-"""Withholds the papers that tell of an item which has become a state secret."""
+"""Withholds the papers that mention an item which has become a state secret."""
 
 from collections.abc import Collection, Iterable
 
@@ -21,14 +21,16 @@ IS_WITHHELD = outgoing.c.id.in_(WITHHELD)
 
 
 def is_withheld(connection: Connection, edition: Edition) -> bool:
+    """Return whether an edition is issued or on its way, but withheld as secret."""
     query = WITHHELD.filter_by(paper=edition.id)
     return edition.stands and connection.scalar(query) is not None
 
 
 def withhold_editions(tx: Change, ids: Collection[int]) -> None:
-    """Let nobody get these editions. Take back those without a number, and erase their files.
+    """Withhold these editions from everybody.
 
-    A numbered edition stays in the register, because only its annulment ends it.
+    Those without a number are taken back, and their files erased. A numbered edition stays in the
+    register, because only its annulment ends it.
     """
     connection = tx.connection
     for edition in load_editions(connection, outgoing.c.id.in_(ids), ~IS_WITHHELD):
@@ -50,7 +52,10 @@ def withhold_paper(tx: Change, subject: str) -> None:
 
 
 def erase_papers(tx: Change, subjects: Collection[str]) -> None:
-    """Withhold papers that are on the secret alone. Numbered ones lose title and files too."""
+    """Withhold papers that are wholly about a secret, and erase their titles and files.
+
+    Unlike `withhold_editions`, it also erases those of numbered editions.
+    """
     connection = tx.connection
     editions = _editions_of(connection, subjects)
     ids = [edition.id for edition in editions]
@@ -62,6 +67,7 @@ def erase_papers(tx: Change, subjects: Collection[str]) -> None:
 
 
 def _editions_of(connection: Connection, subjects: Collection[str]) -> list[Edition]:
+    """Return all editions of these papers and of their corrections."""
     return load_editions(connection, outgoing.c.subject.in_(with_corrections(connection, subjects)))
 
 

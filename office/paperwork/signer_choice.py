@@ -19,12 +19,15 @@ if TYPE_CHECKING:
 
 
 class Choice(NamedTuple):
+    """The fields of a form that choose a paper's signer."""
+
     signer: str  # a key of `signers_of`, or a name if that has none
     other_signer: str = ""  # signs in ink, for the body of `signer`
     signer_post: str | None = None  # of a typed name; None if the form has no such field
 
 
 def read_choice(request: PageRequest) -> Choice:
+    """Read the chosen or typed signer from the submitted form."""
     chosen, other, post = (read_remark(request, name) for name in Choice._fields)
     return Choice(chosen, other, post if "signer_post" in request.form else None)
 
@@ -37,10 +40,10 @@ def choose_signer(request: PageRequest, draft: Draft, choice: Choice) -> Signer:
         head = unnamed_head(request, draft)
         return _in_place_of(head, other or chosen, _post_of(head) if post is None else post)
     aliases = {
-        alias: one
-        for one in reversed(choices.values())
-        for alias in (one.account, f"{one.body}:{one.account}")
-        if one.account
+        alias: candidate
+        for candidate in reversed(choices.values())
+        for alias in (candidate.account, f"{candidate.body}:{candidate.account}")
+        if candidate.account
     }
     found = (aliases | choices).get(chosen or (other and next(iter(choices))))
     if found is None:
@@ -49,8 +52,8 @@ def choose_signer(request: PageRequest, draft: Draft, choice: Choice) -> Signer:
 
 
 def former_choice(request: PageRequest, paper: Paper) -> Choice:
-    """Return the choice of the paper's last edition or the one it corrects, or else the usual."""
-    choices = {key: one.signer for key, one in signers_of(request, paper.draft).items()}
+    """Return the form's defaults: the signer of the last or corrected edition, or the usual one."""
+    choices = {key: candidate.signer for key, candidate in signers_of(request, paper.draft).items()}
     edition = paper.edition or paper.replaces
     signers = edition_signers(request, edition.id if edition else None)
     former = next(reversed(signers.values()), None)
@@ -68,10 +71,13 @@ def former_choice(request: PageRequest, paper: Paper) -> Choice:
 
 
 def _in_place_of(signer: Signer, name: str, post: str) -> Signer:
-    """Return who signs in ink for a signer's body. Only a post that was typed is printed."""
+    """Return a signer called `name`, who signs in ink for the same body as `signer`.
+
+    Only a post that was typed is printed, whether as `post` or before the name.
+    """
     lines = _body_of(signer)
-    own = [line for line in signer.capacity.upper().splitlines() if line not in lines]
-    head = own[0].removeprefix("KT. ") if own else ""
+    post_lines = [line for line in signer.capacity.upper().splitlines() if line not in lines]
+    head = post_lines[0].removeprefix("KT. ") if post_lines else ""
     if head and (titled := re.match(rf"(?i)((?:phó )?{re.escape(head)}(?: HĐND)?)\W+(.+)", name)):
         post, name = titled.groups()
     post = post.upper()
@@ -90,5 +96,6 @@ def _body_of(signer: Signer) -> list[str]:
 
 
 def _post_of(signer: Signer) -> str:
+    """Return the post in the last line of a signer's capacity, or "" if that names none."""
     last = signer.capacity.upper().rpartition("\n")[2]
     return "" if last in _body_of(signer) or last.startswith("KT.") else last

@@ -70,7 +70,8 @@ def heads_of(request: PageRequest, body: str) -> list[Candidate]:
     deputies = {id for id, title in titles.items() if "pho" in normalize_text(title).split()[:2]}
     heads = []
     for id in sorted(titles, key=deputies.__contains__):
-        person = id if (id in presidium or body == DELEGATION) and id not in unable else ""
+        signs_on_screen = (id in presidium or body == DELEGATION) and id not in unable
+        person = id if signs_on_screen else ""
         signer = issuer.signer(names.get(id, id), person, deputy=id in deputies)
         heads.append(Candidate(signer, body, id))
     return heads
@@ -83,6 +84,7 @@ def _by_order(head: Candidate) -> Candidate:
 
 
 def _bodies(draft: Draft) -> tuple[str, ...]:
+    """Return the bodies whose heads may sign a draft."""
     return draft.signed_for or (() if draft.signers else (draft.issuer,))
 
 
@@ -116,18 +118,21 @@ def edition_signers(request: PageRequest, edition: int | None) -> dict[str, Sign
 
 
 def secretaries(export: Export, usual: Collection[str] = ()) -> list[PersonRecord]:
+    """Return a meeting's secretaries, the `usual` ones first."""
     people = (person for person in export.people if Role.SECRETARY in person.roles)
     return sorted(people, key=lambda person: person.id not in usual)
 
 
 def presiders(export: Export, chair: str) -> list[PersonRecord]:
     """Return whoever presided over a session, and then the rest of its presidium."""
-    people = (one for one in export.people if Role.PRESIDIUM in one.roles or one.id == chair)
+    people = (
+        person for person in export.people if Role.PRESIDIUM in person.roles or person.id == chair
+    )
     return sorted(people, key=lambda person: person.id != chair)
 
 
 def _place(field: str, capacity: str, people: Iterable[PersonRecord]) -> list[Signer]:
-    """Return the people as signers. Without any, a draft shows the capacity alone."""
+    """Return the people as signers of one field. Without any, return one without a name."""
     signers = [Signer(field, capacity, person.name, person.id) for person in people]
     return signers or [Signer(field, capacity, "")]
 
@@ -201,10 +206,12 @@ def certifier(export: Export, chair: str, chosen: str | None, capacity: str | No
 
 
 def is_council_chair(signer: Signer) -> bool:
+    """Return whether somebody certifies a resolution as the council's chair."""
     return signer.capacity == say("resolutions.as_chair")
 
 
 def capacity_by_post(title: str) -> str:
+    """Return the one of `CAPACITIES` that a person's title gives them."""
     return next((_BY_OFFICE[each] for each in offices_in(title) if each in _BY_OFFICE), "presiding")
 
 

@@ -104,12 +104,14 @@ def load_editions(connection: Connection, *where: ColumnElement[bool]) -> list[E
 
 
 def _with_correction(connection: Connection, edition: Edition) -> Edition:
+    """Return an edition with its issued correction filled in."""
     issued = outgoing.c.subject == correction_subject(edition), outgoing.c.state == State.ISSUED
     newer = next(iter(load_editions(connection, *issued)), None)
     return msgspec.structs.replace(edition, correction=newer)
 
 
 def get_edition(connection: Connection, id: int) -> Edition | None:
+    """Return the edition with this id, or None if there is none."""
     return next(iter(load_editions(connection, outgoing.c.id == id)), None)
 
 
@@ -130,6 +132,7 @@ def last_signer(connection: Connection, edition: Edition) -> Signer | None:
 
 
 def correction_subject(edition: Edition) -> str:
+    """Return the subject of the paper that corrects an edition."""
     return f"{CORRECTION}:{edition.id}"
 
 
@@ -146,8 +149,8 @@ def with_corrections(connection: Connection, subjects: Collection[str]) -> list[
 
 def withdraw_paper(tx: Change, subject: str, reason: str) -> None:
     """Take back a paper that waits for its signature or number. Only the register annuls one."""
-    own = outgoing.c.subject.in_(with_corrections(tx.connection, [subject]))
-    for edition in load_editions(tx.connection, own, outgoing.c.state.in_(UNNUMBERED)):
+    of_paper = outgoing.c.subject.in_(with_corrections(tx.connection, [subject]))
+    for edition in load_editions(tx.connection, of_paper, outgoing.c.state.in_(UNNUMBERED)):
         give_back(tx, edition.id, reason)
 
 
@@ -166,6 +169,7 @@ def stored_text(connection: Connection, subject: str) -> StoredText:
 
 
 def store_text(connection: Connection, subject: str, **values: object) -> None:
+    """Set columns of a paper's stored words, and create its row if it has none."""
     if not connection.execute(texts.update().filter_by(subject=subject).values(values)).rowcount:
         connection.execute(texts.insert().values(subject=subject, **values))
 
@@ -180,10 +184,10 @@ def rewrite_lines(
     connection: Connection, kinds: Collection[str], rewrite: Callable[[str], str]
 ) -> None:
     """Rewrite each stored line of these kinds of paper, and of their corrections."""
-    own = or_(*(texts.c.subject.startswith(f"{kind}:") for kind in kinds))
+    of_kinds = or_(*(texts.c.subject.startswith(f"{kind}:") for kind in kinds))
     submitted = or_(*(outgoing.c.subject.startswith(f"{kind}:") for kind in kinds))
     corrected = connection.scalars(select(outgoing.c.subject).where(submitted)).all()
-    subjects = set(connection.scalars(select(texts.c.subject).where(own)))
+    subjects = set(connection.scalars(select(texts.c.subject).where(of_kinds)))
     for subject in subjects.union(with_corrections(connection, corrected)):
         rewrite_text(connection, subject, rewrite)
 

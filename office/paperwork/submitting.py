@@ -32,7 +32,7 @@ if TYPE_CHECKING:
 
 
 class Typeset(Struct, frozen=True):
-    """A paper with its signers, and the digests of its kept files."""
+    """A paper with its signers, and the digests of its stored files."""
 
     official: Official
     series: str
@@ -47,7 +47,10 @@ def typeset(
     series: str,
     make: Callable[..., bytes] = operator.call,
 ) -> Typeset:
-    """Make and keep a paper's files. It takes seconds, so a page passes `make_file` as `make`."""
+    """Make and store a paper's PDF and DOCX.
+
+    It takes seconds, so a page passes `make_file` as `make`.
+    """
     with office.connect() as connection:
         symbol = symbol_of(connection, series, localtime(official.made_at).date())
     printed = replace(official, symbol=symbol)
@@ -69,7 +72,7 @@ def typesetting(
     try:
         yield paper
     finally:
-        discard(office, settings, [paper.pdf, paper.docx])  # they may tell of a new secret
+        discard(office, settings, [paper.pdf, paper.docx])  # they may mention a new secret
 
 
 def submit_typeset(

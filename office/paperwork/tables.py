@@ -28,7 +28,7 @@ texts = Table(
     sqlite_autoincrement=True,
 )
 
-# Editions that tell of an item which is a state secret now.
+# Editions that mention an item which is a state secret now.
 withheld = Table(
     "paperwork_withheld",
     office,

@@ -58,6 +58,7 @@ def tokenize(line: str) -> list[Token]:
 
 
 def _key_and_kind(match: re.Match[str], opens_sentence: bool) -> tuple[str, str]:
+    """Return the normal form and the kind of a token that `_TOKEN` has matched."""
     if match["date"]:
         return f"{match['year']}-{match['month']:0>2}-{match['day']:0>2}", "date"
     if match["time"]:
@@ -74,11 +75,12 @@ def _key_and_kind(match: re.Match[str], opens_sentence: bool) -> tuple[str, str]
 
 
 def keys_of(line: str) -> list[str]:
+    """Return the normal forms of a line's words and figures."""
     return [token.key for token in tokenize(line)]
 
 
 def find_run(keys: Sequence[str], run: Sequence[str], start: int = 0) -> int | None:
-    """Return where the keys of `run` first stand together in `keys`."""
+    """Return the first index from `start` at which `run` occurs in `keys`, or None."""
     places = range(start, len(keys) - len(run) + 1) if run else ()
     return next(
         (at for at in places if keys[at] == run[0] and keys[at : at + len(run)] == run), None
@@ -96,6 +98,7 @@ def people_in(text: str, *, addressed: bool = False) -> set[str]:
 
 
 def _names_in(words: list[str], addressed: bool) -> Iterator[str]:
+    """Yield the people's names in a phrase, in normal form."""
     at = 0
     while at < len(words):
         name = list(takewhile(str.istitle, words[at:]))

@@ -18,11 +18,13 @@ from office.kit.fingerprints import fingerprint_of
 from office.kit.rendering import render
 from office.kit.shortcuts import or_404
 from office.kit.slice import SigningNote
+from office.kit.subjects import Subject
 from office.official.files import MAKERS, read_returned
 from office.official.finishing import finish
 from office.official.prose import words_of
 from office.outgoing.operations import UNISSUED, State, give_back
 from office.outgoing.series import workspace_of
+from office.outgoing.tables import OutgoingPaper
 from office.paperwork import corrections, store, submitting
 from office.paperwork.drafts import paper_path, say
 from office.paperwork.journal_queue import queued_update
@@ -47,13 +49,16 @@ if TYPE_CHECKING:
 
 
 def get_paper(request: PageRequest, *, to_edit: bool = False) -> Paper:
-    paper = or_404(load_paper(request, f"{request.path['kind']}:{request.path['key']}"))
+    """Return the paper in the path, or raise NotFound if the user may not read or edit it."""
+    subject = Subject(request.path["kind"], request.path["key"])
+    paper = or_404(load_paper(request, str(subject)))
     if to_edit and not paper.draft.may_edit:
         raise NotFound
     return paper
 
 
 def show(request: PageRequest, refusal: UserError | None = None) -> Response:
+    """Show a paper's page, with its differences from the record and its state of signing."""
     paper = get_paper(request)
     edition = paper.edition if paper.locked or paper.draft.entered else None
     is_open = paper.draft.may_edit and not paper.locked
@@ -86,7 +91,10 @@ def _known_bodies(request: PageRequest) -> list[str]:
 
 
 def _shown(request: PageRequest, paper: Paper) -> Official:
-    """Return the paper for its page. If its words were not kept, read them from its file."""
+    """Return the document that a paper's page shows.
+
+    A withheld one has no words. If the words were not stored, they are read from its file.
+    """
     if paper.withheld:
         return replace(paper.official, blocks=(), annexes=())
     if blocks := _filed_blocks(request, paper):
@@ -104,7 +112,7 @@ def _filed_blocks(request: PageRequest, paper: Paper) -> tuple[Block, ...]:
 
 
 def _filed_text(request: PageRequest, paper: Paper) -> str:
-    """Return what people wrote of such an edition, if it has no facts and no stored text."""
+    """Return the text from an edition's file, if the paper has no facts and no stored text."""
     return "" if paper.facts or paper.stored.text else words_of(_filed_blocks(request, paper))
 
 
@@ -117,6 +125,7 @@ def unlisted_bodies(request: PageRequest, paper: Paper) -> list[str]:
 
 
 def file(request: PageRequest) -> Response:
+    """Send a paper's PDF or DOCX: the submitted edition's, or else a marked draft or copy."""
     paper = get_paper(request)
     if paper.withheld:
         raise UserError("paperwork.withheld")
@@ -139,33 +148,35 @@ def file(request: PageRequest) -> Response:
         mark=say("paperwork.copy" if paper.draft.settled else "paperwork.draft"),
         made_at=request.now,
     )
-    if paper.only_entered and (row := paper.edition):
-        day, mark = row.day.isoformat() if row.day else "", say("paperwork.copy")
-        official = replace(official, number=row.notation, day=day, mark=mark, signers=())
+    if paper.only_entered and (edition := paper.edition):
+        day, mark = edition.day.isoformat() if edition.day else "", say("paperwork.copy")
+        official = replace(official, number=edition.notation, day=day, mark=mark, signers=())
     return download(request, make_file(MAKERS[type], official), name)
 
 
 def submit(request: PageRequest) -> Response:
+    """Typeset a paper with the chosen signer, and send it for signing."""
     paper, site = get_paper(request, to_edit=True), request.site
     with site.office.connect() as connection:
         if is_resubmission(connection, request):
             return request.redirect(paper.path)
     try:
-        _check_unchanged(request, paper)
+        _require_submittable(request, paper)
         signer = choose_signer(request, paper.draft, read_choice(request))
         official = submitting.signed_by(paper, signer, paper_mark(request), request.now)
         office, settings = site.office, site.auth.settings
         with submitting.typesetting(office, settings, official, paper.series, make_file) as files:
             # Typesetting takes seconds, in which the record may have changed.
             paper = get_paper(request, to_edit=True)
-            _check_unchanged(request, paper)
+            _require_submittable(request, paper)
             run_idempotent(request, lambda tx: submitting.submit_paper(tx, paper, files))
     except UserError as error:
         return show(request, error)
     return request.redirect(paper.path)
 
 
-def _check_unchanged(request: PageRequest, paper: Paper) -> None:
+def _require_submittable(request: PageRequest, paper: Paper) -> None:
+    """Raise `UserError` unless a paper is ready to submit, and reads as the user saw it."""
     if paper.locked or paper.draft.entered:
         raise UserError("outgoing.already_submitted")
     if paper.draft.lacks:
@@ -236,8 +247,9 @@ def correct(request: PageRequest) -> Response:
         return show(request, error)
 
 
-def paper_page(request: PageRequest, edition: Row[Any]) -> str | None:
+def paper_page(request: PageRequest, row: Row[Any]) -> str | None:
     """Return the page of an edition's paper, if that shows this edition to the user."""
+    edition = OutgoingPaper.from_row(row)
     paper = load_paper(request, edition.subject)
     if paper is None or paper.edition is None or paper.draft.obsolete:
         return None
@@ -245,7 +257,7 @@ def paper_page(request: PageRequest, edition: Row[Any]) -> str | None:
 
 
 def signing_notes(request: PageRequest, id: int) -> Iterator[SigningNote]:
-    """Tell the signer of a record that has changed, and of how the paper differs from it."""
+    """Yield notes for a signer: that the record has changed, and how the paper differs from it."""
     with request.site.office.connect() as connection:
         edition = store.get_edition(connection, id)
     if not (edition and edition.state in UNISSUED):

@@ -1,4 +1,4 @@
-"""The one way back from Word, for every kind of paper. The file itself is not kept.
+"""Takes changes from an uploaded Word file into any kind of paper. The file is not kept.
 
 An upload stores nothing: it shows what the file would change. That page's form carries the file's
 words, and they are compared with the paper again when it is sent.
@@ -58,7 +58,7 @@ class Taken(NamedTuple):
 
 
 class WordTarget(ABC):
-    """A kind of paper, as the upload sees it."""
+    """What an upload needs to know of a kind of paper: how to load it and to store changes."""
 
     path: str  # of its page; the upload is at `path`/word
     needs_reason = False
@@ -82,12 +82,12 @@ class WordTarget(ABC):
         return ""
 
     def questioned(self, taken: Taken) -> Iterable[str]:
-        """Return the lines, of the record and of the file, that taking this would ask about."""
+        """Return the recorded and written lines that would need an answer after these changes."""
         return ()
 
 
 def origin_name(council: str, subject: str) -> str:
-    """Return what names a paper in its DOCX: see `Official.origin`."""
+    """Return the mark by which a returned DOCX is recognised as a paper's: `Official.origin`."""
     return fingerprint_of((council, subject))
 
 
@@ -119,6 +119,7 @@ def take_upload(request: PageRequest, target: WordTarget, done: str = "") -> Res
 
 
 def _read_upload(request: PageRequest) -> ReturnedBody:
+    """Return the body of the uploaded file, or raise `UserError` if there is none."""
     if request.upload is None or not request.upload.content:
         raise UserError("paperwork.file_needed")
     returned = read_returned(request.upload.content)
@@ -128,6 +129,7 @@ def _read_upload(request: PageRequest) -> ReturnedBody:
 
 
 def _carried(request: PageRequest) -> ReturnedBody:
+    """Return the file's body that the preview's form has sent back."""
     try:
         return msgspec.json.decode(request.form["carried"], type=ReturnedBody)
     except msgspec.DecodeError:
@@ -140,21 +142,24 @@ def _preview(
     returned: ReturnedBody,
     refusal: UserError | None = None,
 ) -> Response:
+    """Show the changes that a file would make, for the user to choose from."""
     with request.site.office.connect() as connection:
         official, changes = _compare(connection, target, returned)
         has_origin = target.prepare(connection, returned).origin is not None
-    own = [change for change in changes if change.source is not Source.HERE]
-    questioned = set(target.questioned(_taken(official, own)))
+    from_file = [change for change in changes if change.source is not Source.HERE]
+    questioned = set(target.questioned(_taken(official, from_file)))
     return render(
         request,
         "paperwork/word.html",
         refusal=refusal,
         target=target,
         official=official,
-        own=own,
+        own=from_file,
         later=[change for change in changes if change.source is Source.HERE],
         refused={change.id: why for change in changes if (why := target.refusal(change))},
-        questioned={one.id for one in own if {one.old_text, one.new_text} & questioned},
+        questioned={
+            change.id for change in from_file if {change.old_text, change.new_text} & questioned
+        },
         notices=_notices(target, official, returned, has_origin=has_origin),
         carried=msgspec.json.encode(returned).decode(),
         seen=_fingerprint(changes),
@@ -166,7 +171,7 @@ def _preview(
 def _notices(
     target: WordTarget, official: Official, returned: ReturnedBody, *, has_origin: bool
 ) -> list[str]:
-    """Return the ends of the keys that name what the upload drops, accepts or cannot tell."""
+    """Return the catalogue key suffixes of the preview's warnings, such as lost content."""
     notices = [*returned.lost, *([] if has_origin else ["no_origin"])]
     if _has_other_kind(official, returned):
         notices.append("kind")
@@ -177,12 +182,14 @@ def _notices(
 
 
 def _has_other_kind(official: Official, returned: ReturnedBody) -> bool:
+    """Return whether a file names another type of document than the paper."""
     return bool(returned.kind) and letters_mark([returned.kind]) != letters_mark([official.kind])
 
 
 def _compare(
     connection: Connection, target: WordTarget, returned: ReturnedBody
 ) -> tuple[Official, list[FileChange]]:
+    """Load the paper, and return it with the file's changes. Refuse a foreign or huge file."""
     if len(returned.blocks) > MOST_BLOCKS:
         raise UserError("official.too_long")
     official = target.load(connection)
@@ -193,20 +200,24 @@ def _compare(
     if len(changes) > MOST_CHANGES:
         raise UserError("paperwork.file_long")
     if target.takes_details:
-        own = (change for change in changes if change.source is not Source.HERE)
-        details = _detail_changes(official, returned, apply_changes(official.blocks, own))
+        from_file = (change for change in changes if change.source is not Source.HERE)
+        details = _detail_changes(official, returned, apply_changes(official.blocks, from_file))
         changes += with_ids(details)
     return official, changes
 
 
 def _is_foreign(target: WordTarget, official: Official, returned: ReturnedBody) -> bool:
+    """Return whether a file belongs to another paper: by its origin, or else its type and words."""
     if returned.origin:
         return returned.origin.paper != official.origin
-    own, other = (
+    paper_words, file_words = (
         {word for block in blocks for word in plain_text(block).split()}
         for blocks in (official.blocks, returned.blocks)
     )
-    return _has_other_kind(official, returned) or likeness(own, other) < target.least_shared
+    return (
+        _has_other_kind(official, returned)
+        or likeness(paper_words, file_words) < target.least_shared
+    )
 
 
 def _detail_changes(
@@ -226,6 +237,7 @@ def _detail_changes(
 
 
 def _source(returned: ReturnedBody, part: str, here: Sequence[str], file: Sequence[str]) -> Source:
+    """Return where the title or the recipients were changed since the download."""
     given = returned.origin.parts.get(part) if returned.origin else None
     if given is None:
         return Source.UNKNOWN
@@ -235,13 +247,17 @@ def _source(returned: ReturnedBody, part: str, here: Sequence[str], file: Sequen
 
 
 def _fingerprint(changes: Iterable[FileChange]) -> str:
-    """Lines that are added here meanwhile, as during a sitting, do not outdate a preview."""
+    """Return a fingerprint of the file's changes, to detect an outdated preview.
+
+    It ignores lines that were added here meanwhile, as happens during a sitting.
+    """
     return fingerprint_of([change.id for change in changes if change.source is not Source.HERE])
 
 
 def _chosen(
     request: PageRequest, target: WordTarget, changes: Sequence[FileChange]
 ) -> Iterator[FileChange]:
+    """Yield the changes that the form accepts. Refuse an outdated preview or an open clash."""
     if request.form.get("seen") != _fingerprint(changes):
         raise UserError("paperwork.changed_since_preview")
     ticked = set(request.form_lists.get("take", ()))
@@ -262,6 +278,7 @@ def _chosen(
 
 
 def _taken(official: Official, changes: Sequence[FileChange]) -> Taken:
+    """Apply the chosen changes, and return the paper's new body, title and recipients."""
     body = [change for change in changes if change.part == "body"]
     details = {
         change.part: change.new.text for change in changes if isinstance(change.new, Paragraph)

@@ -34,7 +34,9 @@ def current_body(body: ReturnedBody, proposed: Sequence[Block]) -> list[Block]:
     if body.origin is None or body.origin == _origin(proposed):
         return list(body.blocks)
     changes = body_changes(proposed, body)
-    return apply_changes(proposed, (one for one in changes if one.source is not Source.HERE))
+    return apply_changes(
+        proposed, (change for change in changes if change.source is not Source.HERE)
+    )
 
 
 def follow_record(
@@ -45,4 +47,5 @@ def follow_record(
 
 
 def _origin(proposed: Sequence[Block]) -> Origin:
+    """Return the checksums of a proposed body's words and formatting."""
     return Origin("", tuple(map(text_mark, proposed)), tuple(map(format_mark, proposed)))
