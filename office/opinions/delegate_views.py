@@ -13,46 +13,52 @@ from office.opinions.tables import answers
 from office.opinions.views import page
 
 
-def every(request: PageRequest) -> Response:
+def redirect_home(request: PageRequest) -> Response:
     return request.redirect("/my")
 
 
-def one(request: PageRequest, error: UserError | None = None) -> Response:
+def detail(request: PageRequest, error: UserError | None = None) -> Response:
+    """Show a form to a delegate, with their answer and, once it is passed on, the result.
+
+    Only those who lead the council see who answered what, once the result is submitted to them.
+    """
     person = request.session.person
     with request.site.office.connect() as connection:
         inquiry = _get_user_inquiry(connection, request)
         given = queries.answers_to(connection, inquiry)
     mine, reader = given.get(person), inquiry.delegate(person)
-    named = bool(inquiry.submitted_at and reader and reader.leads)
-    result = result_of(inquiry, given) if named or inquiry.shared_at else None
+    with_names = bool(inquiry.submitted_at and reader and reader.leads)
+    result = result_of(inquiry, given) if with_names or inquiry.shared_at else None
     chosen, remark = (list(map(str, mine.chosen)), mine.remark) if mine else ([], "")
     if error:
         chosen, remark = request.form_lists.get("chosen", []), request.form.get("remark", "")
-    values = {"inquiry": inquiry, "mine": mine, "result": result, "with_names": named}
+    values = {"inquiry": inquiry, "mine": mine, "result": result, "with_names": with_names}
     return page(request, "own", refusal=error, chosen=chosen, remark=remark, **values)
 
 
 def answer(request: PageRequest) -> Response:
+    """Save a delegate's answer in place of any earlier one, while the form is open."""
     try:
         with write(request.site.office) as connection:
-            inquiry, now = (
-                _get_user_inquiry(connection, request),
-                request.site.now(),
-            )  # the lock may have taken long
+            inquiry = _get_user_inquiry(connection, request)
+            now = request.site.now()  # the wait for the lock may have been long
             inquiry.require(Stage.OPEN, now)
-            said = answer_to(
+            given = answer_to(
                 inquiry, request.form_lists.get("chosen", []), request.form.get("remark", "")
             )
             whose = {"form": inquiry.id, "person": request.session.person}
             connection.execute(answers.delete().filter_by(**whose))
-            new = answers.insert().values(**whose, chosen=said.chosen, remark=said.remark, at=now)
-            connection.execute(new)
+            insert = answers.insert().values(
+                **whose, chosen=given.chosen, remark=given.remark, at=now
+            )
+            connection.execute(insert)
     except UserError as error:
-        return one(request, error)
+        return detail(request, error)
     return request.redirect(inquiry.own_path)
 
 
 def _get_user_inquiry(connection: Connection, request: PageRequest) -> Inquiry:
+    """Return the form in the path, or raise NotFound if it was not sent to the user."""
     inquiry = queries.inquiry_of(connection, parse_id(request.path["form"]), request.today)
     if inquiry.delegate(request.session.person) is None:  # a draft has asked nobody
         raise NotFound

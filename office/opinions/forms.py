@@ -1,4 +1,4 @@
-"""What the clerk types of an opinion form."""
+"""The form in which a clerk writes an opinion form."""
 
 import re
 from datetime import date, datetime
@@ -16,7 +16,7 @@ MOST_OPTIONS = 30
 
 
 class OptionsField(LongTextField):
-    """One a line; the dashes of a pasted list are dropped."""
+    """A list of options, one on each line. The dashes of a pasted list are dropped."""
 
     empty = ()
 
@@ -57,6 +57,7 @@ class InquiryForm(Form):
             raise Invalid(field, "opinions.among_options", count=max(len(self.options.data), 1))
 
     def row(self) -> dict[str, object]:
+        """Return the column values of `forms` for what was typed."""
         typed = dict(self.data)
         deadline = deadline_of(typed.pop("day"), typed.pop("hour"))
         numbers = {"deadline": deadline, "proposed": typed["proposed"] or 0}
@@ -64,11 +65,13 @@ class InquiryForm(Form):
 
 
 def deadline_of(day: date, hour: str) -> int:
+    """Return a day and an hour in the hall's time zone as microseconds since the epoch."""
     then = datetime.fromisoformat(f"{day}T{hour}")
     return int(then.replace(tzinfo=HALL_ZONE).timestamp()) * SECOND
 
 
 def as_typed(inquiry: Inquiry) -> dict[str, object]:
+    """Return the values that fill `InquiryForm` for a stored form."""
     then = localtime(inquiry.deadline)
     plain = {name: getattr(inquiry, name) for name in ("question", "about", "options", "most")}
     return plain | {

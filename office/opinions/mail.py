@@ -2,9 +2,8 @@
 
 from datetime import timedelta
 from functools import partial
-from typing import Any
 
-from sqlalchemy import Connection, Row
+from sqlalchemy import Connection
 
 from db.engine import write
 from hub.catalogue import text
@@ -16,6 +15,7 @@ from office.kit.council.profile import module_on
 from office.kit.jobs import Job, JobKind
 from office.members.mail import Letter, Mailing, letter_job, reminder_of, way_in
 from office.members.rules import reminder_due
+from office.members.tables import QueuedLetter
 from office.opinions import queries
 from office.opinions.decisions.mail import remind_members
 from office.opinions.rules import Inquiry, Stage, result_of
@@ -25,16 +25,19 @@ REQUEST, SUBMITTED, SHARED, WITHDRAWN = "request", "submitted", "shared", "withd
 
 
 def mailing(inquiry: Inquiry) -> Mailing:
+    """Return the object that sends a form's letters and tracks their delivery."""
     return Mailing(LETTERS, inquiry.id, inquiry.own_path)
 
 
 def remind(connection: Connection, settings: Settings, inquiry: Inquiry, now: int) -> None:
+    """Mail a reminder to the delegates who have not answered."""
     silent = result_of(inquiry, queries.answers_to(connection, inquiry)).silent
     today = localtime(now).date()
     mailing(inquiry).send(connection, settings, reminder_of(today), silent, today)
 
 
 def remind_when_due(job: Job) -> None:
+    """Send the reminders that are due, for written decisions and for opinion forms."""
     with write(job.office) as connection:
         days = customs_of(connection).reminder_days
         remind_members(connection, job, days)
@@ -50,17 +53,21 @@ def remind_when_due(job: Job) -> None:
                 remind(connection, job.settings, inquiry, job.now)
 
 
-def _compose(job: Job, row: Row[Any], language: str) -> Letter | None:
-    """Word a letter. It holds the question, but no answer and no number."""
+def _compose(job: Job, queued: QueuedLetter, language: str) -> Letter | None:
+    """Word a queued letter, or return None if it is no longer needed.
+
+    It holds the question, but no answer and no count.
+    """
     with job.office.connect() as connection:
-        inquiry = queries.inquiry_of(connection, row.matter, localtime(job.now).date())
-        answered = inquiry.id in queries.answered_by(connection, row.person)
-    kind, to = row.occasion.partition(" ")[0], inquiry.delegate(row.person)
+        inquiry = queries.inquiry_of(connection, queued.matter, localtime(job.now).date())
+        answered = inquiry.id in queries.answered_by(connection, queued.person)
+    kind, delegate = queued.occasion.partition(" ")[0], inquiry.delegate(queued.person)
     asks = kind not in (SUBMITTED, SHARED, WITHDRAWN)
-    if to is None or (asks and (answered or inquiry.stage(job.now) is not Stage.OPEN)):
+    needs_answer = not answered and inquiry.stage(job.now) is Stage.OPEN
+    if delegate is None or (asks and not needs_answer):
         return None
-    deadline = queries.deadline_told(language, inquiry.deadline)
-    t = partial(text, language, name=to.name, question=inquiry.question, deadline=deadline)
+    deadline = queries.format_deadline(language, inquiry.deadline)
+    t = partial(text, language, name=delegate.name, question=inquiry.question, deadline=deadline)
     news = "opinions.letter_withdrawn" if kind == WITHDRAWN else "opinions.letter_result"
     body = t("opinions.letter_asks" if asks else news)
     paragraphs = t("members.dear"), body, way_in(job.settings, language, inquiry.own_path)

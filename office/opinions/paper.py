@@ -7,7 +7,7 @@ from msgspec.structs import replace
 from hub.catalogue import text
 from hub.meeting.state.meeting import Meeting
 from office.official.document import Block, Paragraph, Printout, Table
-from office.opinions.queries import deadline_told
+from office.opinions.queries import format_deadline
 from office.opinions.rules import Inquiry, Result
 from office.session.paper.sheets import PrintRequest, blank
 
@@ -17,7 +17,7 @@ def result_sheet(
 ) -> Printout:
     t = partial(text, language)
     figures = t("opinions.answered", count=len(result.given), total=len(inquiry.roster))
-    deadline = t("opinions.deadline", deadline=deadline_told(language, inquiry.deadline))
+    deadline = t("opinions.deadline", deadline=format_deadline(language, inquiry.deadline))
     return replace(
         blank("results", PrintRequest(meeting=meeting, language=language, now=now, digest="")),
         reference="",
@@ -30,6 +30,8 @@ def result_sheet(
 
 
 def _tables(inquiry: Inquiry, result: Result, language: str) -> list[Block]:
+    """Return the table of counts by option, a note on any tie, and the table of answers."""
+
     def heads(*names: str) -> tuple[str, ...]:
         return tuple(text(language, f"opinions.head_{name}") for name in names)
 
@@ -43,5 +45,5 @@ def _tables(inquiry: Inquiry, result: Result, language: str) -> list[Block]:
     )
     counts = Table(heads("option", "people", "note"), shares, (105, 25, 35))
     tied = Paragraph(text(language, "opinions.tied"))
-    every = Table(heads("who", "option", "remark"), named, (45, 60, 60))
-    return [*([counts] if shares else []), *([tied] if result.tied else []), every]
+    answers = Table(heads("who", "option", "remark"), named, (45, 60, 60))
+    return [*([counts] if shares else []), *([tied] if result.tied else []), answers]

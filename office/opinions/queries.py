@@ -22,7 +22,7 @@ SENT = forms.c.sent_at.is_not(None) & forms.c.withdrawn_at.is_(None)
 def inquiries(
     connection: Connection, today: date, *conditions: ColumnElement[bool], limit: int | None = 50
 ) -> list[Inquiry]:
-    """Return the newest forms first."""
+    """Return the forms that meet all conditions, the newest first."""
     query = select(forms).where(*conditions).order_by(forms.c.id.desc()).limit(limit)
     found = [convert(row, Inquiry, from_attributes=True) for row in connection.execute(query)]
     mandates = Mandates(connection)
@@ -30,20 +30,24 @@ def inquiries(
 
 
 def _without_leavers(inquiry: Inquiry, mandates: Mandates, today: date) -> Inquiry:
-    """Keep those who are in office today or, once a form is closed, were so on that day."""
+    """Return a form whose roster has only those in office today, or on the day it closed."""
     ends = (inquiry.deadline, inquiry.submitted_at, inquiry.shared_at, inquiry.withdrawn_at)
     day = min(today, localtime(min(filter(None, ends))).date())
     gone = mandates.former([delegate.id for delegate in inquiry.roster], day)
-    return replace(inquiry, roster=tuple(one for one in inquiry.roster if one.id not in gone))
+    return replace(
+        inquiry, roster=tuple(member for member in inquiry.roster if member.id not in gone)
+    )
 
 
 def inquiry_of(connection: Connection, id: int, today: date) -> Inquiry:
+    """Return the form with this id, or raise NotFound."""
     for inquiry in inquiries(connection, today, forms.c.id == id):
         return inquiry
     raise NotFound
 
 
 def answers_to(connection: Connection, inquiry: Inquiry) -> dict[str, Answer]:
+    """Return a form's answers, by person."""
     rows = connection.execute(select(answers).filter_by(form=inquiry.id))
     return {row.person: Answer(tuple(row.chosen), row.remark) for row in rows}
 
@@ -57,17 +61,21 @@ def count_answers(connection: Connection, listed: Sequence[Inquiry]) -> Counter[
 
 
 def answered_by(connection: Connection, person: str) -> set[int]:
+    """Return the ids of the forms that a person has answered."""
     return set(connection.scalars(select(answers.c.form).filter_by(person=person)))
 
 
 def sent_to(connection: Connection, person: str, today: date) -> list[tuple[Inquiry, bool]]:
     """Return a delegate's latest forms, each with whether they have answered it."""
     answered = answered_by(connection, person)
-    own = (inquiry for inquiry in inquiries(connection, today, SENT) if inquiry.delegate(person))
-    return [(inquiry, inquiry.id in answered) for inquiry in own]
+    received = (
+        inquiry for inquiry in inquiries(connection, today, SENT) if inquiry.delegate(person)
+    )
+    return [(inquiry, inquiry.id in answered) for inquiry in received]
 
 
-def deadline_told(language: str, at: int) -> str:
+def format_deadline(language: str, at: int) -> str:
+    """Format a time as its hour, weekday and date."""
     then = localtime(at)
     day = format_weekday(language, then.date(), 0)
     return text(language, "opinions.hour_of_day", hour=f"{then:%H:%M}", day=day)

@@ -22,7 +22,7 @@ class Stage(StrEnum):
 
 
 class Inquiry(Struct, frozen=True, kw_only=True):
-    """A row of `forms`."""
+    """An opinion form. The columns of `forms` explain its fields."""
 
     id: int
     question: str
@@ -38,19 +38,24 @@ class Inquiry(Struct, frozen=True, kw_only=True):
     shared_at: int | None = None
 
     def stage(self, now: int) -> Stage:
-        """Once a result has gone out, not even a clock that is put back opens the form again."""
+        """Return the form's stage at a time.
+
+        Once a result has gone out, not even a clock that is put back opens the form again.
+        """
         if self.sent_at is None:
             return Stage.DRAFT
         if self.withdrawn_at:
             return Stage.WITHDRAWN
-        told = self.submitted_at or self.shared_at
-        return Stage.LOCKED if told or now >= self.deadline else Stage.OPEN
+        passed_on = self.submitted_at or self.shared_at
+        return Stage.LOCKED if passed_on or now >= self.deadline else Stage.OPEN
 
     def require(self, stage: Stage, now: int) -> None:
+        """Raise `UserError` unless the form is at this stage."""
         if self.stage(now) is not stage:
             raise UserError(f"opinions.is_{self.stage(now)}")
 
     def delegate(self, person: str) -> Delegate | None:
+        """Return a person's entry in the roster, or None if they were not asked."""
         return next((delegate for delegate in self.roster if delegate.id == person), None)
 
     @property
@@ -59,11 +64,15 @@ class Inquiry(Struct, frozen=True, kw_only=True):
 
 
 class Answer(Struct, frozen=True):
+    """A delegate's answer: the indexes of the chosen options, and a remark."""
+
     chosen: tuple[int, ...]
     remark: str
 
 
 class Share(NamedTuple):
+    """How many people chose an option, and whether it is among those proposed."""
+
     option: str
     people: int
     proposed: bool
@@ -71,22 +80,24 @@ class Share(NamedTuple):
 
 class Result(Struct, frozen=True, kw_only=True):
     shares: list[Share]  # the most chosen first
-    tied: bool  # across the line, so the numbers alone don't say what is proposed
+    tied: bool  # a tie makes more options proposed than the form asked for
     given: list[tuple[Delegate, Answer]]
     silent: list[Delegate]
 
     @property
     def remarks(self) -> list[tuple[Delegate, str]]:
+        """The remarks, each with its author."""
         return [(who, answer.remark) for who, answer in self.given if answer.remark]
 
 
 def clean_remark(typed: str) -> str:
+    """Return a remark without NULs and outer spaces. Refuse one that is too long."""
     remark = "\n".join(typed.replace("\0", "").splitlines()).strip()
     return within(remark, REMARK_LETTERS)
 
 
 def answer_to(inquiry: Inquiry, ticked: Iterable[str], remark: str) -> Answer:
-    """Return what a delegate sent, or refuse it with what to change."""
+    """Return the answer that a delegate's form gives. Refuse an empty one, or too many ticks."""
     wanted = set(ticked)
     chosen = tuple(place for place in range(len(inquiry.options)) if str(place) in wanted)
     if len(chosen) > inquiry.most:
@@ -98,7 +109,10 @@ def answer_to(inquiry: Inquiry, ticked: Iterable[str], remark: str) -> Answer:
 
 
 def result_of(inquiry: Inquiry, answers: Mapping[str, Answer]) -> Result:
-    """Count. Options that tie across the line all stay above it; one that nobody chose never is."""
+    """Count a form's answers, and mark the most chosen options as proposed.
+
+    Options that tie for the last proposed place are all proposed. One that nobody chose never is.
+    """
     given = [
         (delegate, answers[delegate.id]) for delegate in inquiry.roster if delegate.id in answers
     ]

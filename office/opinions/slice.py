@@ -15,12 +15,16 @@ SLICE = Slice(
     pages=[
         Page(PATH, ORGANIZERS, get=redirect_to(OFFICE_PATH)),
         Page(f"{PATH}/new", ORGANIZERS, get=views.new, post=views.new),
-        Page(ONE, ORGANIZERS, get=views.one, post=views.act),
+        Page(ONE, ORGANIZERS, get=views.detail, post=views.act),
         Page(f"{ONE}/edit", ORGANIZERS, get=views.edit, post=views.save),
         Page(f"{ONE}/file", ORGANIZERS, get=views.as_file),
-        Page(OWN, DELEGATES, get=delegate_views.every, doors=SEAT_DOOR),
+        Page(OWN, DELEGATES, get=delegate_views.redirect_home, doors=SEAT_DOOR),
         Page(
-            f"{OWN}/{{form}}", DELEGATES, delegate_views.one, delegate_views.answer, doors=SEAT_DOOR
+            f"{OWN}/{{form}}",
+            DELEGATES,
+            delegate_views.detail,
+            delegate_views.answer,
+            doors=SEAT_DOOR,
         ),
     ],
     jobs=[mail.LETTERS, mail.REMIND],

@@ -17,14 +17,13 @@ from office.opinions.views import PATH
 
 def today(request: PageRequest) -> list[Todo]:
     with request.site.office.connect() as connection:
-        own = _to_answer(connection, request) if request.user.roles & DELEGATES else ()
-        return [
-            *own,
-            *(_to_pass_on(connection, request) if request.user.roles & ORGANIZERS else ()),
-        ]
+        to_answer = _to_answer(connection, request) if request.user.roles & DELEGATES else ()
+        to_pass_on = _to_pass_on(connection, request) if request.user.roles & ORGANIZERS else ()
+        return [*to_answer, *to_pass_on]
 
 
 def _to_answer(connection: Connection, request: PageRequest) -> Iterator[Todo]:
+    """Yield a to-do for each open form that the user has yet to answer."""
     t, person = partial(text, request.user.language), request.session.person
     answered = queries.answered_by(connection, person)
     for inquiry in queries.inquiries(
@@ -32,19 +31,18 @@ def _to_answer(connection: Connection, request: PageRequest) -> Iterator[Todo]:
     ):
         if inquiry.id not in answered and inquiry.delegate(person):
             then = localtime(inquiry.deadline)
-            title, action = (
-                t("opinions.todo_answer", question=inquiry.question),
-                t("opinions.give"),
-            )
+            title = t("opinions.todo_answer", question=inquiry.question)
+            action = t("opinions.give")
             yield Todo(
                 title=title, path=inquiry.own_path, act=action, due=then.date(), hour=then.time()
             )
 
 
 def _to_pass_on(connection: Connection, request: PageRequest) -> Iterator[Todo]:
+    """Yield a to-do for each sent form whose result is neither submitted nor shared."""
     t = partial(text, request.user.language)
-    untold = forms.c.submitted_at.is_(None), forms.c.shared_at.is_(None)
-    query = select(*forms.c["id", "question", "deadline"]).where(queries.SENT, *untold)
+    not_passed_on = forms.c.submitted_at.is_(None), forms.c.shared_at.is_(None)
+    query = select(*forms.c["id", "question", "deadline"]).where(queries.SENT, *not_passed_on)
     for row in connection.execute(query):
         running = row.deadline > request.now
         yield Todo(

@@ -40,15 +40,16 @@ PATH = "/office/opinions"
 
 
 def new(request: PageRequest) -> Response:
+    """Show and save the form for a new draft."""
     form = InquiryForm(request.user.language, request.form or None)
     if request.form and form.accepted():
-        return request.redirect(
-            f"{PATH}/{run_idempotent(request, lambda tx: tx.insert(forms, **form.row()))}"
-        )
+        id = run_idempotent(request, lambda tx: tx.insert(forms, **form.row()))
+        return request.redirect(f"{PATH}/{id}")
     return page(request, "form", form=form)
 
 
 def edit(request: PageRequest) -> Response:
+    """Show the form that changes a draft."""
     with request.site.office.connect() as connection:
         inquiry = _get_inquiry(connection, request)
     inquiry.require(Stage.DRAFT, request.now)
@@ -56,6 +57,7 @@ def edit(request: PageRequest) -> Response:
 
 
 def save(request: PageRequest) -> Response:
+    """Save the changes to a draft."""
     with change(request.site.office, request.acting_user, request.now) as tx:
         inquiry = _get_inquiry(tx.connection, request)
         inquiry.require(Stage.DRAFT, request.now)
@@ -66,7 +68,7 @@ def save(request: PageRequest) -> Response:
     return page(request, "form", form=form)
 
 
-def one(request: PageRequest, error: UserError | None = None) -> Response:
+def detail(request: PageRequest, error: UserError | None = None) -> Response:
     """Show a draft as delegates will see it, and a form that went out with its answers."""
     settings = request.site.auth.settings
     with request.site.office.connect() as connection:
@@ -85,7 +87,7 @@ def one(request: PageRequest, error: UserError | None = None) -> Response:
 
 
 def act(request: PageRequest) -> Response:
-    """Take the step that the pressed key names, if the form is at that point of its life."""
+    """Take the step that the pressed button names, if the form's stage allows it."""
     name = request.form.get("act", "")
     if name not in STEPS:
         raise NotFound
@@ -96,11 +98,12 @@ def act(request: PageRequest) -> Response:
             inquiry.require(stage, request.now)
             step(tx, request, inquiry)
     except UserError as error:
-        return one(request, error)
+        return detail(request, error)
     return request.redirect(OFFICE_PATH if name == "delete" else request.user.path)
 
 
 def as_file(request: PageRequest) -> Response:
+    """Send a closed form's result as a DOCX."""
     with request.site.office.connect() as connection:
         inquiry = _get_inquiry(connection, request)
         result = result_of(inquiry, queries.answers_to(connection, inquiry))
@@ -114,8 +117,9 @@ def as_file(request: PageRequest) -> Response:
 
 
 def page(request: PageRequest, template: str, **values: Any) -> Response:
-    told = partial(queries.deadline_told, request.user.language)
-    return render(request, f"opinions/{template}.html", told=told, **values)
+    """Render one of this package's templates."""
+    format_deadline = partial(queries.format_deadline, request.user.language)
+    return render(request, f"opinions/{template}.html", format_deadline=format_deadline, **values)
 
 
 def _get_inquiry(connection: Connection, request: PageRequest) -> Inquiry:
@@ -123,6 +127,7 @@ def _get_inquiry(connection: Connection, request: PageRequest) -> Inquiry:
 
 
 def _send(tx: Change, request: PageRequest, inquiry: Inquiry) -> None:
+    """Send a draft to the delegates in office, who become its roster."""
     require_unchanged(request, inquiry)
     roster = roster_of(council_on(tx.connection, request.site, request.today))
     if not roster:
@@ -130,35 +135,32 @@ def _send(tx: Change, request: PageRequest, inquiry: Inquiry) -> None:
     if inquiry.deadline <= request.now:
         raise UserError("opinions.deadline_past")
     tx.update(forms, inquiry.id, sent_at=request.now, roster=to_builtins(roster))
-    _write(tx, request, inquiry, mail.REQUEST, roster)
+    _send_mail(tx, request, inquiry, mail.REQUEST, roster)
 
 
 def _submit(tx: Change, request: PageRequest, inquiry: Inquiry) -> None:
+    """Submit the result to the council's leaders."""
     tx.update(forms, inquiry.id, submitted_at=inquiry.submitted_at or request.now)
-    _write(
-        tx,
-        request,
-        inquiry,
-        mail.SUBMITTED,
-        [delegate for delegate in inquiry.roster if delegate.leads],
-    )
+    leaders = [delegate for delegate in inquiry.roster if delegate.leads]
+    _send_mail(tx, request, inquiry, mail.SUBMITTED, leaders)
 
 
 def _share(tx: Change, request: PageRequest, inquiry: Inquiry) -> None:
+    """Share the result's numbers with all who were asked."""
     tx.update(forms, inquiry.id, shared_at=inquiry.shared_at or request.now)
-    _write(tx, request, inquiry, mail.SHARED, inquiry.roster)
+    _send_mail(tx, request, inquiry, mail.SHARED, inquiry.roster)
 
 
 def _withdraw(tx: Change, request: PageRequest, inquiry: Inquiry) -> None:
     tx.update(forms, inquiry.id, withdrawn_at=tx.now)
-    _write(tx, request, inquiry, mail.WITHDRAWN, inquiry.roster)
+    _send_mail(tx, request, inquiry, mail.WITHDRAWN, inquiry.roster)
 
 
 def _remind(tx: Change, request: PageRequest, inquiry: Inquiry) -> None:
     mail.remind(tx.connection, request.site.auth.settings, inquiry, request.now)
 
 
-def _write(
+def _send_mail(
     tx: Change, request: PageRequest, inquiry: Inquiry, occasion: str, to: Sequence[Delegate]
 ) -> None:
     settings, today = request.site.auth.settings, localtime(request.now).date()

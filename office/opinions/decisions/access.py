@@ -23,15 +23,17 @@ class Access:
 
     @cached_property
     def bodies(self) -> dict[str, Body]:
+        """The bodies that may decide in writing today, by key."""
         return queries.deciding_bodies(self.connection, self.request.today)
 
     def organized_bodies(self) -> dict[str, Body]:
+        """Return the bodies whose decisions the user may run, by key."""
         return {key: body for key, body in self.bodies.items() if may_organize(self.request, body)}
 
     def body_of(self, decision: Decision, at: int | None = None) -> Body:
-        """Return the body as it is today, or as it was `at` a time since the sending.
+        """Return a decision's body as it is today, or as it was `at` a time since the sending.
 
-        One that has ended or merged stays as it was.
+        For a body that has ended or merged, return the copy that the decision stores.
         """
         bodies = self.bodies
         if at is not None and (decision.sent_at or 0) <= at <= self.request.now:
@@ -39,29 +41,34 @@ class Access:
         return bodies.get(decision.body.key, decision.body)
 
     def organizes(self, decision: Decision) -> bool:
+        """Return whether the user may run a decision: edit, send, declare and annul it."""
         return may_organize(self.request, self.body_of(decision))
 
     def is_member(self, decision: Decision) -> bool:
-        """A remote room's link is shared, so it never stands for a member."""
+        """Return whether the user was asked to vote, and is not suspended.
+
+        A remote room's link is shared, so it never stands for a member.
+        """
         session = self.request.session
         if session.room_only or session.person in self.body_of(decision).suspended:
             return False
         return decision.member(session.person) is not None
 
     def votes(self, decision: Decision) -> bool:
-        """Say whether the user was asked, and is still a member of the body."""
+        """Return whether the user was asked, and is still a member of the body."""
         person = self.request.session.person
         return self.is_member(decision) and person in self.body_of(decision).members
 
     def enters_paper_ballots(self, decision: Decision) -> bool:
-        """Nobody who votes enters a colleague's ballot."""
+        """Return whether the user may enter paper ballots: an organizer who does not vote."""
         return self.organizes(decision) and not self.is_member(decision)
 
     def takes_part(self) -> bool:
-        """Say whether the list has anything for the user to start or to read."""
+        """Return whether the user may start or read any decision."""
         return bool(self.organized_bodies() or self.readable())
 
     def readable(self, *conditions: ColumnElement[bool]) -> list[Decision]:
+        """Return the decisions that meet the conditions and that the user may read."""
         return [
             decision
             for decision in queries.list_decisions(self.connection, *conditions)
@@ -69,7 +76,10 @@ class Access:
         ]
 
     def requested(self, *, to_organize: bool = False) -> Decision:
-        """Return the decision that the path names, or answer that there is no such page."""
+        """Return the decision in the path, or raise NotFound if the user may not read it.
+
+        With `to_organize`, the user must also be allowed to run it.
+        """
         decision = queries.get_decision(self.connection, parse_id(self.request.path["id"]))
         allowed = self.organizes(decision) or (self.is_member(decision) and not to_organize)
         return or_404(decision if allowed else None)

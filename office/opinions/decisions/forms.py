@@ -52,6 +52,7 @@ class DecisionForm(Form):
             raise Invalid(field, "decisions.no_resolution")
 
     def row(self) -> dict[str, object]:
+        """Return the column values of `decisions` for what was typed."""
         return {
             "body": to_builtins(self.bodies[self.body.data]),
             "question": self.question.data,
@@ -63,11 +64,13 @@ class DecisionForm(Form):
 
 
 def _refuse_blanks(field: Field) -> None:
+    """Refuse a field that still has a blank of the prepared wording, such as `[tên…]`."""
     if blank := BLANK.search(field.data):
         raise Invalid(field, "decisions.fill_in", blank=blank[0])
 
 
 def as_typed(decision: Decision) -> dict[str, object]:
+    """Return the values that fill `DecisionForm` for a stored decision."""
     deadline = localtime(decision.deadline)
     words = {name: getattr(decision, name) or "" for name in TYPED_FIELDS}
     return words | {"body": decision.body.key, "day": deadline.date(), "hour": f"{deadline:%H:%M}"}
@@ -85,11 +88,15 @@ def read_received_at(sent: Mapping[str, str]) -> int | None:
 
 
 def usual_matters() -> tuple[str, ...]:
-    """A commune has no council below it."""
+    """Return the matters that have a prepared wording.
+
+    A commune has no council below it, and so nothing to ratify.
+    """
     return COMMON_MATTERS if current_profile().is_commune else PROVINCE_MATTERS + COMMON_MATTERS
 
 
 def prepared_wording(matter: str) -> dict[str, object]:
+    """Return the question and the articles with which a usual matter starts."""
     return {
         "question": say(f"decisions.question_{matter}"),
         "wording": say(f"decisions.articles_{matter}"),

@@ -2,9 +2,8 @@
 
 from collections.abc import Iterable
 from functools import partial
-from typing import Any
 
-from sqlalchemy import Connection, Row
+from sqlalchemy import Connection
 
 from hub.catalogue import text
 from hub.clock import localtime
@@ -13,32 +12,35 @@ from office.deadlines.calculator import Deadlines
 from office.kit.jobs import Job
 from office.members.mail import Letter, Mailing, letter_job, reminder_of, way_in
 from office.members.rules import reminder_due
+from office.members.tables import QueuedLetter
 from office.opinions.decisions import queries
 from office.opinions.decisions.rules import Decision, Stage, silent_members
 from office.opinions.decisions.tables import decisions
-from office.opinions.queries import deadline_told
+from office.opinions.queries import format_deadline
 
 REQUEST, VOID = "request", "void"
 
 
 def mailing(decision: Decision) -> Mailing:
+    """Return the object that sends a decision's letters and tracks their delivery."""
     return Mailing(LETTERS, decision.id, decision.own_path)
 
 
 def ask_members(
     connection: Connection, settings: Settings, decision: Decision, occasion: str, now: int
 ) -> None:
-    """Write to those who have not voted."""
+    """Mail a request or a reminder to the members who have not voted."""
     silent = silent_members(decision, queries.current_ballots(connection, decision))
     mailing(decision).send(connection, settings, occasion, silent, localtime(now).date())
 
 
-def tell_void(connection: Connection, settings: Settings, decision: Decision, now: int) -> None:
+def announce_void(connection: Connection, settings: Settings, decision: Decision, now: int) -> None:
     """Write to everybody who was asked that the ballot is withdrawn or its result annulled."""
     mailing(decision).send(connection, settings, VOID, decision.roster, localtime(now).date())
 
 
 def remind_members(connection: Connection, job: Job, days: Iterable[int]) -> None:
+    """Send the reminders that are due, so many `days` before each open decision's deadline."""
     now, works = localtime(job.now), Deadlines(connection).works
     running = queries.UNDECIDED & (decisions.c.deadline > job.now)
     for decision in queries.list_decisions(connection, running):
@@ -47,13 +49,15 @@ def remind_members(connection: Connection, job: Job, days: Iterable[int]) -> Non
             ask_members(connection, job.settings, decision, reminder_of(now.date()), job.now)
 
 
-def _compose(job: Job, row: Row[Any], language: str) -> Letter | None:
+def _compose(job: Job, queued: QueuedLetter, language: str) -> Letter | None:
+    """Word a queued letter, or return None if it is no longer needed."""
     with job.office.connect() as connection:
-        decision = queries.get_decision(connection, row.matter)
-        voted = row.person in queries.current_ballots(connection, decision)
+        decision = queries.get_decision(connection, queued.matter)
+        voted = queued.person in queries.current_ballots(connection, decision)
         again = queries.is_asked_again(connection, decision)
-    member, stage = decision.member(row.person), decision.stage(job.now)
-    if member is None or (row.occasion != VOID and (voted or stage is not Stage.OPEN)):
+    member, stage = decision.member(queued.person), decision.stage(job.now)
+    needs_ballot = not voted and stage is Stage.OPEN
+    if member is None or (queued.occasion != VOID and not needs_ballot):
         return None
     t = partial(
         text,
@@ -61,15 +65,15 @@ def _compose(job: Job, row: Row[Any], language: str) -> Letter | None:
         name=member.name,
         body=decision.body.name,
         question=decision.question,
-        deadline=deadline_told(language, decision.deadline),
+        deadline=format_deadline(language, decision.deadline),
     )
-    if row.occasion == VOID:
+    if queued.occasion == VOID:
         subject = t(f"decisions.subject_{stage}")
         why = t(f"decisions.why_{stage}", reason=decision.reason)
         body = [t("decisions.letter_void"), why, t("decisions.ballot_void") if voted else ""]
     else:
         request = "decisions.subject_again" if again else "decisions.todo_vote"
-        subject = t(request if row.occasion == REQUEST else "decisions.subject_reminder")
+        subject = t(request if queued.occasion == REQUEST else "decisions.subject_reminder")
         body = [t("decisions.letter"), t("decisions.asked_again") if again else ""]
     link = way_in(job.settings, language, decision.own_path)
     return Letter(subject, (t("members.dear"), *body, link))

@@ -26,7 +26,10 @@ from office.paperwork.store import withdraw_paper
 
 
 def send(tx: Change, decision: Decision, body: Body, names: Mapping[str, str]) -> None:
-    """Fix the members and the rule. From now on, the question and the files stay as they are."""
+    """Open a draft for voting, and store its members and its rule as they are now.
+
+    From then on, the question and the files cannot be changed.
+    """
     decision.require(tx.now, Stage.DRAFT)
     if not body.members:
         raise UserError("decisions.nobody")
@@ -97,7 +100,7 @@ def cast(
 
 
 def declare(tx: Change, decision: Decision) -> None:
-    """Record the result. Before the deadline, that needs everybody's ballot."""
+    """Count the ballots and store the result. Before the deadline, all must have voted."""
     decision.require(tx.now, Stage.OPEN, Stage.CLOSED)
     current = queries.current_ballots(tx.connection, decision)
     if decision.stage(tx.now) is Stage.OPEN and silent_members(decision, current):
@@ -110,12 +113,16 @@ def declare(tx: Change, decision: Decision) -> None:
 
 
 def withdraw(tx: Change, decision: Decision, reason: str) -> None:
-    """After the deadline the ballots are known, so their result must be declared first."""
+    """Withdraw an open decision.
+
+    After the deadline the ballots are known, so their result must be declared, and then annulled.
+    """
     decision.require(tx.now, Stage.OPEN)
     tx.update(decisions, decision.id, annulled_at=tx.now, reason=reason)
 
 
 def annul(tx: Change, decision: Decision, reason: str) -> None:
+    """Annul a declared result and take back its papers. Refuse while one has a number."""
     decision.require(tx.now, Stage.DECLARED)
     for subject in decision.papers(decision.result).values():
         withdraw_paper(tx, subject, reason)
@@ -125,7 +132,7 @@ def annul(tx: Change, decision: Decision, reason: str) -> None:
 
 
 def repeat(tx: Change, decision: Decision) -> int:
-    """Return a new draft with the words and files of a withdrawn or annulled decision."""
+    """Copy a withdrawn or annulled decision and its files into a new draft, and return its id."""
     decision.require(tx.now, Stage.WITHDRAWN, Stage.ANNULLED)
     copied = {name: getattr(decision, name) for name in TYPED_FIELDS}
     id: int = tx.insert(

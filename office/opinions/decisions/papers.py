@@ -28,6 +28,10 @@ from office.paperwork.recipients import named_bodies
 
 
 def load_draft(kind: str, request: PageRequest, key: str) -> Draft | None:
+    """Draft the notice or the resolution of the decision with id `key`.
+
+    Return None if the user may not read it, or its result leads to no paper of this kind.
+    """
     with request.site.office.connect() as connection:
         access = Access(connection, request)
         decision = next(iter(access.readable(decisions.c.id == parse_id(key))), None)
@@ -45,11 +49,9 @@ def load_draft(kind: str, request: PageRequest, key: str) -> Draft | None:
         facts = _grounds(decision, decision.result, council)
         text = f"QUYẾT NGHỊ:\n{decision.wording}"
     else:
-        type, title = (
-            NOTICE,
-            say("decisions.text_title", subject=lower_first(_subject_of(decision))),
-        )
-        facts = _count(decision, decision.result, ballots)
+        type = NOTICE
+        title = say("decisions.text_title", subject=lower_first(_subject_of(decision)))
+        facts = _result_lines(decision, decision.result, ballots)
         text = _remarks(decision, ballots)
     is_resolution = kind == RESOLUTION_PAPER
     counts = facts[-1:] if is_resolution else [*facts]  # the other grounds may be reworded
@@ -71,6 +73,7 @@ def load_draft(kind: str, request: PageRequest, key: str) -> Draft | None:
 
 
 def _grounds(decision: Decision, result: Result, council: str) -> list[str]:
+    """Return a resolution's grounds: the law, the regulations, any submission, and the vote."""
     tie = say("decisions.text_by_tie") if result.tie_broken else ""
     day = _day(decision.declared_at)
     cited = _plain(decision.submission or "").removeprefix("Xét ").rstrip(".;, ")
@@ -82,7 +85,8 @@ def _grounds(decision: Decision, result: Result, council: str) -> list[str]:
     ]
 
 
-def _count(decision: Decision, result: Result, ballots: dict[str, Ballot]) -> list[str]:
+def _result_lines(decision: Decision, result: Result, ballots: dict[str, Ballot]) -> list[str]:
+    """Return the notice's facts: what was asked, the figures, each ballot, and the outcome."""
     rows = []
     for member in decision.roster:
         ballot = ballots.get(member.id)
@@ -107,6 +111,7 @@ def _count(decision: Decision, result: Result, ballots: dict[str, Ballot]) -> li
 
 
 def _form_and_receipt(ballot: Ballot) -> str:
+    """Return whether a ballot came online or on paper, and its receipt code."""
     form = say("decisions.on_paper" if ballot.entered_by else "decisions.online")
     if ballot.received_at:
         form += f" {say('decisions.received_at', time=_time(ballot.received_at))}"
@@ -114,6 +119,7 @@ def _form_and_receipt(ballot: Ballot) -> str:
 
 
 def _remarks(decision: Decision, ballots: dict[str, Ballot]) -> str:
+    """Return the notice's text: the members' remarks, then the closing sentence."""
     lines = [
         f"- {_plain(member.name)}: {_plain(ballots[member.id].remark)}"
         for member in decision.roster
@@ -124,6 +130,7 @@ def _remarks(decision: Decision, ballots: dict[str, Ballot]) -> str:
 
 
 def _subject_of(decision: Decision) -> str:
+    """Turn a decision's question into a paper's subject, which begins with "Về"."""
     question = _plain(decision.question).rstrip(".?;: ")
     is_subject = question.lower().startswith("về ")
     return tidy_subject(question if is_subject else f"Về việc {lower_first(question)}")

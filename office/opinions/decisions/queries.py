@@ -21,7 +21,7 @@ UNDECIDED = (
 
 
 def list_decisions(connection: Connection, *conditions: ColumnElement[bool]) -> list[Decision]:
-    """Return the newest first."""
+    """Return the decisions that meet all conditions, the newest first."""
     query = select(decisions).where(*conditions).order_by(decisions.c.id.desc())
     return [convert(row, Decision, from_attributes=True) for row in connection.execute(query)]
 
@@ -39,11 +39,13 @@ def is_asked_again(connection: Connection, decision: Decision) -> bool:
 
 
 def ballot_history(connection: Connection, decision: Decision) -> list[Ballot]:
+    """Return all ballots of a decision, also replaced ones, the oldest first."""
     query = select(ballots).filter_by(decision=decision.id).order_by(ballots.c.id)
     return [convert(row, Ballot, from_attributes=True) for row in connection.execute(query)]
 
 
 def current_ballots(connection: Connection, decision: Decision) -> dict[str, Ballot]:
+    """Return the ballots that count, by person."""
     return counted_ballots(ballot_history(connection, decision))
 
 
@@ -59,5 +61,6 @@ def ballots_by_decision(connection: Connection, ids: list[int]) -> dict[int, dic
 
 
 def deciding_bodies(connection: Connection, day: date) -> dict[str, Body]:
+    """Return the Standing Committee and the committees on a day, by key."""
     kinds = (BodyKind.STANDING, BodyKind.COMMITTEE)
     return {key: body for key, body in list_bodies(connection, day).items() if body.kind in kinds}

@@ -33,7 +33,7 @@ class Stage(StrEnum):
 
 
 class Ballot(Struct, frozen=True, kw_only=True):
-    """A row of `ballots`."""
+    """One ballot of one member. The columns of `ballots` explain its fields."""
 
     id: int
     decision: int
@@ -54,6 +54,8 @@ class Ballot(Struct, frozen=True, kw_only=True):
 
 
 class Result(Struct, frozen=True, kw_only=True):
+    """The count of a written decision, and whether it passed."""
+
     total: int
     in_favour: int
     against: int
@@ -65,7 +67,7 @@ class Result(Struct, frozen=True, kw_only=True):
 
 
 class Decision(Struct, frozen=True, kw_only=True):
-    """A row of `decisions`."""
+    """A question that a body decides in writing. The columns of `decisions` explain it."""
 
     id: int
     body: Body
@@ -92,6 +94,7 @@ class Decision(Struct, frozen=True, kw_only=True):
         return Stage.OPEN if now < self.deadline else Stage.CLOSED
 
     def require(self, now: int, *stages: Stage) -> None:
+        """Raise `UserError` unless the decision is at one of these stages."""
         if self.stage(now) not in stages:
             raise UserError(f"decisions.is_{self.stage(now)}")
 
@@ -108,6 +111,7 @@ class Decision(Struct, frozen=True, kw_only=True):
             raise UserError("decisions.received_early")
 
     def member(self, person: str) -> Delegate | None:
+        """Return a person's entry in the roster, or None if they were not asked."""
         return next((member for member in self.roster if member.id == person), None)
 
     def papers(self, result: Result | None) -> dict[str, str]:
@@ -136,11 +140,12 @@ def counted_ballots(history: Iterable[Ballot]) -> dict[str, Ballot]:
 
 
 def silent_members(decision: Decision, ballots: Mapping[str, Ballot]) -> list[Delegate]:
+    """Return the members who were asked and have not voted."""
     return [member for member in decision.roster if member.id not in ballots]
 
 
 def count(decision: Decision, ballots: Mapping[str, Ballot]) -> Result:
-    """Count as a meeting of the body would. The base is its members on the day of sending."""
+    """Count the ballots by the body's rule for meetings, out of its members at the sending."""
     host = Host(bodies=(decision.body,))
     rule = voting_rule(host)
     choices = {person: ballot.choice for person, ballot in ballots.items()}

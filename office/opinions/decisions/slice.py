@@ -14,7 +14,10 @@ from office.opinions.decisions.today import today
 
 
 def _pages(base: str, allowed: Allowed, doors: tuple[Door, ...]) -> list[Page]:
-    """The handlers check the rights on each decision. A refused form leaves its address."""
+    """Return the pages below `base`. The handlers check the rights on each decision.
+
+    A refused form leaves the browser at the form's address, so that shows the decision too.
+    """
     page = partial(Page, doors=doors)
     one = f"{base}/{{id}}"
     return [

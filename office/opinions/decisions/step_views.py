@@ -25,6 +25,7 @@ Step = Callable[[Change, Access, Decision], int | None]
 
 
 def take_step(request: PageRequest) -> Response:
+    """Take the step that the path names. All but a member's own ballot need an organizer."""
     name = request.path["step"]
     step = or_404(STEPS.get(name))
     try:
@@ -40,6 +41,8 @@ def take_step(request: PageRequest) -> Response:
 
 
 def change_files(request: PageRequest) -> Response:
+    """Add uploaded files to a draft, or remove one."""
+
     def get_draft(access: Access) -> Decision:
         decision = access.requested(to_organize=True)
         decision.require(request.now, Stage.DRAFT)
@@ -60,6 +63,7 @@ def change_files(request: PageRequest) -> Response:
 
 
 def _send(tx: Change, access: Access, decision: Decision) -> None:
+    """Open a draft for voting and mail its members. Refuse if it changed since it was seen."""
     request = access.request
     decision.require(tx.now, Stage.DRAFT)
     body = access.bodies.get(decision.body.key)
@@ -79,12 +83,14 @@ def _delete(tx: Change, _access: Access, decision: Decision) -> int:
 
 
 def _own_ballot(tx: Change, access: Access, decision: Decision) -> None:
+    """Cast the user's own ballot."""
     if not access.is_member(decision):
         raise NotFound
     _cast(tx, access, decision, access.request.session.person)
 
 
 def _paper_ballot(tx: Change, access: Access, decision: Decision) -> None:
+    """Enter a member's paper ballot, or strike out one that was entered by mistake."""
     if not access.enters_paper_ballots(decision):
         raise NotFound
     member = decision.member(access.request.form.get("person", ""))
@@ -98,22 +104,21 @@ def _paper_ballot(tx: Change, access: Access, decision: Decision) -> None:
 def _cast(
     tx: Change, access: Access, decision: Decision, person: str, received_at: int | None = None
 ) -> None:
+    """Store the form's choice as a person's ballot. Refuse somebody who has left the body."""
     form = access.request.form
-    if (
-        form.get("choice") != "struck"
-        and person not in access.body_of(decision, received_at).members
-    ):
+    strikes_out = form.get("choice") == "struck"
+    if not strikes_out and person not in access.body_of(decision, received_at).members:
         raise UserError("decisions.left_body")
     if form.get("choice") not in (*Choice, "struck"):
         raise UserError("decisions.choose_first")
-    choice = None if form["choice"] == "struck" else Choice(form["choice"])
+    choice = None if strikes_out else Choice(form["choice"])
     remark = clean_remark(form.get("remark", ""))
     seen = parse_id(form.get("seen", ""))
     operations.cast(tx, decision, person, choice, remark, seen=seen, received_at=received_at)
 
 
 def _declare(tx: Change, access: Access, decision: Decision) -> None:
-    """After the deadline the page shows the count, and only that count may be declared."""
+    """Declare the result. Refuse if a ballot has come in since the page showed the count."""
     seen = access.request.form.get("seen", "")
     history = queries.ballot_history(tx.connection, decision)
     if seen and any(ballot.id > parse_id(seen) for ballot in history):
@@ -123,12 +128,12 @@ def _declare(tx: Change, access: Access, decision: Decision) -> None:
 
 def _withdraw(tx: Change, access: Access, decision: Decision) -> None:
     operations.withdraw(tx, decision, read_reason(access.request))
-    mail.tell_void(tx.connection, access.request.site.auth.settings, decision, tx.now)
+    mail.announce_void(tx.connection, access.request.site.auth.settings, decision, tx.now)
 
 
 def _annul(tx: Change, access: Access, decision: Decision) -> None:
     operations.annul(tx, decision, read_reason(access.request))
-    mail.tell_void(tx.connection, access.request.site.auth.settings, decision, tx.now)
+    mail.announce_void(tx.connection, access.request.site.auth.settings, decision, tx.now)
 
 
 STEPS: dict[str, Step] = {

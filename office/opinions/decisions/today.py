@@ -38,10 +38,13 @@ def today(request: PageRequest) -> list[Todo]:
         access = Access(connection, request)
         unfinished = access.readable(queries.UNDECIDED | LACKS_PAPER)
         ballots = queries.ballots_by_decision(connection, [decision.id for decision in unfinished])
-        return [todo for one in unfinished for todo in _todos(access, one, ballots[one.id])]
+        return [
+            todo for pending in unfinished for todo in _todos(access, pending, ballots[pending.id])
+        ]
 
 
 def _todos(access: Access, decision: Decision, ballots: dict[str, Ballot]) -> Iterator[Todo]:
+    """Yield what the user has to do about a decision: vote, declare, or submit its paper."""
     request = access.request
     t = partial(text, request.user.language, question=decision.question)
     todo = partial(Todo, detail=decision.body.name)

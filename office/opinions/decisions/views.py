@@ -23,7 +23,7 @@ from office.opinions.decisions.forms import DecisionForm
 from office.opinions.decisions.queries import FILES
 from office.opinions.decisions.rules import OFFICE_PATH, OWN_PATH, Decision, Stage
 from office.opinions.decisions.tables import decisions
-from office.opinions.queries import count_answers, deadline_told, inquiries
+from office.opinions.queries import count_answers, format_deadline, inquiries
 from office.opinions.rules import Inquiry
 from office.paperwork.store import last_editions
 
@@ -31,6 +31,7 @@ NEW_POLL = "/office/opinions/new"
 
 
 def base_path(request: PageRequest) -> str:
+    """Return the list's address in the part of the site that the user is in."""
     return OWN_PATH if request.user.path.startswith(OWN_PATH) else OFFICE_PATH
 
 
@@ -40,10 +41,10 @@ def index(request: PageRequest) -> Response:
     with request.site.office.connect() as connection:
         access = Access(connection, request)
         asked = inquiries(connection, request.today, limit=None) if polls else []
-        every: list[Decision | Inquiry] = [*access.readable(), *asked]
-        every.sort(key=lambda item: item.deadline, reverse=True)
-        paginator = Paginator(request, len(every))
-        listed = paginator.slice(every)
+        items: list[Decision | Inquiry] = [*access.readable(), *asked]
+        items.sort(key=lambda item: item.deadline, reverse=True)
+        paginator = Paginator(request, len(items))
+        listed = paginator.slice(items)
         answered = count_answers(connection, [item for item in listed if isinstance(item, Inquiry)])
         organizes = bool(access.organized_bodies())
     values = {"listed": listed, "answered": answered, "organizes": organizes, "polls": polls}
@@ -72,6 +73,7 @@ def edit(request: PageRequest) -> Response:
 
 
 def _form(access: Access) -> DecisionForm:
+    """Return the form of the draft in the path, or of a new one with any prepared wording."""
     request = access.request
     bodies = access.organized_bodies()
     stored: dict[str, object] | None = None
@@ -87,10 +89,12 @@ def _form(access: Access) -> DecisionForm:
 
 
 def _standing(bodies: Mapping[str, Body]) -> str:
+    """Return the key of the Standing Committee if it is among these bodies, or else ""."""
     return next((key for key, body in bodies.items() if body.kind is BodyKind.STANDING), "")
 
 
 def detail(request: PageRequest, refusal: UserError | None = None) -> Response:
+    """Show a decision with its ballots, its result and the steps that the user may take."""
     settings = request.site.auth.settings
     with request.site.office.connect() as connection:
         access = Access(connection, request)
@@ -136,17 +140,19 @@ def detail(request: PageRequest, refusal: UserError | None = None) -> Response:
 
 
 def draft_version(decision: Decision, body: Body, files: list[Any]) -> str:
-    """Cover all that sending fixes, so that nobody sends what they have not seen."""
+    """Return a fingerprint of all that sending fixes, so that nobody sends it unseen."""
     return fingerprint_of((decision, body, [file.id for file in files]))
 
 
 def download(request: PageRequest) -> Response:
+    """Send one of a decision's attached files."""
     with request.site.office.connect() as connection:
         decision = Access(connection, request).requested()
     return FILES.send(request, [decision.id])
 
 
 def search_hits(request: PageRequest) -> Iterator[Hit]:
+    """Yield the decisions that the user may read, for the office's search."""
     with request.site.office.connect() as connection:
         readable = Access(connection, request).readable()
     for decision in readable:
@@ -154,4 +160,8 @@ def search_hits(request: PageRequest) -> Iterator[Hit]:
 
 
 def _context(request: PageRequest) -> dict[str, Any]:
-    return {"base": base_path(request), "told": partial(deadline_told, request.user.language)}
+    """Return the template values that all these pages need."""
+    return {
+        "base": base_path(request),
+        "format_deadline": partial(format_deadline, request.user.language),
+    }
