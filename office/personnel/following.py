@@ -1,4 +1,7 @@
-"""Keeps the roster's posts equal to the results that stand."""
+"""Keeps the roster's posts in line with the results of elections and reliefs from office.
+
+A result has "fallen" once it is annulled or replaced.
+"""
 
 from collections.abc import Collection
 from contextlib import suppress
@@ -33,6 +36,7 @@ class ResultFollower:
         self._seen: dict[int, object] = {}
 
     def run_once(self, meetings: dict[int, Meeting]) -> None:
+        """Undo fallen results in the roster, and enter those of the last session that it lacks."""
         schedule = self._site.sessions.schedule()
         query = select(func.max(changed_rows.c.change))
         with self._site.office.connect() as connection:
@@ -51,13 +55,20 @@ class ResultFollower:
 
 
 def lacking(site: Site, business: Business, *, by_administrator: bool) -> list[Decision]:
-    """Return the decisions to enter. Only an administrator gives a post to the Office's staff."""
+    """Return the decisions that the roster lacks and that this user may enter.
+
+    Only an administrator may give a post to the Office's staff.
+    """
 
     def appoints_staff(decision: Decision) -> bool:
         person = decision.person.id if decision.person else ""
         return decision.action is Action.ELECT and bool(roles_held(site, person) & JOBS)
 
-    return [one for one in business.unentered if by_administrator or not appoints_staff(one)]
+    return [
+        decision
+        for decision in business.unentered
+        if by_administrator or not appoints_staff(decision)
+    ]
 
 
 def enter_standing(
@@ -99,7 +110,7 @@ def _take_back(
     for change in reversed(undone):
         with change_within(connection, user, now) as tx:
             tx.undo(change, own_only=False)
-    for decision in (one for change in undone for one in by_change[change]):
+    for decision in (each for change in undone for each in by_change[change]):
         if business.holds(decision):
             roster.enter(connection, user, now, business.number, decision)
 
@@ -109,10 +120,12 @@ def _subjects(
 ) -> set[tuple[str, str]]:
     """Return the people, and the posts with a single holder, that a change concerns."""
     rows = (
-        one.after or one.before for one in revisions(connection, change) if one.table == post.name
+        revision.after or revision.before
+        for revision in revisions(connection, change)
+        if revision.table == post.name
     )
     return {
         *(("person", str(row["person"])) for row in rows if row),
-        *(("person", one.person.id) for one in decisions if one.person),
-        *(("office", one.office) for one in decisions if one.office in HELD_BY_ONE),
+        *(("person", decision.person.id) for decision in decisions if decision.person),
+        *(("office", decision.office) for decision in decisions if decision.office in HELD_BY_ONE),
     }

@@ -34,9 +34,12 @@ class EraseArgs(Struct, frozen=True):
 def file_resolution(
     request: PageRequest, business: Business, decisions: Sequence[Decision], item: str
 ) -> None:
-    """File the draft under an item. A second one there becomes a new version of the first."""
+    """Typeset the draft resolution on these decisions, and file it in an item's dossier.
+
+    A second draft there becomes a new version of the first.
+    """
     paper = build_resolution(business.meeting, decisions, request.now)
-    own = {"session": business.number, "source": decisions[0].item, "item": item}
+    place = {"session": business.number, "source": decisions[0].item, "item": item}
     subject = paper.title[0].lower() + paper.title[1:]
     title = say("personnel.paper_draft", subject=subject)
 
@@ -44,14 +47,14 @@ def file_resolution(
         refuse_paper_item(tx, business.number, decisions[0].item)
         refuse_paper_item(tx, business.number, item)
         rendition = start_rendition(tx.connection, digest, "du-thao-nghi-quyet.pdf", tx.by.actor)
-        earlier = documents.c.id.in_(select(filings.c.document).filter_by(**own))
+        earlier = documents.c.id.in_(select(filings.c.document).filter_by(**place))
         document = tx.connection.scalar(select(documents.c.id).where(earlier).filter_by(item=item))
         facts = Facts(session=business.number, item=item, title=title, kind=Kind.DRAFT_RESOLUTION)
         reason = say("personnel.paper_newer")
         document, _ = file_version(tx, facts, rendition, document, reason, "title")
         keys = [decision.key for decision in decisions]
         filed = {"document": document, "rendition": rendition, "title": subject, "decisions": keys}
-        tx.connection.execute(filings.insert().values(**own, **filed))
+        tx.connection.execute(filings.insert().values(**place, **filed))
         return document
 
     with typeset_draft(request, paper) as digest:
@@ -59,7 +62,10 @@ def file_resolution(
 
 
 def made_secret(tx: Change, session: int, items: Collection[str]) -> None:
-    """A dossier hides its own drafts. Those filed under another item are erased."""
+    """Erase the requests for ratification of secret items, and their drafts filed elsewhere.
+
+    A secret item's dossier hides its own drafts.
+    """
     subjects = [
         f"{SUBJECT}:{session}-{matter_key(item)}-{ratifier}"
         for item in items

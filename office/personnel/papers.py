@@ -13,17 +13,21 @@ from office.official.document import Official, Signer
 from office.official.prose import blocks_of
 from office.official.texts import dated, place_of
 from office.paperwork.drafts import say
-from office.personnel.queries import Business, Request
+from office.personnel.queries import Business, RatificationRequest
 from office.personnel.rules import Action, Decision, read_decisions
 from office.roster.rules import parse_term
 
 
 def council_of(session: Session) -> str:
+    """Return the council's name with "HĐND" written out."""
     return session.council.replace("HĐND", say("resolutions.council"))
 
 
 def subject_of(decisions: Sequence[Decision], elected: str) -> str:
-    """Say what was decided about which posts, without names. `elected` words an election."""
+    """Return a phrase for what was decided about which posts, without names.
+
+    `elected` is the verb to use for an election.
+    """
     posts: dict[str, dict[str, None]] = {}
     for decision in decisions:
         verb = elected if decision.action is Action.ELECT else _verb(decision)
@@ -36,7 +40,10 @@ def resolution_title(decisions: Sequence[Decision]) -> str:
 
 
 def compose_resolution(meeting: Meeting, vote: str, secret: Collection[str]) -> Official | None:
-    """Return the text for a vote that has confirmed elections without a draft."""
+    """Return the resolution for a vote that confirmed elections without a draft.
+
+    Return None if it confirms no standing result, or one under a `secret` item.
+    """
     confirmed = {
         (each.election, meeting.elections[each.election].post(each.post).name)
         for each in confirmations(meeting)
@@ -53,7 +60,10 @@ def compose_resolution(meeting: Meeting, vote: str, secret: Collection[str]) -> 
 
 
 def build_resolution(meeting: Meeting, decisions: Sequence[Decision], now: int) -> Official:
-    """Return the draft. The clause of adoption is added when the resolution is certified."""
+    """Return the draft resolution on these decisions, with one article for each.
+
+    The clause of adoption is added when the resolution is certified.
+    """
     council = council_of(meeting.session)
     session, day = meeting.session.name, dated(decisions[-1].day)
     articles = [_article(meeting, decision) for decision in decisions]
@@ -75,22 +85,23 @@ def build_resolution(meeting: Meeting, decisions: Sequence[Decision], now: int) 
     )
 
 
-def request_subject(request: Request) -> str:
+def request_subject(request: RatificationRequest) -> str:
     return subject_of(request.decisions, say("personnel.verb_elect"))
 
 
-def request_title(request: Request) -> str:
+def request_title(request: RatificationRequest) -> str:
     return say("personnel.request_title", subject=request_subject(request)).strip()
 
 
-def request_facts(business: Business, request: Request) -> str:
+def request_facts(business: Business, request: RatificationRequest) -> str:
+    """Return a request's fixed part: its addressee, grounds, session and results."""
     session = business.meeting.session
     lines = [say("personnel.request_to", authority=request.authority), *_bases(session)]
     lines.append(say("personnel.request_held", session=session.name, council=council_of(session)))
     return "\n".join(filter(None, (*lines, request_results(business, request))))
 
 
-def request_results(business: Business, request: Request) -> str:
+def request_results(business: Business, request: RatificationRequest) -> str:
     """Return the lines that say who was elected or relieved, and by which count."""
     lines = []
     for number, decision in enumerate(request.decisions, 1):
@@ -110,26 +121,36 @@ def request_results(business: Business, request: Request) -> str:
     return "\n".join(lines)
 
 
-def request_text(business: Business, request: Request) -> str:
+def request_text(business: Business, request: RatificationRequest) -> str:
+    """Return a request's editable part: what it asks, and what is enclosed."""
     council = council_of(business.meeting.session)
     asking = say("personnel.request_asking", council=council, authority=request.authority)
-    if len(_unconfirmed_posts(business, request)) == len({one.post for one in request.decisions}):
+    if len(_unconfirmed_posts(business, request)) == len(
+        {decision.post for decision in request.decisions}
+    ):
         return f"{asking}\n{say('personnel.request_enclosed_records')}"
     return f"{asking}\n{say('personnel.request_enclosed')}"
 
 
-def _unconfirmed_posts(business: Business, request: Request) -> list[str]:
+def _unconfirmed_posts(business: Business, request: RatificationRequest) -> list[str]:
+    """Return a request's posts whose election no resolution has confirmed."""
     owed = {(each.election, post.name) for each, post, _ in without_resolution(business.meeting)}
-    posts = (one.post for one in request.decisions if (one.election, one.post) in owed)
+    posts = (
+        decision.post
+        for decision in request.decisions
+        if (decision.election, decision.post) in owed
+    )
     return list(dict.fromkeys(posts))
 
 
 def _bases(session: Session) -> tuple[str, str]:
+    """Return the two legal grounds that each paper cites."""
     council = council_of(session)
     return say("personnel.paper_basis_law"), say("personnel.paper_basis_rules", council=council)
 
 
 def _verb(decision: Decision) -> str:
+    """Return the words for a decision's action, to be followed by its post."""
     verb = say(f"personnel.verb_{decision.action}")
     has_noun = decision.office is Office.DELEGATE or decision.action is Action.RESIGN
     return verb if has_noun else say("personnel.verb_of_post", verb=verb)
@@ -163,6 +184,7 @@ def _with_term(session: Session, decision: Decision) -> str:
 
 
 def _article(meeting: Meeting, decision: Decision) -> str:
+    """Return the article of a resolution that states one decision."""
     values = {"post": _with_term(meeting.session, decision), "who": _who(meeting, decision)}
     if decision.action is Action.ELECT:
         return say("personnel.paper_elected", **values)

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import dataclass, field
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import TYPE_CHECKING, NamedTuple
 
 from sqlalchemy import select
 
@@ -17,8 +17,9 @@ from hub.meeting.votes.effective_results import is_adopted, results_of
 from office.deadlines.calculator import Deadlines
 from office.documents.access import select_versions
 from office.documents.rules import Kind, State
-from office.documents.tables import documents, paper_items, versions
+from office.documents.tables import VersionDetails, documents, paper_items, versions
 from office.kit.council.profile import current_profile
+from office.kit.database.records import fetch_all, fetch_first
 from office.kit.fingerprints import fingerprint_of
 from office.outgoing.operations import STANDING
 from office.outgoing.operations import State as PaperState
@@ -26,14 +27,14 @@ from office.paperwork.store import Edition, last_editions
 from office.personnel import rules
 from office.personnel.roster import plan_update
 from office.personnel.rules import Action, Decision
-from office.personnel.tables import answers, entries, filings, held_parts
+from office.personnel.tables import FiledDraft, answers, entries, filings, held_parts
 from office.record.resolutions.resolution import COMMUNE
 from office.session.agenda import agenda_items
 
 if TYPE_CHECKING:
     from datetime import date
 
-    from sqlalchemy import Connection, Row
+    from sqlalchemy import Connection
 
     from hub.meeting.state.meeting import Item, Meeting
 
@@ -42,6 +43,8 @@ IN_DOSSIER = {Kind.SUBMISSION: "submission", Kind.DRAFT_RESOLUTION: "draft"}
 
 
 class Answer(NamedTuple):
+    """An authority's answer to a request for ratification, about one person."""
+
     ratified: bool
     document: str
     day: str
@@ -49,6 +52,8 @@ class Answer(NamedTuple):
 
 
 class Part(NamedTuple):
+    """A part of a personnel file, and whether it is in the dossier or held outside it."""
+
     name: str
     required: bool
     in_dossier: bool
@@ -61,24 +66,25 @@ class Filing(NamedTuple):
     item: Item
     title: str
     decisions: list[str]
-    version: Row[Any]
+    version: VersionDetails
     adopted: bool
     outdated: bool
 
 
 @dataclass
-class Request:
+class RatificationRequest:
     """A request to one authority to ratify the decisions of one item."""
 
     subject: str
     authority: str
     decisions: list[Decision]  # those that stand
-    waiting: list[Decision]
+    waiting: list[Decision]  # those of them that have no answer yet
     due: date | None
     edition: Edition | None
 
     @property
     def sent(self) -> bool:
+        """Whether its paper is issued."""
         return self.edition is not None and self.edition.state == PaperState.ISSUED
 
     @property
@@ -99,20 +105,24 @@ class Matter:
     targets: list[Item] = field(default_factory=list)  # where a draft can go, the likeliest first
     filings: list[Filing] = field(default_factory=list)
     undrafted: list[Decision] = field(default_factory=list)
-    requests: list[Request] = field(default_factory=list)
+    requests: list[RatificationRequest] = field(default_factory=list)
 
     @property
     def key(self) -> str:
+        """The name of the matter in addresses."""
         return matter_key(self.item)
 
 
 def matter_key(item: str) -> str:
-    """An item's id may hold characters that an address cannot."""
+    """Return an item's name in addresses. Its id may hold characters that an address cannot."""
     return fingerprint_of(item)
 
 
 class Business:
-    """Everything that the page, its papers and the to-dos show. Closed business is left out."""
+    """A session's personnel business, as its page, its papers and the to-dos show it.
+
+    What was decided in a closed sitting or under a secret item is left out.
+    """
 
     def __init__(self, connection: Connection, number: int, meeting: Meeting) -> None:
         self.number, self.meeting = number, meeting
@@ -124,7 +134,11 @@ class Business:
         self._items = [item for item in agenda_items(public) if item.id not in secret]
         decisions, unclear = rules.read_decisions(meeting)
         shown = {key for key, vote in public.votes.items() if vote.item not in secret}
-        self.decisions = [one for one in decisions if one.vote in shown and one.item not in secret]
+        self.decisions = [
+            decision
+            for decision in decisions
+            if decision.vote in shown and decision.item not in secret
+        ]
         self.withheld = len(self.decisions) < len(decisions)
         self.unclear = [vote for vote in unclear if vote.id in shown]
         self.answers = self._load_answers(connection)
@@ -134,22 +148,26 @@ class Business:
         self.entered = {row.decision: row.change for row in rows}
         # None stands for a decision that the roster cannot take.
         self.updates = {
-            one.key: plan_update(connection, one)
-            for one in self.decisions
-            if one.stands and one.key not in self.entered
+            decision.key: plan_update(connection, decision)
+            for decision in self.decisions
+            if decision.stands and decision.key not in self.entered
         }
 
     @property
     def wrongly_entered(self) -> list[Decision]:
         """The decisions in the roster whose result has fallen, or was refused ratification."""
-        return [one for one in self.decisions if one.key in self.entered and not self.holds(one)]
+        return [
+            decision
+            for decision in self.decisions
+            if decision.key in self.entered and not self.holds(decision)
+        ]
 
     def lacks_resolution(self, matter: Matter) -> bool:
-        """Say whether a matter has an election that no adopted resolution confirms."""
+        """Return whether a matter has an election that no adopted resolution confirms."""
         return bool(self._confirmations_of(matter)) and not self.is_confirmed(matter)
 
     def is_confirmed(self, matter: Matter) -> bool:
-        """Say whether a matter has elections, and the council has adopted their resolutions."""
+        """Return whether a matter has elections, and the council adopted their resolutions."""
         votes = [each.vote for each in self._confirmations_of(matter)]
         return bool(votes) and all(vote and is_adopted(self.meeting, vote) for vote in votes)
 
@@ -158,22 +176,28 @@ class Business:
         return [each for each in self._confirmations if each.election in elections]
 
     def holds(self, decision: Decision) -> bool:
+        """Return whether a decision stands and was not refused ratification."""
         answer = self.answers.get(decision.key)
         return decision.stands and (answer is None or answer.ratified)
 
     @property
     def unentered(self) -> list[Decision]:
         """The decisions that hold, and that the roster can take but has not yet."""
-        return [one for one in self.decisions if self.updates.get(one.key) and self.holds(one)]
+        return [
+            decision
+            for decision in self.decisions
+            if self.updates.get(decision.key) and self.holds(decision)
+        ]
 
     def is_resolved(self, item: Item) -> bool:
-        """Say whether the council has adopted a resolution under an item."""
+        """Return whether the council has adopted a resolution under an item."""
         vote = results_of(self.meeting).drafts.get(item.id)
         if vote is None or not is_adopted(self.meeting, vote):
             return False
         return says(RESOLUTION, item.title) or says(RESOLUTION, self.meeting.votes[vote].title)
 
     def _load_answers(self, connection: Connection) -> dict[str, Answer]:
+        """Return the answers on ratification by decision key. The journal's take precedence."""
         rows = connection.execute(select(answers).filter_by(session=self.number))
         found = {row.decision: Answer(row.ratified, row.document, str(row.day)) for row in rows}
         for decision in self.decisions:
@@ -183,6 +207,7 @@ class Business:
         return found
 
     def _load_matters(self, connection: Connection) -> list[Matter]:
+        """Return a matter for each item that announces personnel business or has decisions."""
         titles = {item.id: item.title for item in self._items}
         announced = (
             item.id
@@ -194,27 +219,32 @@ class Business:
         order = [*(key for key in titles if key in wanted), *sorted(wanted - titles.keys())]
         matters = [Matter(key, titles.get(key, "")) for key in order]
         for matter in matters:
-            own = [decision for decision in self.decisions if decision.item == matter.item]
-            matter.decisions = [decision for decision in own if decision.stands]
-            matter.fallen = [decision for decision in own if not decision.stands]
+            of_item = [decision for decision in self.decisions if decision.item == matter.item]
+            matter.decisions = [decision for decision in of_item if decision.stands]
+            matter.fallen = [decision for decision in of_item if not decision.stands]
             self._add_resolutions(connection, matter)
             matter.parts = self._parts(connection, matter)
             matter.requests = self._requests(connection, matter)
         return matters
 
     def _add_resolutions(self, connection: Connection, matter: Matter) -> None:
+        """Fill in a matter's filed drafts, the items that can take one, and what needs one."""
         items = {item.id: item for item in self._items}
         standing = {decision.key for decision in matter.decisions}
         query = select(filings).filter_by(session=self.number, source=matter.item)
-        for row in {row.item: row for row in connection.execute(query.order_by("id"))}.values():
-            newest = select_versions(documents.c.id == row.document)
-            version = connection.execute(newest.order_by(versions.c.number.desc())).first()
+        stored = fetch_all(connection, FiledDraft, query.order_by("id"))
+        last_by_item = {draft.item: draft for draft in stored}
+        for draft in last_by_item.values():
+            newest = select_versions(documents.c.id == draft.document)
+            version = fetch_first(
+                connection, VersionDetails, newest.order_by(versions.c.number.desc())
+            )
             item = items.get(version.item) if version else None
             if item and version and version.state != State.WITHDRAWN:
-                outdated = not standing.issuperset(row.decisions)
+                outdated = not standing.issuperset(draft.decisions)
                 adopted = self.is_resolved(item)
                 matter.filings.append(
-                    Filing(item, row.title, row.decisions, version, adopted, outdated)
+                    Filing(item, draft.title, draft.decisions, version, adopted, outdated)
                 )
         if self.meeting.session.stage is Stage.CLOSED:
             return
@@ -237,29 +267,40 @@ class Business:
         )
         ranked = sorted(possible, key=rank)
         matter.targets = [item for item in ranked if not self.is_resolved(item)]
-        drafted = {key for one in matter.filings if not one.outdated for key in one.decisions}
+        drafted = {key for filed in matter.filings if not filed.outdated for key in filed.decisions}
         # The office may have brought a draft of its own.
         if matter.filings or not (ranked and self.is_resolved(ranked[0])):
-            matter.undrafted = [one for one in matter.decisions if one.key not in drafted]
+            matter.undrafted = [
+                decision for decision in matter.decisions if decision.key not in drafted
+            ]
 
     def _parts(self, connection: Connection, matter: Matter) -> list[Part]:
+        """Return the parts that a matter's personnel file needs or may have."""
         if not matter.item:
             return []
-        titles = [matter.title, *(self.meeting.votes[one.vote].title for one in matter.decisions)]
-        titles += ["bầu " + one.post for one in matter.decisions if one.action is Action.ELECT]
+        titles = [
+            matter.title,
+            *(self.meeting.votes[decision.vote].title for decision in matter.decisions),
+        ]
+        titles += [
+            "bầu " + decision.post
+            for decision in matter.decisions
+            if decision.action is Action.ELECT
+        ]
         files = dict.fromkeys(file for title in titles for file in rules.files_for(title))
         required = [part for file in files for part in rules.FILES[file]]
         optional = [part for file in files for part in rules.OPTIONAL_PARTS[file]]
-        own = {"session": self.number, "item": matter.item}
-        kinds = connection.scalars(select(documents.c.kind).filter_by(**own))
+        of_item = {"session": self.number, "item": matter.item}
+        kinds = connection.scalars(select(documents.c.kind).filter_by(**of_item))
         filed = {IN_DOSSIER.get(kind) for kind in kinds} | {"draft" for _ in matter.filings}
-        held = set(connection.scalars(select(held_parts.c.part).filter_by(**own)))
+        held = set(connection.scalars(select(held_parts.c.part).filter_by(**of_item)))
         return [
             Part(name, name in required, name in filed, name in held)
             for name in dict.fromkeys((*required, *optional))
         ]
 
-    def _requests(self, connection: Connection, matter: Matter) -> list[Request]:
+    def _requests(self, connection: Connection, matter: Matter) -> list[RatificationRequest]:
+        """Return a matter's requests for ratification, one for each kind of authority."""
         groups: dict[str, list[Decision]] = {}
         for decision in (*matter.decisions, *matter.fallen):
             if ratifier := rules.ratifier_of(decision):
@@ -277,6 +318,8 @@ class Business:
             authority = rules.authority_of(group[0], commune=self.commune)
             waiting = [decision for decision in standing if decision.key not in self.answers]
             requests.append(
-                Request(subject, authority, standing, waiting, due, editions.get(subject))
+                RatificationRequest(
+                    subject, authority, standing, waiting, due, editions.get(subject)
+                )
             )
         return requests

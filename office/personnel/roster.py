@@ -2,22 +2,23 @@
 
 import re
 from collections.abc import Collection
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 from msgspec.structs import replace
-from sqlalchemy import Connection, Row, select
+from sqlalchemy import Connection, select
 
 from hub.auth.audit import ActingUser
 from hub.catalogue import text
 from hub.meeting.personnel.offices import Office, abbreviated, office_of
 from office.kit.changes import Change, change_within
+from office.kit.database.records import fetch_all, fetch_first
 from office.kit.rights.actors import covers
-from office.kit.rights.tables import post
+from office.kit.rights.tables import HeldPost, post
 from office.personnel.rules import Action, Decision
 from office.personnel.tables import entries
 from office.roster import operations, queries
 from office.roster.rules import LEADER_TITLES, Delegate, with_positions, with_role
-from office.roster.tables import mandates
+from office.roster.tables import Mandate, mandates
 from office.roster.titles import clauses_of, committee_named, move_committee
 from office.units.appointments import POST, appoint
 
@@ -31,16 +32,16 @@ HEAD = "Trưởng ban"
 
 
 class Update(NamedTuple):
-    """What a decision changes. It is empty if the roster already agrees."""
+    """What a decision changes in the roster. It is empty if the roster already agrees."""
 
     delegates: tuple[tuple[Delegate, Delegate], ...] = ()  # before and after
-    ended_mandate: Row[Any] | None = None
-    ended_posts: tuple[Row[Any], ...] = ()  # in the People's Committee, as is the new one
+    ended_mandate: Mandate | None = None
+    ended_posts: tuple[HeldPost, ...] = ()  # in the People's Committee, as is the new one
     new_post: dict[str, object] | None = None
 
 
 def plan_update(connection: Connection, decision: Decision) -> Update | None:
-    """Return None if the roster does not know the person or the post."""
+    """Return what a decision changes in the roster, or None if person or post is unknown."""
     if decision.person is None or decision.office is Office.OTHER:
         return None
     if decision.office in EXECUTIVE_TITLES:
@@ -67,6 +68,7 @@ def plan_update(connection: Connection, decision: Decision) -> Update | None:
 def _leaders(
     decision: Decision, delegate: Delegate, serving: Collection[Delegate], bodies: dict[str, str]
 ) -> list[Delegate]:
+    """Return the delegates as a decision on the chair or a vice-chair leaves them."""
     role = ROLES[decision.office]
     if decision.action is not Action.ELECT:
         return [with_role(delegate, "delegate", bodies)] if delegate.role == role else []
@@ -82,6 +84,8 @@ def _heads(
     bodies: dict[str, str],
     committee: str,
 ) -> list[Delegate]:
+    """Return the delegates as a decision on a committee's head leaves them."""
+
     def is_head(other: Delegate) -> bool:
         titles = (held.title for held in other.positions if held.body == committee)
         return any(office_of(title) is Office.COMMITTEE_HEAD for title in titles)
@@ -100,7 +104,7 @@ def _heads(
 
 
 def _titled(delegate: Delegate, office: Office, wording: str) -> Delegate:
-    """Name a new post in the title that lists show. The roster drops ended ones by itself."""
+    """Return a delegate whose title names a new post. The roster drops ended posts by itself."""
     if office in map(office_of, clauses_of(delegate.title)):
         return delegate
     kept = "" if office_of(delegate.title) is Office.DELEGATE else delegate.title
@@ -108,30 +112,32 @@ def _titled(delegate: Delegate, office: Office, wording: str) -> Delegate:
 
 
 def _of_mandate(connection: Connection, decision: Decision, person: str) -> Update | None:
+    """Return the update that ends a delegate's mandate, or None if there is none to end."""
     query = select(mandates).where(mandates.c.person == person, covers(mandates, decision.day))
-    mandate = connection.execute(query).first()
+    mandate = fetch_first(connection, Mandate, query)
     if mandate is None or decision.action is Action.ELECT:
         return None
     return Update() if mandate.last_day == decision.day else Update(ended_mandate=mandate)
 
 
 def _in_executive(connection: Connection, decision: Decision, person: str) -> Update | None:
+    """Return the update for a post in the People's Committee, or None if that is unknown."""
     units = queries.bodies_on(connection, decision.day, "peoples_committee")
     if not units:
         return None
-    unit, title = min(row.id for row in units), EXECUTIVE_TITLES[decision.office]
-    rows = connection.execute(select(post).filter_by(unit=unit).where(covers(post, decision.day)))
-    held = rows.all()
-    alike = [row for row in held if abbreviated(row.title).startswith(abbreviated(title))]
-    own = tuple(row for row in alike if row.person == person)
+    unit, title = min(body.id for body in units), EXECUTIVE_TITLES[decision.office]
+    query = select(post).filter_by(unit=unit).where(covers(post, decision.day))
+    posts = fetch_all(connection, HeldPost, query)
+    alike = [held for held in posts if abbreviated(held.title).startswith(abbreviated(title))]
+    already_held = tuple(held for held in alike if held.person == person)
     if decision.action is not Action.ELECT:
-        return Update(ended_posts=own)
-    if own:
+        return Update(ended_posts=already_held)
+    if already_held:
         return Update()
     former = alike if decision.office is Office.EXECUTIVE_CHAIR else []
     rank = "member" if decision.office is Office.EXECUTIVE_MEMBER else "head"
     return Update(
-        ended_posts=(*former, *(row for row in held if row.person == person)),
+        ended_posts=(*former, *(held for held in posts if held.person == person)),
         new_post={"unit": unit, "person": person, "title": title, "rank": rank},
     )
 
@@ -139,7 +145,7 @@ def _in_executive(connection: Connection, decision: Decision, person: str) -> Up
 def displaced_by(update: Update, decision: Decision) -> list[str]:
     """Return the others who lose their post, because only one person can hold it."""
     people = [before.person for before, _ in update.delegates]
-    people += [row.person for row in update.ended_posts]
+    people += [held.person for held in update.ended_posts]
     return [person for person in people if decision.person and person != decision.person.id]
 
 
@@ -158,14 +164,17 @@ def enter(
 
 
 def _apply(tx: Change, decision: Decision, update: Update) -> None:
-    """A post is held from the day of the vote (Art. 36(6)). A leaver was a delegate on that day."""
+    """Write an update into the roster.
+
+    A post is held from the day of the vote (Art. 36(6)). A leaver is still a delegate on that day.
+    """
     for before, after in update.delegates:
         operations.update_delegate(tx, decision.day, before, after)
         operations.retitle(tx, decision.day, before)
     if update.ended_mandate:
         reason = text("vi", f"personnel.action_{decision.action}")
         operations.end_mandate(tx, update.ended_mandate, decision.day + operations.ONE_DAY, reason)
-    for row in update.ended_posts:
-        operations.end_post(tx, row, decision.day)
+    for held in update.ended_posts:
+        operations.end_post(tx, held, decision.day)
     if update.new_post:
         appoint(tx, POST, {**update.new_post, "first_day": decision.day})

@@ -63,6 +63,8 @@ class Decision(Struct, frozen=True, kw_only=True):
 
 
 class Relief(Struct, frozen=True):
+    """Who leaves which post, and in which way, as a vote's title says."""
+
     action: Action
     post: str
     names: tuple[str, ...]
@@ -143,12 +145,20 @@ def find_person(meeting: Meeting, name: str, born: str = "") -> Person | None:
     """
     people = told_apart(meeting).values()
     named = (person for person in people if spelt(person.name) == spelt(name))
-    matches = [it for it in named if compare_births(it.born, born) is not Evidence.DIFFERENT]
+    matches = [
+        candidate
+        for candidate in named
+        if compare_births(candidate.born, born) is not Evidence.DIFFERENT
+    ]
     return meeting.people[matches[0].id] if len(matches) == 1 else None
 
 
 def read_decisions(meeting: Meeting) -> tuple[list[Decision], list[Vote]]:
-    """Return the decisions, fallen ones too, and the adopted reliefs that give none."""
+    """Return a session's decisions about people, and the votes that could not be read.
+
+    The decisions include annulled and replaced ones. The votes are adopted reliefs from office
+    whose titles yield no decision.
+    """
     decisions: list[Decision] = []
     unclear = []
     voted_on: set[tuple[Action, str]] = set()
@@ -160,18 +170,23 @@ def read_decisions(meeting: Meeting) -> tuple[list[Decision], list[Vote]]:
         relief, is_resolution = parse_relief(vote.title), says(RESOLUTION, vote.title)
         found = list(_relieved(meeting, vote, relief)) if relief else []
         # A resolution that only confirms an earlier vote decides nothing anew.
-        new = [one for one in found if not (is_resolution and (one.action, one.name) in voted_on)]
+        new = [
+            decision
+            for decision in found
+            if not (is_resolution and (decision.action, decision.name) in voted_on)
+        ]
         confirms = is_resolution and voted_on
         if vote.result.passed:
             decisions += new
             if not (found or confirms or says(_PROCEDURE, vote.title)):
                 unclear.append(vote)
         if not is_resolution:
-            voted_on.update((one.action, one.name) for one in found)
+            voted_on.update((decision.action, decision.name) for decision in found)
     return decisions, [vote for vote in unclear if results_of(meeting).counts(vote.id)]
 
 
 def _elected(meeting: Meeting, vote: Vote, outcomes: tuple[str, ...]) -> Iterator[Decision]:
+    """Yield a decision for each candidate whom a ballot elected."""
     election = meeting.elections[vote.election or ""]
     rows = zip(sheet_of(vote).lines, tally_of_sheet(vote).lines, outcomes, strict=True)
     for place, (line, counted, outcome) in enumerate(rows):
@@ -198,6 +213,7 @@ def _elected(meeting: Meeting, vote: Vote, outcomes: tuple[str, ...]) -> Iterato
 
 
 def _relieved(meeting: Meeting, vote: Vote, relief: Relief) -> Iterator[Decision]:
+    """Yield a decision for each person whom a vote relieves. Unseating needs two thirds."""
     in_favour, total = vote.tally.in_favour if vote.tally else 0, frozen_of(vote).total
     unseats = relief.action is Action.REMOVE and office_of(relief.post) is Office.DELEGATE
     if unseats and not passes(TWO_THIRDS_OF_TOTAL, in_favour, total):  # Art. 38(5)
@@ -219,6 +235,7 @@ def _relieved(meeting: Meeting, vote: Vote, relief: Relief) -> Iterator[Decision
 
 
 def _day(meeting: Meeting, vote: Vote) -> date:
+    """Return the day on which a vote's result was declared."""
     return day_of(meeting.hours.of(vote.declared_at or 0))
 
 
@@ -231,7 +248,10 @@ def ratifier_of(decision: Decision) -> str:
 
 
 def authority_of(decision: Decision, *, commune: bool) -> str:
-    """Name who ratifies. The desk's words are used if they name that authority more fully."""
+    """Return the name of the authority that ratifies a decision.
+
+    The words typed at the desk are used if they name that authority more fully.
+    """
     lawful = _AUTHORITIES.get(ratifier_of(decision), ("", ""))[commune]
     organ = abbreviated(lawful).removesuffix(" tinh")
     return decision.approved_by if abbreviated(decision.approved_by).startswith(organ) else lawful

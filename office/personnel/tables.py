@@ -3,6 +3,7 @@
 from sqlalchemy import JSON, Boolean, Column, Date, Integer, Table, Text, UniqueConstraint
 
 from db.tables import office
+from office.kit.database.records import Record
 
 # The parts of a personnel file that the office holds outside the dossier.
 held_parts = Table(
@@ -15,6 +16,18 @@ held_parts = Table(
     UniqueConstraint("session", "item", "part"),
     sqlite_autoincrement=True,
 )
+
+
+class HeldPart(Record, frozen=True):
+    """A part of a personnel file that the office holds outside the dossier."""
+
+    stored_in = held_parts
+
+    id: int
+    session: int
+    item: str
+    part: str
+
 
 # A draft resolution in the dossier of `item`, on decisions that were taken under `source`.
 filings = Table(
@@ -30,6 +43,22 @@ filings = Table(
     Column("decisions", JSON, nullable=False),
     sqlite_autoincrement=True,
 )
+
+
+class FiledDraft(Record, frozen=True):
+    """A draft resolution that was made from decisions and filed in a dossier."""
+
+    stored_in = filings
+
+    id: int
+    session: int
+    source: str
+    item: str
+    document: int
+    rendition: int
+    title: str
+    decisions: list[str]
+
 
 # The answers to requests for ratification that the journal has no place for.
 answers = Table(

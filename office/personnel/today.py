@@ -31,6 +31,7 @@ def page_path(session: int) -> str:
 
 
 def _todo(request: PageRequest, business: Business, key: str, anchor: str) -> partial[Todo]:
+    """Return a maker of the to-do `key`, which links to an anchor of the personnel page."""
     t = partial(text, request.user.language)
     return partial(
         Todo,
@@ -48,11 +49,16 @@ def proposed(request: PageRequest, business: Business) -> list[Decision]:
     is_administrator = Role.ADMINISTRATOR in request.user.roles
     waiting = lacking(request.site, business, by_administrator=is_administrator)
     # One that changes nothing now may do so after another, as a re-election after a relief.
-    return waiting if any(business.updates[one.key] != Update() for one in waiting) else []
+    return (
+        waiting if any(business.updates[decision.key] != Update() for decision in waiting) else []
+    )
 
 
 def next_steps(request: PageRequest, business: Business) -> Iterator[Todo]:
-    """Yield this user's steps in their order. The roster names who signs, so it precedes that."""
+    """Yield this user's steps: resolutions, then the roster, then requests for ratification.
+
+    The roster comes before the requests, because it names who signs them.
+    """
     keeps_roster = request.user.may(KEEPERS)
     matters = business.matters if request.user.roles_in(business.number) & RECORD_KEEPERS else []
     if keeps_roster and business.wrongly_entered:
@@ -66,6 +72,7 @@ def next_steps(request: PageRequest, business: Business) -> Iterator[Todo]:
 
 
 def _resolution_steps(request: PageRequest, business: Business, matter: Matter) -> Iterator[Todo]:
+    """Yield the next step for a matter's resolution: to draft it, redraft it, or vote on it."""
     is_open = business.meeting.session.stage is not Stage.CLOSED
     anchor = f"m{matter.key}"
     # An election's resolution needs no draft: its text follows from the result.
@@ -78,18 +85,22 @@ def _resolution_steps(request: PageRequest, business: Business, matter: Matter) 
 
 
 def _ratification_steps(request: PageRequest, business: Business, matter: Matter) -> Iterator[Todo]:
-    for one in matter.requests:
+    """Yield the next step for each of a matter's requests for ratification."""
+    for ratification in matter.requests:
         todo = partial(_todo, request, business, anchor=f"m{matter.key}")
-        detail = f"{one.authority}: {request_subject(one)}"
-        if one.void:
-            yield todo("void")(path=paper_path(one.subject))
-        elif one.waiting and one.sent:
+        detail = f"{ratification.authority}: {request_subject(ratification)}"
+        if ratification.void:
+            yield todo("void")(path=paper_path(ratification.subject))
+        elif ratification.waiting and ratification.sent:
             yield todo("answer")(detail=detail, waiting=True)
-        elif one.waiting:
-            yield todo("request")(detail=detail, path=paper_path(one.subject), due=one.due)
+        elif ratification.waiting:
+            yield todo("request")(
+                detail=detail, path=paper_path(ratification.subject), due=ratification.due
+            )
 
 
 def _recent_sessions(request: PageRequest) -> Iterator[tuple[int, Meeting]]:
+    """Yield the user's recent sessions that are loaded or may have personnel business."""
     sessions = request.site.sessions
     schedule, loaded = sessions.schedule(), sessions.meetings()
     for number in sorted(schedule.plenary):
@@ -120,6 +131,7 @@ def today(request: PageRequest) -> Iterator[Todo]:
 
 
 def checklist(request: PageRequest, context: SessionContext) -> Iterator[ChecklistItem]:
+    """Yield the session checklist's line on personnel business, if the session has any."""
     meeting = context.meeting
     announced = any(files_for(item.title) for item in meeting.items.values())
     if meeting.host or not context.roles & ORGANIZERS:

@@ -19,6 +19,7 @@ from hub.web.requests import PageRequest
 from office.documents.dossiers.paths import item_path
 from office.kit.acts import run_idempotent
 from office.kit.changes import Change
+from office.kit.database.records import fetch_all
 from office.kit.download import download, make_file
 from office.kit.edit_conflicts import merged_ticks
 from office.kit.formats import parse_id
@@ -32,7 +33,7 @@ from office.personnel import following, papers, roster
 from office.personnel.operations import file_resolution
 from office.personnel.queries import SUBJECT, Business, Matter
 from office.personnel.rules import Decision
-from office.personnel.tables import answers, entries, held_parts
+from office.personnel.tables import HeldPart, answers, entries, held_parts
 from office.personnel.today import next_steps, page_path, proposed
 from office.roster.permissions import KEEPERS
 from office.session.access import SessionContext, get_session, run_commands
@@ -57,6 +58,7 @@ class AnswerForm(Form):
 
 
 def load(request: PageRequest) -> tuple[SessionContext, Business]:
+    """Return the session in the path with its personnel business."""
     context = get_session(request)
     with request.site.office.connect() as connection:
         return context, Business(connection, context.number, context.meeting)
@@ -88,7 +90,7 @@ def index(request: PageRequest, refusal: UserError | None = None) -> Response:
 
 
 def page_action(handler: Handler) -> Callable[[PageRequest], Response]:
-    """Run a form of the page, and return to the page with its result or its refusal."""
+    """Wrap a form's handler, so that it returns to the page with its result or refusal."""
 
     @wraps(handler)
     def post(request: PageRequest) -> Response:
@@ -110,19 +112,20 @@ def _get_matter(request: PageRequest, business: Business) -> Matter:
 
 @page_action
 def save_parts(request: PageRequest, context: SessionContext, business: Business) -> None:
+    """Save which parts of a personnel file the office holds outside the dossier."""
     matter = _get_matter(request, business)
     offered = {part.name for part in matter.parts}
-    own = {"session": context.number, "item": matter.item}
+    of_item = {"session": context.number, "item": matter.item}
 
     def work(tx: Change) -> bool:
-        rows = tx.connection.execute(select(held_parts).filter_by(**own)).all()
+        stored = fetch_all(tx.connection, HeldPart, select(held_parts).filter_by(**of_item))
         sent = request.form_lists.get("part", ())
-        ticked = offered & merged_ticks(request.form, "part", sent, (row.part for row in rows))
-        for row in rows:
-            if row.part not in ticked:
-                tx.delete(held_parts, row.id)
-        for part in sorted(ticked - {row.part for row in rows}):
-            tx.insert(held_parts, part=part, **own)
+        ticked = offered & merged_ticks(request.form, "part", sent, (held.part for held in stored))
+        for held in stored:
+            if held.part not in ticked:
+                tx.delete(held_parts, held.id)
+        for part in sorted(ticked - {held.part for held in stored}):
+            tx.insert(held_parts, part=part, **of_item)
         return True
 
     run_idempotent(request, work)
@@ -130,6 +133,7 @@ def save_parts(request: PageRequest, context: SessionContext, business: Business
 
 @page_action
 def file_draft(request: PageRequest, context: SessionContext, business: Business) -> None:
+    """File the draft resolution on the ticked decisions under the chosen item."""
     matter = _get_matter(request, business)
     ticked = set(request.form_lists.get("decision", ()))
     decisions = [decision for decision in matter.decisions if decision.key in ticked]
@@ -142,6 +146,7 @@ def file_draft(request: PageRequest, context: SessionContext, business: Business
 
 
 def download_draft(request: PageRequest) -> Response:
+    """Send the draft resolution on a matter's decisions as a DOCX."""
     _, business = load(request)
     decisions = or_404(_get_matter(request, business).decisions or None)
     paper = papers.build_resolution(business.meeting, decisions, request.now)
@@ -152,7 +157,7 @@ def download_draft(request: PageRequest) -> Response:
 def prepare_vote(request: PageRequest, context: SessionContext, business: Business) -> None:
     """Put a filed draft before the hall. After an election, the desk offers this by itself."""
     filings = _get_matter(request, business).filings
-    filing = next((one for one in filings if one.item.id == request.form.get("item")), None)
+    filing = next((filed for filed in filings if filed.item.id == request.form.get("item")), None)
     if filing is None or filing.outdated or filing.adopted:
         raise UserError("changed_meanwhile")
     waiting = context.meeting.votes.get(context.meeting.rooms[HALL].vote or "")
@@ -165,10 +170,13 @@ def prepare_vote(request: PageRequest, context: SessionContext, business: Busine
 
 @page_action
 def update_roster(request: PageRequest, context: SessionContext, business: Business) -> None:
-    """Do what the hub has not done by itself, or note that the clerk has done it by hand."""
-    own = (request.site, request.acting_user, context.number, context.meeting)
-    following.take_back_fallen(*own)
-    following.enter_standing(*own, by_administrator=Role.ADMINISTRATOR in request.user.roles)
+    """Bring the roster in line with the results, where the hub has not done so by itself.
+
+    With `by_hand`, note that the clerk has undone the fallen results in the roster.
+    """
+    arguments = (request.site, request.acting_user, context.number, context.meeting)
+    following.take_back_fallen(*arguments)
+    following.enter_standing(*arguments, by_administrator=Role.ADMINISTRATOR in request.user.roles)
 
     def forget_fallen(tx: Change) -> bool:
         current = Business(tx.connection, context.number, context.meeting)
@@ -187,14 +195,16 @@ def answer(request: PageRequest) -> Response:
     """Note or correct what the authority has answered about one person."""
     context, business = load(request)
     asked = {
-        decision.key: (decision, one)
+        decision.key: (decision, sent)
         for matter in business.matters
-        for one in matter.requests
-        for decision in one.decisions
+        for sent in matter.requests
+        for decision in sent.decisions
     }
     decision, ratification = or_404(asked.get(request.path["decision"]))
     # One document usually answers for everybody in a request.
-    known = filter(None, (business.answers.get(d.key) for d in (decision, *ratification.decisions)))
+    known = filter(
+        None, (business.answers.get(each.key) for each in (decision, *ratification.decisions))
+    )
     shown = {}
     if earlier := next(known, None):
         outcome = "ratified" if earlier.ratified else "refused"
@@ -228,6 +238,7 @@ def _save_answer(
     decision: Decision,
     form: AnswerForm,
 ) -> None:
+    """Save an answer: in the journal if it ratifies what the desk expects, or else here."""
     ratified = form.outcome.data == "ratified"
     earlier = business.answers.get(decision.key)
     if decision.approved_by and ratified:  # the desk and the session's export show these
@@ -241,18 +252,18 @@ def _save_answer(
         return
     if earlier and earlier.in_journal:
         raise UserError("approved_already")
-    own = {"session": context.number, "decision": decision.key}
+    key = {"session": context.number, "decision": decision.key}
     values = {"ratified": ratified, "document": form.document.data, "day": form.day.data}
 
     def work(tx: Change) -> bool:
-        tx.update_or_insert(answers, own, **values)
+        tx.update_or_insert(answers, key, **values)
         return True
 
     run_idempotent(request, work)
 
 
 def load_request(request: PageRequest, key: str) -> Draft | None:
-    """Return a request for ratification as a paper."""
+    """Draft the request for ratification with this key, if the user may read it."""
     number = parse_id(key.partition("-")[0])
     roles = request.user.roles_in(number)
     if not roles & READERS or number not in request.site.sessions.outlines():
@@ -260,8 +271,11 @@ def load_request(request: PageRequest, key: str) -> Draft | None:
     meeting = request.site.sessions.meeting(number)
     with request.site.office.connect() as connection:
         business = Business(connection, number, meeting)
-    requests = (one for matter in business.matters for one in matter.requests)
-    found = next((one for one in requests if one.subject == f"{SUBJECT}:{key}"), None)
+    requests = (ratification for matter in business.matters for ratification in matter.requests)
+    found = next(
+        (ratification for ratification in requests if ratification.subject == f"{SUBJECT}:{key}"),
+        None,
+    )
     if found is None:
         return None
     facts = papers.request_facts(business, found)
