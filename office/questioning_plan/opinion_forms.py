@@ -25,10 +25,12 @@ CLOSING_HOUR = time(17)
 
 
 def last_day_to_propose(topics: Topics, today: date) -> date:
+    """Return the deadline for proposing topics, which is at least two days from today."""
     return max(topics.day_before(Step.COMPILE), today + SHORTEST)
 
 
 def create_proposal_form(tx: Change, topics: Topics) -> int:
+    """Return the id of the form that asks for topics, and draft one if there is none."""
     stored = get_plan(tx.connection, topics.session).proposal_form
     if form := standing_form(tx.connection, stored, localtime(tx.now).date()):
         return form.id
@@ -46,6 +48,7 @@ def create_proposal_form(tx: Change, topics: Topics) -> int:
 
 
 def create_choice_form(tx: Change, topics: Topics) -> int:
+    """Return the id of the form that chooses among topics, and draft one if there is none."""
     stored = get_plan(tx.connection, topics.session).choice_form
     if form := standing_form(tx.connection, stored, localtime(tx.now).date()):
         return form.id
@@ -68,4 +71,5 @@ def create_choice_form(tx: Change, topics: Topics) -> int:
 
 
 def _evening_of(day: date) -> int:
+    """Return the closing hour of a day, in microseconds since the epoch."""
     return int(datetime.combine(day, CLOSING_HOUR, HALL_ZONE).timestamp()) * SECOND

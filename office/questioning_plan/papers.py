@@ -47,12 +47,14 @@ def paper_subject(step: Step, session: int) -> str:
 
 
 def is_council_session(request: PageRequest, session: int) -> bool:
+    """Return whether a number is that of a session of the council itself, and not private."""
     schedule = request.site.sessions.schedule()
     known = session in schedule.outlines and session not in schedule.private
     return known and is_councils(schedule, session)
 
 
 def _load(step: Step, request: PageRequest, key: str) -> Draft | None:
+    """Draft a step's paper for the session numbered `key`, if the user may read it."""
     session = parse_id(key)
     if key != str(session) or not is_council_session(request, session):
         return None
@@ -75,20 +77,23 @@ def _load(step: Step, request: PageRequest, key: str) -> Draft | None:
 
 
 def _lines(*lines: str) -> str:
+    """Join the lines that are not empty."""
     return "\n".join(filter(None, lines))
 
 
 def _numbered(lines: Iterable[str]) -> str:
-    """A bar would turn neighbouring lines into a table."""
+    """Return a numbered list. Bars are replaced, since they would turn lines into a table."""
     tidy = (one_line(line).replace("|", "/").rstrip(".;") for line in lines)
     return "\n".join(f"{number}. {line}." for number, line in enumerate(tidy, 1))
 
 
 def _opens(topics: Topics) -> str:
+    """Return the sentence that says when the session opens, or "" if it has no date."""
     return say("opens", session=topics.name, day=dated(topics.opening)) if topics.opening else ""
 
 
 def _call(connection: Connection, topics: Topics, today: date, blank: Draft) -> Draft:
+    """Word the letter that calls for topics."""
     form = standing_form(connection, get_plan(connection, topics.session).proposal_form, today)
     day = localtime(form.deadline).date() if form else last_day_to_propose(topics, today)
     bodies = [
@@ -105,6 +110,7 @@ def _call(connection: Connection, topics: Topics, today: date, blank: Draft) -> 
 
 
 def _compilation(connection: Connection, topics: Topics, today: date, blank: Draft) -> Draft:
+    """Word the report that lists the proposed topics."""
     form = standing_form(connection, get_plan(connection, topics.session).proposal_form, today)
     proposals = list_proposals(connection, topics.session, form)
     listed = _numbered(f"{proposal.author}: {proposal.text}" for proposal in proposals)
@@ -118,6 +124,7 @@ def _compilation(connection: Connection, topics: Topics, today: date, blank: Dra
 
 
 def _petitions(connection: Connection, topics: Topics, today: date) -> str:
+    """Return the sentence that names the fields with most voters' petitions in half a year."""
     last = min(today, topics.require_due(Step.COMPILE).day)
     query = (
         select(petitions.c.field, func.count())
@@ -132,6 +139,7 @@ def _petitions(connection: Connection, topics: Topics, today: date) -> str:
 
 
 def _request(connection: Connection, topics: Topics, today: date, blank: Draft) -> Draft:
+    """Word the letter that asks the respondents for their reports."""
     offices = tuple(dict.fromkeys(map(topics.office_of, topics.respondents)))
     due = topics.require_due(Step.REPORTS).day
     return replace(
@@ -149,6 +157,7 @@ def _request(connection: Connection, topics: Topics, today: date, blank: Draft) 
 
 
 def _programme(connection: Connection, topics: Topics, today: date, blank: Draft) -> Draft:
+    """Word the programme of the questioning."""
     offices = dict.fromkeys(map(topics.office_of, topics.respondents))
     venue = topics.meeting.session.venue
     lacks = "" if topics.items else "questioning_plan.no_item"
@@ -170,6 +179,7 @@ def _programme(connection: Connection, topics: Topics, today: date, blank: Draft
 
 
 def _sittings(topics: Topics) -> Iterator[str]:
+    """Yield a sentence with the hours and day of each item of questioning."""
     for item in topics.items:
         sitting = topics.meeting.sittings.get(item.sitting)
         if sitting and sitting.starts:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from datetime import timedelta
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, NamedTuple, Self
 
 from msgspec.structs import replace
 from sqlalchemy import select
@@ -55,21 +55,36 @@ if TYPE_CHECKING:
 ASKING = (Step.CONSULT, Step.REPORTS)
 
 
+class RequestKey(NamedTuple):
+    """Names the task by which one step of a session asks one body: `topics:reports:4:p12`."""
+
+    session: int
+    step: Step
+    who: str  # the id of a committee's unit, or of a respondent
+
+    @classmethod
+    def parse(cls, text: str) -> Self:
+        """Split a key that `request_key` has made."""
+        _, step, session, who = text.split(":", 3)
+        return cls(int(session), Step(step), who)
+
+
 def request_key(session: int, step: Step, who: str) -> str:
-    """`who` is a committee's unit or a respondent's person."""
+    """Return a `RequestKey` as it is stored."""
     return f"topics:{step}:{session}:{who}"
 
 
 def requests_of(connection: Connection, session: int, step: Step) -> dict[str, Request]:
-    """Return a step's tasks by whom they ask."""
+    """Return a step's tasks, by the id of the committee or respondent that each asks."""
     start = request_key(session, step, "")
-    own = select(tasks.c.subject).where(tasks.c.subject.startswith(PREFIX + start))
-    keys = {subject.removeprefix(PREFIX) for subject in connection.scalars(own)}
+    of_step = select(tasks.c.subject).where(tasks.c.subject.startswith(PREFIX + start))
+    keys = {subject.removeprefix(PREFIX) for subject in connection.scalars(of_step)}
     found = load_requests(connection, keys)
     return {key.removeprefix(start): request for key, request in found.items()}
 
 
 def ask_committees(tx: Change, topics: Topics) -> None:
+    """Give each committee the task to comment on the topics."""
     committees = units_of_kind(tx.connection, "committee", localtime(tx.now).date())
     if not committees:
         raise UserError("questioning_plan.no_committees")
@@ -77,24 +92,27 @@ def ask_committees(tx: Change, topics: Topics) -> None:
 
 
 def ask_respondents(tx: Change, topics: Topics) -> None:
+    """Give each respondent's body the task to report on its topics."""
     directory, holders = Directory(tx.connection), topics.meeting.questioning.office_holders
     leads = {person: Body(**directory.body(holders[person].body)) for person in topics.respondents}
     _ask(tx, topics, Step.REPORTS, leads)
 
 
 def _ask(tx: Change, topics: Topics, step: Step, leads: dict[str, Body]) -> None:
+    """Create a step's task for each of these bodies that has no open one."""
     if not topics.groups:
         raise UserError("questioning_plan.no_topics")
     earlier = requests_of(tx.connection, topics.session, step)
     for who, lead in leads.items():
         if not (who in earlier and earlier[who].is_open):
             _request(tx, topics, step, who, lead, None)
-    _note_dossiers(tx, topics)
+    _store_dossiers(tx, topics)
 
 
 def _request(
     tx: Change, topics: Topics, step: Step, who: str, lead: Body, earlier: Request | None
 ) -> None:
+    """Create the task that asks one body, or update the `earlier` one."""
     paper = None
     if step is Step.CONSULT:
         groups, due = topics.groups, topics.day_before(Step.CHOOSE)
@@ -117,8 +135,11 @@ def _request(
     request_work(tx, replace(origin, session=topics.session), new, paper=paper)
 
 
-def _note_dossiers(tx: Change, topics: Topics) -> None:
-    """A report is accepted where the session's journal is not at hand."""
+def _store_dossiers(tx: Change, topics: Topics) -> None:
+    """Store under which item each respondent's report is to be filed.
+
+    It is stored ahead, because the session's journal is not at hand when a report is accepted.
+    """
     first = next((item.id for item in topics.items), "")
     dossiers = {person: groups[0].item or first for person, groups in topics.respondents.items()}
     save_plan(tx, topics.session, dossiers=dossiers)
@@ -132,17 +153,23 @@ def update_requests(tx: Change, topics: Topics) -> None:
                 withdraw_requests(tx, [request_key(topics.session, step, who)], say("why_dropped"))
             elif request.is_open:
                 _request(tx, topics, step, who, Body(request.task.body, request.task.unit), request)
-    _note_dossiers(tx, topics)
+    _store_dossiers(tx, topics)
 
 
 def withdraw_unanswered(tx: Change, session: int, step: Step, reason: str) -> None:
+    """Withdraw a step's tasks, except those whose report waits to be accepted."""
     owed = requests_of(tx.connection, session, step).items()
-    keys = [request_key(session, step, who) for who, one in owed if not one.awaits_acceptance]
+    keys = [
+        request_key(session, step, who) for who, request in owed if not request.awaits_acceptance
+    ]
     withdraw_requests(tx, keys, reason)
 
 
-def _follow(job: Job) -> None:
-    """A session's journal tells nobody that the session has moved or is deleted."""
+def _follow_sessions(job: Job) -> None:
+    """Update or cancel the tasks of each planned session that has moved or was deleted.
+
+    It polls, because a session's journal does not announce such changes.
+    """
     with job.office.connect() as connection:
         sessions = set(connection.scalars(select(plans.c.id)))
     if not sessions:
@@ -162,6 +189,7 @@ def _follow(job: Job) -> None:
 
 
 def _cancel(tx: Change, session: int) -> None:
+    """Withdraw a deleted session's tasks and forms, and delete its plan."""
     for step in ASKING:
         owed = requests_of(tx.connection, session, step)
         withdraw_requests(tx, [request_key(session, step, who) for who in owed], say("why_deleted"))
@@ -171,6 +199,7 @@ def _cancel(tx: Change, session: int) -> None:
 
 
 def withdraw_forms(tx: Change, ids: Iterable[int | None]) -> None:
+    """Withdraw those of these opinion forms that are open."""
     for id in ids:
         form = standing_form(tx.connection, id, localtime(tx.now).date())
         if form and form.stage(tx.now) is Stage.OPEN:
@@ -180,13 +209,12 @@ def withdraw_forms(tx: Change, ids: Iterable[int | None]) -> None:
 def file_reports(tx: Change) -> None:
     """File the attachments of each report that `tx` has accepted, as drafts in the dossier."""
     for key, report in accepted_reports(tx, f"topics:{Step.REPORTS}:"):
-        _, _, number, person = key.split(":", 3)
-        session = int(number)
+        session, _, person = RequestKey.parse(key)
         item = get_plan(tx.connection, session).dossiers.get(person)
         secret = select(paper_items.c.id).filter_by(session=session, item=item)
         if item is None or tx.connection.scalar(secret):
             continue
-        filed = _filed(tx.connection, session)
+        filed = _file_states(tx.connection, session)
         files = evidence_of(tx.connection, [report.id])
         title = say("report_title", body=report.body)
         for file in (file for file in files if file.file not in filed):
@@ -202,7 +230,7 @@ def file_reports(tx: Change) -> None:
             add_document(tx, facts, start_rendition(tx.connection, file.file, file.name, None))
 
 
-def _filed(connection: Connection, session: int) -> dict[str, str]:
+def _file_states(connection: Connection, session: int) -> dict[str, str]:
     """Return the state of each file in a session's dossiers, by its digest."""
     query = (
         select(renditions.c.source, versions.c.state)
@@ -217,9 +245,11 @@ def has_unissued(connection: Connection, session: int, requests: Iterable[Reques
     reports = [request.report.id for request in requests if request.report]
     if not reports:
         return False
-    filed = _filed(connection, session)
+    filed = _file_states(connection, session)
     states = {filed.get(file.file) for file in evidence_of(connection, reports)}
     return bool(states - {None, State.ISSUED, State.WITHDRAWN})
 
 
-FOLLOW = JobKind("questioning_plan.following", _follow, every=timedelta(minutes=1), module="tasks")
+FOLLOW = JobKind(
+    "questioning_plan.following", _follow_sessions, every=timedelta(minutes=1), module="tasks"
+)

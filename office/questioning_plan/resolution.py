@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 from enum import StrEnum, auto
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from sqlalchemy import select
 
@@ -22,6 +22,7 @@ from office.documents.pipeline.queue import start_rendition
 from office.documents.rules import Kind, State
 from office.documents.tables import documents, renditions, versions
 from office.kit.changes import change
+from office.kit.database.records import Record, fetch_all
 from office.kit.fingerprints import fingerprint_of
 from office.official.document import Official, Signer
 from office.official.files import place_of
@@ -40,7 +41,7 @@ from office.session.agenda import agenda_items
 if TYPE_CHECKING:
     from collections.abc import Iterator
 
-    from sqlalchemy import Connection, Row
+    from sqlalchemy import Connection
 
     from hub.meeting.state.meeting import Item, Meeting
     from hub.meeting.state.question_state import Promise
@@ -52,19 +53,32 @@ if TYPE_CHECKING:
 MINUTES = 10
 
 
-class Filing(StrEnum):
+class FilingState(StrEnum):
+    """Whether the dossier has the resolution in its present words."""
+
     NONE = auto()
     OUTDATED = auto()
     FILED = auto()
     ISSUED = auto()
 
 
+class DraftVersion(Record, frozen=True):
+    """A version of a draft resolution in a session's dossiers."""
+
+    document: int
+    state: str
+    item: str
+    fingerprint: str | None  # of its words if it was filed from here; None if it was uploaded
+
+
 @dataclass(frozen=True)
-class Resolution:
+class QuestioningResolution:
+    """The draft resolution on a session's questioning, as the record words it now."""
+
     topics: Topics
     item: Item | None
     assessment: str
-    versions: list[Row[*tuple[Any, ...]]]  # of the item's draft, the newest first
+    versions: list[DraftVersion]  # of the item's draft, the newest first
 
     @property
     def title(self) -> str:
@@ -81,18 +95,21 @@ class Resolution:
 
     @property
     def quoted(self) -> list[str]:
+        """The ids of the items whose topics or promises it quotes."""
         items = {entry.item for entry in self.topics.groups}
         items.update(promise.item for promise in self.topics.promises)
         return sorted(filter(None, items))
 
     @property
-    def filing(self) -> Filing:
-        filed = next((row.fingerprint for row in self.versions if row.fingerprint), None)
+    def filing(self) -> FilingState:
+        filed = next(
+            (version.fingerprint for version in self.versions if version.fingerprint), None
+        )
         if filed is None:
-            return Filing.NONE
+            return FilingState.NONE
         if filed != self.fingerprint:
-            return Filing.OUTDATED
-        return Filing.ISSUED if self.versions[0].state == State.ISSUED else Filing.FILED
+            return FilingState.OUTDATED
+        return FilingState.ISSUED if self.versions[0].state == State.ISSUED else FilingState.FILED
 
     @property
     def was_uploaded(self) -> bool:
@@ -101,6 +118,7 @@ class Resolution:
 
     @property
     def is_decided(self) -> bool:
+        """Whether the council has voted on it."""
         return self.item is not None and draft_decided(self.topics.meeting, self.item.id)
 
     @property
@@ -111,10 +129,13 @@ class Resolution:
 
 
 def assessment_subject(session: int) -> str:
+    """Return the subject under which the clerk's assessment of the questioning is stored."""
     return f"topics_{Step.RESOLUTION}:{session}"
 
 
 def _matter(session: int, meeting: Meeting) -> Matter:
+    """Describe the resolution's agenda item, so that it can be found or added."""
+
     def fits(item: Item) -> bool:
         return item.kind is not ItemKind.QUESTIONING and is_resolution_on_questioning(item.title)
 
@@ -128,7 +149,8 @@ def _matter(session: int, meeting: Meeting) -> Matter:
     )
 
 
-def load_resolution(connection: Connection, topics: Topics) -> Resolution:
+def load_resolution(connection: Connection, topics: Topics) -> QuestioningResolution:
+    """Return the draft, with its agenda item and its versions in the dossier."""
     query = (
         select(versions.c.document, versions.c.state, documents.c.item, filings.c.fingerprint)
         .select_from(versions.join(documents).join(renditions))
@@ -137,18 +159,21 @@ def load_resolution(connection: Connection, topics: Topics) -> Resolution:
         .where(versions.c.state != State.WITHDRAWN, renditions.c.state != "erased")
         .order_by(versions.c.id.desc())
     )
-    drafts = connection.execute(query).all()
+    drafts = fetch_all(connection, DraftVersion, query)
     agenda = {item.id for item in agenda_items(topics.meeting)}
-    ours = [row for row in drafts if row.fingerprint and row.item in agenda]
+    filed_here = [version for version in drafts if version.fingerprint and version.item in agenda]
     matter = _matter(topics.session, topics.meeting)
     item = find_item(connection, matter, topics.session, topics.meeting)
-    under_item = ours or [row for row in drafts if item and row.item == item.id]
-    own = [row for row in drafts if under_item and row.document == under_item[0].document]
+    under_item = filed_here or [version for version in drafts if item and version.item == item.id]
+    of_draft = [
+        version for version in drafts if under_item and version.document == under_item[0].document
+    ]
     stored = stored_text(connection, assessment_subject(topics.session))
-    return Resolution(topics, item, stored.text, own)
+    return QuestioningResolution(topics, item, stored.text, of_draft)
 
 
 def _articles(topics: Topics, assessment: str) -> Iterator[str]:
+    """Yield the articles' lines: the assessment, the promises, and the duty to report."""
     yield say("article_assessment")
     if adopted := [group for group in topics.groups if group.stage is GroupStage.ADOPTED]:
         yield say("questioned_on", topics=", ".join(map(topics.describe, adopted)))
@@ -161,7 +186,10 @@ def _articles(topics: Topics, assessment: str) -> Iterator[str]:
 
 
 def _clause(promise: Promise) -> str:
-    """The ledger knows a promise's clause by its body and words, so they stay as recorded."""
+    """Return a promise as a clause of the resolution, with its deadline if it has one.
+
+    The ledger knows the clause by its body and words, so they stay as recorded.
+    """
     wording = promise.wording
     clause = one_line(f"{wording.body}: {wording.text}").rstrip(" .;:,")
     if wording.due:
@@ -169,7 +197,8 @@ def _clause(promise: Promise) -> str:
     return f"{clause}."
 
 
-def build_paper(request: PageRequest, resolution: Resolution) -> Official:
+def build_paper(request: PageRequest, resolution: QuestioningResolution) -> Official:
+    """Return the draft as a document to typeset."""
     council = resolution.topics.meeting.session.council or request.site.council()
     return Official(
         kind=say("resolution_kind"),
@@ -185,6 +214,7 @@ def build_paper(request: PageRequest, resolution: Resolution) -> Official:
 
 
 def add_to_agenda(request: PageRequest, context: SessionContext) -> Item:
+    """Return the resolution's agenda item, and add it if the agenda has none."""
     try:
         return Agenda.of(request, context.number).place(_matter(context.number, context.meeting))
     except UserError as error:
@@ -193,7 +223,9 @@ def add_to_agenda(request: PageRequest, context: SessionContext) -> Item:
         raise
 
 
-def file_resolution(request: PageRequest, context: SessionContext, resolution: Resolution) -> None:
+def file_resolution(
+    request: PageRequest, context: SessionContext, resolution: QuestioningResolution
+) -> None:
     """Add the item if there is none, and file the draft unless the dossier has these words."""
     item = add_to_agenda(request, context)
     # A Word file can be edited and is read back exactly, but its pages need LibreOffice.
@@ -201,16 +233,17 @@ def file_resolution(request: PageRequest, context: SessionContext, resolution: R
     with typeset_draft(request, build_paper(request, resolution), extension) as digest:
         meeting = get_session(request).meeting  # making the file takes seconds
         with change(request.site.office, request.acting_user, request.now) as tx:
-            now = load_resolution(tx.connection, Topics(tx.connection, context.number, meeting))
-            if now.fingerprint != resolution.fingerprint:
+            current = load_resolution(tx.connection, Topics(tx.connection, context.number, meeting))
+            if current.fingerprint != resolution.fingerprint:
                 raise UserError("changed_meanwhile")
-            if now.filing in (Filing.NONE, Filing.OUTDATED):
-                _add_to_dossier(tx, now, item, digest, extension)
+            if current.filing in (FilingState.NONE, FilingState.OUTDATED):
+                _add_to_dossier(tx, current, item, digest, extension)
 
 
 def _add_to_dossier(
-    tx: Change, resolution: Resolution, item: Item, digest: str, extension: str
+    tx: Change, resolution: QuestioningResolution, item: Item, digest: str, extension: str
 ) -> None:
+    """File a typeset draft under an item, as a new version if the dossier has an earlier one."""
     session = resolution.topics.session
     refuse_paper_item(tx, session, item.id)
     name = f"{say('file_name')}.{extension}"

@@ -13,6 +13,8 @@ _ON_AN_EARLIER_ONE = re.compile(r"\b(thuc hien|bao cao|giai quyet)\b.*\bchat van
 
 
 class Step(StrEnum):
+    """The steps around a session's questioning, in their order."""
+
     CALL = auto()
     COLLECT = auto()
     COMPILE = auto()
@@ -32,18 +34,22 @@ class Progress(StrEnum):
 
 
 def current_steps(progress: Mapping[Step, Progress], *, begun: bool) -> list[Step]:
-    """Return the steps that are not behind us. Starting a step passes over those before it."""
+    """Return the steps that are still to be done. Starting a step skips those before it."""
     *before, last = progress
     started = [at for at, step in enumerate(before) if progress[step] is not Progress.TODO]
     first = len(before) if begun else max(started, default=0)
     # Reports still come in after the programme has gone out.
     late_reports = progress[Step.REPORTS] is Progress.DOING
-    kept = (s for at, s in enumerate(before) if at >= first or (s is Step.REPORTS and late_reports))
+    kept = (
+        step
+        for at, step in enumerate(before)
+        if at >= first or (step is Step.REPORTS and late_reports)
+    )
     return [step for step in (*kept, last) if progress[step] not in (Progress.SENT, Progress.DONE)]
 
 
 def unchosen(titles: Mapping[str, str], shares: Sequence[Share]) -> list[str]:
-    """Return the ids of the topics that stand below the result's line.
+    """Return the ids of the topics that the delegates' choice did not propose.
 
     An option begins with its topic's title. A topic that was not on the form is left alone.
     """
@@ -64,5 +70,6 @@ def unchosen(titles: Mapping[str, str], shares: Sequence[Share]) -> list[str]:
 
 
 def is_resolution_on_questioning(title: str) -> bool:
+    """Return whether a title names this resolution, and not a report on an earlier one."""
     words = plain(title)
     return bool(_ON_QUESTIONING.search(words)) and not _ON_AN_EARLIER_ONE.search(words)

@@ -44,6 +44,7 @@ class EraseArgs(Struct, frozen=True):
 
 
 def made_secret(tx: Change, session: int, items: Collection[str]) -> None:
+    """Queue the erasure of the drafts, papers, tasks and forms that may quote these items."""
     filed = (
         select(versions.c.document, versions.c.number, filings.c.quoted)
         .select_from(versions.join(documents))
@@ -63,10 +64,12 @@ def made_secret(tx: Change, session: int, items: Collection[str]) -> None:
 
 
 def _papers(session: int) -> list[str]:
+    """Return the subjects of a session's papers that list its topics."""
     return [paper_subject(step, session) for step in (Step.REPORTS, Step.PROGRAMME)]
 
 
 def _erase(job: Job[EraseArgs]) -> None:
+    """Erase the filed drafts, and all else that lists the topics if a secret item had any."""
     session = job.args.session
     for rendition in job.args.renditions:
         erase(job.office, job.settings, rendition)
@@ -77,22 +80,27 @@ def _erase(job: Job[EraseArgs]) -> None:
 
 
 def _had_topics(job: Job, session: int, items: Collection[str]) -> bool:
+    """Return whether any topic ever belonged to one of these items."""
     event = journal.event.c
     names = GroupProposed.__name__, GroupChanged.__name__
     query = select(event.body).where(event.meeting == session, event.name.in_(names))
     with read_live(job.settings) as journals:
         events = list(map(decode_event, journals.scalars(query)))
     return any(
-        isinstance(one, GroupProposed | GroupChanged) and one.group.item in items for one in events
+        isinstance(entry, GroupProposed | GroupChanged) and entry.group.item in items
+        for entry in events
     )
 
 
 def _erase_topics(tx: Change, session: int) -> None:
-    """The office asks again for what concerns the other topics."""
+    """Erase a session's topics from its papers, tasks and forms of choice.
+
+    All topics go, so the office has to ask again about those that are not secret.
+    """
     for subject in _papers(session):
         withhold_paper(tx, subject)
     requests = (
-        one for step in ASKING for one in requests_of(tx.connection, session, step).values()
+        asked for step in ASKING for asked in requests_of(tx.connection, session, step).values()
     )
     erase_subjects(tx, [request.task.subject for request in requests])
     past = (revision.after or {} for revision in history(tx.connection, plans, session))

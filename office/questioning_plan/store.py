@@ -23,6 +23,8 @@ if TYPE_CHECKING:
 
 
 class Plan(Struct, frozen=True):
+    """A session's row of `plans`, whose columns explain the fields."""
+
     id: int
     proposal_form: int | None = None
     choice_form: int | None = None
@@ -31,12 +33,15 @@ class Plan(Struct, frozen=True):
 
 
 class Proposal(NamedTuple):
+    """A topic that somebody has proposed for questioning."""
+
     author: str
     text: str
     id: int | None = None  # if it came on paper
 
 
 def get_plan(connection: Connection, session: int) -> Plan:
+    """Return a session's plan, or an empty one if none is stored."""
     row = connection.execute(select(plans).filter_by(id=session)).first()
     return convert(row, Plan, from_attributes=True) if row else Plan(session)
 
@@ -54,6 +59,7 @@ def standing_form(connection: Connection, id: int | None, today: date) -> Inquir
 
 
 def list_proposals(connection: Connection, session: int, form: Inquiry | None) -> list[Proposal]:
+    """Return the proposals that came on paper, then the remarks in the answers to `form`."""
     query = select(*proposals.c[Proposal._fields]).filter_by(session=session)
     on_paper = [Proposal(*row) for row in connection.execute(query.order_by(proposals.c.id))]
     remarks = result_of(form, answers_to(connection, form)).remarks if form else []
@@ -62,5 +68,5 @@ def list_proposals(connection: Connection, session: int, form: Inquiry | None) -
 
 def units_of_kind(connection: Connection, kind: str, today: date) -> dict[int, str]:
     """Return the names of the council's committees or groups, by id."""
-    units = (row for row in issuing_units(connection).values() if row.kind == kind)
-    return {row.id: row.name for row in units if (row.last_day or today) >= today}
+    units = (unit for unit in issuing_units(connection).values() if unit.kind == kind)
+    return {unit.id: unit.name for unit in units if (unit.last_day or today) >= today}

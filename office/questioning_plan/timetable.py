@@ -14,7 +14,7 @@ from office.paperwork.drafts import paper_path
 from office.paperwork.store import last_editions
 from office.questioning_plan.papers import WRITERS, paper_subject
 from office.questioning_plan.requests import has_unissued, requests_of
-from office.questioning_plan.resolution import Filing, load_resolution
+from office.questioning_plan.resolution import FilingState, load_resolution
 from office.questioning_plan.rules import Progress, Step, current_steps
 from office.questioning_plan.store import get_plan, list_proposals, standing_form
 from office.tasks.rules import Status
@@ -30,8 +30,11 @@ if TYPE_CHECKING:
     from office.tasks.requests import Request
 
 
-class Line(NamedTuple):
-    """`label` ends the catalogue key of the step's button, which opens `path` or posts to it."""
+class StepLine(NamedTuple):
+    """A step's progress, and its button if it has one.
+
+    `label` ends the catalogue key of the button, which opens `path` or posts to it.
+    """
 
     progress: Progress
     label: str = ""
@@ -40,6 +43,8 @@ class Line(NamedTuple):
 
 
 class Timetable:
+    """A session's steps with their progress. `next` is the one that the office should take."""
+
     def __init__(self, connection: Connection, request: PageRequest, topics: Topics) -> None:
         session = topics.session
         plan = get_plan(connection, session)
@@ -78,90 +83,104 @@ class Timetable:
         self.ahead = [step for step in ahead if self.lines[step].label]
         self.next = next(iter(self.ahead), None)
 
-    def _post(self, progress: Progress, action: str) -> Line:
-        return Line(progress, action, f"{self.topics.path}/plan/{action}", post=True)
+    def _post(self, progress: Progress, action: str) -> StepLine:
+        """Return a line whose button posts an action of the plan."""
+        return StepLine(progress, action, f"{self.topics.path}/plan/{action}", post=True)
 
-    def _paper(self, step: Step) -> Line:
+    def _paper(self, step: Step) -> StepLine:
+        """Return the line of a step that consists of issuing a paper."""
         edition = self.editions.get(self.papers[step])
         path = paper_path(self.papers[step])
         if edition is None:
-            return Line(Progress.TODO, f"write_{step}", path)
+            return StepLine(Progress.TODO, f"write_{step}", path)
         if edition.state not in STANDING:
-            return Line(Progress.DOING, f"write_{step}", path)
-        return Line(Progress.DONE if edition.state == State.ISSUED else Progress.SENT)
+            return StepLine(Progress.DOING, f"write_{step}", path)
+        return StepLine(Progress.DONE if edition.state == State.ISSUED else Progress.SENT)
 
-    def _form(self, form: Inquiry) -> Line:
+    def _form(self, form: Inquiry) -> StepLine:
+        """Return the line of a step whose opinion form exists."""
         path = f"/office/opinions/{form.id}"
         if form.stage(self.now) is Stage.DRAFT:
-            return Line(Progress.DOING, "send_form", path)
+            return StepLine(Progress.DOING, "send_form", path)
         if form.stage(self.now) is Stage.OPEN:
-            return Line(Progress.WAITING, "see_answers", path)
-        return Line(Progress.DONE)
+            return StepLine(Progress.WAITING, "see_answers", path)
+        return StepLine(Progress.DONE)
 
-    def _collect(self) -> Line:
+    def _collect(self) -> StepLine:
+        """Return the line for collecting proposed topics."""
         if not module_on("opinions"):
-            return Line(Progress.DONE if self.proposals else Progress.TODO)
+            return StepLine(Progress.DONE if self.proposals else Progress.TODO)
         form = self.forms[Step.COLLECT]
         return self._form(form) if form else self._post(Progress.TODO, "proposal_form")
 
-    def _consult(self) -> Line:
+    def _consult(self) -> StepLine:
+        """Return the line for asking the committees' opinions."""
         requests = self.requests[Step.CONSULT]
         if not self.topics.groups:
             anchor = "group" if self.topics.meeting.questioning.office_holders else "holder"
-            return Line(Progress.TODO, "list_topics", f"{self.topics.path}#{anchor}")
+            return StepLine(Progress.TODO, "list_topics", f"{self.topics.path}#{anchor}")
         if not requests:
             return self._post(Progress.TODO, "consult")
         if line := _to_accept(requests):
             return line
         owed = [request for request in requests if request.is_open]
         if in_time := [request for request in owed if request.task.due >= self.today]:
-            return Line(Progress.WAITING, "see_task", in_time[0].path)
-        return Line(Progress.SENT if owed else Progress.DONE)
+            return StepLine(Progress.WAITING, "see_task", in_time[0].path)
+        return StepLine(Progress.SENT if owed else Progress.DONE)
 
-    def _choose(self, applied: int | None) -> Line:
+    def _choose(self, applied: int | None) -> StepLine:
+        """Return the line for the delegates' choice. `applied` is the form last applied."""
         form = self.forms[Step.CHOOSE]
         if form and form.id == applied:
-            return Line(Progress.DONE)
+            return StepLine(Progress.DONE)
         if not module_on("opinions") or not (form or self.topics.groups[1:]):
-            return Line(Progress.TODO)
+            return StepLine(Progress.TODO)
         if form is None:
             return self._post(Progress.TODO, "choice_form")
         line = self._form(form)
         return self._post(Progress.DOING, "apply") if line.progress is Progress.DONE else line
 
-    def _reports(self, by_person: dict[str, Request], *, unissued: bool) -> Line:
+    def _reports(self, by_person: dict[str, Request], *, unissued: bool) -> StepLine:
+        """Return the line for the respondents' reports: ask, accept, then issue them."""
         letter, requests = self._paper(Step.REPORTS), self.requests[Step.REPORTS]
         if not requests and letter.label:
             return letter
         if line := _to_accept(requests):
             return line
         if unissued:
-            return Line(Progress.DOING, "issue", list_path(self.topics.session))
+            return StepLine(Progress.DOING, "issue", list_path(self.topics.session))
         asked = {person for person, request in by_person.items() if request in requests}
         if self.topics.respondents.keys() - asked and not self.begun:
             return self._post(Progress.DOING, "reports")
-        return Line(Progress.SENT if any(one.is_open for one in requests) else Progress.DONE)
+        return StepLine(
+            Progress.SENT if any(request.is_open for request in requests) else Progress.DONE
+        )
 
-    def _resolution(self) -> Line:
+    def _resolution(self) -> StepLine:
+        """Return the line for the resolution: put it on the agenda, draft it, then issue it."""
         resolution = self.resolution
         filing, path = resolution.filing, f"{self.topics.path}/resolution"
-        if resolution.is_decided or filing is Filing.ISSUED:
-            return Line(Progress.DONE)
-        if filing is Filing.FILED and resolution.item:
-            return Line(Progress.DOING, "issue", item_path(self.topics.session, resolution.item.id))
-        if filing is Filing.OUTDATED:
-            return Line(Progress.DOING, "redraft", path)
+        if resolution.is_decided or filing is FilingState.ISSUED:
+            return StepLine(Progress.DONE)
+        if filing is FilingState.FILED and resolution.item:
+            return StepLine(
+                Progress.DOING, "issue", item_path(self.topics.session, resolution.item.id)
+            )
+        if filing is FilingState.OUTDATED:
+            return StepLine(Progress.DOING, "redraft", path)
         if resolution.is_due:
-            return Line(Progress.TODO, "draft", path)
+            return StepLine(Progress.TODO, "draft", path)
         if resolution.item or self.begun:
-            return Line(Progress.TODO)
+            return StepLine(Progress.TODO)
         return self._post(Progress.TODO, "agenda")
 
 
 def _standing(requests: dict[str, Request]) -> list[Request]:
+    """Return the requests that were not withdrawn."""
     return [request for request in requests.values() if request.task.status != Status.WITHDRAWN]
 
 
-def _to_accept(requests: Sequence[Request]) -> Line | None:
+def _to_accept(requests: Sequence[Request]) -> StepLine | None:
+    """Return a line that leads to the first report which waits to be accepted, if any."""
     waiting = (request for request in requests if request.awaits_acceptance)
-    return next((Line(Progress.DOING, "accept", request.path) for request in waiting), None)
+    return next((StepLine(Progress.DOING, "accept", request.path) for request in waiting), None)

@@ -1,4 +1,4 @@
-"""A session's topics and dates, as the papers, forms and tasks may tell them."""
+"""A session's topics and dates, as far as papers, forms and tasks may name them."""
 
 from __future__ import annotations
 
@@ -42,7 +42,7 @@ BEFORE_QUESTIONING = {
 
 
 def say(key: str, **values: object) -> str:
-    """Papers, forms and tasks are in Vietnamese, whoever makes them."""
+    """Return a sentence of this package in Vietnamese, the language of papers, forms and tasks."""
     return text("vi", f"questioning_plan.{key}", **values)
 
 
@@ -51,7 +51,7 @@ def page_path(session: int) -> str:
 
 
 class Topics:
-    """Leaves out what belongs to a closed sitting or a state secret."""
+    """A session's questioning, without what belongs to a closed sitting or a state secret."""
 
     def __init__(self, connection: Connection, session: int, meeting: Meeting) -> None:
         self.session = session
@@ -79,17 +79,22 @@ class Topics:
 
     @cached_property
     def groups(self) -> list[IssueGroup]:
+        """The topics (groups of issues) that are not dropped."""
         allowed = {None, *(item.id for item in self.items)}
-        standing = (g for g in self._public.groups.values() if g.stage is not GroupStage.DROPPED)
+        standing = (
+            topic for topic in self._public.groups.values() if topic.stage is not GroupStage.DROPPED
+        )
         return [group for group in standing if group.item in allowed]
 
     @cached_property
     def promises(self) -> list[Promise]:
+        """The promises that are not withdrawn."""
         standing = (promise for promise in self._public.promises.values() if not promise.withdrawn)
         return [promise for promise in standing if promise.item not in self._secret]
 
     @cached_property
     def respondents(self) -> dict[str, list[IssueGroup]]:
+        """The topics on which each office holder must answer, by person."""
         result: dict[str, list[IssueGroup]] = {}
         for group in self.groups:
             for person in group.respondents:
@@ -97,27 +102,35 @@ class Topics:
         return result
 
     def office_of(self, person: str) -> str:
+        """Return a respondent's office and body, or their name if no office is listed."""
         holder = self.meeting.questioning.office_holders.get(person)
         if holder is None:  # unlisted in a closed sitting
             return self.meeting.people[person].name
         return holder.in_one or f"{holder.office} {holder.body}"
 
     def describe(self, group: IssueGroup) -> str:
+        """Return a topic's title with the offices that answer on it."""
         offices = ", ".join(map(self.office_of, group.respondents))
         return say("topic", title=" ".join(group.title.split()).rstrip(".;"), offices=offices)
 
     @cached_property
     def opening(self) -> date | None:
+        """The day on which the session opens, if it has a date."""
         return next((event.day for event in events_of(self.meeting)), None)
 
     @cached_property
     def questioning_day(self) -> date | None:
-        """The first day of questioning; the opening day while the agenda does not tell."""
+        """The first day of questioning, or the opening day while the agenda gives none."""
         sittings = (self.meeting.sittings.get(item.sitting) for item in self.items)
-        days = [date.fromisoformat(one.starts[:10]) for one in sittings if one and one.starts]
+        days = [
+            date.fromisoformat(sitting.starts[:10])
+            for sitting in sittings
+            if sitting and sitting.starts
+        ]
         return min(days, default=self.opening)
 
     def due(self, step: Step) -> Due | None:
+        """Return a step's deadline, or None if the step has none or the session has no date."""
         if step in BEFORE_OPENING and self.opening:
             return self.deadlines.before(BEFORE_OPENING[step], self.opening)
         if step in BEFORE_QUESTIONING and self.questioning_day:
@@ -125,6 +138,7 @@ class Topics:
         return None
 
     def require_due(self, step: Step) -> Due:
+        """Return a step's deadline, or raise `UserError` if there is none."""
         if due := self.due(step):
             return due
         raise UserError("questioning_plan.no_date")

@@ -34,7 +34,7 @@ from office.paperwork.store import store_text, stored_text
 from office.questioning_plan import opinion_forms, requests
 from office.questioning_plan.papers import is_council_session
 from office.questioning_plan.resolution import (
-    Filing,
+    FilingState,
     add_to_agenda,
     assessment_subject,
     build_paper,
@@ -60,13 +60,14 @@ if TYPE_CHECKING:
 
     from hub.web.requests import PageRequest
     from office.kit.changes import Change
-    from office.questioning_plan.resolution import Resolution
+    from office.questioning_plan.resolution import QuestioningResolution
 
 LONGEST_AUTHOR, LONGEST_PROPOSAL, LONGEST_ASSESSMENT = 200, 2000, 4000
 NOTICE = timedelta(days=10)  # how long before its date a step becomes a to-do
 
 
 def section(request: PageRequest, subject: str) -> Timetable | None:
+    """Load the timetable for the questioning page of a council's session."""
     context = get_session(request)
     if not is_council_session(request, context.number):
         return None
@@ -89,6 +90,7 @@ def _get_council_session(request: PageRequest) -> SessionContext:
 
 
 def act(request: PageRequest) -> Response:
+    """Carry out the timetable's action that the path names."""
     context, action = _get_council_session(request), request.path["act"]
     if action not in (*FORMS, *CHANGES, "apply", "agenda"):
         raise NotFound
@@ -116,6 +118,7 @@ def act(request: PageRequest) -> Response:
 
 
 def _add_proposal(tx: Change, topics: Topics, request: PageRequest) -> None:
+    """Add a proposal that came on paper, unless it is listed already."""
     author = one_line(within(request.form.get("author", ""), LONGEST_AUTHOR).replace("\0", ""))
     words = one_line(within(request.form.get("proposal", ""), LONGEST_PROPOSAL).replace("\0", ""))
     if not (author and words):
@@ -127,13 +130,16 @@ def _add_proposal(tx: Change, topics: Topics, request: PageRequest) -> None:
 
 
 def _remove_proposal(tx: Change, topics: Topics, request: PageRequest) -> None:
-    own = {"id": parse_id(request.form.get("id", "")), "session": topics.session}
-    if id := tx.connection.scalar(select(proposals.c.id).filter_by(**own)):
+    key = {"id": parse_id(request.form.get("id", "")), "session": topics.session}
+    if id := tx.connection.scalar(select(proposals.c.id).filter_by(**key)):
         tx.delete(proposals, id)
 
 
 def _apply_choice(request: PageRequest, context: SessionContext) -> None:
-    """Drop the topics below the line. The others stay proposed until the council decides."""
+    """Drop the topics that the delegates did not choose, and stop consulting the committees.
+
+    The chosen topics stay proposed until the council decides.
+    """
     with request.site.office.connect() as connection:
         form = standing_form(
             connection, get_plan(connection, context.number).choice_form, request.today
@@ -169,12 +175,13 @@ CHANGES: dict[str, Callable[[Change, Topics, PageRequest], None]] = {
 }
 
 
-def _load_resolution(request: PageRequest, context: SessionContext) -> Resolution:
+def _load_resolution(request: PageRequest, context: SessionContext) -> QuestioningResolution:
     with request.site.office.connect() as connection:
         return load_resolution(connection, Topics(connection, context.number, context.meeting))
 
 
 def resolution_page(request: PageRequest, refusal: UserError | None = None) -> Response:
+    """Show the draft resolution, or with `as` send it as a PDF or DOCX."""
     context = _get_council_session(request)
     resolution = _load_resolution(request, context)
     paper = build_paper(request, resolution)
@@ -196,6 +203,7 @@ def resolution_page(request: PageRequest, refusal: UserError | None = None) -> R
 
 
 def save_assessment(request: PageRequest) -> Response:
+    """Save the clerk's assessment of the questioning, for the resolution's first article."""
     context = _get_council_session(request)
     refuse_closed_session(context.meeting)
     subject = assessment_subject(context.number)
@@ -208,6 +216,7 @@ def save_assessment(request: PageRequest) -> Response:
 
 
 def file_draft(request: PageRequest) -> Response:
+    """File the draft in its item's dossier, unless it has changed since the user saw it."""
     context = _get_council_session(request)
     resolution = _load_resolution(request, context)
     try:
@@ -231,14 +240,13 @@ def today(request: PageRequest) -> Iterator[Todo]:
     kinds = {item.kind for item in meeting.items.values()}
     if ItemKind.QUESTIONING not in kinds or meeting.mark is Mark.REHEARSAL:
         return
-    if meeting.session.stage is SessionStage.CLOSED or not is_council_session(
-        request, context.number
-    ):
+    is_closed = meeting.session.stage is SessionStage.CLOSED
+    if is_closed or not is_council_session(request, context.number):
         return
     path, act = f"{context.path}/questioning", text(language, "registers.open")
     if has_begun(meeting):
         resolution = _load_resolution(request, context)
-        if resolution.filing is Filing.OUTDATED and not resolution.is_decided:
+        if resolution.filing is FilingState.OUTDATED and not resolution.is_decided:
             title = text(language, "questioning_plan.filing_outdated")
             yield Todo(title=title, path=f"{path}/resolution", act=act, urgent=True)
         return
