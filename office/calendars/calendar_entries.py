@@ -1,4 +1,7 @@
-"""Sessions, the bodies' meetings and lines added by hand. No journal is opened."""
+"""Builds calendar entries for sessions, bodies' meetings and lines added by hand.
+
+It reads the sessions' outlines, and opens no journal.
+"""
 
 from collections.abc import Iterator
 from urllib.parse import quote
@@ -17,14 +20,15 @@ from hub.web.requests import PageRequest
 from office.calendars.paths import LINES, PATH, home_of
 from office.calendars.permissions import KEEP
 from office.calendars.rules import DAY, overlaps
-from office.calendars.tables import lines
+from office.calendars.tables import ScheduleLine, lines
 from office.convening.tables import issues
 from office.invitations.calendar_file import meeting_uid
 from office.invitations.paths import MEETINGS, OWN
 from office.invitations.rules import Reply
-from office.invitations.tables import announcements, invitations
+from office.invitations.tables import Announcement, announcements, invitations
 from office.kit.calendar_entries import Audience, CalendarEntry, CalendarQuery
 from office.kit.changes import version_column
+from office.kit.database.records import fetch_all
 from office.kit.rights import may
 from office.kit.search.sources import joined
 from office.meetings.permissions import MANAGERS
@@ -41,7 +45,14 @@ class MeetingEntry(CalendarEntry, frozen=True, kw_only=True):
     status: tuple[str, str] | None  # a kind of the macro `state`, and a catalogue key
 
 
+class VersionedLine(ScheduleLine, frozen=True):
+    """A line with its version, by which calendar apps notice a change."""
+
+    version: int
+
+
 def calendar_entries(connection: Connection, query: CalendarQuery) -> Iterator[CalendarEntry]:
+    """Yield the sessions, meetings and added lines within a query's days."""
     names = accounts.names(query.site.auth)
     yield from _sessions(connection, query, names)
     yield from _meetings(connection, query, names)
@@ -50,7 +61,10 @@ def calendar_entries(connection: Connection, query: CalendarQuery) -> Iterator[C
 
 
 def is_invited(entry: CalendarEntry) -> bool:
-    """A declined meeting stays on the page, so that the reply can be changed."""
+    """Return whether an entry is the user's own, or a meeting to which they are invited.
+
+    A declined meeting counts, so that it stays on the page and the reply can be changed.
+    """
     return entry.mine or (isinstance(entry, MeetingEntry) and entry.invited)
 
 
@@ -59,7 +73,10 @@ def line_key(line: int) -> str:
 
 
 def _sittings(query: CalendarQuery) -> Iterator[tuple[int, Outline, Sitting]]:
-    """A session without a dated sitting counts as one, as in its convening notice."""
+    """Yield the sittings within a query's days, each with its session's number and outline.
+
+    A session without a dated sitting counts as one sitting, as in its convening notice.
+    """
     for number, outline in query.site.sessions.schedule().outlines.items():
         if outline.mark is Mark.REHEARSAL:
             continue
@@ -71,6 +88,7 @@ def _sittings(query: CalendarQuery) -> Iterator[tuple[int, Outline, Sitting]]:
 
 
 def _chair(outline: Outline, names: dict[str, str]) -> str:
+    """Return the name of who presides over a meeting, or ""."""
     chairs = [person for person, roles in outline.roles.items() if Role.PRESIDING in roles]
     return names.get(chairs[0], "") if chairs else ""
 
@@ -78,6 +96,7 @@ def _chair(outline: Outline, names: dict[str, str]) -> str:
 def _sessions(
     connection: Connection, query: CalendarQuery, names: dict[str, str]
 ) -> Iterator[CalendarEntry]:
+    """Yield an entry for each sitting of a council's session."""
     plenary = query.site.sessions.schedule().plenary
     sent = connection.execute(select(issues.c.session, issues.c.uid, issues.c.sequence))
     notices = {row.session: row for row in sent}
@@ -109,6 +128,7 @@ def _sessions(
 def _meetings(
     connection: Connection, query: CalendarQuery, names: dict[str, str]
 ) -> Iterator[CalendarEntry]:
+    """Yield an entry for each meeting of a body."""
     announced = connection.execute(select(announcements.c.session, announcements.c.sequence))
     sequences = {row.session: row.sequence for row in announced}
     invited = select(invitations).filter_by(person=query.actor.person, withdrawn=False)
@@ -121,6 +141,7 @@ def _meetings(
         roles = query.roles.get(number, NO_ROLES)
         online = text(query.language, "calendars.online") if host.online else ""
         bodies = tuple(body.name for body in host.bodies)
+        attends = bool(roles - {Role.CLERK}) and replies.get(number) not in ABSENT
         yield MeetingEntry(
             key=f"meeting-{number}",
             title=outline.session.name,
@@ -134,7 +155,7 @@ def _meetings(
             sequence=sequences.get(number, 0),
             path=f"{MEETINGS}/{number}",
             own_path=f"{OWN}/{number}" if number in replies else f"/tablet?session={number}",
-            mine=bool(roles - {Role.CLERK}) and replies.get(number) not in ABSENT,
+            mine=attends,
             readable=bool(roles),
             shareable=bool(roles & MANAGERS) and not host.instant,
             invited=bool(roles) and number in replies,
@@ -143,6 +164,7 @@ def _meetings(
 
 
 def _status(timing: Timing | None, reply: str | None) -> tuple[str, str] | None:
+    """Return a meeting's `status`: how far it is, or before it begins the user's reply."""
     if timing in TIMING_SHAPES:
         return TIMING_SHAPES[timing], f"invitations.timing_{timing.name.lower()}"
     if reply is None:
@@ -152,48 +174,52 @@ def _status(timing: Timing | None, reply: str | None) -> tuple[str, str] | None:
 
 
 def _cancelled_meetings(connection: Connection, query: CalendarQuery) -> Iterator[CalendarEntry]:
-    """Only those who were invited still see them. The key is one that nobody can have shared."""
+    """Yield the cancelled meetings to which the user was invited.
+
+    Their keys differ from those of meetings, so an earlier choice of audience cannot share them.
+    """
     invited = select(invitations.c.session).filter_by(person=query.actor.person, withdrawn=False)
-    rows = select(announcements).where(
+    cancelled = select(announcements).where(
         announcements.c.cancelled,
         announcements.c.session.in_(invited),
         announcements.c.starts >= str(query.first),
         announcements.c.starts < str(query.last + DAY),
     )
-    for row in connection.execute(rows):
+    for meeting in fetch_all(connection, Announcement, cancelled):
         yield CalendarEntry(
-            key=f"cancelled-{row.session}",
-            title=row.name,
-            starts=row.starts,
-            ends=row.ends,
-            place=row.venue,
-            note=row.reason,
+            key=f"cancelled-{meeting.session}",
+            title=meeting.name,
+            starts=meeting.starts,
+            ends=meeting.ends,
+            place=meeting.venue,
+            note=meeting.reason,
             cancelled=True,
-            uid=meeting_uid(query.site.auth.settings, row.session),
-            sequence=row.sequence,
+            uid=meeting_uid(query.site.auth.settings, meeting.session),
+            sequence=meeting.sequence,
             mine=True,
         )
 
 
 def _lines(connection: Connection, query: CalendarQuery) -> Iterator[CalendarEntry]:
+    """Yield an entry for each line that was added by hand."""
     keeps = may(query.actor, KEEP, None)
     last_day = func.coalesce(lines.c.last_day, lines.c.day)
-    rows = select(lines, version_column(lines)).where(
+    in_period = select(lines, version_column(lines)).where(
         lines.c.day <= query.last, last_day >= query.first
     )
-    for row in connection.execute(rows).all():
-        mine = query.actor.person in row.people
+    for line in fetch_all(connection, VersionedLine, in_period):
+        mine = query.actor.person in line.people
         yield CalendarEntry(
-            key=line_key(row.id),
-            title=row.title,
-            starts=f"{row.day}T{row.starts}".removesuffix("T"),
-            ends=f"{row.last_day or row.day}T{row.ends}".removesuffix("T"),
-            place=row.place,
-            chair=row.chair,
-            attendees=row.attendees,
-            note=row.note,
-            sequence=row.version if mine else 0,
-            path=f"{LINES}/{row.id}",
+            key=line_key(line.id),
+            title=line.title,
+            starts=f"{line.day}T{line.starts}".removesuffix("T"),
+            ends=f"{line.last_day or line.day}T{line.ends}".removesuffix("T"),
+            place=line.place,
+            chair=line.chair,
+            attendees=line.attendees,
+            note=line.note,
+            sequence=line.version if mine else 0,
+            path=f"{LINES}/{line.id}",
             audience=Audience.COUNCIL,
             mine=mine,
             readable=keeps,
@@ -202,7 +228,10 @@ def _lines(connection: Connection, query: CalendarQuery) -> Iterator[CalendarEnt
 
 
 def link_to(request: PageRequest, entry: CalendarEntry) -> str:
-    """Return a page of the entry that the user may open, if any. Sharing it opens none."""
+    """Return the address of an entry's page that the user may open, or "".
+
+    An entry that was only shared with the user has none.
+    """
     paths = [entry.path] if entry.readable and home_of(request) == PATH else []
     if is_invited(entry):
         paths.append(entry.own_path)

@@ -26,23 +26,29 @@ AHEAD = timedelta(days=400)
 
 
 def page(request: PageRequest) -> Response:
+    """Show the page on which a user makes or revokes the secret address."""
     context = FEEDS.context(request) | {"home": home_of(request)}
     revoked = "revoked" in request.query
     return render(request, "calendars/feed.html", 200, revoked=revoked, **context)
 
 
 def save(request: PageRequest) -> Response:
+    """Make a new secret address, or revoke the present one."""
     FEEDS.save(request)
     return request.redirect(request.user.path + ("?revoked" if "revoke" in request.form else ""))
 
 
 def as_file(request: PageRequest) -> Response:
+    """Send the user's own entries as an iCalendar file."""
     query = store.query_for(request, request.today - BEHIND, request.today + AHEAD)
     return _calendar(request, query, home_of(request))
 
 
 def subscribed(request: PageRequest) -> Response:
-    """A PIN can make the address, so it carries neither posts nor the account's own roles."""
+    """Send the calendar of the account that a secret address belongs to.
+
+    A PIN is enough to make the address, so it grants neither posts nor the account's own roles.
+    """
     account = FEEDS.owner(request)
     schedule = request.site.sessions.schedule()
     query = CalendarQuery(
@@ -58,6 +64,7 @@ def subscribed(request: PageRequest) -> Response:
 
 
 def _calendar(request: PageRequest, query: CalendarQuery, home: str) -> Response:
+    """Return a query's own entries as an iCalendar download. They link to the page `home`."""
     origin = request.site.auth.settings.public_origins[0]
     mark = paper_mark(request)
     appointments = (

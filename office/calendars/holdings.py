@@ -1,4 +1,7 @@
-"""Somebody's coming meetings. Their lists follow the posts and the roster, so nothing is chosen."""
+"""Lists the coming meetings of somebody who leaves a post.
+
+The meetings' participants follow the posts and the roster, so no successor is chosen.
+"""
 
 from collections.abc import Iterator
 from datetime import date, timedelta
@@ -15,12 +18,13 @@ AHEAD = timedelta(days=90)
 
 
 def _find(_: Connection, departure: Departure) -> Iterator[Held]:
+    """Yield the leaver's coming entries. Titles that the user may not know of are hidden."""
     request, person = departure.request, departure.person
-    users = store.query_for(request, departure.day, departure.day + AHEAD)
+    user_query = store.query_for(request, departure.day, departure.day + AHEAD)
     schedule = request.site.sessions.schedule()
     roles = {number: schedule.roles_in(person, number) for number in schedule.order}
-    entries = store.own_entries(replace(users, actor=departure.before, roles=roles))
-    known = {entry.key for entry in store.council_entries(users)} if entries else set()
+    entries = store.own_entries(replace(user_query, actor=departure.before, roles=roles))
+    known = {entry.key for entry in store.council_entries(user_query)} if entries else set()
     left = {post.unit_name for post in departure.before.posts if post.unit in departure.left_units}
     unnamed = text(request.user.language, "calendars.held_private")
     for entry in entries:

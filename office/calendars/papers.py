@@ -19,7 +19,10 @@ t = partial(text, LANGUAGES[0])
 
 
 def weekly_schedule(request: PageRequest, first: date, last: date, body: str) -> Printout:
-    """Return the week of one body or of all. Paper is passed around, so it has nothing private."""
+    """Return the printed schedule of a week, for one body or, without `body`, for all.
+
+    Paper is passed around, so it has no private entries.
+    """
     shared = shared_entries(request.site, first, last, Audience.COUNCIL)
     entries = [entry for entry in shared if not body or body in entry.bodies]
     council = request.site.council()
@@ -48,6 +51,7 @@ def weekly_schedule(request: PageRequest, first: date, last: date, body: str) ->
 
 
 def _table(days: dict[date, list[CalendarEntry]]) -> Table:
+    """Return the week's table, with one row for each entry. Empty weekend days are left out."""
     rows: list[tuple[str, ...]] = []
     cells = []
     for day, entries in days.items():
@@ -62,6 +66,7 @@ def _table(days: dict[date, list[CalendarEntry]]) -> Table:
 
 
 def _line(entry: CalendarEntry, day: date) -> tuple[str, ...]:
+    """Return an entry's cells for a day: time, content, chair, attendees and place."""
     hours = hours_on(entry, day)
     time = t(f"calendars.part_{part_of_day(hours)}") + "\n" + hours.replace("–", "– ")
     remarks = (t("calendars.tentative") if entry.tentative else "", entry.note)

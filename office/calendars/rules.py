@@ -13,7 +13,7 @@ YEAR = timedelta(days=366)
 
 
 def week_of(day: date) -> tuple[date, date]:
-    """Return Monday and Sunday."""
+    """Return the Monday and the Sunday of a day's week."""
     monday = day - day.weekday() * DAY
     return monday, monday + 6 * DAY
 
@@ -25,10 +25,12 @@ def week_title(language: str, first: date, last: date) -> str:
 
 
 def month_of(day: date) -> tuple[date, date]:
+    """Return the first and the last day of a day's month."""
     return day.replace(day=1), day.replace(day=monthrange(day.year, day.month)[1])
 
 
 def overlaps(starts: str, ends: str, first: date, last: date) -> bool:
+    """Return whether something that `starts` and `ends` at ISO times touches these days."""
     return bool(starts) and starts[:10] <= str(last) and max(starts, ends)[:10] >= str(first)
 
 
@@ -44,14 +46,14 @@ def by_day(
 
 
 def hours_on(entry: CalendarEntry, day: date) -> str:
-    """Return `08:00–11:30`, `08:00` or `–11:30`; nothing if it takes the whole day."""
+    """Return an entry's hours on a day: `08:00–11:30`, `08:00`, `–11:30`, or "" for all day."""
     starts = entry.starts[11:16] if entry.starts[:10] == str(day) else ""
     ends = entry.ends[11:16] if entry.ends[:10] == str(day) else ""
     return f"{starts}–{ends}".removesuffix("–")
 
 
 def part_of_day(hours: str) -> str:
-    """Name the part of the day that a result of `hours_on` takes."""
+    """Return "morning", "afternoon", "evening" or "all" for a result of `hours_on`."""
     starts, _, ends = hours.partition("–")
     if not hours or (starts < "12:00" and ends > "14:00"):
         return "all"
@@ -61,5 +63,8 @@ def part_of_day(hours: str) -> str:
 
 
 def wording_of(entry: CalendarEntry) -> str:
-    """Return what a choice of audience is tied to. Time, place and chair may change under it."""
+    """Return a fingerprint of an entry's title and attendees, to which sharing it is tied.
+
+    Time, place and chair may change without ending a choice of audience.
+    """
     return fingerprint_of(f"{entry.title}\n{entry.attendees}")

@@ -13,6 +13,7 @@ FIELDS = 2000  # two for each line of a week, or one for each person
 
 
 def _pages(home: str, anyone: Allowed, inside: Allowed, doors: tuple[Door, ...]) -> list[Page]:
+    """Return the calendar's pages below `home`. Only `inside` gets the council's calendar."""
     return [
         Page(home, anyone, views.calendar, doors=doors),
         Page(f"{home}/feed", anyone, feed_views.page, feed_views.save, doors=doors),

@@ -11,14 +11,16 @@ from hub.web.requests import PageRequest
 from hub.web.users import Site
 from office.calendars.calendar_entries import is_invited
 from office.calendars.rules import wording_of
-from office.calendars.tables import choices
+from office.calendars.tables import AudienceChoice, choices
 from office.kit.calendar_entries import Audience, CalendarEntry, CalendarQuery
 from office.kit.changes import Change
+from office.kit.database.records import fetch_all
 from office.kit.registry import active_slices
 from office.kit.rights import actor_of
 
 
 def query_for(request: PageRequest, first: date, last: date) -> CalendarQuery:
+    """Return the query for these days, with the user's rights and language."""
     return CalendarQuery(
         site=request.site,
         first=first,
@@ -30,15 +32,17 @@ def query_for(request: PageRequest, first: date, last: date) -> CalendarQuery:
 
 
 def own_entries(query: CalendarQuery) -> list[CalendarEntry]:
+    """Return the entries that the query's actor attends."""
     return [entry for entry in _collect(query) if entry.mine]
 
 
 def invited_entries(query: CalendarQuery) -> list[CalendarEntry]:
+    """Return the actor's own entries, and the meetings that they have declined."""
     return [entry for entry in _collect(query) if is_invited(entry)]
 
 
 def council_entries(query: CalendarQuery) -> list[CalendarEntry]:
-    """Return what a delegate or an official of the council may know of."""
+    """Return the entries that a delegate or an official of the council may know of."""
     return [
         entry
         for entry in _with_choices(query)
@@ -47,7 +51,10 @@ def council_entries(query: CalendarQuery) -> list[CalendarEntry]:
 
 
 def shared_entries(site: Site, first: date, last: date, audience: Audience) -> list[CalendarEntry]:
-    """Return what goes on paper or on the portal. It does not depend on who asks."""
+    """Return the entries that are shared with an audience, for paper or the portal.
+
+    The result does not depend on who asks. Cancelled entries are left out.
+    """
     query = CalendarQuery(site=site, first=first, last=last, language=LANGUAGES[0])
     return [
         entry
@@ -57,6 +64,7 @@ def shared_entries(site: Site, first: date, last: date, audience: Audience) -> l
 
 
 def choose_audience(tx: Change, entry: CalendarEntry, audience: Audience) -> None:
+    """Store who may see an entry as it is worded now, in place of any earlier choice."""
     forget_choice(tx, entry.key)
     tx.insert(choices, entry=entry.key, audience=audience.value, wording=wording_of(entry))
 
@@ -67,6 +75,7 @@ def forget_choice(tx: Change, key: str) -> None:
 
 
 def _collect(query: CalendarQuery) -> list[CalendarEntry]:
+    """Return the entries of all active slices, in the order of their start."""
     hooks = [slice_.calendar for slice_ in active_slices() if slice_.calendar]
     with query.site.office.connect() as connection:
         entries = [entry for hook in hooks for entry in hook(connection, query)]
@@ -74,17 +83,25 @@ def _collect(query: CalendarQuery) -> list[CalendarEntry]:
 
 
 def _with_choices(query: CalendarQuery) -> list[CalendarEntry]:
-    """A choice is tied to the wording, so shared entries are always read in Vietnamese."""
+    """Return all entries, each with the audience that was chosen for it.
+
+    A choice that widens the audience holds only while the wording is the same. So these entries are
+    always read in Vietnamese.
+    """
     entries = {entry.key: entry for entry in _collect(replace(query, language=LANGUAGES[0]))}
     with query.site.office.connect() as connection:
-        rows = [
-            row
+        chosen = [
+            choice
             for keys in chunked(list(entries))
-            for row in connection.execute(select(choices).where(choices.c.entry.in_(keys)))
+            for choice in fetch_all(
+                connection, AudienceChoice, select(choices).where(choices.c.entry.in_(keys))
+            )
         ]
-    for row in rows:
-        entry = entries[row.entry]
-        holds = row.wording == wording_of(entry) or row.audience < entry.audience
-        audience = Audience(row.audience) if holds else entry.audience
-        entries[row.entry] = replace(entry, audience=audience, choice=row.id)
+    for choice in chosen:
+        entry = entries[choice.entry]
+        is_same_wording = choice.wording == wording_of(entry)
+        narrows = choice.audience < entry.audience
+        holds = is_same_wording or narrows
+        audience = Audience(choice.audience) if holds else entry.audience
+        entries[choice.entry] = replace(entry, audience=audience, choice=choice.id)
     return list(entries.values())

@@ -1,8 +1,11 @@
 """Lines added by hand, the audiences chosen for entries, and subscriptions."""
 
+from datetime import date
+
 from sqlalchemy import JSON, Column, Date, Integer, Table, Text
 
 from db.tables import office
+from office.kit.database.records import Record
 from office.kit.derived_columns import text_columns
 from office.kit.doubles import listed_once
 from office.kit.subscriptions import subscription_table
@@ -19,6 +22,25 @@ lines = Table(
     info=listed_once("title", same=("day", "starts", "place")),
 )
 
+
+class ScheduleLine(Record, frozen=True):
+    """A line that the Office has added to the weekly schedule by hand."""
+
+    stored_in = lines
+
+    id: int
+    day: date
+    last_day: date | None
+    starts: str
+    ends: str
+    title: str
+    chair: str
+    attendees: str
+    place: str
+    note: str
+    people: list[str]
+
+
 # A new choice is a new row. The portal shows a published line only while its row exists.
 choices = Table(
     "calendar_choice",
@@ -29,5 +51,17 @@ choices = Table(
     Column("wording", Text, nullable=False),  # a fingerprint of the texts that were shared
     sqlite_autoincrement=True,
 )
+
+
+class AudienceChoice(Record, frozen=True):
+    """Who may see a calendar entry, as the Office chose for one wording of it."""
+
+    stored_in = choices
+
+    id: int
+    entry: str
+    audience: int
+    wording: str
+
 
 feeds = subscription_table("calendar_feed")

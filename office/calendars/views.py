@@ -25,6 +25,7 @@ AUDIENCES = {audience.name.lower(): audience for audience in Audience}
 
 
 def calendar(request: PageRequest, error: UserError | None = None) -> Response:
+    """Show the user's or the council's entries for the requested period."""
     home = home_of(request)
     in_office = home == PATH
     may_see_all = request.user.may(WEEK_READERS if in_office else DELEGATES)
@@ -69,12 +70,13 @@ def calendar(request: PageRequest, error: UserError | None = None) -> Response:
 
 
 def redirect_to_all(request: PageRequest) -> Response:
+    """Redirect a former address to the council's calendar."""
     query = urlencode({**request.query, "show": "all"})
     return request.redirect(f"{home_of(request)}?{query}")
 
 
 def redirect_invitations(request: PageRequest) -> Response:
-    """Lead from the list of invitations, which named a body by its key, to the calendar."""
+    """Redirect the former list of invitations to the calendar, keeping its filters."""
     if not (request.user.may(PARTICIPANTS) or request.user.may(STAFF)):
         # A guest whose only meeting was cancelled has no calendar, but a notice that says so.
         return request.redirect(OWN_NOTICES)
@@ -90,13 +92,17 @@ def redirect_invitations(request: PageRequest) -> Response:
 
 
 def all_entries(request: PageRequest, first: date, last: date) -> list[CalendarEntry]:
-    """The National Assembly delegation gets only what it attends or may open."""
+    """Return the council's entries that the user may see.
+
+    The National Assembly delegation gets only what it attends or may open.
+    """
     inside = request.user.may(COUNCIL_STAFF if home_of(request) == PATH else DELEGATES)
     entries = store.council_entries(store.query_for(request, first, last))
     return [entry for entry in entries if inside or entry.mine or entry.readable]
 
 
 def requested_day(request: PageRequest) -> date:
+    """Return the day in the query, or today if it is missing or invalid."""
     with suppress(ValueError):
         day = date.fromisoformat(request.query.get("day", ""))
         if day.year in YEARS:
@@ -105,6 +111,7 @@ def requested_day(request: PageRequest) -> date:
 
 
 def _period(request: PageRequest) -> tuple[str, date, date]:
+    """Return the requested span ("week", "month" or "ahead") with its first and last day."""
     span = request.query.get("span")
     if span == "ahead":
         return span, request.today, request.today + rules.YEAR

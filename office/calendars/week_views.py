@@ -2,7 +2,7 @@
 
 from datetime import date
 
-from sqlalchemy import Connection, RowMapping
+from sqlalchemy import Connection
 from starlette.responses import Response
 
 from hub.auth import accounts
@@ -14,16 +14,17 @@ from office.calendars.forms import LineForm
 from office.calendars.papers import weekly_schedule
 from office.calendars.paths import PATH
 from office.calendars.rules import week_of, wording_of
-from office.calendars.tables import lines
+from office.calendars.tables import ScheduleLine, lines
 from office.calendars.views import AUDIENCES, all_entries, calendar, requested_day
 from office.kit.acts import run_idempotent
 from office.kit.changes import Change
+from office.kit.database.records import get_or_404
 from office.kit.download import download, make_file
 from office.kit.formats import parse_id
 from office.kit.forms import with_ticks
 from office.kit.forms.views import render_form, save_form
 from office.kit.rights.ability import Action, find_unable
-from office.kit.shortcuts import get_row_or_404, or_404
+from office.kit.shortcuts import or_404
 from office.meetings.queries import list_bodies
 from office.members.rules import roster_of
 from office.official.files import MAKERS
@@ -31,7 +32,10 @@ from office.session.membership.queries import council_on
 
 
 def share(request: PageRequest) -> Response:
-    """Save only what the user changed, so that an old page undoes nobody's choice."""
+    """Save the audiences that the form chose for a week's entries.
+
+    Only what the user changed is saved, so that an old page undoes nobody's choice.
+    """
     chosen = []
     for entry in all_entries(request, *week_of(requested_day(request))):
         name = request.form.get(entry.key, "")
@@ -53,6 +57,7 @@ def share(request: PageRequest) -> Response:
 
 
 def as_file(request: PageRequest) -> Response:
+    """Send a week's schedule as a PDF or DOCX."""
     ending = request.query.get("format", "pdf")
     maker = or_404(MAKERS.get(ending))
     first, last = week_of(requested_day(request))
@@ -61,24 +66,29 @@ def as_file(request: PageRequest) -> Response:
 
 
 def line(request: PageRequest) -> Response:
+    """Show and save the form that adds a line to the schedule, or changes the one in the path."""
     candidates = _candidates(request)
     names = accounts.names(request.site.auth)
 
     def build(connection: Connection) -> LineForm:
-        row = _get_line(connection, request)
-        form = LineForm(request.user.language, with_ticks(request, "people"), row)
+        stored = _get_line(connection, request)
+        form = LineForm(
+            request.user.language,
+            with_ticks(request, "people"),
+            stored.as_dict() if stored else None,
+        )
         chosen = {
             key: candidates.get(key) or names.get(key, key)
-            for key in (row["people"] if row else ())
+            for key in (stored.people if stored else ())
         }
         form.people.choices = chosen | candidates
-        if not (request.form or row):
+        if not (request.form or stored):
             form.day.data = requested_day(request)
         return form
 
     def save(tx: Change, form: LineForm) -> int:
-        if row := _get_line(tx.connection, request):
-            tx.update(lines, row["id"], **form.data)
+        if stored := _get_line(tx.connection, request):
+            tx.update(lines, stored.id, **form.data)
         else:
             tx.insert(lines, **form.data)
         return int(form.day.data.toordinal())
@@ -92,18 +102,19 @@ def line(request: PageRequest) -> Response:
 
 def remove_line(request: PageRequest) -> Response:
     def work(tx: Change) -> str:
-        row = get_row_or_404(tx.connection, lines, parse_id(request.path["id"]))
-        store.forget_choice(tx, line_key(row["id"]))
-        tx.delete(lines, row["id"])
-        return str(row["day"])
+        stored = get_or_404(tx.connection, ScheduleLine, parse_id(request.path["id"]))
+        store.forget_choice(tx, line_key(stored.id))
+        tx.delete(lines, stored.id)
+        return str(stored.day)
 
     return request.redirect(f"{PATH}?day={run_idempotent(request, work)}&saved")
 
 
-def _get_line(connection: Connection, request: PageRequest) -> RowMapping | None:
+def _get_line(connection: Connection, request: PageRequest) -> ScheduleLine | None:
+    """Return the line in the path, or None on the page for a new one."""
     if "id" not in request.path:
         return None
-    return get_row_or_404(connection, lines, parse_id(request.path["id"]))
+    return get_or_404(connection, ScheduleLine, parse_id(request.path["id"]))
 
 
 def _candidates(request: PageRequest) -> dict[str, str]:
