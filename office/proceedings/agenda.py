@@ -4,7 +4,7 @@ import logging
 from collections.abc import Collection, Mapping, Sequence
 from datetime import date
 
-from sqlalchemy import RowMapping, select
+from sqlalchemy import select
 
 from hub.catalogue import text
 from hub.clock import localtime
@@ -17,12 +17,13 @@ from hub.web.requests import PageRequest
 from hub.web.users import Site
 from office.agenda.links import placements_in
 from office.agenda.operations import Agenda, Matter
+from office.kit.database.records import fetch_all
 from office.kit.fingerprints import fingerprint_of
 from office.kit.tables.cells import format_value
 from office.kit.text import gist
 from office.tasks.rules import Source
 from office.tasks.store import IS_OPEN, SUSPENDED
-from office.tasks.tables import tasks
+from office.tasks.tables import Task, tasks
 
 log = logging.getLogger(__name__)
 
@@ -30,40 +31,49 @@ MAX_CARRIED = 20
 CONCLUSION = "conclusion:"  # with a task's code, the subject of the item that reviews it
 
 
-def _matter(task: RowMapping, today: date) -> Matter:
-    key = "proceedings.agenda_overdue" if task["due"] < today else "proceedings.agenda_open"
-    values = {"title": gist(task["title"]).rstrip("."), "day": format_value(task["due"])}
-    title = text("vi", key, body=gist(task["body"]), **values)
-    return Matter(CONCLUSION + task["code"], title)
+def _review_item(task: Task, today: date) -> Matter:
+    """Return the agenda item that reviews an open task. Its title says if the task is overdue."""
+    key = "proceedings.agenda_overdue" if task.due < today else "proceedings.agenda_open"
+    values = {"title": gist(task.title).rstrip("."), "day": format_value(task.due)}
+    title = text("vi", key, body=gist(task.body), **values)
+    return Matter(CONCLUSION + task.code, title)
 
 
-def open_conclusions(site: Site) -> Sequence[RowMapping]:
+def open_conclusions(site: Site) -> Sequence[Task]:
     """Return the open tasks from all bodies' conclusions, the earliest deadline first."""
     query = select(tasks).filter_by(source=Source.MEETING).where(IS_OPEN, ~SUSPENDED)
     with site.office.connect() as connection:
-        return connection.execute(query.order_by(tasks.c.due, tasks.c.id)).mappings().all()
+        return fetch_all(connection, Task, query.order_by(tasks.c.due, tasks.c.id))
 
 
-def keys_of(host: Host | None) -> frozenset[str]:
+def body_keys(host: Host | None) -> frozenset[str]:
+    """Return the keys of the bodies that hold a meeting. A council's session has none."""
     return frozenset(body.key for body in host.bodies) if host else frozenset()
 
 
 def concluded_by(
-    rows: Sequence[RowMapping], schedule: Schedule, bodies: Collection[str]
-) -> list[RowMapping]:
-    """Keep the tasks of meetings in which all these bodies took part."""
+    conclusions: Sequence[Task], schedule: Schedule, bodies: Collection[str]
+) -> list[Task]:
+    """Return those tasks that come from meetings in which all these bodies took part."""
     return [
-        row
-        for row in rows
-        if (outline := schedule.outlines.get(row["session"]))
-        if bodies and keys_of(outline.host).issuperset(bodies)
+        task
+        for task in conclusions
+        if task.session is not None and (outline := schedule.outlines.get(task.session))
+        if bodies and body_keys(outline.host).issuperset(bodies)
     ]
 
 
 def agenda_start(request: PageRequest, bodies: Sequence[str]) -> list[Matter]:
-    rows = concluded_by(open_conclusions(request.site), request.site.sessions.schedule(), bodies)
-    known = [row for row in rows if request.user.knows_of(row["session"])]
-    return [_matter(row, request.today) for row in known[:MAX_CARRIED]]
+    """Return the items with which a new meeting of these bodies starts: their open conclusions."""
+    conclusions = concluded_by(
+        open_conclusions(request.site), request.site.sessions.schedule(), bodies
+    )
+    known = [
+        task
+        for task in conclusions
+        if task.session is not None and request.user.knows_of(task.session)
+    ]
+    return [_review_item(task, request.today) for task in known[:MAX_CARRIED]]
 
 
 class AgendaUpdater:
@@ -74,6 +84,7 @@ class AgendaUpdater:
         self._refused: dict[int, object] = {}  # not tried again until something changes
 
     def poll(self) -> None:
+        """Bring the reviewed conclusions on the agendas of coming meetings up to date."""
         schedule = self._site.sessions.schedule()
         today = localtime(self._site.now()).date()
         planned = sorted(
@@ -81,20 +92,20 @@ class AgendaUpdater:
             for number, outline in schedule.outlines.items()
             if outline.host and not outline.begun and outline.session.starts >= str(today)
         )
-        rows = open_conclusions(self._site) if planned else []
+        conclusions = open_conclusions(self._site) if planned else []
         numbers = [number for _, number, _ in planned]
         placed = placements_in(self._site, numbers, CONCLUSION) if planned else []
         served = set()
         for _, number, host in planned:
-            bodies = keys_of(host)
-            listed = {one.subject: one.wording for one in placed if one.session == number}
+            bodies = body_keys(host)
+            listed = {link.subject: link.wording for link in placed if link.session == number}
             is_regular = not host.instant and host.purpose is not MeetingPurpose.HEARING
             if is_regular and bodies not in served:
                 served.add(bodies)
             elif not listed:
                 continue
-            carried = concluded_by(rows, schedule, bodies)[:MAX_CARRIED]
-            matters = [_matter(row, today) for row in carried]
+            carried = concluded_by(conclusions, schedule, bodies)[:MAX_CARRIED]
+            matters = [_review_item(task, today) for task in carried]
             wanted = {matter.subject: fingerprint_of(matter.title) for matter in matters}
             state = wanted, schedule.outlines[number]
             if wanted != listed and self._refused.get(number) != state:

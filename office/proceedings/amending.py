@@ -14,13 +14,14 @@ from sqlalchemy import select
 from hub.errors import UserError
 from hub.meeting.sitting.notes import RemoveNote, WriteNote
 from hub.meeting.state.host_state import Note, NoteKind
+from office.kit.database.records import fetch_all
 from office.ledger.tables import FROM_HEARING, promises
-from office.paperwork.answers import NEW_TASK
+from office.paperwork.answers import NEW_TASK, FieldKey
 from office.paperwork.journal_updates import JournalRecord, Step
-from office.proceedings.corrections import lines_of, note_of
+from office.proceedings.corrections import note_of
 from office.proceedings.drafts import subject_of
-from office.proceedings.tables import duties, editions
-from office.proceedings.wording import promiser
+from office.proceedings.tables import Duty, duties, editions
+from office.proceedings.wording import Line, promiser
 from office.tasks import store
 from office.tasks.giving.sources import passages_of
 from office.tasks.review.marks import citation_of
@@ -50,28 +51,32 @@ def by_note(requests: Mapping[str, ChangeRequest]) -> dict[str, dict[str, Change
     """Group requests by the id of their note, and then by the name of its field."""
     grouped: dict[str, dict[str, ChangeRequest]] = {}
     for key, request in requests.items():
-        id, _, name = key.rpartition(":")
+        id, name = FieldKey.parse(key)
         grouped.setdefault(id, {})[name] = request
     return grouped
 
 
 def _signed_notes(connection: Connection, paper: int) -> dict[str, Note]:
-    rows = connection.execute(select(duties).filter_by(paper=paper).order_by(duties.c.id))
+    """Return the conclusions and promises as an edition states them, by note id."""
+    signed = fetch_all(
+        connection, Duty, select(duties).filter_by(paper=paper).order_by(duties.c.id)
+    )
     notes = (
         Note(
-            id=note_of(row.subject),
-            kind=NoteKind.PROMISE if FROM_HEARING in row.subject else NoteKind.CONCLUSION,
-            text=row.text,
-            item=row.item,
-            assignee=row.assignee,
-            due=str(row.due or ""),
+            id=note_of(duty.subject),
+            kind=NoteKind.PROMISE if FROM_HEARING in duty.subject else NoteKind.CONCLUSION,
+            text=duty.text,
+            item=duty.item,
+            assignee=duty.assignee,
+            due=str(duty.due or ""),
         )
-        for row in rows
+        for duty in signed
     )
     return {note.id: note for note in notes}
 
 
 def _terms(meeting: Meeting, note: Note | None) -> Terms:
+    """Return a note's words, assignee and deadline as a paper prints them."""
     if note is None:
         return Terms()
     assignee = promiser(meeting, note) if note.kind is NoteKind.PROMISE else note.assignee
@@ -84,22 +89,26 @@ def _steps(
     requests: Mapping[str, ChangeRequest],
     meeting: Meeting,
 ) -> Iterator[Step]:
+    """Yield the commands that bring the journal's notes in line with a signed edition."""
     signed = _signed_notes(connection, edition.id)
     written = _written_ids(signed, meeting)
     for id, asked in by_note(requests).items():
         command: Command | None = None
         if not id.startswith(NEW_TASK):
-            command = _change(meeting, meeting.notes.get(id), signed.get(id), asked)
+            command = _command_for(meeting, meeting.notes.get(id), signed.get(id), asked)
         elif (new := signed.get(id)) and id not in written:
             command = WriteNote(kind=new.kind, item=new.item, **_terms(meeting, new)._asdict())
         if command:
             yield Step([*asked.values()][-1].by, command)
 
 
-def _change(
+def _command_for(
     meeting: Meeting, note: Note | None, signed: Note | None, asked: Mapping[str, ChangeRequest]
 ) -> Command | None:
-    """Return the command that makes a note read as signed, unless it was changed in another way."""
+    """Return the command that makes a note read as signed, or None if it already does.
+
+    Raise `UserError` if somebody has changed the note in another way meanwhile.
+    """
     current, wanted = _terms(meeting, note), _terms(meeting, signed)
     if current == wanted:
         return None
@@ -125,7 +134,10 @@ def _change(
 
 
 def _written_ids(signed: Mapping[str, Note], meeting: Meeting) -> dict[str, str]:
-    """Return the journal's id for each new note that it has, also if a clerk typed it there."""
+    """Map the provisional id of each new note to its id in the journal, if it has one yet.
+
+    An equal note that a clerk typed into the journal counts too.
+    """
     unsigned = [note for note in meeting.notes.values() if note.id not in signed]
     ids: dict[str, str] = {}
     for new in (note for note in signed.values() if note.id.startswith(NEW_TASK)):
@@ -138,27 +150,28 @@ def _written_ids(signed: Mapping[str, Note], meeting: Meeting) -> dict[str, str]
     return ids
 
 
-def _take_ids(tx: Change, edition: Edition, meeting: Meeting) -> None:
-    """Put the journal's ids in the place of the provisional ones."""
+def _replace_provisional_ids(tx: Change, edition: Edition, meeting: Meeting) -> None:
+    """Give the new notes their ids from the journal, in the edition's duties and lines."""
     assert edition.session
     signed = _signed_notes(tx.connection, edition.id)
     ids = _written_ids(signed, meeting)
     for old, new in ids.items():
         note = signed[old]
-        subjects = (subject_of(edition.session, one) for one in (note, replace(note, id=new)))
-        _rename_duty(tx, *subjects)
-    row = tx.connection.execute(select(editions).filter_by(paper=edition.id)).one()
-    lines = lines_of(row)
+        old_subject = subject_of(edition.session, note)
+        _rename_duty(tx, old_subject, subject_of(edition.session, replace(note, id=new)))
+    stored = tx.connection.execute(select(editions.c.lines).filter_by(paper=edition.id))
+    lines = msgspec.convert(stored.scalar_one(), list[Line])
     for old, new in ids.items():
         lines = [
             replace(line, key=line.key.replace(old, new), note=line.note.replace(old, new))
             for line in lines
         ]
-    own = editions.update().filter_by(paper=edition.id)
-    tx.connection.execute(own.values(lines=msgspec.to_builtins(lines)))
+    update = editions.update().filter_by(paper=edition.id)
+    tx.connection.execute(update.values(lines=msgspec.to_builtins(lines)))
 
 
 def _rename_duty(tx: Change, old: str, new: str) -> None:
+    """Change the subject of a duty, and of the promise and the tasks that come from it."""
     connection = tx.connection
     connection.execute(duties.update().filter_by(subject=old).values(subject=new))
     promise = promises.update().filter_by(id=old.removeprefix("promise:"))
@@ -169,4 +182,4 @@ def _rename_duty(tx: Change, old: str, new: str) -> None:
             store.amend(tx, task, subject=new, **citation_of(passage))
 
 
-NOTES = JournalRecord("notes", _steps, ("NoteWritten", "NoteRemoved"), _take_ids)
+NOTES = JournalRecord("notes", _steps, ("NoteWritten", "NoteRemoved"), _replace_provisional_ids)

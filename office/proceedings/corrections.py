@@ -1,19 +1,20 @@
 """An issued paper is corrected by a new edition, which says what it replaces and what changed."""
 
 from collections.abc import Iterator, Sequence
-from typing import Any
 
 import msgspec
-from sqlalchemy import Connection, Row, func, select
+from sqlalchemy import Connection, func, select
 
 from hub.meeting.state.host_state import Note
 from office.kit.changes import Change
+from office.kit.database.records import fetch_all
 from office.ledger.tables import FROM_HEARING
 from office.official.document import Style
 from office.official.texts import dated
 from office.outgoing.operations import State, amend
 from office.outgoing.tables import outgoing
-from office.proceedings.tables import duties, editions
+from office.proceedings.papers import MeetingEdition
+from office.proceedings.tables import Duty, duties, editions
 from office.proceedings.wording import Line, say
 
 PREFIX = "replaces:"  # of the keys of the lines made here
@@ -26,7 +27,8 @@ _IN_FORCE = _ISSUED.with_only_columns(func.max(outgoing.c.id)).group_by(
 CORRECTED = _ISSUED.where(outgoing.c.id.not_in(_IN_FORCE))
 
 
-def lines_of(edition: Row[Any]) -> list[Line]:
+def lines_of(edition: MeetingEdition) -> list[Line]:
+    """Return an edition's lines as they were submitted, its title first."""
     return msgspec.convert(edition.lines, list[Line])
 
 
@@ -35,8 +37,11 @@ def note_of(subject: str) -> str:
     return subject.replace(FROM_HEARING, ":").split(":", 2)[2]
 
 
-def replacement_lines(edition: Row[Any]) -> list[Line]:
-    """Name the replaced edition. The clerk may omit an annulled one, which perhaps nobody got."""
+def replacement_lines(edition: MeetingEdition) -> list[Line]:
+    """Return the lines that name the edition which a paper replaces.
+
+    The clerk may delete the line on an annulled edition, which perhaps nobody received.
+    """
     key = f"{PREFIX}{edition.id}"
     values = {**_citation(edition), "body": edition.body}
     if edition.state == State.ANNULLED:
@@ -48,11 +53,13 @@ def replacement_lines(edition: Row[Any]) -> list[Line]:
 
 
 def changed_duties(
-    connection: Connection, edition: Row[Any], notes: Sequence[Note], lines: Sequence[Line]
+    connection: Connection, edition: MeetingEdition, notes: Sequence[Note], lines: Sequence[Line]
 ) -> Iterator[Line]:
-    """Quote each conclusion or promise that differs from an edition's."""
-    rows = connection.execute(select(duties).filter_by(paper=edition.id))
-    before = {note_of(row.subject): (row.text, row.assignee, str(row.due or "")) for row in rows}
+    """Yield a line that quotes each conclusion or promise which differs from an edition's."""
+    issued = fetch_all(connection, Duty, select(duties).filter_by(paper=edition.id))
+    before = {
+        note_of(duty.subject): (duty.text, duty.assignee, str(duty.due or "")) for duty in issued
+    }
     after = {note.id: (note.text, note.assignee, note.due) for note in notes}
     old = {line.note: line for line in lines_of(edition) if line.note}
     new = {line.note: line for line in lines if line.note}
@@ -65,8 +72,8 @@ def changed_duties(
             yield Line(f"{PREFIX}{edition.id}:{note}", words, item=old.get(note, line).item)
 
 
-def remark_replacements(tx: Change, history: Sequence[Row[Any]]) -> None:
-    """Have the register's remarks name the edition in force beside those that it replaces."""
+def remark_replacements(tx: Change, history: Sequence[MeetingEdition]) -> None:
+    """Note in the register, beside each replaced edition, which edition is now in force."""
     numbered = [edition for edition in history if edition.notation]
     remarks = {edition.id: say("replaced_by", **_citation(edition)) for edition in numbered}
     current = max((edition.id for edition in numbered if edition.state == State.ISSUED), default=0)
@@ -80,10 +87,13 @@ def remark_replacements(tx: Change, history: Sequence[Row[Any]]) -> None:
             amend(tx, edition, note=note)
 
 
-def _citation(edition: Row[Any]) -> dict[str, str]:
+def _citation(edition: MeetingEdition) -> dict[str, str]:
+    """Return the kind, number and day by which a sentence cites an edition."""
+    assert edition.day  # only numbered editions are cited
     kind = say(f"kind_{edition.paper_kind}").capitalize()
     return {"kind": kind, "number": edition.notation, "day": dated(edition.day)}
 
 
 def _quote(line: Line | None) -> str:
+    """Return a line's words without its dash, line breaks and full stop."""
     return " ".join(line.text.removeprefix("- ").split()).rstrip(".") if line else ""

@@ -1,19 +1,19 @@
-"""A paper's draft with its changes, as an official paper, and its submission for signing."""
+"""Drafts a meeting's paper, applies the clerk's edits, and submits it for signing."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
 from functools import cached_property
-from typing import Any
 
 import msgspec
 from msgspec.structs import replace
-from sqlalchemy import Connection, Row, select
+from sqlalchemy import Connection, select
 
 from hub.errors import UserError
 from hub.meeting.state.host_state import Host, Note, NoteKind
 from office.documents.tables import paper_items
 from office.kit.changes import Change
+from office.kit.database.records import fetch_all
 from office.kit.shortcuts import or_404
 from office.ledger.tables import FROM_HEARING
 from office.official.document import Block, Official, ReturnedBody, Signer
@@ -36,9 +36,9 @@ from office.paperwork.word_body import current_body, decode_body, encode_body
 from office.petitions.directory import Directory, body_key
 from office.proceedings import corrections
 from office.proceedings.appraisals import cite_submissions, list_submitters
-from office.proceedings.papers import TYPES, Kind, Paper, editions_of, latest
+from office.proceedings.papers import TYPES, Kind, MeetingEdition, Paper, editions_of, latest
 from office.proceedings.review import body_of, note_fields, record_lines, requested_notes
-from office.proceedings.tables import duties, editions, edits
+from office.proceedings.tables import LineEdit, duties, editions, edits
 from office.proceedings.wording import (
     TOPICS,
     Line,
@@ -57,17 +57,19 @@ BINDING = {Kind.CONCLUSIONS: NoteKind.CONCLUSION, Kind.HEARING: NoteKind.PROMISE
 
 @dataclass
 class Draft:
+    """A meeting's paper as it reads now: the record's wording with the clerk's edits."""
+
     paper: Paper
     account: Account
     host: Host
     issuer: Issuer
     held_on: date
-    originals: dict[str, Line]
-    edits: dict[str, Row[Any]]
+    originals: dict[str, Line]  # as the record words them, by key
+    edits: dict[str, LineEdit]
     directory: Directory
     series: str
     symbol: str
-    standing: Row[Any] | None  # the last edition that is issued or on its way
+    standing: MeetingEdition | None  # the last edition that is issued or on its way
     correcting: bool  # that edition is issued, and this draft is to replace it
     submitters: list[str]  # of what it appraises
     subject: str  # of the standing edition, or else of the next
@@ -79,6 +81,7 @@ class Draft:
 
     @property
     def locked(self) -> bool:
+        """Whether it was submitted, and so can no longer be edited."""
         return self.standing is not None and not self.correcting
 
     @property
@@ -87,14 +90,17 @@ class Draft:
 
     @property
     def differs(self) -> bool:
-        """Whether it says something else than the standing edition."""
-        return self.standing is not None and _own(self.lines) != _own(
-            corrections.lines_of(self.standing)
-        )
+        """Whether its words differ from those of the standing edition."""
+        if self.standing is None:
+            return False
+        return _content(self.lines) != _content(corrections.lines_of(self.standing))
 
     @property
     def record_changed(self) -> bool:
-        """Whether the journal has overtaken the standing edition. A release may only reword it."""
+        """Whether the journal has changed what the standing edition says.
+
+        A difference that only comes from a new release's wording does not count.
+        """
         edition = self.standing
         if edition is None or edition.withheld or edition.head == self.account.export.head.digest:
             return False
@@ -102,7 +108,7 @@ class Draft:
 
     @cached_property
     def lines(self) -> list[Line]:
-        """The title, then the body."""
+        """Its title and then its body, with the clerk's edits."""
         return [
             replace(line, text=self.edits[key].text) if key in self.edits else line
             for key, line in self.originals.items()
@@ -113,8 +119,8 @@ class Draft:
         """The keys of changed lines whose source in the record has changed since."""
         return [
             key
-            for key, row in self.edits.items()
-            if key not in TOPICS and row.original != self.originals[key].text
+            for key, edit in self.edits.items()
+            if key not in TOPICS and edit.original != self.originals[key].text
         ]
 
     @property
@@ -124,7 +130,7 @@ class Draft:
 
     @property
     def shown(self) -> object:
-        """What somebody must have seen to submit it."""
+        """The content that a user must have seen to submit it. Forms carry its fingerprint."""
         return (self.lines, self.body) if self.upload else self.lines
 
     @cached_property
@@ -134,12 +140,14 @@ class Draft:
 
     @cached_property
     def body(self) -> list[Block]:
+        """Its body as it is printed: from the uploaded Word file, or else from its lines."""
         if self.upload is None:
             return body_of(self._written)
         return self.upload.blocks if self.locked else current_body(self.upload, self.proposed)
 
     @property
     def _written(self) -> list[Line]:
+        """Its lines as they were submitted if it is locked, or else as they are now."""
         if self.standing and self.locked and not self.standing.withheld:
             return corrections.lines_of(self.standing)
         return self.lines
@@ -167,9 +175,11 @@ class Draft:
 
     @property
     def known_bodies(self) -> list[str]:
-        return [row.name for row in self.directory.units.values() if row.last_day is None]
+        """The names of all bodies that have not been dissolved."""
+        return [unit.name for unit in self.directory.units.values() if unit.last_day is None]
 
     def _first_body_in(self, words: str) -> str:
+        """Return the known body that a text names first, or "" if it names none."""
         places = {name: words.casefold().find(name.casefold()) for name in self.known_bodies}
         named = (name for name, place in places.items() if place >= 0)
         return min(named, key=lambda name: (places[name], -len(name)), default="")
@@ -189,18 +199,16 @@ class Draft:
         if self.correcting and not (self.differs or self.upload):
             return "proceedings.nothing_corrected"
         concludes = self.paper.kind in (Kind.CONCLUSIONS, Kind.APPRAISAL)
-        # A notice may have nothing to tell but the result of a vote.
+        # A notice of conclusions may consist of the result of a vote alone.
         voted = not self.paper.item and any(key.startswith("decision:") for key in self.originals)
-        if (
-            concludes
-            and not (voted or self.correcting)
-            and not any(line.note for line in self.lines)
-        ):
+        needs_conclusion = concludes and not (voted or self.correcting)
+        if needs_conclusion and not any(line.note for line in self.lines):
             return "proceedings.conclusion_needed"
         return ""
 
     @property
     def places(self) -> Places:
+        """The people who may sign, by signature field."""
         is_minutes = self.paper.kind is Kind.MINUTES
         return meeting_signers(
             self.account.export, self.account.chair, self.host, minutes=is_minutes
@@ -212,6 +220,7 @@ class Draft:
 
     @property
     def proposed_recipients(self) -> list[str]:
+        """The recipients that follow from the meeting and the paper's kind, each once."""
         names = [*self.host.invited, *(note.assignee for note in self.duties), *self.bound]
         names = [str(self.directory.body(name)["body"]) for name in names if name]
         if self.paper.kind is Kind.APPRAISAL:
@@ -232,6 +241,7 @@ class Draft:
         return tuple({signer.person: signer for signer in signers}.values())
 
     def official(self, chosen: Mapping[str, str], recipients: Sequence[str], now: int) -> Official:
+        """Return the document to typeset, with the `chosen` signers by field."""
         return Official(
             kind=say(f"kind_{self.paper.kind}"),
             title=" ".join(self.lines[0].text.split()),
@@ -247,7 +257,8 @@ class Draft:
         )
 
 
-def _own(lines: Sequence[Line]) -> list[str]:
+def _content(lines: Sequence[Line]) -> list[str]:
+    """Return the texts of a paper's lines, without those that name a replaced edition."""
     return [
         line.text for line in lines if line.text and not line.key.startswith(corrections.PREFIX)
     ]
@@ -261,15 +272,20 @@ def load_draft(
     *,
     correct: bool = False,
 ) -> Draft:
-    """Draft a paper. `about` is the title of the council's item that it appraises."""
+    """Draft a paper from a meeting's account and the stored edits.
+
+    `about` is the title of the council's item that it appraises. With `correct`, an issued paper
+    gets the draft of its correction. Raise `UserError` if the paper's item is secret, or an item
+    has become secret since the account was read.
+    """
     marked = connection.scalars(select(paper_items.c.item).filter_by(session=paper.session))
     if not account.secret.issuperset(marked):
         raise UserError("changed_meanwhile")
     if paper.item and paper.item not in account.items.keys() - account.secret:
         raise UserError("proceedings.withheld")
     host = or_404(account.host)
-    said = speech_texts(connection, paper.session)
-    writer = Writer(account, host, said)
+    speeches = speech_texts(connection, paper.session)
+    writer = Writer(account, host, speeches)
     held_on = to_local_time(writer.sitting.opened_at or "").date()
     issuer = issuer_of(host.bodies[0], account.export.session.council)
     if is_assembly_team(connection, host.bodies[0]):
@@ -288,9 +304,10 @@ def load_draft(
     fields = note_fields(_duties(paper, account), lines)
     if requests := answers.pending(fields):
         account = replace(account, notes=requested_notes(account.notes, requests, directory))
-        lines = Writer(account, host, said).lines(paper, about, submissions)
+        lines = Writer(account, host, speeches).lines(paper, about, submissions)
     notes = _duties(paper, account)
-    if replaced := standing if correcting else latest(history, State.ANNULLED):
+    replaced = standing if correcting else latest(history, State.ANNULLED)
+    if replaced:
         added = corrections.replacement_lines(replaced)
         if correcting and paper.kind in BINDING and not replaced.withheld:
             added += corrections.changed_duties(connection, replaced, notes, lines)
@@ -300,8 +317,10 @@ def load_draft(
             upload.blocks[-1:-1] = replacement_note(old, upload.blocks)
     words = "\n".join(note.text for note in notes)
     listed = filter(None, (*host.invited, *(note.assignee for note in notes), issuer.name))
-    rows = connection.execute(select(edits).filter_by(session=paper.session, name=paper.name))
-    changed = {row.key: row for row in rows}
+    line_edits = fetch_all(
+        connection, LineEdit, select(edits).filter_by(session=paper.session, name=paper.name)
+    )
+    changed = {edit.key: edit for edit in line_edits}
     originals = {line.key: line for line in lines if line.text or line.hint or line.key in changed}
     return Draft(
         paper=paper,
@@ -310,7 +329,7 @@ def load_draft(
         issuer=issuer,
         held_on=held_on,
         originals=originals,
-        edits={key: row for key, row in changed.items() if key in originals},
+        edits={key: edit for key, edit in changed.items() if key in originals},
         directory=directory,
         series=series,
         symbol=symbol_of(connection, series, held_on),
@@ -327,6 +346,7 @@ def load_draft(
 
 
 def _duties(paper: Paper, account: Account) -> list[Note]:
+    """Return the conclusions and promises that a paper of this kind puts into force."""
     kinds = (NoteKind.CONCLUSION, BINDING[paper.kind]) if paper.kind in BINDING else ()
     return [
         replace(note, assignee=promiser(account, note)) if note.kind is NoteKind.PROMISE else note
@@ -336,7 +356,7 @@ def _duties(paper: Paper, account: Account) -> list[Note]:
 
 
 def save_line(tx: Change, draft: Draft, key: str, words: str | None) -> None:
-    """Change a line, or with None restore it from the record."""
+    """Store a clerk's words for a line, or with None restore the record's words."""
     paper = draft.paper
     line = or_404(draft.originals.get(key))
     if draft.locked:
@@ -349,22 +369,22 @@ def save_line(tx: Change, draft: Draft, key: str, words: str | None) -> None:
         raise UserError("parts.too_long", count=len(words), limit=limit)
     if key == "title" and not words:
         raise UserError("title_needed")
-    own = {"session": paper.session, "name": paper.name, "key": key}
-    tx.connection.execute(edits.delete().filter_by(**own))
+    line_id = {"session": paper.session, "name": paper.name, "key": key}
+    tx.connection.execute(edits.delete().filter_by(**line_id))
     if words != line.text:
         values = {"item": line.item or paper.item, "original": line.text, "author": tx.by.actor}
-        tx.connection.execute(edits.insert().values(**own, **values, text=words))
+        tx.connection.execute(edits.insert().values(**line_id, **values, text=words))
 
 
 def submit_draft(tx: Change, draft: Draft, files: Typeset) -> int:
-    """Lock a draft and send it to its signers."""
+    """Lock a draft, send it to its signers, and return the new edition's id."""
     paper = draft.paper
     if draft.locked:
         raise UserError("outgoing.already_submitted")
     lines = draft.lines
     if draft.upload:
         store_text(tx.connection, draft.subject, upload=encode_body(draft.body, draft.proposed))
-        # Its words may tell of any of these items, so each one's secrecy must withhold it.
+        # The file may mention any of these items, so it is withheld if one becomes secret.
         items = [paper.item] if paper.item else draft.account.items
         lines = [*lines, *(Line(f"word:{item}", "", item=item) for item in items)]
     id = submit_typeset(

@@ -1,37 +1,42 @@
 """Changes a body's paper by a Word file, and settles where it then differs from the record."""
 
-from collections.abc import Callable, Collection, Iterator
-from dataclasses import replace
+import dataclasses
+from collections.abc import Callable, Collection, Iterator, Sequence
 
+from msgspec.structs import replace
 from sqlalchemy import Connection
 
 from hub.errors import UserError
+from hub.meeting.state.host_state import NoteKind
 from hub.web.requests import PageRequest
 from office.kit.changes import Change
-from office.official.document import Official, ReturnedBody
+from office.official.document import Block, Official, ReturnedBody
 from office.official.marks import plain_text
+from office.paperwork.answers import NEW_TASK, Answers, FieldKey
+from office.paperwork.review import Review
 from office.paperwork.store import store_text
 from office.paperwork.word import Taken, WordTarget
 from office.paperwork.word_body import encode_body, follow_record
+from office.proceedings.corrections import PREFIX
 from office.proceedings.drafts import Draft, save_line
-from office.proceedings.placing import with_places
-from office.proceedings.review import paragraphs_of, require_one_reading
+from office.proceedings.review import paragraphs_of, require_consistent_terms
+from office.proceedings.wording import Line
 
 Loader = Callable[[Connection], Draft]
 
 
-class MeetingPaper(WordTarget):
-    """A body's paper, for the upload of its Word file."""
+class MeetingWordTarget(WordTarget):
+    """Lets an uploaded Word file change a meeting's paper."""
 
     def __init__(self, draft: Draft, load: Loader, now: int) -> None:
         self.draft, self.path, self._load, self._now = draft, draft.path, load, now
 
     def load(self, connection: Connection) -> Official:
-        self.draft = _unlocked(self._load(connection))
+        self.draft = _require_unlocked(self._load(connection))
         return self.draft.official({}, self.draft.recipients, self._now)
 
     def questioned(self, taken: Taken) -> Iterator[str]:
-        changed = replace(self.draft, upload=ReturnedBody(taken.blocks, []))
+        changed = dataclasses.replace(self.draft, upload=ReturnedBody(taken.blocks, []))
         for difference in changed.review.questions:
             yield from filter(None, (difference.recorded, difference.written))
 
@@ -43,23 +48,27 @@ class MeetingPaper(WordTarget):
         store_text(tx.connection, self.draft.subject, upload=upload, **values)
 
 
-def _unlocked(draft: Draft) -> Draft:
+def _require_unlocked(draft: Draft) -> Draft:
+    """Return the draft, or raise `UserError` if it was submitted."""
     if draft.locked:
         raise UserError("proceedings.locked")
     return draft
 
 
 def settle(tx: Change, request: PageRequest, load: Loader) -> None:
-    """Store the form's answers, and give the paper the record's words where it asks for them."""
-    before = _unlocked(load(tx.connection))
+    """Store a form's answers on the paper's differences from the record.
+
+    Where an answer asks for it, the paper gets the record's words back.
+    """
+    before = _require_unlocked(load(tx.connection))
     restored, answers = before.review.read_settlement(request)
-    answers = with_places(answers, before.review, before.lines)
+    answers = _with_places(answers, before.review, before.lines)
     comparison = before.review.comparison
     store_text(tx.connection, before.subject, answers=answers.encode())
     after = load(tx.connection)
-    asked = {key.rpartition(":")[0] for key in answers.requests}
+    asked = {FieldKey.parse(key).task for key in answers.requests}
     for note in (note for note in after.duties if note.id in asked):
-        require_one_reading(note, after.known_bodies)
+        require_consistent_terms(note, after.known_bodies)
     if comparison.restores_title(restored):
         save_line(tx, before, "title", None)
     if before.upload:
@@ -74,17 +83,46 @@ def settle(tx: Change, request: PageRequest, load: Loader) -> None:
 
 def _restore_lines(tx: Change, draft: Draft, ids: Collection[str]) -> None:
     """Put the record's paragraphs back into the lines that were edited on the page."""
-    differences = [one for one in draft.review.differences if one.id in ids and one.part == "body"]
+    differences = [
+        found for found in draft.review.differences if found.id in ids and found.part == "body"
+    ]
     for line in (line for line in draft.lines[1:] if line.key in draft.edits):
         paragraphs = [plain_text(block) for block in paragraphs_of(line)]
         original = [plain_text(block) for block in paragraphs_of(draft.originals[line.key])]
         restored = paragraphs
         for difference in differences:
             recorded, written = difference.recorded.splitlines(), difference.written.splitlines()
-            own = [words for words in recorded if words in original]
+            from_record = [words for words in recorded if words in original]
             places = [at for at, words in enumerate(restored) if words in written]
             others = [words for words in restored if words not in written]
             at = places[0] if places else 0
-            restored = [*others[:at], *own, *others[at:]]
+            restored = [*others[:at], *from_record, *others[at:]]
         if restored != paragraphs:
             save_line(tx, draft, line.key, None if restored == original else "\n".join(restored))
+
+
+def _with_places(answers: Answers, review: Review, lines: Sequence[Line]) -> Answers:
+    """Return the answers, with each newly requested task marked with its part and agenda item."""
+    requests = dict(answers.requests)
+    for difference in review.questions:
+        if (key := f"{NEW_TASK}{difference.id}:text") in requests:
+            above = review.comparison.body[: difference.start]
+            requests[key] = replace(requests[key], place=_place_below(above, lines))
+    return replace(answers, requests=requests)
+
+
+def _place_below(above: Sequence[Block], lines: Sequence[Line]) -> str:
+    """Return the part and agenda item, as `kind:item`, of a line that follows these blocks.
+
+    They are those of the last line of the record that the blocks still have, in order.
+    """
+    kind, item, start = NoteKind.CONCLUSION, "", 0
+    written = [plain_text(block) for block in above]
+    for line in (line for line in lines[1:] if not line.key.startswith(PREFIX)):
+        first = next(map(plain_text, paragraphs_of(line)), None)
+        if first is None or first not in written[start:]:
+            continue
+        start, item = written.index(first, start) + 1, line.item
+        if line.key.startswith("part_"):
+            kind = NoteKind.PROMISE if line.key == "part_promise" else NoteKind.CONCLUSION
+    return f"{kind}:{item}"

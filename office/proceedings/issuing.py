@@ -1,14 +1,16 @@
 """An issued paper's conclusions become tasks, and its promises join the ledger."""
 
 from collections.abc import Collection, Container, Iterator
+from datetime import date
 from typing import Any
 
 from msgspec.structs import replace
-from sqlalchemy import Connection, Row, RowMapping, select
+from sqlalchemy import ColumnElement, Connection, Row, select
 
 from hub.catalogue import text
 from hub.web.requests import PageRequest
 from office.kit.changes import Change
+from office.kit.database.records import fetch_all, fetch_first
 from office.kit.hooks import Dependent, Origin, Passage
 from office.kit.jobs import enqueue
 from office.kit.jobs.args import PaperArgs
@@ -22,8 +24,15 @@ from office.petitions.directory import Directory
 from office.proceedings.amending import NOTES, by_note
 from office.proceedings.appraisals import FILE_APPRAISAL, withdraw_copy
 from office.proceedings.corrections import note_of, remark_replacements
-from office.proceedings.papers import IS_IN_FORCE, Kind, Paper, editions_of, latest
-from office.proceedings.tables import duties, editions
+from office.proceedings.papers import (
+    IS_IN_FORCE,
+    Kind,
+    MeetingEdition,
+    editions_of,
+    find_edition,
+    latest,
+)
+from office.proceedings.tables import Duty, duties, editions
 from office.proceedings.wording import say
 from office.tasks import store
 from office.tasks.giving.sources import passages_of
@@ -33,7 +42,7 @@ from office.tasks.review.operations import propose, update
 from office.tasks.review.queries import open_tasks
 from office.tasks.review.sources import SourceState
 from office.tasks.rules import OPEN, Source, SourceChange
-from office.tasks.tables import tasks
+from office.tasks.tables import Task, tasks
 
 IN_FORCE = (
     select(
@@ -47,72 +56,102 @@ IN_FORCE = (
 )
 
 
+class DutyInForce(Duty, frozen=True):
+    """A conclusion or promise with the facts of the issued edition that states it."""
+
+    session: int
+    notation: str
+    link: str
+    owner: str
+    kind: str
+    body: str
+    held_on: date
+
+
+def _find_duty(connection: Connection, subject: str) -> DutyInForce | None:
+    return fetch_first(connection, DutyInForce, IN_FORCE.where(duties.c.subject == subject))
+
+
+def _list_duties(connection: Connection, condition: ColumnElement[bool]) -> list[DutyInForce]:
+    return fetch_all(connection, DutyInForce, IN_FORCE.where(condition))
+
+
+def _tasks_from(connection: Connection, subject: str) -> list[Task]:
+    """Return the tasks that were given for a duty, without those that were withdrawn."""
+    query = select(tasks).filter_by(subject=subject).where(store.COUNTED)
+    return fetch_all(connection, Task, query)
+
+
 def conclusion_passages(connection: Connection, key: str, actor: Actor | None) -> list[Passage]:
-    """Return an issued conclusion. A user gets it only if they may know of its meeting."""
-    row = connection.execute(IN_FORCE.where(duties.c.subject == f"meeting:{key}")).first()
-    if row is None or (actor and row.session in actor.hidden_meetings):
+    """Return an issued conclusion as the source of a task, if the user may know of its meeting."""
+    duty = _find_duty(connection, f"meeting:{key}")
+    if duty is None or (actor and duty.session in actor.hidden_meetings):
         return []
-    kind = say(f"kind_{row.kind}").capitalize()
+    kind = say(f"kind_{duty.kind}").capitalize()
     origin = Origin(
         source=Source.MEETING,
-        subject=row.subject,
-        source_title=say("source", kind=kind, number=row.notation, body=row.body),
-        source_path=row.link,
-        session=row.session,
+        subject=duty.subject,
+        source_title=say("source", kind=kind, number=duty.notation, body=duty.body),
+        source_path=duty.link,
+        session=duty.session,
     )
     passage = Passage(
         origin=origin,
-        text=row.text,
-        day=row.held_on,
+        text=duty.text,
+        day=duty.held_on,
         single=True,
-        lead=row.assignee,
-        due=row.due,
-        paper=row.paper,
+        lead=duty.assignee,
+        due=duty.due,
+        paper=duty.paper,
     )
     return [passage]
 
 
-def follow_edition(tx: Change, paper: Row[Any]) -> None:
-    """After an issue or an annulment, let all that rests on a paper follow the edition in force."""
-    own = tx.connection.execute(select(editions).filter_by(paper=paper.id)).first()
-    if own is None:
+def follow_edition(tx: Change, row: Row[Any]) -> None:
+    """Make tasks, promises and the dossier's copy agree with a paper's edition in force.
+
+    It is called whenever a row of the outgoing register is issued or annulled.
+    """
+    changed = find_edition(tx.connection, outgoing.c.id == row.id)
+    if changed is None:
         return
-    history = editions_of(tx.connection, Paper(paper.session, Kind(own.kind), own.item))
+    history = editions_of(tx.connection, changed.paper)
     current = latest(history, State.ISSUED)
     remark_replacements(tx, history)
-    query = select(duties.c.subject).where(duties.c.paper.in_([row.id for row in history]))
+    query = select(duties.c.subject).where(duties.c.paper.in_([edition.id for edition in history]))
     if subjects := tx.connection.scalars(query).all():
         withdraw(tx, subjects)
     if current is None:
         return
-    if own.kind == Kind.APPRAISAL:
+    if changed.paper_kind == Kind.APPRAISAL:
         for edition in history:
             if edition.state == State.ISSUED and edition is not current:
                 withdraw_copy(tx, edition.id, "corrected")
         enqueue(tx.connection, FILE_APPRAISAL, PaperArgs(current.id))
-    _enforce(tx, current)
-    if current.id == paper.id:
-        queue_update(tx, paper, NOTES.name)
-        asked = by_note(requests_of(tx.connection, paper.subject))
-        for subject in dict.fromkeys(one for one in subjects if note_of(one) in asked):
-            _follow_request(tx, paper, subject, asked[note_of(subject)])
+    _put_into_force(tx, current)
+    if current.id == changed.id:
+        queue_update(tx, changed, NOTES.name)
+        asked = by_note(requests_of(tx.connection, changed.subject))
+        for subject in dict.fromkeys(each for each in subjects if note_of(each) in asked):
+            _follow_request(tx, changed, subject, asked[note_of(subject)])
 
 
-def _enforce(tx: Change, paper: Row[Any]) -> None:
+def _put_into_force(tx: Change, paper: MeetingEdition) -> None:
+    """Enter an edition's promises in the ledger, and create the tasks that do not exist yet."""
     directory = Directory(tx.connection)
-    for duty in tx.connection.execute(IN_FORCE.where(duties.c.paper == paper.id)).all():
+    for duty in _list_duties(tx.connection, duties.c.paper == paper.id):
         lead = Body(**directory.body(duty.assignee))
         if duty.subject.startswith("promise:"):
             _enter_promise(tx, duty, lead)
-        given = select(tasks).filter_by(subject=duty.subject).where(store.COUNTED)
-        earlier = tx.connection.execute(given).mappings().all()
+        earlier = _tasks_from(tx.connection, duty.subject)
         for task in earlier:
             _cite_new_number(tx, task)
         if duty.assignee and duty.due and not earlier:
-            _give(tx, duty, lead)
+            _give_task(tx, duty, lead)
 
 
-def _enter_promise(tx: Change, duty: Row[Any], lead: Body) -> None:
+def _enter_promise(tx: Change, duty: DutyInForce, lead: Body) -> None:
+    """Add a promise to the ledger."""
     promise = promises.insert().values(
         id=duty.subject.removeprefix("promise:"),
         session=duty.session,
@@ -125,7 +164,9 @@ def _enter_promise(tx: Change, duty: Row[Any], lead: Body) -> None:
     tx.touch(promises)
 
 
-def _give(tx: Change, duty: Row[Any], lead: Body) -> None:
+def _give_task(tx: Change, duty: DutyInForce, lead: Body) -> None:
+    """Create the task that a duty gives to the body `lead`."""
+    assert duty.due  # a duty without a deadline gives no task
     for passage in passages_of(tx.connection, duty.subject, None):
         new = NewTask(
             title=" ".join(duty.text.split()),
@@ -135,54 +176,58 @@ def _give(tx: Change, duty: Row[Any], lead: Body) -> None:
             given_on=min(duty.held_on, duty.due),
         )
         task = give(tx, replace(passage.origin, quote=duty.text), new)
-        if duty.owner != tx.by.actor:  # who numbers the paper does not judge the reports
+        if duty.owner != tx.by.actor:  # its submitter judges the reports, not the registrar
             store.amend(tx, task, owner=duty.owner, owner_unit=None)
 
 
-def _follow_request(tx: Change, paper: Row[Any], subject: str, fields: Container[str]) -> None:
-    """Update the tasks of a line whose `fields` the paper has changed. It needs no review."""
-    duty = tx.connection.execute(IN_FORCE.where(duties.c.subject == subject)).first()
-    query = select(tasks).filter_by(subject=subject).where(store.COUNTED)
-    given = tx.connection.execute(query).mappings().all()
-    still_open = [task for task in given if task["status"] in OPEN]
+def _follow_request(
+    tx: Change, paper: MeetingEdition, subject: str, fields: Container[str]
+) -> None:
+    """Update, cancel or create the tasks of a duty whose `fields` the paper has changed.
+
+    The change was signed with the paper, so the tasks need no review.
+    """
+    duty = _find_duty(tx.connection, subject)
+    given = _tasks_from(tx.connection, subject)
+    still_open = [task for task in given if task.status in OPEN]
     state = SourceState(next(iter(passages_of(tx.connection, subject, None)), None))
     for task in still_open:
         if duty is None or ("assignee" in fields and not duty.assignee):
-            cancel(tx, task["id"], say("withdrawn_by", number=paper.notation))
-            store.amend(tx, task["id"], source_change="")
-        elif changes_of(task, state, task["source_seen"]):
-            _update_task(tx, task, state, is_whole=len(given) == 1)
+            cancel(tx, task.id, say("withdrawn_by", number=paper.notation))
+            store.amend(tx, task.id, source_change="")
+        elif changes_of(task, state, task.source_seen):
+            _update_task(tx, task, state, is_only_task=len(given) == 1)
     if duty and duty.assignee and duty.due and "assignee" in fields and not still_open:
         lead = Body(**Directory(tx.connection).body(duty.assignee))
-        if all(task["body"] != lead.body for task in given):  # only the former body's has ended
-            _give(tx, duty, lead)
+        if all(task.body != lead.body for task in given):  # only the former body's has ended
+            _give_task(tx, duty, lead)
 
 
-def _update_task(tx: Change, task: RowMapping, state: SourceState, *, is_whole: bool) -> None:
-    """Give a task its line's body and deadline, and its words if it `is_whole` of that line."""
+def _update_task(tx: Change, task: Task, state: SourceState, *, is_only_task: bool) -> None:
+    """Give a task its duty's body and deadline, and also its words if `is_only_task`."""
     assert state.passage
-    passage, changes = state.passage, changes_of(task, state, task["source_seen"])
+    passage, changes = state.passage, changes_of(task, state, task.source_seen)
     terms = propose(tx.connection, task, state)
-    terms["lead"] = passage.lead if SourceChange.LEAD in changes else task["body"]
-    terms["due"] = (SourceChange.DUE in changes and passage.due) or task["due"]
-    if is_whole and SourceChange.WORDS in changes:
+    terms["lead"] = passage.lead if SourceChange.LEAD in changes else task.body
+    terms["due"] = (SourceChange.DUE in changes and passage.due) or task.due
+    if is_only_task and SourceChange.WORDS in changes:
         terms |= {"title": " ".join(passage.text.split()), "quote": passage.text}
-    basis = task["due_basis"].replace(task["source_title"], passage.origin.source_title)
-    store.amend(tx, task["id"], due_basis=basis)
+    basis = task.due_basis.replace(task.source_title, passage.origin.source_title)
+    store.amend(tx, task.id, due_basis=basis)
     update(tx, task, state, terms)
 
 
-def _cite_new_number(tx: Change, task: RowMapping) -> None:
-    """A task needs no review if nothing but the number of its paper has changed."""
-    for passage in passages_of(tx.connection, task["subject"], None):
+def _cite_new_number(tx: Change, task: Task) -> None:
+    """Update a task's citation without a review, if only its paper's number has changed."""
+    for passage in passages_of(tx.connection, task.subject, None):
         state = SourceState(passage)
-        if changes_of(task, state, task["source_seen"]) != [SourceChange.NAME]:
+        if changes_of(task, state, task.source_seen) != [SourceChange.NAME]:
             continue
         store.amend(
             tx,
-            task["id"],
+            task.id,
             **citation_of(passage),
-            due_basis=task["due_basis"].replace(task["source_title"], passage.origin.source_title),
+            due_basis=task.due_basis.replace(task.source_title, passage.origin.source_title),
             source_seen=state.snapshot.encode(),
         )
 
@@ -199,5 +244,5 @@ def dependents(request: PageRequest, subjects: Collection[str]) -> Iterator[Depe
     """Yield the open tasks of papers that are about to be annulled."""
     if papers := [subject for subject in subjects if subject.startswith("proceedings:")]:
         with request.site.office.connect() as connection:
-            rows = connection.execute(IN_FORCE.where(outgoing.c.subject.in_(papers))).all()
-        yield from open_tasks(request, [row.subject for row in rows])
+            in_force = _list_duties(connection, outgoing.c.subject.in_(papers))
+        yield from open_tasks(request, [duty.subject for duty in in_force])

@@ -1,10 +1,11 @@
-"""Which papers a meeting has, and how far each is."""
+"""Lists the papers of a body's meeting, and loads their editions."""
 
 from collections.abc import Sequence
+from datetime import date
 from enum import StrEnum, auto
 from typing import Any, NamedTuple
 
-from sqlalchemy import Connection, Row, exists, select
+from sqlalchemy import ColumnElement, Connection, exists, select
 
 from hub.meeting.kinds import ItemStage, Stage
 from hub.meeting.outside import without_any_closed_period
@@ -12,13 +13,14 @@ from hub.meeting.state.host_state import BodyKind, MeetingPurpose, NoteKind
 from hub.meeting.state.meeting import Item, Meeting
 from office.agenda.tables import links
 from office.documents.tables import paper_items
+from office.kit.database.records import fetch_all, fetch_first
 from office.meetings.operations import host_of
 from office.outgoing.operations import STANDING, State
 from office.outgoing.series import MINUTES, NOTICE
-from office.outgoing.tables import outgoing
+from office.outgoing.tables import OutgoingPaper, outgoing
 from office.paperwork.secrecy import IS_WITHHELD
 from office.proceedings.agenda import CONCLUSION
-from office.proceedings.tables import editions, targets
+from office.proceedings.tables import AppraisalLink, editions, targets
 from office.record.account_builder import with_children
 
 PATH = "/office/meetings/{session}/papers"
@@ -40,6 +42,8 @@ CORRECT = "correct-"  # before a paper's name in the address of its correction
 
 
 class Kind(StrEnum):
+    """The kinds of paper that a body's meeting can have."""
+
     MINUTES = auto()
     CONCLUSIONS = auto()
     APPRAISAL = auto()
@@ -55,7 +59,10 @@ TYPES = {
 
 
 class Paper(NamedTuple):
-    """A meeting has one paper of each kind, but one appraisal report for each `item`."""
+    """Identifies a paper.
+
+    A meeting has one of each kind, but one appraisal report for each `item`.
+    """
 
     session: int
     kind: Kind
@@ -63,14 +70,16 @@ class Paper(NamedTuple):
 
     @property
     def name(self) -> str:
+        """The paper's name in addresses and subjects, such as `minutes` or `appraisal-3`."""
         return f"{self.kind}-{self.item}" if self.item else self.kind.value
 
     @property
     def subject(self) -> str:
+        """The subject under which the outgoing register lists the paper."""
         return f"proceedings:{self.session}:{self.name}"
 
     def subject_after(self, replaced: int) -> str:
-        """Return a correction's subject. The replaced edition keeps its own."""
+        """Return the subject of the correction of edition `replaced`, which keeps its own."""
         return f"{self.subject}:replaces-{replaced}"
 
     @property
@@ -83,10 +92,41 @@ class Paper(NamedTuple):
 
     @property
     def own_file(self) -> str:
+        """The address at which a delegate downloads the paper."""
         return OWN_FILE.format(session=self.session, name=self.name)
 
 
+class MeetingEdition(OutgoingPaper, frozen=True):
+    """One submitted edition of a meeting's paper: a row of `EDITIONS`."""
+
+    session: int
+    paper_kind: str  # a `Kind`
+    item: str  # the appraised item, if it is an appraisal report
+    body: str
+    held_on: date
+    lines: list[dict[str, Any]]  # each a `Line`
+    document: int | None  # an appraisal's copy in the council's dossier
+    withheld: bool
+
+    @property
+    def paper(self) -> Paper:
+        """The paper of which this is an edition."""
+        return Paper(self.session, Kind(self.paper_kind), self.item)
+
+
+def find_edition(connection: Connection, *conditions: ColumnElement[bool]) -> MeetingEdition | None:
+    """Return an edition that meets all conditions, or None if there is none."""
+    return fetch_first(connection, MeetingEdition, EDITIONS.where(*conditions))
+
+
+def list_editions(connection: Connection, *conditions: ColumnElement[bool]) -> list[MeetingEdition]:
+    """Return the editions that meet all conditions, the oldest first."""
+    query = EDITIONS.where(*conditions).order_by(outgoing.c.id)
+    return fetch_all(connection, MeetingEdition, query)
+
+
 def is_over(meeting: Meeting) -> bool:
+    """Return whether all sittings of a meeting have ended."""
     return all(sitting.stage is Stage.CLOSED for sitting in meeting.sittings.values())
 
 
@@ -103,6 +143,11 @@ def open_items(connection: Connection, session: int, meeting: Meeting) -> dict[s
 
 
 def appraisable_items(connection: Connection, session: int, meeting: Meeting) -> list[Item]:
+    """Return the items on which a meeting may issue an appraisal report.
+
+    Only a committee's meeting or one called for an appraisal has any. Items that review an earlier
+    conclusion are left out.
+    """
     host = host_of(meeting)
     by_committee = any(body.kind is BodyKind.COMMITTEE for body in host.bodies)
     if not (by_committee or host.purpose is MeetingPurpose.APPRAISAL):
@@ -113,38 +158,43 @@ def appraisable_items(connection: Connection, session: int, meeting: Meeting) ->
     return [item for item in items if item.id not in reviewed]
 
 
-def targets_of(connection: Connection, session: int) -> dict[str, Row[Any]]:
-    return {row.item: row for row in connection.execute(select(targets).filter_by(session=session))}
+def targets_of(connection: Connection, session: int) -> dict[str, AppraisalLink]:
+    """Return a meeting's links to the council's items, by the meeting's own item."""
+    linked = fetch_all(connection, AppraisalLink, select(targets).filter_by(session=session))
+    return {link.item: link for link in linked}
 
 
-def editions_of(connection: Connection, paper: Paper) -> Sequence[Row[Any]]:
-    """Return all that was ever submitted of a paper, the oldest first."""
-    query = EDITIONS.where(
+def editions_of(connection: Connection, paper: Paper) -> Sequence[MeetingEdition]:
+    """Return all editions of a paper, the oldest first."""
+    return list_editions(
+        connection,
         outgoing.c.session == paper.session,
         editions.c.kind == paper.kind,
         editions.c.item == paper.item,
     )
-    return connection.execute(query.order_by(outgoing.c.id)).all()
 
 
-def latest(history: Sequence[Row[Any]], *states: State) -> Row[Any] | None:
+def latest(history: Sequence[MeetingEdition], *states: State) -> MeetingEdition | None:
+    """Return the last edition in `history` that has one of these states, if any."""
     return next((edition for edition in reversed(history) if edition.state in states), None)
 
 
 def last_editions(
     connection: Connection, session: int, preferred: Sequence[State]
-) -> dict[Paper, Row[Any]]:
-    query = EDITIONS.where(outgoing.c.session == session)
-    rows = sorted(connection.execute(query), key=lambda row: (row.state in preferred, row.id))
-    return {Paper(session, Kind(row.paper_kind), row.item): row for row in rows}
+) -> dict[Paper, MeetingEdition]:
+    """Return each paper's last edition in a `preferred` state, or else its last of any state."""
+    submitted = list_editions(connection, outgoing.c.session == session)
+    submitted.sort(key=lambda edition: (edition.state in preferred, edition.id))
+    return {edition.paper: edition for edition in submitted}
 
 
 def list_papers(
     connection: Connection, session: int, meeting: Meeting, *, manages: bool = True
-) -> dict[Paper, Row[Any] | None]:
-    """Return a meeting's papers, each with its last edition. Without a body it issues none.
+) -> dict[Paper, MeetingEdition | None]:
+    """Return a meeting's papers, each with its last edition.
 
-    Readers keep the issued edition while its correction is being signed.
+    A meeting without a body has none. A user who only reads gets the issued edition while its
+    correction is being signed.
     """
     host = host_of(meeting)
     if not host.bodies:

@@ -2,9 +2,9 @@
 
 from collections.abc import Iterator
 from datetime import date, datetime
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
-from sqlalchemy import Connection, Row, select
+from sqlalchemy import Connection, select
 
 from hub.meeting.sitting.outline import Outline
 from hub.meeting.state.host_state import Host, MeetingPurpose
@@ -12,6 +12,7 @@ from hub.meeting.state.meeting import Meeting
 from hub.web.requests import PageRequest
 from hub.web.users import OPEN_SECONDS
 from office.deadlines.calculator import Deadlines
+from office.kit.database.records import fetch_all, fetch_first
 from office.kit.formats import parse_id
 from office.meetings.operations import SITTING, draft_of, host_of
 from office.meetings.permissions import may_manage
@@ -22,18 +23,18 @@ from office.outgoing.operations import State
 from office.paperwork.drafts import Draft, say
 from office.paperwork.store import last_editions
 from office.proceedings.papers import open_items
-from office.proceedings.tables import surveys
+from office.proceedings.tables import Survey, surveys
 
 PLAN, SURVEY = "hearing-plan", "survey"  # the kinds of their subjects
 PURPOSES = (MeetingPurpose.APPRAISAL, MeetingPurpose.HEARING)
 
 
 class DuePaper(NamedTuple):
-    """A hearing's plan, or the notice of its `survey`."""
+    """A paper that is due before a meeting: a hearing's plan, or the notice of a `survey`."""
 
     subject: str
     due: date
-    survey: Row[Any] | None = None
+    survey: Survey | None = None
 
 
 def plan_subject(session: int) -> str:
@@ -45,22 +46,24 @@ def survey_subject(survey: int) -> str:
 
 
 def is_prepared(host: Host | None) -> bool:
-    """Say whether a meeting can have these papers. Without a body it issues none."""
+    """Return whether a meeting can have a plan or surveys: a body's appraisal or hearing."""
     return bool(host and host.bodies and host.purpose in PURPOSES)
 
 
 def due_papers(connection: Connection, session: int, outline: Outline) -> Iterator[DuePaper]:
+    """Yield a meeting's plan and the notices of its surveys, each with its deadline."""
     deadlines = Deadlines(connection)
     if outline.host and outline.host.purpose is MeetingPurpose.HEARING:
         held_on = date.fromisoformat(outline.session.starts[:10])
         yield DuePaper(plan_subject(session), deadlines.before("hearing_plan", held_on).day)
     query = select(surveys).filter_by(session=session).order_by(surveys.c.day, surveys.c.id)
-    for survey in connection.execute(query).all():
+    for survey in fetch_all(connection, Survey, query):
         due = deadlines.before("survey_notice", survey.day).day
         yield DuePaper(survey_subject(survey.id), due, survey)
 
 
 def load_plan(request: PageRequest, key: str) -> Draft | None:
+    """Draft the plan of the hearing numbered `key`, or return None if the user may not read it."""
     session = parse_id(key)
     subject = plan_subject(session)
     meeting = _readable_meeting(request, session, subject) if key == str(session) else None
@@ -88,8 +91,8 @@ def load_plan(request: PageRequest, key: str) -> Draft | None:
         facts=facts,
         text=say(
             "proceedings.plan_text",
-            respondents=_listed(respondents),
-            participants=_listed([*members, *others]),
+            respondents=_bullet_list(respondents),
+            participants=_bullet_list([*members, *others]),
         ),
         recipients=(*respondents, *others, *members),
         session=session,
@@ -100,8 +103,9 @@ def load_plan(request: PageRequest, key: str) -> Draft | None:
 
 
 def load_notice(request: PageRequest, key: str) -> Draft | None:
+    """Draft the notice of the survey with id `key`, or return None if the user may not read it."""
     with request.site.office.connect() as connection:
-        survey = connection.execute(select(surveys).filter_by(id=parse_id(key))).first()
+        survey = fetch_first(connection, Survey, select(surveys).filter_by(id=parse_id(key)))
     if survey is None or key != str(survey.id):
         return None
     meeting = _readable_meeting(request, survey.session, survey_subject(survey.id))
@@ -118,8 +122,8 @@ def load_notice(request: PageRequest, key: str) -> Draft | None:
         body=host.name,
         topic=survey.topic.rstrip("."),
         day=dated(survey.day),
-        hosts=_listed(hosts),
-        members=_listed(survey.members.splitlines()),
+        hosts=_bullet_list(hosts),
+        members=_bullet_list(survey.members.splitlines()),
     )
     return Draft(
         type="notice",
@@ -135,20 +139,27 @@ def load_notice(request: PageRequest, key: str) -> Draft | None:
 
 
 def _readable_meeting(request: PageRequest, session: int, subject: str) -> Meeting | None:
-    """Those who only take part in the meeting read a paper once it is issued."""
+    """Return the meeting if the user may read its paper `subject`, or else None.
+
+    Its managers always may. Those who only take part may once the paper is issued.
+    """
     outline = request.site.sessions.schedule().outlines.get(session)
     if not (outline and outline.host and outline.host.bodies and request.user.knows_of(session)):
         return None
     if not may_manage(request, session):
         with request.site.office.connect() as connection:
             edition = last_editions(connection, [subject]).get(subject)
-        if not (edition and edition.state == State.ISSUED and request.user.roles_in(session)):
+        is_issued = edition is not None and edition.state == State.ISSUED
+        if not (is_issued and request.user.roles_in(session)):
             return None
     return request.site.sessions.meeting(session, OPEN_SECONDS)
 
 
 def _guests(meeting: Meeting) -> tuple[list[str], list[str]]:
-    """Propose who must explain: the guests other than those who are invited to every meeting."""
+    """Split a hearing's guests into those who must explain and the others.
+
+    Guests who are invited to every meeting need not explain, unless there is nobody else.
+    """
     usual = host_of(meeting).invited
     respondents: list[str] = []
     others: list[str] = []
@@ -160,5 +171,5 @@ def _guests(meeting: Meeting) -> tuple[list[str], list[str]]:
     return (respondents, others) if respondents else (others, [])
 
 
-def _listed(lines: list[str]) -> str:
+def _bullet_list(lines: list[str]) -> str:
     return "\n".join(f"- {line}" for line in lines)

@@ -1,6 +1,6 @@
 """The section of a meeting's page for its plan and surveys, and the form of a survey."""
 
-from sqlalchemy import Connection, RowMapping
+from sqlalchemy import Connection
 from starlette.responses import Response
 
 from hub.errors import NotFound, UserError
@@ -8,6 +8,7 @@ from hub.web.requests import PageRequest
 from office.invitations.access import get_managed
 from office.kit.acts import run_idempotent
 from office.kit.changes import Change
+from office.kit.database.records import fetch_first
 from office.kit.formats import parse_id
 from office.kit.forms import DateField, Form, LongTextField, TextField
 from office.kit.forms.views import render_form, save_form
@@ -18,7 +19,7 @@ from office.outgoing.operations import State, active_edition
 from office.paperwork.drafts import paper_path, say
 from office.paperwork.store import erase_texts, last_editions, withdraw_paper
 from office.proceedings.preparation import due_papers, is_prepared, survey_subject
-from office.proceedings.tables import surveys
+from office.proceedings.tables import Survey, surveys
 
 SURVEYS = "/office/meetings/{session}/surveys"
 
@@ -39,6 +40,7 @@ class SurveyForm(Form):
 
 
 def section(request: PageRequest, subject: str) -> dict[str, object] | None:
+    """Load the plan and surveys for a meeting's page. Members see only issued papers."""
     session = parse_id(subject.removeprefix("session:"))
     outline = request.site.sessions.schedule().outlines.get(session)
     if not (outline and request.user.roles_in(session)):
@@ -48,7 +50,9 @@ def section(request: PageRequest, subject: str) -> dict[str, object] | None:
         papers = list(due_papers(connection, session, outline))
         editions = last_editions(connection, [paper.subject for paper in papers])
     if not manages:
-        editions = {key: row for key, row in editions.items() if row.state == State.ISSUED}
+        editions = {
+            key: edition for key, edition in editions.items() if edition.state == State.ISSUED
+        }
     open_to_change = manages and not outline.begun
     if not open_to_change:
         papers = [paper for paper in papers if paper.subject in editions]
@@ -76,7 +80,9 @@ def edit_survey(request: PageRequest) -> Response:
     def build_form(connection: Connection) -> SurveyForm:
         sent = request.form or None
         if "id" in request.path:
-            return SurveyForm(request.user.language, sent, _get_survey(connection, request))
+            return SurveyForm(
+                request.user.language, sent, _get_survey(connection, request).as_dict()
+            )
         names = (meeting.people[key].name for key in host.members if key in meeting.people)
         return SurveyForm(
             request.user.language, sent, None if sent else {"members": "\n".join(names)}
@@ -97,24 +103,26 @@ def edit_survey(request: PageRequest) -> Response:
 
 
 def remove_survey(request: PageRequest) -> Response:
+    """Delete a survey and take back its notice. Refuse if the notice has a number."""
     context = get_managed(request)
 
     def work(tx: Change) -> int:
-        survey = _get_survey(tx.connection, request)["id"]
+        survey = _get_survey(tx.connection, request).id
         subject = survey_subject(survey)
         withdraw_paper(tx, subject, say("proceedings.survey_removed"))
         if active_edition(tx.connection, subject):
             raise UserError("proceedings.survey_announced")
         erase_texts(tx, [subject])
         tx.delete(surveys, survey)
-        return int(survey)
+        return survey
 
     run_idempotent(request, work)
     return request.redirect(f"/office/meetings/{context.number}#preparation")
 
 
-def _get_survey(connection: Connection, request: PageRequest) -> RowMapping:
+def _get_survey(connection: Connection, request: PageRequest) -> Survey:
+    """Return the survey in the path, or raise NotFound if it is another meeting's."""
     query = surveys.select().filter_by(
         id=parse_id(request.path["id"]), session=parse_id(request.path["session"])
     )
-    return or_404(connection.execute(query).mappings().first())
+    return or_404(fetch_first(connection, Survey, query))

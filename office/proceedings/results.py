@@ -9,7 +9,10 @@ from office.record.account import Account
 
 
 class Result(NamedTuple):
-    """An empty `item` is the whole meeting. A `void` vote has no result that stands."""
+    """What became of a question on an item.
+
+    An empty `item` is the whole meeting. A `void` vote has no result that stands.
+    """
 
     item: str
     title: str
@@ -18,7 +21,7 @@ class Result(NamedTuple):
 
 
 def results_in(account: Account) -> Iterator[Result]:
-    """Yield the last word on every question that was put, then the dropped items."""
+    """Yield the final result of every question that was voted on, then the dropped items."""
     for vote in account.export.votes:
         for item in account.voted_items.get(vote.id) or (vote.item or "",):
             if item in account.secret or vote.sheet:
@@ -36,9 +39,11 @@ def results_in(account: Account) -> Iterator[Result]:
 
 
 def _is_superseded(account: Account, vote: VoteRecord, item: str) -> bool:
-    """Say whether another vote in the account speaks for this one's question."""
+    """Return whether another vote has taken this one's place, or a former one was restored."""
     successors = {vote.repeated_by, *vote.replaced_by, account.drafts.get(item)}
-    return bool(account.restored.get(vote.id)) or any(
+    if account.restored.get(vote.id):
+        return True
+    return any(
         other.id in successors or (other.item, other.title) == (vote.item, vote.title)
         for other in account.export.votes
         if (other.opened_at or "", int(other.id)) > (vote.opened_at or "", int(vote.id))
@@ -46,11 +51,12 @@ def _is_superseded(account: Account, vote: VoteRecord, item: str) -> bool:
 
 
 def are_related(account: Account, first: str, second: str) -> bool:
-    """Say whether two items are the same, or one is a part of the other."""
+    """Return whether two items are the same, or one is a part of the other."""
     return first in _with_parents(account, second) or second in _with_parents(account, first)
 
 
 def _with_parents(account: Account, item: str) -> Iterator[str]:
+    """Yield an item, and then each item that it is a part of."""
     yield item
     if item in account.items and (parent := account.items[item].parent):
         yield from _with_parents(account, parent)

@@ -1,4 +1,4 @@
-"""Compares a body's paper with its meeting's record, and knows which notes may change with it."""
+"""Prepares a meeting's paper for comparison with its record, and applies requests to notes."""
 
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
@@ -12,7 +12,7 @@ from hub.meeting.state.host_state import Note, NoteKind
 from office.kit.formats import format_days_off
 from office.official.document import Block, Paragraph
 from office.official.marks import plain_text
-from office.paperwork.answers import NEW_TASK, ChangeRequest
+from office.paperwork.answers import NEW_TASK, ChangeRequest, FieldKey
 from office.paperwork.drafts import RecordField
 from office.paperwork.facts import RecordLine, Rule
 from office.paperwork.tokens import tokenize
@@ -22,6 +22,7 @@ from office.proceedings.wording import Line, printed_lines
 
 
 def paragraphs_of(line: Line) -> list[Paragraph]:
+    """Split a line into its paragraphs, without the empty ones."""
     return [Paragraph(words, line.style) for words in line.text.splitlines() if words.strip()]
 
 
@@ -31,7 +32,7 @@ def body_of(lines: Sequence[Line]) -> list[Block]:
 
 
 def record_lines(lines: Sequence[Line], notes: Iterable[Note]) -> list[RecordLine]:
-    """Return the same paragraphs, each with how far it may be changed."""
+    """Return a paper's printed paragraphs, each with the rule for how far it may be changed."""
     remarks = {note.id for note in notes if note.kind is NoteKind.NOTE}
 
     def rule_of(line: Line) -> Rule:
@@ -56,6 +57,7 @@ def note_fields(notes: Iterable[Note], lines: Iterable[Line]) -> list[RecordFiel
 
 
 def _fields_of(note: Note, paragraphs: list[str]) -> Iterator[RecordField]:
+    """Yield a note's text, assignee and deadline as fields, if the paper prints the note."""
     if not paragraphs:
         return
     field = partial(RecordField, lines=tuple(paragraphs), required=False)
@@ -68,13 +70,14 @@ def _fields_of(note: Note, paragraphs: list[str]) -> Iterator[RecordField]:
 def requested_notes(
     notes: Sequence[Note], requests: Mapping[str, ChangeRequest], directory: Directory
 ) -> tuple[Note, ...]:
-    """Return the notes as the requests leave them. One without words is removed.
+    """Return the notes with the requested changes made.
 
-    A new one has an id that begins with `NEW_TASK` until the journal gives it one.
+    A note without words is removed. A new one has an id that begins with `NEW_TASK` until the
+    journal gives it one.
     """
     changed = {note.id: note for note in notes}
     for key, request in requests.items():
-        id, _, name = key.rpartition(":")
+        id, name = FieldKey.parse(key)
         if id.startswith(NEW_TASK):
             kind, _, item = requests.get(f"{id}:text", request).place.partition(":")
             new = Note(id=id, kind=NoteKind(kind or NoteKind.CONCLUSION), text="", item=item)
@@ -88,7 +91,7 @@ def requested_notes(
     return tuple(note for note in changed.values() if note.text)
 
 
-def require_one_reading(note: Note, bodies: Iterable[str]) -> None:
+def require_consistent_terms(note: Note, bodies: Iterable[str]) -> None:
     """Refuse a note whose words name another body or deadline than its fields."""
     words = note.text.casefold()
     named = [name for name in bodies if words.startswith(f"giao {name.casefold()} ")]

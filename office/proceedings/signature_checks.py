@@ -1,9 +1,8 @@
 """Shows signers a paper's warnings, and stops a paper whose votes or requested notes changed."""
 
 from collections.abc import Iterator
-from typing import Any
 
-from sqlalchemy import Engine, Row, select
+from sqlalchemy import Engine, select
 
 from db import journal
 from hub.catalogue import text
@@ -11,6 +10,7 @@ from hub.errors import UserError
 from hub.settings import Settings
 from hub.web.requests import PageRequest
 from office.kit.database.live import read_live
+from office.kit.database.records import Record, fetch_all
 from office.kit.slice import SigningNote
 from office.outgoing.operations import State
 from office.outgoing.tables import outgoing
@@ -19,7 +19,7 @@ from office.proceedings.amending import NOTES
 from office.proceedings.appraisals import target_of
 from office.proceedings.corrections import lines_of
 from office.proceedings.drafts import load_draft
-from office.proceedings.papers import EDITIONS, Kind, Paper
+from office.proceedings.papers import MeetingEdition, find_edition
 from office.proceedings.results import are_related
 from office.record.loader import account_for, whole_account_since
 
@@ -28,8 +28,20 @@ DECIDING = ("ResultDeclared", "SheetDeclared", "VoteAnnulled", "ItemDropped")
 UNISSUED = (State.SIGNING, State.SIGNED, State.NUMBERED)
 
 
+class DecidingEvent(Record, frozen=True):
+    """The place in the journal of an event that declares or annuls a result, or drops an item."""
+
+    number: int
+    digest: bytes
+
+
 def check_signing(office: Engine, settings: Settings, paper: int) -> None:
-    edition = _unissued(office, paper)
+    """Refuse the signing of a paper that no longer agrees with its meeting's journal.
+
+    That is so if a result was declared or annulled or an item dropped since it was submitted, or if
+    the journal would refuse the changes that it asks for.
+    """
+    edition = _find_unissued(office, paper)
     if edition is None:
         return
     check_requests(office, settings, paper, NOTES)
@@ -37,7 +49,11 @@ def check_signing(office: Engine, settings: Settings, paper: int) -> None:
         return
     if edition.item:  # an appraisal states only its own item's votes
         account = whole_account_since(settings, office, edition.session, later[-1].digest.hex())
-        events = [account.by_number[row.number] for row in later if row.number in account.by_number]
+        events = [
+            account.by_number[decision.number]
+            for decision in later
+            if decision.number in account.by_number
+        ]
         items = {event.item for event in events}
         items.update(*(account.voted_items.get(event.vote, ()) for event in events))
         if not any(are_related(account, edition.item, item) for item in items):
@@ -46,7 +62,8 @@ def check_signing(office: Engine, settings: Settings, paper: int) -> None:
 
 
 def signing_notes(request: PageRequest, paper: int) -> Iterator[SigningNote]:
-    edition = _unissued(request.site.office, paper)
+    """Yield a paper's warnings and its differences from the record, for its signer to check."""
+    edition = _find_unissued(request.site.office, paper)
     if edition is None or edition.withheld or not request.user.roles_in(edition.session):
         return
     language = request.user.language
@@ -56,23 +73,23 @@ def signing_notes(request: PageRequest, paper: int) -> Iterator[SigningNote]:
             words = f"{text(language, line.warning)} “{line.text.removeprefix('- ')}”"
             yield SigningNote(words, edition.link, label)
     account = account_for(request, edition.session, strict=True)
-    own = Paper(edition.session, Kind(edition.paper_kind), edition.item)
     with request.site.office.connect() as connection:
-        target = target_of(request.site, connection, own)
-        draft = load_draft(connection, own, account, target.title if target else "")
+        target = target_of(request.site, connection, edition.paper)
+        draft = load_draft(connection, edition.paper, account, target.title if target else "")
     yield from draft.review.signing_notes(language, edition.link)
 
 
-def _unissued(office: Engine, paper: int) -> Row[Any] | None:
-    query = EDITIONS.where(outgoing.c.id == paper, outgoing.c.state.in_(UNISSUED))
+def _find_unissued(office: Engine, paper: int) -> MeetingEdition | None:
+    """Return the edition with this id if it is a meeting's and is on its way to being issued."""
     with office.connect() as connection:
-        return connection.execute(query).first()
+        return find_edition(connection, outgoing.c.id == paper, outgoing.c.state.in_(UNISSUED))
 
 
-def _decisions_since(settings: Settings, edition: Row[Any]) -> list[Row[Any]]:
+def _decisions_since(settings: Settings, edition: MeetingEdition) -> list[DecidingEvent]:
+    """Return the deciding events that the journal has got since an edition was drafted."""
     event = journal.event.c
-    own = select(event.number, event.digest).where(event.meeting == edition.session)
+    of_meeting = select(event.number, event.digest).where(event.meeting == edition.session)
     with read_live(settings) as connection:
-        head = connection.scalar(own.where(event.digest == bytes.fromhex(edition.head))) or 0
-        later = own.where(event.number > head, event.name.in_(DECIDING))
-        return list(connection.execute(later.order_by(event.number)))
+        head = connection.scalar(of_meeting.where(event.digest == bytes.fromhex(edition.head))) or 0
+        later = of_meeting.where(event.number > head, event.name.in_(DECIDING))
+        return fetch_all(connection, DecidingEvent, later.order_by(event.number))

@@ -1,4 +1,9 @@
-"""Changes to the drafts, and what was submitted. Texts are not logged, so they can be erased."""
+"""The clerks' edits of a meeting's papers, the submitted editions, and the surveys.
+
+Texts are not logged, so that they can be erased.
+"""
+
+from datetime import date
 
 from sqlalchemy import (
     JSON,
@@ -13,6 +18,7 @@ from sqlalchemy import (
 )
 
 from db.tables import office
+from office.kit.database.records import Record
 from office.kit.derived_columns import text_columns
 from office.outgoing.tables import outgoing
 
@@ -26,7 +32,23 @@ edits = Table(
     sqlite_autoincrement=True,
 )
 
-# The item of the council's session that a committee's item appraises. This table is logged.
+
+class LineEdit(Record, frozen=True):
+    """A clerk's own words for one line of a paper, and the words that they replace."""
+
+    stored_in = edits
+
+    id: int
+    session: int
+    name: str
+    key: str
+    item: str
+    original: str
+    text: str
+    author: str
+
+
+# This table is logged.
 targets = Table(
     "proceedings_target",
     office,
@@ -39,6 +61,20 @@ targets = Table(
     UniqueConstraint("session", "item"),
     sqlite_autoincrement=True,
 )
+
+
+class AppraisalLink(Record, frozen=True):
+    """Links a committee's item to the item of the council's session that it appraises."""
+
+    stored_in = targets
+
+    id: int
+    session: int
+    plenary: int
+    item: str
+    draft: str
+    opens_file: bool
+
 
 editions = Table(
     "proceedings_edition",
@@ -63,7 +99,22 @@ duties = Table(
     sqlite_autoincrement=True,
 )
 
-# A working group's visit before an appraisal or a hearing. This table is logged.
+
+class Duty(Record, frozen=True):
+    """A conclusion or promise as one edition of a paper states it."""
+
+    stored_in = duties
+
+    id: int
+    paper: int
+    subject: str
+    item: str
+    text: str
+    assignee: str
+    due: date | None
+
+
+# This table is logged.
 surveys = Table(
     "proceedings_survey",
     office,
@@ -74,3 +125,16 @@ surveys = Table(
     *text_columns("hosts", "members"),  # one name a line
     sqlite_autoincrement=True,
 )
+
+
+class Survey(Record, frozen=True):
+    """A working group's visit before an appraisal or a hearing."""
+
+    stored_in = surveys
+
+    id: int
+    session: int
+    day: date
+    topic: str
+    hosts: str
+    members: str

@@ -25,6 +25,7 @@ def today(request: PageRequest) -> Iterator[Todo]:
 
 
 def _before_meetings(request: PageRequest) -> Iterator[Todo]:
+    """Yield a reminder for each plan and survey notice that the user has yet to submit."""
     language = request.user.language
     for number, outline in known_meetings(request).items():
         host = outline.host
@@ -49,6 +50,7 @@ def _before_meetings(request: PageRequest) -> Iterator[Todo]:
 
 
 def _after_meetings(request: PageRequest) -> Iterator[Todo]:
+    """Yield a reminder for each of the user's recent meetings that has submitted no paper."""
     held = {
         number: outline
         for number, outline in known_meetings(request).items()

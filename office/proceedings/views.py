@@ -20,6 +20,7 @@ from hub.web.users import OPEN_SECONDS
 from office.documents.access import KEEPERS, reader_of
 from office.kit.acts import run_idempotent
 from office.kit.changes import Change
+from office.kit.database.records import fetch_all
 from office.kit.download import download, make_file
 from office.kit.files.content import send_file
 from office.kit.fingerprints import fingerprint_of
@@ -31,6 +32,7 @@ from office.meetings.rules import GUEST_ROLES
 from office.official import texts
 from office.official.files import MAKERS
 from office.outgoing.operations import STANDING, State
+from office.outgoing.tables import OutgoingPaper
 from office.paperwork.journal_queue import queued_update
 from office.paperwork.signers import edition_signers
 from office.paperwork.store import erase_texts
@@ -46,8 +48,8 @@ from office.proceedings.drafts import (
     subject_of,
     submit_draft,
 )
-from office.proceedings.editing import MeetingPaper, settle
-from office.proceedings.papers import Kind, Paper
+from office.proceedings.editing import MeetingWordTarget, settle
+from office.proceedings.papers import Kind, MeetingEdition, Paper
 from office.record.account import Account
 from office.record.loader import account_for
 from office.record.minutes.paper import recipients_in
@@ -55,13 +57,13 @@ from office.record.minutes.submission import RECIPIENTS_LETTERS
 from office.session.access import SessionContext, get_session, require_unchanged, run_commands
 from office.signing.issuing import load_issuing
 from office.tasks.store import COUNTED
-from office.tasks.tables import tasks
+from office.tasks.tables import Task, tasks
 
 READERS = MANAGERS | {Role.DELEGATE}
 FILE_READERS = READERS | GUEST_ROLES
 
 
-class Source(NamedTuple):
+class DraftSource(NamedTuple):
     """What a draft is made from. It is read before a change begins, because that takes time."""
 
     paper: Paper
@@ -75,11 +77,15 @@ class Source(NamedTuple):
 
 
 def _may_read(roles: frozenset[Role], paper: Paper) -> bool:
-    """Guests read what the body issues, except its minutes."""
+    """Return whether these roles may read a paper. Guests may read all but the minutes."""
     return bool(roles & (READERS if paper.kind is Kind.MINUTES else FILE_READERS))
 
 
-def _get_paper(request: PageRequest) -> tuple[SessionContext, Paper, Row[Any] | None]:
+def _get_paper(request: PageRequest) -> tuple[SessionContext, Paper, MeetingEdition | None]:
+    """Return the meeting, paper and last edition in the path, or raise NotFound.
+
+    A paper that the user may not read is not found.
+    """
     context = get_session(request)
     with request.site.office.connect() as connection:
         listed = papers.list_papers(
@@ -92,7 +98,8 @@ def _get_paper(request: PageRequest) -> tuple[SessionContext, Paper, Row[Any] | 
     return context, paper, listed[paper]
 
 
-def _get_source(request: PageRequest, context: SessionContext, paper: Paper) -> Source:
+def _get_source(request: PageRequest, context: SessionContext, paper: Paper) -> DraftSource:
+    """Load what a paper is drafted from. Refuse all but managers, and a meeting yet to begin."""
     if not context.roles & MANAGERS:
         raise UserError("doors.not_allowed")
     if not has_begun(context.meeting):
@@ -100,20 +107,20 @@ def _get_source(request: PageRequest, context: SessionContext, paper: Paper) -> 
     with request.site.office.connect() as connection:
         target = appraisals.target_of(request.site, connection, paper)
     account = account_for(request, paper.session, strict=True)
-    return Source(paper, account, target, request.path["name"].startswith(papers.CORRECT))
+    return DraftSource(paper, account, target, request.path["name"].startswith(papers.CORRECT))
 
 
 def _submitted_drafts(
-    request: PageRequest, connection: Connection, source: Source
+    request: PageRequest, connection: Connection, source: DraftSource
 ) -> Iterator[Draft]:
-    """Yield the meeting's other papers that an edit of a note can no longer reach."""
+    """Yield the meeting's other papers that were submitted, which an edited note cannot change."""
     for paper, edition in papers.last_editions(connection, source.paper.session, STANDING).items():
         if paper != source.paper and edition.state in STANDING and not edition.withheld:
             target = appraisals.target_of(request.site, connection, paper)
-            yield Source(paper, source.account, target, correct=False).draft(connection)
+            yield DraftSource(paper, source.account, target, correct=False).draft(connection)
 
 
-def _read_draft(request: PageRequest, source: Source) -> Draft:
+def _read_draft(request: PageRequest, source: DraftSource) -> Draft:
     with request.site.office.connect() as connection:
         return source.draft(connection)
 
@@ -133,7 +140,8 @@ def overview(request: PageRequest, subject: str) -> dict[str, object] | None:
         linked = papers.targets_of(connection, number)
         offered = appraisals.list_targets(site, connection, number) if items else {}
         titles = papers.open_items(connection, number, meeting)
-    bodies = () if papers.is_over(meeting) or not roles & READERS else agenda.keys_of(meeting.host)
+    shows_open_conclusions = not papers.is_over(meeting) and roles & READERS
+    bodies = agenda.body_keys(meeting.host) if shows_open_conclusions else ()
     return {
         "path": papers.PATH.format(session=number),
         "manages": manages,
@@ -145,7 +153,7 @@ def overview(request: PageRequest, subject: str) -> dict[str, object] | None:
         ],
         "agenda": titles,
         "appraised": items,
-        "linked": {key: f"{row.plenary}:{row.draft}" for key, row in linked.items()},
+        "linked": {item: appraisals.target_key(link) for item, link in linked.items()},
         "offered": offered,
         "open": agenda.concluded_by(
             agenda.open_conclusions(site), site.sessions.schedule(), bodies
@@ -155,11 +163,12 @@ def overview(request: PageRequest, subject: str) -> dict[str, object] | None:
 
 
 def link_drafts(request: PageRequest) -> Response:
+    """Save which of the council's items each item of a meeting appraises."""
     context = get_session(request)
     with request.site.office.connect() as connection:
         items = papers.appraisable_items(connection, context.number, context.meeting)
         offered = appraisals.list_targets(request.site, connection, context.number)
-    # Nobody opens a file to a meeting that they could not read themselves.
+    # A link opens the item's file to the members only if this user may read it too.
     kept = reader_of(request).sessions_as(KEEPERS)
 
     def work(tx: Change) -> bool:
@@ -179,6 +188,7 @@ def link_drafts(request: PageRequest) -> Response:
 
 
 def show(request: PageRequest, refusal: UserError | None = None) -> Response:
+    """Show a paper's page to the meeting's managers. Anybody else gets its file."""
     context, paper, edition = _get_paper(request)
     if not context.roles & MANAGERS:
         return as_file(request)
@@ -186,7 +196,7 @@ def show(request: PageRequest, refusal: UserError | None = None) -> Response:
     given = select(tasks).filter_by(session=paper.session).where(COUNTED)
     with request.site.office.connect() as connection:
         draft = source.draft(connection)
-        by_subject = {row["subject"]: row for row in connection.execute(given).mappings()}
+        by_subject = {task.subject: task for task in fetch_all(connection, Task, given)}
         submitted = list(_submitted_drafts(request, connection, source))
         history = papers.editions_of(connection, paper)
         update = draft.standing and queued_update(connection, draft.standing.id)
@@ -232,14 +242,20 @@ def show(request: PageRequest, refusal: UserError | None = None) -> Response:
     )
 
 
-def paper_page(request: PageRequest, paper: Row[Any]) -> str | None:
-    """A paper's page shows its last edition, to those who manage the meeting."""
-    if not paper.subject.startswith("proceedings:") or not may_manage(request, paper.session):
+def paper_page(request: PageRequest, row: Row[Any]) -> str | None:
+    """Return the page that shows this edition to the user, or None if there is none.
+
+    A paper's page shows only its last edition, and only to those who manage the meeting.
+    """
+    paper = OutgoingPaper.from_row(row)
+    if not paper.subject.startswith("proceedings:"):
+        return None
+    if paper.session is None or not may_manage(request, paper.session):
         return None
     with request.site.office.connect() as connection:
         shown = papers.last_editions(connection, paper.session, STANDING).values()
     is_shown = any(edition.id == paper.id and not edition.withheld for edition in shown)
-    return str(paper.link) if is_shown and may_see(request.site, request.user, paper.link) else None
+    return paper.link if is_shown and may_see(request.site, request.user, paper.link) else None
 
 
 def _choices(draft: Draft, language: str) -> dict[str, dict[str, str]]:
@@ -249,17 +265,21 @@ def _choices(draft: Draft, language: str) -> dict[str, dict[str, str]]:
         "kind": {kind: text(language, f"proceedings.note_{kind}") for kind in NoteKind},
         "item": {key: item.title for key, item in account.items.items() if item.title},
         "speaker": {key: person.name for key, person in account.people.items()},
-        **{field: {one.person: one.name for one in some} for field, some in draft.places.items()},
+        **{
+            field: {signer.person: signer.name for signer in signers}
+            for field, signers in draft.places.items()
+        },
     }
 
 
 def act(request: PageRequest) -> Response:
+    """Carry out the step that the path names, and show the paper again with any refusal."""
     context, paper, _ = _get_paper(request)
     step = or_404(STEPS.get(request.path["step"]))
     source = _get_source(request, context, paper)
     try:
         if step is _discard_upload and "discard" not in request.form:
-            target = MeetingPaper(_read_draft(request, source), source.draft, request.now)
+            target = MeetingWordTarget(_read_draft(request, source), source.draft, request.now)
             return take_upload(request, target)
         step(request, context, source)
     except UserError as error:
@@ -268,7 +288,8 @@ def act(request: PageRequest) -> Response:
     return request.redirect(paper.correction_path if still_correcting else paper.path)
 
 
-def _save_line(request: PageRequest, context: SessionContext, source: Source) -> None:
+def _save_line(request: PageRequest, context: SessionContext, source: DraftSource) -> None:
+    """Save the form's words for one line, or restore the record's."""
     form = request.form
     key = form.get("line", "")
 
@@ -281,7 +302,8 @@ def _save_line(request: PageRequest, context: SessionContext, source: Source) ->
     run_idempotent(request, work)
 
 
-def _save_note(request: PageRequest, context: SessionContext, source: Source) -> None:
+def _save_note(request: PageRequest, context: SessionContext, source: DraftSource) -> None:
+    """Write or remove a note, conclusion or promise in the meeting's journal."""
     form = request.form
     note = form.get("note", "")
     version = parse_id(form.get("version", ""))
@@ -305,8 +327,8 @@ def _save_note(request: PageRequest, context: SessionContext, source: Source) ->
     run_commands(request, context, command)
 
 
-def _discard_upload(request: PageRequest, context: SessionContext, source: Source) -> None:
-    """Return from a body that was finished in Word to the paper's lines."""
+def _discard_upload(request: PageRequest, context: SessionContext, source: DraftSource) -> None:
+    """Drop the body that was uploaded from Word, so that the paper's lines apply again."""
 
     def work(tx: Change) -> bool:
         current = source.draft(tx.connection)
@@ -318,7 +340,9 @@ def _discard_upload(request: PageRequest, context: SessionContext, source: Sourc
     run_idempotent(request, work)
 
 
-def _settle(request: PageRequest, context: SessionContext, source: Source) -> None:
+def _settle(request: PageRequest, context: SessionContext, source: DraftSource) -> None:
+    """Save the answers on the differences. Only note takers may ask to change the record."""
+
     def work(tx: Change) -> bool:
         if "ask" in request.form.values() and not context.roles & NOTE_TAKERS:
             raise UserError("proceedings.may_not_ask")
@@ -328,7 +352,8 @@ def _settle(request: PageRequest, context: SessionContext, source: Source) -> No
     run_idempotent(request, work)
 
 
-def _submit(request: PageRequest, context: SessionContext, source: Source) -> None:
+def _submit(request: PageRequest, context: SessionContext, source: DraftSource) -> None:
+    """Check a draft, typeset it, and send it to its signers."""
     office = request.site.office
     settings = request.site.auth.settings
     draft = _read_draft(request, source)
@@ -368,6 +393,7 @@ STEPS = {
 
 
 def as_file(request: PageRequest) -> Response:
+    """Send a paper's PDF or DOCX: the submitted edition's, or for a manager a marked draft."""
     context, paper, edition = _get_paper(request)
     kind = "docx" if "docx" in request.query else "pdf"
     name = f"{paper.name}-{paper.session}.{kind}"

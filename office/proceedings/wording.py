@@ -54,17 +54,20 @@ class Line(Struct, frozen=True, omit_defaults=True):
 
 
 class BodyWording(Wording, frozen=True):
-    """Replaces the terms before values are filled in, so that quoted words stay as they are."""
+    """The wording of the council's minutes, with a body's terms in place of the council's.
+
+    Terms are replaced before values are filled in, so that quoted words stay as they are.
+    """
 
     def block(self, block: str, /, **values: object) -> str:
         return self.word(f"record.block_{block}", **values)
 
     def word(self, key: str, /, **values: object) -> str:
         template = text("vi", key, **{name: f"{{{name}}}" for name in values})
-        for term, own in TERMS.items():
+        for term, replacement in TERMS.items():
             if template.startswith(term):
-                template = own.capitalize() + template.removeprefix(term)
-            template = template.replace(term, own)
+                template = replacement.capitalize() + template.removeprefix(term)
+            template = template.replace(term, replacement)
         return Wording(changed={key: template}).block(key, **values)
 
 
@@ -72,6 +75,7 @@ WORDING = BodyWording()
 
 
 def say(key: str, /, **values: object) -> str:
+    """Return the Vietnamese sentence `proceedings.text_<key>` with its values filled in."""
     return text("vi", f"proceedings.text_{key}", **values)
 
 
@@ -87,10 +91,13 @@ def promiser(account: Account | Meeting, note: Note) -> str:
 
 
 def with_terms(note: Note) -> str:
-    """Add who must act and by when, unless the note says so. Its own words are never reordered."""
+    """Return a note's words with who must act and by when, unless they already say so.
+
+    These are only appended: the note's own words are never reordered.
+    """
     *earlier, last = note.text.splitlines()
-    is_own = note.kind is NoteKind.PROMISE or (note.kind is NoteKind.NOTE and note.speaker)
-    body = "" if is_own else as_clause(note.assignee)
+    names_speaker = note.kind is NoteKind.PROMISE or (note.kind is NoteKind.NOTE and note.speaker)
+    body = "" if names_speaker else as_clause(note.assignee)
     day = format_days_off(note.due)
     due = "" if day in note.text else say("due", day=day)
     # A body that is named later in the text may only be asked to help.
@@ -102,7 +109,11 @@ def with_terms(note: Note) -> str:
 
 
 def printed_lines(lines: Sequence[Line]) -> list[Line]:
-    """Leave out an appraisal's topics on which nothing was written, and renumber the others."""
+    """Return the lines that are printed, which are those with words.
+
+    An appraisal's topics on which nothing was written lose their headings, and the others are
+    renumbered.
+    """
     written = [line.key for line in lines if line.key in TOPICS and line.text.strip()]
     headings = [f"topic_{topic}" for topic in (*written, "details")] if written else []
     printed: list[Line] = []
@@ -120,10 +131,12 @@ def printed_lines(lines: Sequence[Line]) -> list[Line]:
 class Writer:
     """Drafts the papers of one meeting that has opened."""
 
-    def __init__(self, account: Account, host: Host, said: Mapping[str, SpeechText]) -> None:
+    def __init__(
+        self, account: Account, host: Host, speech_texts: Mapping[str, SpeechText]
+    ) -> None:
         self.account = account
         self.host = host
-        self.said = said
+        self.speech_texts = speech_texts
         self.results = list(results_in(account))
         self.sitting = next(sitting for sitting in account.export.sittings if sitting.opened_at)
         self.facts = {
@@ -146,17 +159,18 @@ class Writer:
         return list(writers[paper.kind]())
 
     def _minutes(self) -> Iterator[Line]:
+        """Yield the minutes: who came, then what happened under each item."""
         yield Line("title", self.account.export.session.name)
         yield from self._attendance()
         yield self._line("part_business", Style.PART)
         events = self._events()
         for item in self.account.export.agenda:
-            own = [line for line in events if line.item == item.id]
-            own += self._notes(NoteKind.PROMISE, item.id)
-            own += self._notes(NoteKind.CONCLUSION, item.id, say("chair_concludes"))
+            of_item = [line for line in events if line.item == item.id]
+            of_item += self._notes(NoteKind.PROMISE, item.id)
+            of_item += self._notes(NoteKind.CONCLUSION, item.id, say("chair_concludes"))
             yield self._heading(item, self.account.places[item.id])
-            yield from self._course(item, discussed=bool(own))
-            yield from sorted(own, key=lambda line: line.figures)
+            yield from self._course(item, discussed=bool(of_item))
+            yield from sorted(of_item, key=lambda line: line.figures)
         general = [line for line in events if line.item not in self.account.items]
         general += self._notes(NoteKind.PROMISE, "")
         general += self._notes(NoteKind.CONCLUSION, "", say("chair_concludes"))
@@ -167,6 +181,7 @@ class Writer:
             yield Line("end", say("end", hour=WORDING.hour(closed), day=WORDING.day(closed)))
 
     def _conclusions(self) -> Iterator[Line]:
+        """Yield the notice of the meeting's conclusions."""
         yield Line("title", say("conclusions_title", **self.facts))
         yield self._line("held")
         yield from self._guests()
@@ -175,6 +190,7 @@ class Writer:
         yield self._line("conclusions_end")
 
     def _appraisal(self, item: ItemRecord, draft: str, submissions: str) -> Iterator[Line]:
+        """Yield the appraisal report on an item: the opinions, then the proposals."""
         about = lower_first(as_clause(draft or item.title))
         for verb in ("thẩm tra ", "biểu quyết ", "thông qua "):
             about = about.removeprefix(verb)
@@ -212,7 +228,7 @@ class Writer:
         yield self._line("appraisal_end")
 
     def _opinion(self, note: Note) -> Line:
-        """The whole council reads an appraisal, so it does not say which member held an opinion."""
+        """Return an opinion for an appraisal, without its speaker: the whole council reads it."""
         invited = any(GUEST_ROLES & set(person.roles) for person in self.account.people.values())
         may_be_guest = not note.speaker and (invited or self.account.link_guests)
         return Line(
@@ -223,6 +239,7 @@ class Writer:
         )
 
     def _hearing(self) -> Iterator[Line]:
+        """Yield a hearing's conclusion: who came, then its notes, promises and conclusions."""
         yield Line("title", say("hearing_title", **self.facts))
         yield from self._attendance()
         for kind in (NoteKind.NOTE, NoteKind.PROMISE, NoteKind.CONCLUSION):
@@ -231,6 +248,7 @@ class Writer:
         yield self._line("hearing_end")
 
     def _attendance(self) -> Iterator[Line]:
+        """Yield the opening part: time and place, chair, secretary, members and guests."""
         account = self.account
         sitting = self.sitting
         yield self._line("part_who", Style.PART)
@@ -251,7 +269,10 @@ class Writer:
             yield Line("link_guests", say("link_guests", names=names))
 
     def _members(self, body: Body) -> Line:
-        """Name all who came. Each vote states how many were present for it."""
+        """Return the line that names a body's members who came, and says if they are a quorum.
+
+        It names all who came at any time. Each vote states how many were present for it.
+        """
         is_joint = len(self.host.bodies) > 1
         serving = self.account.rolls[self.sitting.id].delegates
         members = serving.intersection(body.members) if is_joint else serving
@@ -264,16 +285,19 @@ class Writer:
         return Line(f"members:{body.key}", words, figures=True)
 
     def _present(self) -> list[str]:
+        """Return the ids of all who attended."""
         came = {entry.person for entry in self.sitting.attendance if entry.kind not in ABSENT}
         return [person for person in self.account.people if person in came]
 
     def _guests(self, listed: Iterable[str] = ()) -> Iterator[Line]:
+        """Yield the line that names the guests, except those already `listed`."""
         named = self.account.delegates.union(listed)
         guests = (person for person in self._present() if person not in named)
         names = join_clauses(map(self._person, guests))
         yield Line("guests", names and say("guests", names=names), hint="proceedings.hint_guests")
 
     def _course(self, item: ItemRecord, *, discussed: bool) -> Iterator[Line]:
+        """Yield the line that says who presented an item, or why it was not discussed."""
         words = ""
         if item.id in self.account.secret:
             yield Line(f"secret:{item.id}", WORDING.block("secret"), figures=True)
@@ -289,7 +313,7 @@ class Writer:
     def _events(self) -> list[Line]:
         """Return speeches, notes, votes and breaks in the order of the journal."""
         drafted = (
-            *floor.lines(self.account, WORDING, self.said),
+            *floor.lines(self.account, WORDING, self.speech_texts),
             *boxes.lines(self.account, WORDING),
             *votes.lines(self.account, WORDING),
             *sittings.interruptions(self.account, WORDING),
@@ -312,12 +336,16 @@ class Writer:
         return [line for _, line in sorted(numbered, key=lambda pair: pair[0])]
 
     def _speeches(self) -> Iterator[tuple[str, str]]:
-        """Name a speaker once for an item, and not at all if a note names them with their words."""
+        """Yield the key and the words of each speech's line.
+
+        Unless a speech is quoted, its speaker is named only once for an item, and not at all if a
+        note names them with their words.
+        """
         notes = (note for note in self.account.notes if note.kind is NoteKind.NOTE)
         named = {(note.speaker, note.item) for note in notes}
         for speech in self.account.export.speeches:
             turn = (speech.person, speech.item or "")
-            is_quoted = speech.id in self.said and self.said[speech.id].text.strip()
+            is_quoted = speech.id in self.speech_texts and self.speech_texts[speech.id].text.strip()
             words = f"{self._speaker(speech.person)} {WORDING.word(f'record.speaks_{speech.kind}')}"
             yield (
                 f"speech:{speech.id}",
@@ -326,6 +354,7 @@ class Writer:
             named.add(turn)
 
     def _by_item(self, kind: NoteKind) -> Iterator[Line]:
+        """Yield the notes of one kind under their items' headings, then the general ones."""
         items = [item for item in self.account.export.agenda if self._section(kind, item.id)]
         for place, item in enumerate(items, 1):
             yield self._heading(item, place, kind)
@@ -344,9 +373,11 @@ class Writer:
         return stated + self._checked_notes(kind, item)
 
     def _results_on(self, item: str) -> list[Result]:
+        """Return the results on an item, on its parts, and on the items that it is a part of."""
         return [result for result in self.results if are_related(self.account, item, result.item)]
 
     def _result(self, result: Result) -> Line:
+        """Return the line that states a vote's result, or that an item was dropped."""
         vote = result.vote
         count = vote.tally.in_favour if vote and vote.tally else 0
         total = vote.frozen.total if vote and vote.frozen else 0
@@ -360,11 +391,16 @@ class Writer:
         return Line(key, words, item=result.item, figures=True)
 
     def _checked_notes(self, kind: NoteKind, item: str) -> list[Line]:
+        """Return the lines of an item's notes of one kind, each with its warning if any."""
         notes = self._of_kind(kind, item)
         return [replace(self._note(note), warning=self._warning(note)) for note in notes]
 
     def _warning(self, note: Note) -> str:
-        """Only a person can judge these: "revise it and come back" rightly follows a rejection."""
+        """Return the catalogue key of why a note should be checked before signing, or "".
+
+        It only warns, since a person must judge: "revise it and come back" rightly follows a
+        rejection.
+        """
         for result in self._results_on(note.item):
             if result.outcome != "adopted":
                 return f"proceedings.warning_{result.outcome}"
@@ -373,6 +409,7 @@ class Writer:
         return ""
 
     def _is_by_outsider(self, note: Note) -> bool:
+        """Return whether a note's speaker is not a member of the body."""
         return bool(note.speaker) and note.speaker not in self.host.members
 
     def _speaker(self, key: str) -> str:
@@ -389,6 +426,7 @@ class Writer:
         return say("by_guest" if is_guest else "by_non_member", name=name)
 
     def _heading(self, item: ItemRecord, place: int, part: str = "item") -> Line:
+        """Return an item's numbered heading. A secret item's title is left out."""
         key = f"heading:{part}:{item.id}"
         if item.id in self.account.secret:
             title = WORDING.word("record.secret_item")
@@ -402,6 +440,7 @@ class Writer:
         return [self._note(note, label) for note in self._of_kind(kind, item)]
 
     def _note(self, note: Note, label: str = "") -> Line:
+        """Return a note's line, which begins with who said or promised it, or with `label`."""
         if note.kind is NoteKind.PROMISE:
             label = say("promises", body=promiser(self.account, note) or "…")
         elif note.kind is NoteKind.NOTE and note.speaker:
@@ -412,6 +451,7 @@ class Writer:
         return Line(f"note:{note.id}", words, item=note.item, note=note.id)
 
     def _person(self, key: str) -> str:
+        """Return a person's polite name and title, or "…" if they are unknown."""
         person = self.account.people.get(key)
         return (
             ", ".join(filter(None, (self.account.polite_name(key), person.title)))
@@ -420,4 +460,5 @@ class Writer:
         )
 
     def _line(self, key: str, style: Style = Style.BODY) -> Line:
+        """Return the catalogue's sentence `key`, filled in with the meeting's facts."""
         return Line(key, say(key, **self.facts), style)
