@@ -1,4 +1,4 @@
-"""Loads the meeting that a page names. One that the user may not know of looks like none."""
+"""Loads the meeting that a page names. One that the user may not know of is not found."""
 
 from hub.errors import NotFound, UserError
 from hub.meeting.conditions import has_begun
@@ -9,6 +9,7 @@ from office.session.access import FORM_TIMEOUT, SessionContext
 
 
 def get_meeting(request: PageRequest, number: int = 0) -> SessionContext:
+    """Return a body's meeting by its number, or by the path. Raise NotFound if it is hidden."""
     number = number or parse_id(request.path.get("session", ""))
     sessions = request.site.sessions
     if number not in sessions.schedule().private or not request.user.knows_of(number):
@@ -18,6 +19,7 @@ def get_meeting(request: PageRequest, number: int = 0) -> SessionContext:
 
 
 def get_managed(request: PageRequest, number: int = 0) -> SessionContext:
+    """Return a meeting, and refuse a user who may not manage it."""
     context = get_meeting(request, number)
     if not may_manage(request, context.number):
         raise UserError("doors.not_allowed")
@@ -25,6 +27,7 @@ def get_managed(request: PageRequest, number: int = 0) -> SessionContext:
 
 
 def get_unopened(request: PageRequest, number: int = 0) -> SessionContext:
+    """Return a meeting that the user may manage, and refuse it if it has begun."""
     context = get_managed(request, number)
     if has_begun(context.meeting):
         raise UserError("invitations.begun")

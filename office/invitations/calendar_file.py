@@ -1,14 +1,12 @@
-"""A meeting as a calendar event. Invitations and subscriptions must name it alike."""
+"""Writes a meeting as a calendar event, with the same UID in invitations and subscriptions."""
 
 from collections.abc import Sequence
-from typing import Any
 from urllib.parse import urlsplit
-
-from sqlalchemy import Row
 
 from hub.catalogue import text
 from hub.settings import Settings
 from office.invitations.paths import OWN
+from office.invitations.queries import InvitationDetails
 from office.kit.ical import Appointment, build_calendar
 
 
@@ -18,23 +16,30 @@ def meeting_uid(settings: Settings, number: int) -> str:
 
 
 def format_place(language: str, venue: str, online: object) -> str:
+    """Return the venue, followed by "online" if the meeting is also held online."""
     return " · ".join(filter(None, (venue, text(language, "invitations.online") if online else "")))
 
 
-def calendar_file(settings: Settings, rows: Sequence[Row[Any]], attendee: str = "") -> bytes:
-    """Return the events of `INVITED` rows. Calendars sync to clouds: no agenda, no guest's key."""
+def calendar_file(
+    settings: Settings, invitations: Sequence[InvitationDetails], attendee: str = ""
+) -> bytes:
+    """Return an iCalendar file with one event for each invitation.
+
+    Calendars sync to clouds, so it holds no agenda and no guest's key.
+    """
     events = [
         Appointment(
-            uid=meeting_uid(settings, row.session),
-            sequence=row.sequence,
-            changed_at=row.changed_at,
-            summary=row.name,
-            starts=row.starts,
-            ends=row.ends,
-            place=format_place(settings.language, row.venue, row.online),
-            link=settings.public_origins[0] + ("" if row.by_link else f"{OWN}/{row.session}"),
-            cancelled=row.cancelled or row.withdrawn,
+            uid=meeting_uid(settings, invitation.session),
+            sequence=invitation.sequence,
+            changed_at=invitation.changed_at,
+            summary=invitation.name,
+            starts=invitation.starts,
+            ends=invitation.ends,
+            place=format_place(settings.language, invitation.venue, invitation.online),
+            link=settings.public_origins[0]
+            + ("" if invitation.by_link else f"{OWN}/{invitation.session}"),
+            cancelled=invitation.has_ended,
         )
-        for row in rows
+        for invitation in invitations
     ]
     return build_calendar("Meetings", events, settings.smtp_from, attendee=attendee)

@@ -23,7 +23,12 @@ def find_clashes(
     people: Collection[Person],
     ignored: Collection[int],
 ) -> Iterator[str]:
-    def say(key: str, **values: str) -> str:
+    """Yield a warning for each other meeting that needs the venue or the people at that time.
+
+    The meetings whose numbers are in `ignored` are not compared.
+    """
+
+    def translate(key: str, **values: str) -> str:
         return text(request.user.language, key, day=format_iso_date(sitting.starts), **values)
 
     def names(keys: Collection[str]) -> str:
@@ -31,26 +36,26 @@ def find_clashes(
 
     outlines = request.site.sessions.schedule().outlines
     expected = {person.id for person in people if ATTENDING & set(person.roles)}
-    hidden: set[str] = set()
+    busy_in_hidden: set[str] = set()
     room_taken = False
     for number, attending in _attending(request, sitting, ignored).items():
         session = outlines[number].session
         if not request.user.knows_of(number):
-            hidden |= attending & expected
+            busy_in_hidden |= attending & expected
             room_taken |= same_room(venue, session.venue)
             continue
         if same_room(venue, session.venue):
-            yield say("invitations.clash_room", room=venue, name=session.name)
+            yield translate("invitations.clash_room", room=venue, name=session.name)
         if busy := attending & expected:
-            yield say("invitations.clash_people", people=names(busy), name=session.name)
+            yield translate("invitations.clash_people", people=names(busy), name=session.name)
     if room_taken:
-        yield say("invitations.busy_room", room=venue)
+        yield translate("invitations.busy_room", room=venue)
     # A list of busy outsiders would show which body meets.
-    own = {member for body in host.bodies[:1] for member in body.members}
-    if hidden & own:
-        yield say("invitations.busy_people", people=names(hidden & own))
-    if hidden - own:
-        yield say("invitations.busy_others")
+    members = {member for body in host.bodies[:1] for member in body.members}
+    if busy_in_hidden & members:
+        yield translate("invitations.busy_people", people=names(busy_in_hidden & members))
+    if busy_in_hidden - members:
+        yield translate("invitations.busy_others")
 
 
 def _attending(

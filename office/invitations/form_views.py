@@ -18,7 +18,6 @@ from office.invitations.clashes import find_clashes
 from office.invitations.forms import MeetingForm
 from office.invitations.operations import Occurrence
 from office.invitations.paths import MEETINGS
-from office.invitations.repeated_guests import without_repeated_guests
 from office.invitations.rules import MONTH, Repeat, occurrence
 from office.kit.fingerprints import fingerprint_of
 from office.kit.formats import parse_id
@@ -34,29 +33,36 @@ CHECKBOXES = ("online", "guests", "joint")
 
 
 def create(request: PageRequest) -> Response:
+    """Show or save the form for a new meeting. `?like=` names a meeting to copy."""
     like = parse_id(request.query.get("like", ""))
     model = get_managed(request, like) if like else None
     form = _build_form(request, None, model)
     if not form.body.choices:
         return render(request, "invitations/no_body.html", 403 if request.form else 200)
     if not request.form:
-        form.process(data=_proposal(request, form, model))
+        form.process(data=_initial_values(request, form, model))
     return _handle(request, form, None)
 
 
 def edit(request: PageRequest) -> Response:
+    """Show or save the form of a meeting that has not opened."""
     context = get_unopened(request)
     stored = operations.form_values(context.meeting)
     with request.site.office.connect() as connection:
-        row = queries.get_announcement(connection, context.number)
-    form = _build_form(request, stored | {"repeat": row.repeat if row else ""}, context)
+        announcement = queries.get_announcement(connection, context.number)
+    form = _build_form(
+        request, stored | {"repeat": announcement.repeat if announcement else ""}, context
+    )
     return _handle(request, form, context)
 
 
-def _proposal(
+def _initial_values(
     request: PageRequest, form: MeetingForm, model: SessionContext | None
 ) -> dict[str, Any]:
-    """Return a new form's values: those of a meeting to copy, with its series' next day."""
+    """Return the values with which a new form starts.
+
+    They are copied from `model`, if given. After the last meeting of a series, they continue it.
+    """
     if model is None:
         only = next(iter(form.body.choices)) if len(form.body.choices) == 1 else ""
         return {"body": request.query.get("body", only)}
@@ -65,16 +71,21 @@ def _proposal(
     guests = draft_of(model.meeting).guests
     values["guests"] = tuple(guest.person for guest in guests if not guest.represents)
     with request.site.office.connect() as connection:
-        row = queries.get_announcement(connection, model.number)
-    if row and row.series and not queries.following(request, model.number):
-        day = occurrence(row.usual_day, Repeat(row.repeat), 1)
-        values |= {"day": day, "repeat": row.repeat, "holidays": row.holidays}
+        announcement = queries.get_announcement(connection, model.number)
+    if announcement and announcement.series and not queries.following(request, model.number):
+        assert announcement.usual_day is not None  # it is stored together with `series`
+        day = occurrence(announcement.usual_day, Repeat(announcement.repeat), 1)
+        values |= {"day": day, "repeat": announcement.repeat, "holidays": announcement.holidays}
     return values
 
 
 def _build_form(
     request: PageRequest, stored: dict[str, Any] | None, model: SessionContext | None
 ) -> MeetingForm:
+    """Return the form with the bodies and people that this user may choose.
+
+    `model` is the meeting that is edited or copied. `stored` is given only when editing.
+    """
     form = MeetingForm(request.user.language, with_ticks(request, *CHECKBOXES), stored)
     with request.site.office.connect() as connection:
         bodies = list_bodies(connection, request.today)
@@ -101,14 +112,14 @@ def _build_form(
 def _handle(request: PageRequest, form: MeetingForm, context: SessionContext | None) -> Response:
     """Save the form once its warnings have been shown. With `check`, only show them."""
     accepted = bool(request.form) and form.accepted()
-    carried = [] if context else _carried(request, form)
+    carried = [] if context else _carried_matters(request, form)
     occurrences: list[Occurrence] = []
     warnings: list[str] = []
     refusal = None
     try:
         if request.form and not form.errors:
             occurrences = _occurrences(request, form, context, carried)
-            occurrences, repeats = without_repeated_guests(request, form, occurrences)
+            occurrences, repeats = operations.without_repeated_guests(request, form, occurrences)
             warnings = list(dict.fromkeys((*repeats, *_warnings(request, occurrences))))
         if accepted and not (form.venue.data or form.online.data):
             raise UserError("invitations.place_needed")
@@ -135,7 +146,8 @@ def _handle(request: PageRequest, form: MeetingForm, context: SessionContext | N
     )
 
 
-def _carried(request: PageRequest, form: MeetingForm) -> list[Matter]:
+def _carried_matters(request: PageRequest, form: MeetingForm) -> list[Matter]:
+    """Return the waiting matters with which a new meeting's agenda starts. A hearing has none."""
     if form.body.data not in form.body.choices or form.purpose.data == MeetingPurpose.HEARING:
         return []
     return queries.agenda_start(request, form.bodies)
@@ -144,16 +156,20 @@ def _carried(request: PageRequest, form: MeetingForm) -> list[Matter]:
 def _occurrences(
     request: PageRequest, form: MeetingForm, context: SessionContext | None, carried: list[Matter]
 ) -> list[Occurrence]:
+    """Return the meetings that the form changes or, without a `context`, creates."""
     if context:
         return operations.edited_occurrences(request, form, context)
     return operations.new_occurrences(request, form, carried)
 
 
 def _warnings(request: PageRequest, occurrences: Sequence[Occurrence]) -> Iterator[str]:
-    """Plan every meeting, so that none is stored if a later one is impossible."""
+    """Yield warnings about a day in the past and about double bookings.
+
+    Every meeting is planned here, so that none is stored if a later one is impossible.
+    """
     replaced = [context.number for _, _, context in occurrences if context]
     if not replaced and "check" not in request.form:
-        replaced = list(_made_before(request, len(occurrences)))
+        replaced = list(_already_created(request, len(occurrences)))
     if occurrences[0].draft.starts.date() < request.today:
         yield text(request.user.language, "invitations.in_the_past")
     for draft, _, _ in occurrences:
@@ -162,8 +178,11 @@ def _warnings(request: PageRequest, occurrences: Sequence[Occurrence]) -> Iterat
         yield from find_clashes(request, host, plan.sittings[0], draft.venue, plan.people, replaced)
 
 
-def _made_before(request: PageRequest, count: int) -> Iterator[int]:
-    """A form that is sent twice must not clash with its own meetings."""
+def _already_created(request: PageRequest, count: int) -> Iterator[int]:
+    """Yield the meetings that this form has created if it was sent before.
+
+    A form that is sent twice must not clash with its own meetings.
+    """
     with request.site.auth.engine.connect() as connection:
         for step in range(count):
             number = meeting_of(connection, command_id(request, step))

@@ -33,24 +33,35 @@ MAX_TITLE = 1000
 
 
 class OutsideGuest(NamedTuple):
+    """A guest without an account, whose name the organizer or an invitee typed."""
+
     name: str
     title: str
     address: str
 
     def account(self, scope: str) -> str:
-        """Derive an id, so that a form which is sent twice makes one account."""
+        """Return the id of the guest's account.
+
+        It is derived from the guest and `scope`, so that a form sent twice makes one account.
+        """
         return account_prefix(scope) + sha256(repr(tuple(self)).encode()).hexdigest()[:10]
 
     def is_same(self, name: str, title: str) -> bool:
-        """Say whether this is a listed person. Only another title tells namesakes apart."""
+        """Return whether this guest is the listed person with that name and title.
+
+        Namesakes count as different people only if the guest has another title.
+        """
         return same_name(self.name, name) and wording(self.title) in ("", wording(title))
 
 
 def account_prefix(scope: str) -> str:
+    """Return how the ids of all guests' accounts from one form or one invitee begin."""
     return OUTSIDE_PREFIX + sha256(scope.encode()).hexdigest()[:12]
 
 
 class AgendaField(LongTextField):
+    """An agenda with one item's title on each line."""
+
     empty = ()
     longest = 40_000
 
@@ -142,10 +153,12 @@ class MeetingForm(Form):
 
     @property
     def bodies(self) -> tuple[str, ...]:
+        """The keys of the bodies that meet, the leading body first."""
         return tuple(dict.fromkeys((self.body.data, *self.joint.data)))
 
     @property
     def for_series(self) -> bool:
+        """Whether the form also applies to the later meetings of a series."""
         return self._stored is None or self._sent.get("scope") == "following"
 
     def has_changed(self, *fields: Field) -> bool:
@@ -160,6 +173,7 @@ class MeetingForm(Form):
             raise Invalid(field, "invitations.count_range", most=MAX_REPEATS)
 
     def validate_day(self, field: Field) -> None:
+        """Refuse a first day that does not fit the pattern, such as the month's last Tuesday."""
         if not (self.repeat.data and self.for_series and self.has_changed(field, self.repeat)):
             return
         fitting = occurrence(field.data, Repeat(self.repeat.data), 0)

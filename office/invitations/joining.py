@@ -13,16 +13,22 @@ from office.meetings.rules import GUEST_ROLES
 
 
 def may_join(request: PageRequest, person: str, number: int) -> bool:
-    """The organizer can copy the link, so its account must open no other organizer's meeting."""
+    """Return whether an outside guest may enter a meeting today with only their link.
+
+    The organizer can copy the link, so the account must open no other organizer's meeting.
+    """
     schedule = request.site.sessions.schedule()
     if not person.startswith(OUTSIDE_PREFIX) or not schedule.is_today(number):
         return False
     listed = [outline for outline in schedule.outlines.values() if person in outline.roles]
     hosts = {entry.host and (entry.host.organizer, entry.host.name) for entry in listed}
-    return len(hosts) == 1 and all(entry.roles[person] <= GUEST_ROLES for entry in listed)
+    has_one_host = len(hosts) == 1
+    is_only_guest = all(entry.roles[person] <= GUEST_ROLES for entry in listed)
+    return has_one_host and is_only_guest
 
 
 def join(request: PageRequest, person: str, number: int) -> Response:
+    """Sign a guest in at the seat door, and redirect them into the meeting."""
     if not may_join(request, person, number):
         raise UserError("doors.not_allowed")
     auth = request.site.auth

@@ -16,8 +16,9 @@ from hub.meeting.rules.day_count import HALL_ZONE
 from hub.web.download import MEDIA_TYPES
 from office.invitations.calendar_file import calendar_file, format_place
 from office.invitations.paths import LINKED, OWN
-from office.invitations.queries import INVITED
+from office.invitations.queries import InvitationDetails, list_invitations
 from office.invitations.tables import invitations, keys, mails
+from office.kit.database.records import Record
 from office.kit.jobs import Job
 from office.kit.link_keys import LinkKeys
 from office.kit.notices.mail import receiving_mailbox
@@ -35,24 +36,38 @@ KEYS = LinkKeys(keys, LINKED)
 SERIES_LEAD = 28 * DAY  # also in the text `invitations.mail_series`
 
 
-def format_time(row: Row[Any]) -> str:
-    return f"{hours(row.starts, row.ends)}, {format_iso_date(row.starts)}"
+class _QueuedMail(Record, frozen=True):
+    key: str  # the kind of notice
+    facts: dict[str, list[int]]  # "ids" has the ids of the invitations that it is about
 
 
-def new_key(connection: Connection, row: Row[Any], now: int) -> str:
-    """Make a guest's key. Its days count from the meeting, which may be a year away."""
-    return KEYS.new(connection, row.invitation, max(now, _start_of(row)))
+def format_time(invitation: InvitationDetails) -> str:
+    """Return the meeting's hours and day."""
+    return f"{hours(invitation.starts, invitation.ends)}, {format_iso_date(invitation.starts)}"
 
 
-def _start_of(row: Row[Any]) -> int:
-    return int(datetime.fromisoformat(row.starts).replace(tzinfo=HALL_ZONE).timestamp()) * SECOND
+def new_key(connection: Connection, invitation: InvitationDetails, now: int) -> str:
+    """Create the key for a guest's link.
+
+    Its lifetime counts from the meeting, which may be a year away.
+    """
+    return KEYS.new(connection, invitation.invitation, max(now, _start_of(invitation)))
 
 
-def post(connection: Connection, key: str, rows: Sequence[Row[Any]], now: int) -> None:
-    """Queue one person's mails. The first names all meetings, but a calendar takes one from a mail.
+def _start_of(invitation: InvitationDetails) -> int:
+    """Return the timestamp at which the meeting starts."""
+    return (
+        int(datetime.fromisoformat(invitation.starts).replace(tzinfo=HALL_ZONE).timestamp())
+        * SECOND
+    )
 
-    So each further meeting has its own, shortly before it: a whole series at once could use up the
-    mailbox's daily limit.
+
+def post(connection: Connection, key: str, rows: Sequence[InvitationDetails], now: int) -> None:
+    """Queue one person's mails about one or more meetings. `key` names the kind of notice.
+
+    The first mail names all meetings, but a calendar takes only one event from a mail. So each
+    further meeting gets its own mail shortly before it. Sending a whole series at once could use up
+    the mailbox's daily limit.
     """
     ids = [row.invitation for row in rows]
     early = mails.delete().where(mails.c.link.in_(ids), mails.c.at > now, mails.c.next_at > now)
@@ -68,31 +83,32 @@ def post(connection: Connection, key: str, rows: Sequence[Row[Any]], now: int) -
 
 
 def has_own_mail(connection: Connection, notice: Row[Any], now: int) -> bool:
-    """Keep these notices out of the daily mail."""
+    """Return whether a notice is mailed by this module, and so stays out of the daily mail."""
     return notice.key in (NEW, CHANGED, *ENDED)
 
 
-def _send(job: Job, mail: Row[Any]) -> None:
+def _send(job: Job, queued: Row[Any]) -> None:
+    """Send a queued mail about those of its invitations to which it still applies."""
+    mail = _QueuedMail.from_row(queued)
     ended = mail.key in ENDED
     with write(job.office) as connection:
         rows = [
             row
-            for row in connection.execute(INVITED.where(invitations.c.id.in_(mail.facts["ids"])))
-            if (row.cancelled or row.withdrawn) == ended
-            and row.ends >= str(localtime(job.now).date())
+            for row in list_invitations(connection, invitations.c.id.in_(mail.facts["ids"]))
+            if row.has_ended == ended and row.ends >= str(localtime(job.now).date())
         ]
         if not rows:
             return
-        box = receiving_mailbox(connection, rows[0].person)
-        address = rows[0].address or (box.address if box else "")
+        mailbox = receiving_mailbox(connection, rows[0].person)
+        address = rows[0].address or (mailbox.address if mailbox else "")
         if not address:
             raise UserError("members.no_address")
         linked = (row for row in rows if row.by_link and not ended)
-        made = {row.session: new_key(connection, row, job.now) for row in linked}
-    language = box.language if box else job.settings.language
+        new_keys = {row.session: new_key(connection, row, job.now) for row in linked}
+    language = mailbox.language if mailbox else job.settings.language
     subject = text(language, mail.key, name=rows[0].name, when=format_time(rows[0]))
     paragraphs = [text(language, "invitations.dear", name=rows[0].invitee), subject]
-    paragraphs += [_describe(job, language, row, made.get(row.session)) for row in rows]
+    paragraphs += [_describe(job, language, row, new_keys.get(row.session)) for row in rows]
     paragraphs.append(text(language, "invitations.mail_ended" if ended else "invitations.mail_how"))
     if rows[1:] and mail.key == NEW:
         paragraphs.append(text(language, "invitations.mail_series"))
@@ -105,19 +121,22 @@ def _send(job: Job, mail: Row[Any]) -> None:
         deliver_mail(job, address, subject, "\n\n".join(paragraphs), files)
     except UserError:
         with write(job.office) as connection:
-            for key in made.values():
+            for key in new_keys.values():
                 KEYS.drop(connection, key)
         raise
     if rows[0].by_link:
         announce_mail(job, address)
 
 
-def _describe(job: Job, language: str, row: Row[Any], key: str | None) -> str:
-    facts = f"{format_time(row)} · {format_place(language, row.venue, row.online)}"
-    if row.cancelled or row.withdrawn:
-        return f"{facts}\n{row.reason}".strip()
-    own = f"{job.settings.public_origins[0]}{OWN}/{row.session}"
-    return f"{facts}\n{KEYS.url(job.settings, key) if key else own}"
+def _describe(job: Job, language: str, invitation: InvitationDetails, key: str | None) -> str:
+    """Return a mail's paragraph on one meeting: time, place, and its link or why it is off."""
+    facts = (
+        f"{format_time(invitation)} · {format_place(language, invitation.venue, invitation.online)}"
+    )
+    if invitation.has_ended:
+        return f"{facts}\n{invitation.reason}".strip()
+    own_page = f"{job.settings.public_origins[0]}{OWN}/{invitation.session}"
+    return f"{facts}\n{KEYS.url(job.settings, key) if key else own_page}"
 
 
 OUTBOX = Outbox(mails, "invitations.sending", _send)

@@ -2,9 +2,8 @@
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping
-from typing import Any
 
-from sqlalchemy import Row, select
+from sqlalchemy import select
 
 from hub.auth import accounts
 from hub.auth.audit import ActingUser
@@ -16,9 +15,9 @@ from hub.settings import Settings
 from hub.web.users import OPEN_SECONDS, Site
 from office.invitations import mail
 from office.invitations.paths import MEETINGS, OWN
-from office.invitations.queries import INVITED, get_announcement, invitations_to, invitees
+from office.invitations.queries import get_announcement, invitations_to, invitees, list_invitations
 from office.invitations.rules import OUTSIDE_PREFIX, Reply
-from office.invitations.tables import announcements, invitations, keys
+from office.invitations.tables import Announcement, Invitation, announcements, invitations, keys
 from office.kit.changes import Change, change
 from office.kit.notices import notify
 from office.kit.notices.inbox import delete_notices
@@ -44,14 +43,18 @@ def facts_of(meeting: Meeting) -> dict[str, object]:
     }
 
 
-def differs(row: Row[Any], meeting: Meeting) -> bool:
-    return any(getattr(row, name) != value for name, value in facts_of(meeting).items())
+def differs(announcement: Announcement, meeting: Meeting) -> bool:
+    """Return whether a meeting's name, time or place has changed since it was announced."""
+    return any(getattr(announcement, name) != value for name, value in facts_of(meeting).items())
 
 
 def announce(
     tx: Change, site: Site, meetings: Mapping[int, Meeting], addresses: Mapping[str, str]
 ) -> None:
-    """Bring the invitations up to date. `addresses` are those of new guests, by person."""
+    """Bring the invitations to these meetings up to date, and notify those whom that affects.
+
+    `addresses` are the e-mail addresses of new guests, by person.
+    """
     can_sign_in = {
         account.person
         for account in accounts.list_accounts(site.auth)
@@ -60,7 +63,7 @@ def announce(
     messages: list[Message] = []
     for number, meeting in meetings.items():
         known = invitations_to(tx.connection, number)
-        messages.extend(_update(tx, number, meeting, known))
+        messages.extend(_update_announcement(tx, number, meeting, known))
         for person in (meeting.people[key] for key in invitees(meeting) if key not in known):
             invitation = tx.insert(
                 invitations,
@@ -83,15 +86,21 @@ def follow_members(site: Site, number: int) -> None:
 
 
 def _last_address(tx: Change, person: str) -> str:
+    """Return the address on an outside guest's latest invitation. It is empty for all others."""
     if not person.startswith(OUTSIDE_PREFIX):
         return ""
     query = select(invitations.c.address).filter_by(person=person)
     return tx.connection.scalar(query.order_by(invitations.c.id.desc()).limit(1)) or ""
 
 
-def _update(
-    tx: Change, number: int, meeting: Meeting, known: Mapping[str, Row[Any]]
+def _update_announcement(
+    tx: Change, number: int, meeting: Meeting, known: Mapping[str, Invitation]
 ) -> Iterator[Message]:
+    """Store a meeting's current facts, and yield the messages for those invited before.
+
+    Invitations are withdrawn or restored as people leave or rejoin the list. A reply is cleared if
+    the start has moved, or if the substitute that it named is gone.
+    """
     facts = facts_of(meeting) | {"changed_at": tx.now}
     before = get_announcement(tx.connection, number)
     if before is None:
@@ -108,8 +117,8 @@ def _update(
         yield mail.NEW if row.withdrawn else mail.WITHDRAWN, row.id
     represented = {person.represents for person in meeting.people.values()}
     for row in (row for row in known.values() if row.person in invited and not row.withdrawn):
-        void = before.starts != facts["starts"] or row.reply == Reply.SUBSTITUTE
-        if void and row.person not in represented:
+        reply_is_void = before.starts != facts["starts"] or row.reply == Reply.SUBSTITUTE
+        if reply_is_void and row.person not in represented:
             tx.update(invitations, row.id, reply="", note="")
         if changed:
             yield mail.CHANGED, row.id
@@ -118,6 +127,7 @@ def _update(
 def announce_cancellation(
     tx: Change, settings: Settings, numbers: Iterable[int], reason: str = ""
 ) -> None:
+    """Mark these meetings as cancelled, delete their notices, and notify the invitees."""
     messages: list[Message] = []
     for number in numbers:
         before = get_announcement(tx.connection, number)
@@ -133,11 +143,14 @@ def announce_cancellation(
 
 
 def send(tx: Change, settings: Settings, messages: Iterable[Message]) -> None:
-    """Give each person one notice for a whole series, and none about a past day."""
+    """Deliver messages as a notice, by Zalo and by mail.
+
+    Each person gets one notice for a whole series, and none about a past day.
+    """
     notices = {invitation: key for key, invitation in messages}
     ahead = announcements.c.ends >= str(localtime(tx.now).date())
     grouped = defaultdict(list)
-    for row in tx.connection.execute(INVITED.where(invitations.c.id.in_(notices), ahead)):
+    for row in list_invitations(tx.connection, invitations.c.id.in_(notices), ahead):
         grouped[row.person, notices[row.invitation]].append(row)
     for (person, key), rows in grouped.items():
         first = rows[0]

@@ -27,9 +27,16 @@ from office.invitations.rules import Holidays, Repeat, Reply
 from office.invitations.tables import announcements, invitations
 from office.kit.changes import Change, change
 from office.kit.notices import notify
+from office.kit.same_person import same_name
 from office.kit.shortcuts import or_404
 from office.meetings.excuses import record_excuses
-from office.meetings.operations import create_meeting, draft_of, host_of, update_meeting
+from office.meetings.operations import (
+    create_meeting,
+    draft_of,
+    host_of,
+    plan_meeting,
+    update_meeting,
+)
 from office.meetings.rules import Guest, MeetingDraft
 from office.session.access import FORM_TIMEOUT, SessionContext, command_id
 from office.session.agenda import agenda_items
@@ -38,12 +45,15 @@ MAX_SUBSTITUTES = 5  # typed names for one invitation; each makes an account and
 
 
 class Occurrence(NamedTuple):
+    """One meeting that a form creates or changes, alone or as part of a series."""
+
     draft: MeetingDraft
     usual_day: date | None  # set if it takes a new place in a series
     context: SessionContext | None = None  # the meeting that it replaces
 
 
 def form_values(meeting: Meeting) -> dict[str, Any]:
+    """Return the values with which `MeetingForm` shows a stored meeting."""
     draft = draft_of(meeting)
     usual_name = text("vi", f"bodies.name_{draft.purpose}", body=host_of(meeting).name)
     return {
@@ -90,11 +100,17 @@ def new_occurrences(
         first, Repeat(form.repeat.data), form.count.data, Holidays(form.holidays.data), works
     )
     drafts = {day: _moved(draft, _at(day, form.hour.data)) for day in days} | {first: opening}
-    return [Occurrence(_named(drafts[day], form, usual), usual) for day, usual in days.items()]
+    return [
+        Occurrence(_with_series_name(drafts[day], form, usual), usual)
+        for day, usual in days.items()
+    ]
 
 
-def _named(draft: MeetingDraft, form: MeetingForm, usual_day: date) -> MeetingDraft:
-    """Name a meeting of a series. The form's own meeting keeps a month that was just typed."""
+def _with_series_name(draft: MeetingDraft, form: MeetingForm, usual_day: date) -> MeetingDraft:
+    """Return the draft under its name in the series, which may include the month.
+
+    The form's own meeting keeps a month that was just typed.
+    """
     typed = form.has_changed(form.name) and rules.MONTH.search(draft.name)
     if typed and draft.starts.date() == form.day.data:
         return draft
@@ -106,40 +122,48 @@ def _named(draft: MeetingDraft, form: MeetingForm, usual_day: date) -> MeetingDr
 def edited_occurrences(
     request: PageRequest, form: MeetingForm, context: SessionContext
 ) -> list[Occurrence]:
-    """Apply only what was changed, so that later meetings keep their own differences."""
+    """Return the edited meeting and, if the form asks for it, the later ones of its series.
+
+    Only the changed fields are applied, so that later meetings keep their own differences.
+    """
     with request.site.office.connect() as connection:
-        own = queries.get_announcement(connection, context.number)
+        current = queries.get_announcement(connection, context.number)
         works = Deadlines(connection).works
-    draft = _edited(request, form, context, form.day.data)
-    if not (form.for_series and own and own.series):
+    draft = _edited_draft(request, form, context, form.day.data)
+    if not (form.for_series and current and current.series):
         return [Occurrence(draft, None, context)]
     if not form.repeat.data:
         raise UserError("invitations.cancel_instead")
+    assert current.usual_day is not None  # it is stored together with `series`
     first = form.day.data if form.has_changed(form.day, form.repeat) else None
     renamed = first or form.has_changed(form.name)
     if renamed:
-        draft = _named(draft, form, first or own.usual_day)
+        draft = _with_series_name(draft, form, first or current.usual_day)
     occurrences = [Occurrence(draft, first, context)]
     step = 0
-    for row in queries.following(request, context.number):
+    for announcement in queries.following(request, context.number):
+        assert announcement.usual_day is not None  # it is in the same series
         usual = None
-        day = datetime.fromisoformat(row.starts).date()
+        day = datetime.fromisoformat(announcement.starts).date()
         if first:  # a cancelled repeat leaves its gap
-            gap = rules.steps_between(own.usual_day, row.usual_day, Repeat(own.repeat))
-            step = max(step + 1, gap if row.repeat == own.repeat else 0)
+            gap = rules.steps_between(
+                current.usual_day, announcement.usual_day, Repeat(current.repeat)
+            )
+            step = max(step + 1, gap if announcement.repeat == current.repeat else 0)
             usual = rules.occurrence(first, Repeat(form.repeat.data), step)
-            day = rules.actual_day(usual, Holidays(own.holidays), works)
-        later = get_unopened(request, row.session)
-        draft = _edited(request, form, later, day)
+            day = rules.actual_day(usual, Holidays(current.holidays), works)
+        later = get_unopened(request, announcement.session)
+        draft = _edited_draft(request, form, later, day)
         if renamed:
-            draft = _named(draft, form, usual or row.usual_day)
+            draft = _with_series_name(draft, form, usual or announcement.usual_day)
         occurrences.append(Occurrence(draft, usual, later))
     return occurrences
 
 
-def _edited(
+def _edited_draft(
     request: PageRequest, form: MeetingForm, context: SessionContext, day: date
 ) -> MeetingDraft:
+    """Return a meeting's draft on `day`, with the fields that the form has changed."""
     changed = {name: field.data for name, field in form.fields.items() if form.has_changed(field)}
     values = form_values(context.meeting) | changed
     draft = _moved(draft_of(context.meeting), _at(day, values["hour"]))
@@ -162,12 +186,16 @@ def _edited(
 def _edited_agenda(
     request: PageRequest, form: MeetingForm, context: SessionContext
 ) -> tuple[Item, ...]:
+    """Return a meeting's items after the form's edit of the agenda.
+
+    Refuse to remove an item that has documents or is marked as secret.
+    """
     items = agenda_items(context.meeting)
-    own = tuple(item.title for item in items)
+    current_titles = tuple(item.title for item in items)
     before = form.agenda.object_data or ()
     titles = form.agenda.data
-    if own != before:
-        titles = rules.merge_titles(own, before, titles)
+    if current_titles != before:
+        titles = rules.merge_titles(current_titles, before, titles)
     used = select(documents.c.item).filter_by(session=context.number)
     secret = select(paper_items.c.item).filter_by(session=context.number)
     with request.site.office.connect() as connection:
@@ -181,6 +209,7 @@ def _edited_agenda(
 
 
 def _added_guests(request: PageRequest, form: MeetingForm) -> tuple[Guest, ...]:
+    """Return the guests whom the form has newly ticked or typed."""
     before = form.guests.object_data or ()
     return (
         *(Guest(person=person) for person in form.guests.data if person not in before),
@@ -192,8 +221,40 @@ def _added_guests(request: PageRequest, form: MeetingForm) -> tuple[Guest, ...]:
 
 
 def outside_guests(request: PageRequest, form: MeetingForm) -> dict[str, OutsideGuest]:
+    """Return the typed guests by the ids of their accounts."""
     scope = f"{request.session.person} {command_id(request)}"
     return {guest.account(scope): guest for guest in form.outside.data}
+
+
+def without_repeated_guests(
+    request: PageRequest, form: MeetingForm, occurrences: Sequence[Occurrence]
+) -> tuple[list[Occurrence], list[str]]:
+    """Remove the typed guests whom a meeting already lists.
+
+    Return the meetings, and warnings about those guests and about namesakes.
+    """
+    typed = outside_guests(request, form)
+    if not typed:
+        return list(occurrences), []
+    kept, warnings = [], []
+    for occurrence in occurrences:
+        draft = occurrence.draft
+        people = plan_meeting(request.site, request.session.person, draft).people
+        listed = [
+            person
+            for person in people
+            if person.id not in typed and rules.ATTENDING & set(person.roles)
+        ]
+        repeated = set()
+        for key, guest in typed.items():
+            if any(guest.is_same(person.name, person.title) for person in listed):
+                repeated.add(key)
+                warnings.append(("invitations.guest_listed", guest.name))
+            elif any(same_name(guest.name, person.name) for person in listed):
+                warnings.append(("invitations.guest_namesake", guest.name))
+        guests = tuple(guest for guest in draft.guests if guest.person not in repeated)
+        kept.append(occurrence._replace(draft=replace(draft, guests=guests)))
+    return kept, [text(request.user.language, key, name=name) for key, name in warnings]
 
 
 def _at(day: date, hour: str) -> datetime:
@@ -201,6 +262,7 @@ def _at(day: date, hour: str) -> datetime:
 
 
 def _moved(draft: MeetingDraft, starts: datetime) -> MeetingDraft:
+    """Return the draft with another start and the same length."""
     ends = starts + (draft.ends - draft.starts) if draft.ends else None
     return replace(draft, starts=starts, ends=ends)
 
@@ -211,9 +273,10 @@ def save(
     occurrences: Sequence[Occurrence],
     carried: Sequence[Matter],
 ) -> int:
-    """Store the meetings and return the first one's number. Whatever was stored is announced.
+    """Store the meetings, and return the number of the first.
 
-    The first one's agenda starts with the `carried` matters.
+    Its agenda starts with the `carried` matters. If one meeting fails, those that were already
+    stored are still announced.
     """
     days: dict[int, date | None] = {}
     addresses = {key: guest.address for key, guest in outside_guests(request, form).items()}
@@ -227,17 +290,19 @@ def save(
             announce(tx, request.site, meetings, addresses)
             _place_in_series(tx, form, days)
     for context in filter(None, (occurrence.context for occurrence in occurrences)):
-        _update_roll(request, context.number)  # a move voids the replies
+        _record_excused(request, context.number)  # a move voids the replies
     return next(iter(days))
 
 
-def _update_roll(request: PageRequest, number: int) -> None:
+def _record_excused(request: PageRequest, number: int) -> None:
+    """Mark on a meeting's roll those whom their replies excuse."""
     with request.site.office.connect() as connection:
         people = queries.excused(connection, number)
     record_excuses(request.site, number, people)
 
 
 def _store(request: PageRequest, occurrence: Occurrence, step: int) -> int:
+    """Create or update one meeting, and return its number. `step` is its place in the form."""
     person = request.session.person
     draft, _, context = occurrence
     if context is None:
@@ -250,14 +315,15 @@ def _store(request: PageRequest, occurrence: Occurrence, step: int) -> int:
 
 
 def _place_in_series(tx: Change, form: MeetingForm, days: Mapping[int, date | None]) -> None:
+    """Record the series and pattern of each meeting that has a usual day in `days`."""
     for number, usual in days.items():
-        if usual and (row := queries.get_announcement(tx.connection, number)):
+        if usual and (announcement := queries.get_announcement(tx.connection, number)):
             tx.update(
                 announcements,
-                row.id,
-                series=row.series or min(days),
+                announcement.id,
+                series=announcement.series or min(days),
                 repeat=form.repeat.data,
-                holidays=row.holidays or form.holidays.data,
+                holidays=announcement.holidays or form.holidays.data,
                 usual_day=usual,
             )
 
@@ -267,6 +333,7 @@ def load_meetings(request: PageRequest, numbers: Iterable[int]) -> dict[int, Mee
 
 
 def may_send_substitute(meeting: Meeting, person: str) -> bool:
+    """Return whether the body allows substitutes, and the person is not one themselves."""
     return host_of(meeting).rules.substitutes and not meeting.people[person].represents
 
 
@@ -296,25 +363,27 @@ def save_reply(
     with change(request.site.office, user, request.now) as tx:
         # Read under the lock, so that two replies cannot announce their lists in the wrong order.
         announce(tx, request.site, load_meetings(request, [context.number]), addresses)
-        row = or_404(queries.invitations_to(tx.connection, context.number).get(person))
-        tx.update(invitations, row.id, reply=reply, note=form.note.data)
+        invitation = or_404(queries.invitations_to(tx.connection, context.number).get(person))
+        tx.update(invitations, invitation.id, reply=reply, note=form.note.data)
         organizer = host_of(meeting).organizer
-        if reply != Reply.ACCEPTED and (replaced or reply != row.reply) and organizer != user.actor:
+        is_news = replaced or reply != invitation.reply
+        if reply != Reply.ACCEPTED and is_news and organizer != user.actor:
             notify(
                 tx.connection,
                 organizer,
                 f"invitations.told_{reply}",
                 tx.now,
                 link=f"{MEETINGS}/{context.number}",
-                who=row.name,
+                who=invitation.name,
                 name=meeting.session.name,
             )
-    _update_roll(request, context.number)
+    _record_excused(request, context.number)
 
 
 def _substitute(
     request: PageRequest, context: SessionContext, person: str, form: ReplyForm
 ) -> Guest:
+    """Return the colleague or outsider whom a reply names as the person's substitute."""
     if not may_send_substitute(context.meeting, person):
         raise UserError("invitations.no_substitutes")
     if bool(form.colleague.data) == bool(form.name.data):

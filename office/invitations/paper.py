@@ -27,6 +27,7 @@ FORMS_OF_ADDRESS = ("ông ", "bà ", "đồng chí ", "đ/c ", "đại diện ",
 
 
 def print_invitation(request: PageRequest) -> Response:
+    """Download a meeting's invitation as a PDF or, with `?docx`, as a Word file."""
     context = get_unopened(request)
     meeting = context.meeting
     body = or_404(next(iter(host_of(meeting).bodies), None))
@@ -53,6 +54,7 @@ def print_invitation(request: PageRequest) -> Response:
 
 
 def _paragraphs(meeting: Meeting, secret: set[str]) -> Iterator[Paragraph]:
+    """Yield the invitation's text. The titles of the `secret` items are left out."""
     host = host_of(meeting)
     draft = draft_of(meeting)
     yield _line("invites", body=host.bodies[0].name)
@@ -90,4 +92,5 @@ def _time(starts: datetime) -> Paragraph:
 
 
 def _line(key: str, **values: str) -> Paragraph:
+    """Return the paragraph that the catalogue has under `invitations.paper_<key>`."""
     return Paragraph(text("vi", f"invitations.paper_{key}", **values))

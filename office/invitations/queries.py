@@ -1,9 +1,8 @@
 """Reads announcements, invitations and series, and lists who can be invited."""
 
 from collections.abc import Sequence
-from typing import Any
 
-from sqlalchemy import Connection, Row, select
+from sqlalchemy import ColumnElement, Connection, select
 
 from hub.auth import accounts
 from hub.meeting.sitting.names import sort_key
@@ -11,7 +10,8 @@ from hub.meeting.state.meeting import Meeting
 from hub.web.requests import PageRequest
 from office.agenda.operations import Matter
 from office.invitations.rules import ATTENDING, Reply
-from office.invitations.tables import announcements, invitations
+from office.invitations.tables import Announcement, Invitation, announcements, invitations
+from office.kit.database.records import fetch_all, fetch_first
 from office.kit.fingerprints import fingerprint_of
 from office.kit.registry import active_slices
 from office.kit.rights.ability import Action, find_unable
@@ -21,8 +21,26 @@ from office.meetings.operations import host_of
 from office.meetings.permissions import may_manage
 from office.roster.queries import delegates_on
 
-# An announcement with one person's invitation, whose id is `invitation`.
-INVITED = (
+
+class InvitationDetails(Announcement, frozen=True):
+    """A meeting's announcement together with one person's invitation to it."""
+
+    invitation: int  # the invitation's id; `id` is the announcement's
+    invitee: str  # the person's name; `name` is the meeting's
+    person: str
+    by_link: bool
+    address: str
+    withdrawn: bool
+    reply: str
+    note: str
+
+    @property
+    def has_ended(self) -> bool:
+        """Whether the meeting was cancelled or the invitation withdrawn."""
+        return self.cancelled or self.withdrawn
+
+
+_DETAILS = (
     select(
         announcements,
         invitations.c.id.label("invitation"),
@@ -34,22 +52,40 @@ INVITED = (
 )
 
 
-def get_announcement(connection: Connection, number: int) -> Row[Any] | None:
-    return connection.execute(select(announcements).filter_by(session=number)).first()
+def list_invitations(
+    connection: Connection, *conditions: ColumnElement[bool]
+) -> list[InvitationDetails]:
+    """Return the invitations that meet all conditions, the earliest meeting first."""
+    return fetch_all(connection, InvitationDetails, _DETAILS.where(*conditions))
 
 
-def invitations_to(connection: Connection, number: int) -> dict[str, Row[Any]]:
+def find_invitation(
+    connection: Connection, *conditions: ColumnElement[bool]
+) -> InvitationDetails | None:
+    """Return the first invitation that meets all conditions, or None."""
+    return fetch_first(connection, InvitationDetails, _DETAILS.where(*conditions))
+
+
+def get_announcement(connection: Connection, number: int) -> Announcement | None:
+    """Return what was last announced about a meeting, or None if nothing was yet."""
+    return fetch_first(connection, Announcement, select(announcements).filter_by(session=number))
+
+
+def invitations_to(connection: Connection, number: int) -> dict[str, Invitation]:
     """Return a meeting's invitations by person, also the withdrawn ones."""
     query = select(invitations).filter_by(session=number)
-    return {row.person: row for row in connection.execute(query)}
+    return {
+        invitation.person: invitation for invitation in fetch_all(connection, Invitation, query)
+    }
 
 
 def excused(connection: Connection, number: int) -> list[str]:
     """Return those who declined with a reason, or send a substitute."""
     return [
         person
-        for person, row in invitations_to(connection, number).items()
-        if row.reply == Reply.SUBSTITUTE or (row.reply == Reply.DECLINED and row.note)
+        for person, invitation in invitations_to(connection, number).items()
+        if invitation.reply == Reply.SUBSTITUTE
+        or (invitation.reply == Reply.DECLINED and invitation.note)
     ]
 
 
@@ -63,14 +99,16 @@ def invitees(meeting: Meeting) -> list[str]:
     ]
 
 
-def following(request: PageRequest, number: int) -> list[Row[Any]]:
+def following(request: PageRequest, number: int) -> list[Announcement]:
     """Return the later, unopened meetings of a series that the user may change."""
     with request.site.office.connect() as connection:
-        own = get_announcement(connection, number)
-        if own is None or own.series is None:
+        current = get_announcement(connection, number)
+        if current is None or current.series is None:
             return []
-        later = select(announcements).where(announcements.c.id > own.id)
-        rows = connection.execute(later.filter_by(series=own.series).order_by("id")).all()
+        later = select(announcements).where(announcements.c.id > current.id)
+        rows = fetch_all(
+            connection, Announcement, later.filter_by(series=current.series).order_by("id")
+        )
     outlines = request.site.sessions.schedule().outlines
     return [
         row for row in rows if may_manage(request, row.session) and not outlines[row.session].begun
@@ -78,7 +116,10 @@ def following(request: PageRequest, number: int) -> list[Row[Any]]:
 
 
 def directory(request: PageRequest) -> dict[str, str]:
-    """Return the labels of the council's people and post holders, but no other body's guests."""
+    """Return the people who can be invited, each labelled with their name and highest post.
+
+    These are the council's people and post holders. Guests of other bodies are left out.
+    """
     query = select(post.c.person, post.c.title, unit.c.name, unit.c.kind).join_from(post, unit)
     # The highest post comes last. Every delegate is in a group, which says least about them.
     order = (unit.c.kind != "group", post.c.rank == "head", unit.c.kind == "standing")
@@ -92,20 +133,23 @@ def directory(request: PageRequest) -> dict[str, str]:
         if delegate.title and (person not in highest or highest[person].kind == "group"):
             posts[person] = f" · {delegate.title}"
     schedule = request.site.sessions.schedule()
-    everybody = accounts.list_accounts(request.site.auth)
+    all_accounts = accounts.list_accounts(request.site.auth)
     return {
         account.person: account.name + posts.get(account.person, "")
-        for account in sorted(everybody, key=lambda account: sort_key(account.name))
+        for account in sorted(all_accounts, key=lambda account: sort_key(account.name))
         if account.person not in unable
         if account.person in posts or account.standing or schedule.council_roles(account.person)
     }
 
 
 def agenda_start(request: PageRequest, bodies: Sequence[str]) -> list[Matter]:
-    """Return the matters that wait for these bodies. A bare title is its own subject."""
+    """Return the matters that wait for the next meeting of these bodies.
+
+    A hook may yield only a title, from which the matter's subject is then derived.
+    """
     hooks = filter(None, (entry.agenda_start for entry in active_slices()))
     return [
-        Matter(f"title:{fingerprint_of(one)}", one) if isinstance(one, str) else one
+        Matter(f"title:{fingerprint_of(matter)}", matter) if isinstance(matter, str) else matter
         for hook in hooks
-        for one in hook(request, bodies)
+        for matter in hook(request, bodies)
     ]

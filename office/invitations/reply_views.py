@@ -3,7 +3,7 @@
 from pathlib import PurePath
 from typing import Any
 
-from sqlalchemy import ColumnElement, Row
+from sqlalchemy import ColumnElement
 from starlette.responses import Response
 
 from db.engine import write
@@ -24,7 +24,7 @@ from office.documents.access import (
 )
 from office.documents.appraised import appraised_items, listed_in
 from office.documents.rules import item_behind_closed_doors
-from office.documents.tables import versions
+from office.documents.tables import VersionDetails, versions
 from office.invitations import mail, queries
 from office.invitations.access import get_managed, get_meeting
 from office.invitations.calendar_file import calendar_file
@@ -34,8 +34,10 @@ from office.invitations.joining import join, may_join, sign_out_guest
 from office.invitations.notifications import send
 from office.invitations.operations import may_send_substitute, save_reply
 from office.invitations.paths import MEETINGS
+from office.invitations.queries import InvitationDetails
 from office.invitations.tables import invitations, keys
 from office.kit.changes import change
+from office.kit.database.records import fetch_all
 from office.kit.download import download
 from office.kit.files.content import send_file
 from office.kit.formats import parse_id
@@ -54,6 +56,10 @@ from office.session.agenda import agenda_items
 
 
 def own(request: PageRequest) -> Response:
+    """Show the user's own invitation and take their reply.
+
+    Somebody who is not invited is redirected to the meeting's page.
+    """
     context = get_meeting(request)
     person = request.session.person
     meeting = context.meeting
@@ -71,21 +77,23 @@ def own(request: PageRequest) -> Response:
 
 
 def own_calendar(request: PageRequest) -> Response:
-    row = _invitation(request, get_meeting(request).number, request.session.person)
-    return _calendar(request, or_404(row))
+    """Download the user's invitation as a calendar file."""
+    invitation = _find_invitation(request, get_meeting(request).number, request.session.person)
+    return _download_calendar(request, or_404(invitation))
 
 
 def linked(request: PageRequest) -> Response:
-    row = _linked_invitation(request)
-    if row.cancelled:
-        return render(request, "invitations/cancelled.html", invitation=row)
-    context = _linked_meeting(request, row)
+    """Show a guest the invitation that their link opens, and take their reply or let them join."""
+    invitation = _linked_invitation(request)
+    if invitation.cancelled:
+        return render(request, "invitations/cancelled.html", invitation=invitation)
+    context = _linked_meeting(request, invitation)
     if "join" in request.form:
-        return join(request, row.person, context.number)
-    values = describe(request, context, _shared_with(row.person, context))
-    values["may_join"] = may_join(request, row.person, context.number)
+        return join(request, invitation.person, context.number)
+    values = describe(request, context, _shared_with(invitation.person, context))
+    values["may_join"] = may_join(request, invitation.person, context.number)
     values["call_path"] = _call_path(request, context)
-    return _reply_page(request, context, row.person, "invitations/linked.html", values)
+    return _reply_page(request, context, invitation.person, "invitations/linked.html", values)
 
 
 def _call_path(request: PageRequest, context: SessionContext) -> str:
@@ -97,17 +105,20 @@ def _call_path(request: PageRequest, context: SessionContext) -> str:
 
 
 def linked_calendar(request: PageRequest) -> Response:
-    return _calendar(request, _linked_invitation(request))
+    """Download the invitation of a guest's link as a calendar file."""
+    return _download_calendar(request, _linked_invitation(request))
 
 
 def linked_zalo(request: PageRequest) -> Response:
+    """Show or save a guest's consent to messages by Zalo."""
     return link_consent(request, _linked_invitation(request).address)
 
 
 def linked_file(request: PageRequest) -> Response:
-    row = _linked_invitation(request)
-    context = _linked_meeting(request, row)
-    papers = describe(request, context, _shared_with(row.person, context))["papers"]
+    """Send the PDF of a document that is shared with the link's guest."""
+    invitation = _linked_invitation(request)
+    context = _linked_meeting(request, invitation)
+    papers = describe(request, context, _shared_with(invitation.person, context))["papers"]
     wanted = parse_id(request.path["version"])
     paper = or_404(next((paper for paper in papers if paper.id == wanted and paper.pdf), None))
     return send_file(request, paper.pdf, f"{PurePath(paper.name).stem}.pdf")
@@ -119,37 +130,50 @@ def recorded(request: PageRequest) -> Response:
     person = request.path["person"]
     if person not in queries.invitees(context.meeting):
         raise NotFound
-    row = _invitation(request, context.number, person)
+    invitation = _find_invitation(request, context.number, person)
     action = request.form.get("link", "")
-    stored = {"address": row.address if row else ""}
+    stored = {"address": invitation.address if invitation else ""}
     form = AddressForm(request.user.language, request.form if action == "mail" else stored)
     values = describe(request, context, readable_in_meeting(reader_of(request)))
     values["address_form"] = form
     values["is_guest"] = context.meeting.roles_of(person) <= GUEST_ROLES
     if action in ("mail", "copy", "revoke") and values["is_guest"] and form.accepted():
-        values["url"] = _manage_link(request, or_404(row), action, form.address.data)
+        values["url"] = _manage_link(request, or_404(invitation), action, form.address.data)
         values["done"] = action
     return _reply_page(request, context, person, "invitations/recorded.html", values)
 
 
-def _manage_link(request: PageRequest, row: Row[Any], action: str, address: str) -> str:
+def _manage_link(
+    request: PageRequest, invitation: InvitationDetails, action: str, address: str
+) -> str:
+    """Copy, mail or revoke a guest's link, as `action` says. Return the URL only for "copy".
+
+    Mailing and revoking end the guest's earlier links and sign-ins.
+    """
     settings = request.site.auth.settings
     if action == "mail" and not address:
         raise UserError("members.no_address")
     with write(request.site.auth.engine) as connection:  # the table of keys is not logged
-        done = AuditAction.LINK_ENDED if action == "revoke" else AuditAction.LINK_ISSUED
-        user, about = request.acting_user, {"purpose": "invitation", "meeting": row.session}
-        record_audit(connection, done, user, row.person, request.now, **about)
+        audit_action = AuditAction.LINK_ENDED if action == "revoke" else AuditAction.LINK_ISSUED
+        record_audit(
+            connection,
+            audit_action,
+            request.acting_user,
+            invitation.person,
+            request.now,
+            purpose="invitation",
+            meeting=invitation.session,
+        )
     with change(request.site.office, request.acting_user, request.now) as tx:
         if action == "copy":
-            return mail.KEYS.url(settings, mail.new_key(tx.connection, row, request.now))
-        tx.connection.execute(keys.delete().filter_by(link=row.invitation))
+            return mail.KEYS.url(settings, mail.new_key(tx.connection, invitation, request.now))
+        tx.connection.execute(keys.delete().filter_by(link=invitation.invitation))
         if action == "revoke":  # or the next change would mail a new link
-            tx.update(invitations, row.invitation, address="", by_link=False)
+            tx.update(invitations, invitation.invitation, address="", by_link=False)
         else:
-            tx.update(invitations, row.invitation, address=address, by_link=True)
-            send(tx, settings, [(mail.NEW, row.invitation)])
-    sign_out_guest(request, row.person)
+            tx.update(invitations, invitation.invitation, address=address, by_link=True)
+            send(tx, settings, [(mail.NEW, invitation.invitation)])
+    sign_out_guest(request, invitation.person)
     return ""
 
 
@@ -161,7 +185,8 @@ def describe(
     with request.site.office.connect() as connection:
         appraised = appraised_items(connection, context.number)
         query = select_versions(visible & listed_in(context.number, appraised))
-        papers = {row.document: row for row in connection.execute(query.order_by(versions.c.id))}
+        visible_versions = fetch_all(connection, VersionDetails, query.order_by(versions.c.id))
+        papers = {version.document: version for version in visible_versions}
         marked = on_paper(connection, context.number)
     # An item may have been added while the guests were sent out.
     withheld = has_begun(meeting) and context.roles <= GUEST_ROLES
@@ -184,10 +209,11 @@ def _reply_page(
     template: str,
     values: dict[str, Any],
 ) -> Response:
+    """Save the person's reply if one was sent. Otherwise render `template` with its form."""
     replying = "reply" in request.form
     by_link = "key" in request.path
-    row = _invitation(request, context.number, person)
-    stored = {"note": row.note if row else ""}
+    invitation = _find_invitation(request, context.number, person)
+    stored = {"note": invitation.note if invitation else ""}
     sent = request.form if replying or "use" in request.form else stored
     form = ReplyForm(request.user.language, sent)
     people = context.meeting.people
@@ -208,39 +234,52 @@ def _reply_page(
         **values,
         form=form,
         refusal=refusal,
-        invitation=row,
+        invitation=invitation,
         person=people[person],
         may_substitute=may_send_substitute(context.meeting, person),
     )
 
 
-def _calendar(request: PageRequest, row: Row[Any]) -> Response:
-    return download(request, calendar_file(request.site.auth.settings, [row]), "lich-hop.ics")
-
-
-def _invitation(request: PageRequest, number: int, person: str) -> Row[Any] | None:
-    query = queries.INVITED.where(invitations.c.session == number, invitations.c.person == person)
-    with request.site.office.connect() as connection:
-        return connection.execute(query).first()
-
-
-def _linked_invitation(request: PageRequest) -> Row[Any]:
-    opens = mail.KEYS.opens(invitations, request.path["key"], request.now)
-    query = queries.INVITED.where(
-        opens, ~invitations.c.withdrawn, account_is_open(invitations.c.person)
+def _download_calendar(request: PageRequest, invitation: InvitationDetails) -> Response:
+    return download(
+        request, calendar_file(request.site.auth.settings, [invitation]), "lich-hop.ics"
     )
+
+
+def _find_invitation(request: PageRequest, number: int, person: str) -> InvitationDetails | None:
     with request.site.office.connect() as connection:
-        return or_404(connection.execute(query).first())
+        return queries.find_invitation(
+            connection, invitations.c.session == number, invitations.c.person == person
+        )
 
 
-def _linked_meeting(request: PageRequest, row: Row[Any]) -> SessionContext:
-    """A link never gives more than a guest's role, and only while the journal still does."""
+def _linked_invitation(request: PageRequest) -> InvitationDetails:
+    """Return the invitation that the key in the path opens.
+
+    Raise NotFound if there is none, it was withdrawn, or the guest's account is closed.
+    """
+    opens = mail.KEYS.opens(invitations, request.path["key"], request.now)
+    is_valid = (opens, ~invitations.c.withdrawn, account_is_open(invitations.c.person))
+    with request.site.office.connect() as connection:
+        return or_404(queries.find_invitation(connection, *is_valid))
+
+
+def _linked_meeting(request: PageRequest, invitation: InvitationDetails) -> SessionContext:
+    """Return the meeting of a link, with the guest's roles in it.
+
+    A link never gives more than a guest's role, and only while the journal still does.
+    """
     sessions = request.site.sessions
-    roles = truthy_or_404(sessions.schedule().roles_in(row.person, row.session) & GUEST_ROLES)
-    return SessionContext(row.session, sessions.meeting(row.session, FORM_TIMEOUT), roles)
+    roles = truthy_or_404(
+        sessions.schedule().roles_in(invitation.person, invitation.session) & GUEST_ROLES
+    )
+    return SessionContext(
+        invitation.session, sessions.meeting(invitation.session, FORM_TIMEOUT), roles
+    )
 
 
 def _shared_with(person: str, context: SessionContext) -> ColumnElement[bool]:
+    """Return the SQL condition for the documents that a guest may read in this meeting."""
     reader = Reader(
         person=person,
         roles=frozenset(),

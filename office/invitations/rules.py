@@ -47,7 +47,10 @@ MONTH = re.compile(r" tháng \d{1,2}\b(?:(?:/|-| năm )\d{4})?", re.IGNORECASE)
 
 
 def name_in_series(name: str, repeat: Repeat, day: date) -> str:
-    """Name a monthly meeting after its month, in place of any month that the name has."""
+    """Return a meeting's name in a series.
+
+    A monthly meeting is named after its month, in place of any month that the name has.
+    """
     if repeat in PERIODS:
         return name
     name = re.sub(" h[ằà]ng tháng", "", name)
@@ -66,13 +69,17 @@ def occurrence(first: date, repeat: Repeat, steps: int) -> date:
 
 
 def steps_between(first: date, later: date, repeat: Repeat) -> int:
+    """Return how many repeats of a series lie between two of its days."""
     if repeat in PERIODS:
         return (later - first) // PERIODS[repeat]
     return (later.year - first.year) * 12 + later.month - first.month
 
 
 def actual_day(day: date, holidays: Holidays, works: Callable[[date], bool]) -> date:
-    """Return the working day on or after a repeat. A weekend's series was chosen on purpose."""
+    """Return the day on which a repeat is held: the first working day from `day` on.
+
+    It stays if holidays are kept, or on a weekend, where a series was put on purpose.
+    """
     if holidays is Holidays.KEEP or day.isoweekday() > 5:
         return day
     while not works(day):
@@ -96,9 +103,10 @@ def series_days(
 def edit_agenda(
     items: Iterable[Item], titles: Sequence[str], linked: Collection[str] = ()
 ) -> tuple[Item, ...]:
-    """Return the items for these titles. A moved or reworded one keeps its id and files.
+    """Return the items for these titles. A moved or reworded item keeps its id and files.
 
-    A `linked` one may be reworded more freely in its place, and its id goes to no new item.
+    `linked` are the ids of items that stand for a matter. Such an item may be reworded more freely
+    if it stays in its place, and its id is never given to a new item.
     """
     old = list(items)
     pairs = _pair_titles([item.title for item in old], titles)
@@ -129,7 +137,10 @@ def _shares_words(first: str, second: str) -> bool:
 
 
 def _pair_titles(old: Sequence[str], new: Sequence[str]) -> dict[int, int]:
-    """Map new positions to old ones. Longest runs go first, so neighbours tell repeats apart."""
+    """Map the positions in `new` to those of equal titles in `old`.
+
+    The longest runs are paired first, so that equal titles are told apart by their neighbours.
+    """
     left: list[object] = list(old)
     right: list[object] = list(new)
     pairs = {}
@@ -146,12 +157,12 @@ def without_titles(titles: Sequence[str], others: Sequence[str]) -> list[str]:
     return [title for index, title in enumerate(titles) if index not in pairs]
 
 
-def merge_titles(own: Sequence[str], before: Sequence[str], after: Sequence[str]) -> list[str]:
-    """Apply an edit of one meeting's agenda to another of its series, which has its `own`."""
+def merge_titles(titles: Sequence[str], before: Sequence[str], after: Sequence[str]) -> list[str]:
+    """Apply the edit from `before` to `after` to the `titles` of another meeting in the series."""
     removed = set(range(len(before))) - set(_pair_titles(before, after).values())
-    shared = _pair_titles(before, own)
-    kept = [title for index, title in enumerate(own) if shared.get(index) not in removed]
-    return kept + without_titles(without_titles(after, before), without_titles(own, before))
+    shared = _pair_titles(before, titles)
+    kept = [title for index, title in enumerate(titles) if shared.get(index) not in removed]
+    return kept + without_titles(without_titles(after, before), without_titles(titles, before))
 
 
 def overlapping(outlines: Mapping[int, Outline], starts: datetime, ends: datetime) -> list[int]:
@@ -165,6 +176,10 @@ def overlapping(outlines: Mapping[int, Outline], starts: datetime, ends: datetim
 
 
 def _overlaps(sitting: Sitting, starts: datetime, ends: datetime) -> bool:
+    """Return whether a sitting overlaps this time.
+
+    Without an end it lasts half a day, and without any hour the whole day.
+    """
     if not sitting.starts or sitting.stage is Stage.CLOSED:
         return False
     opens = datetime.fromisoformat(sitting.starts)

@@ -1,5 +1,7 @@
 """What was last announced about a meeting, whom it invites, and what they replied."""
 
+from datetime import date
+
 from sqlalchemy import (
     BigInteger,
     Boolean,
@@ -13,6 +15,7 @@ from sqlalchemy import (
 )
 
 from db.tables import office
+from office.kit.database.records import Record
 from office.kit.link_keys import key_table
 from office.kit.notices.outbox import mail_table
 
@@ -38,6 +41,29 @@ announcements = Table(
     sqlite_autoincrement=True,
 )
 
+
+class Announcement(Record, frozen=True):
+    """A meeting as it was last announced to its invitees, and its place in a series."""
+
+    stored_in = announcements
+
+    id: int
+    session: int
+    sequence: int
+    changed_at: int
+    name: str
+    starts: str
+    ends: str
+    venue: str
+    online: bool
+    cancelled: bool
+    reason: str
+    series: int | None
+    repeat: str
+    holidays: str
+    usual_day: date | None
+
+
 invitations = Table(
     "meeting_invitation",
     office,
@@ -53,6 +79,23 @@ invitations = Table(
     UniqueConstraint("session", "person"),
     sqlite_autoincrement=True,
 )
+
+
+class Invitation(Record, frozen=True):
+    """One person's invitation to a meeting, with their reply."""
+
+    stored_in = invitations
+
+    id: int
+    session: int
+    person: str
+    name: str
+    by_link: bool
+    address: str
+    withdrawn: bool
+    reply: str
+    note: str
+
 
 keys = key_table("meeting_invitation_key", invitations)
 mails = mail_table("meeting_invitation_mail", invitations)

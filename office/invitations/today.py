@@ -11,7 +11,7 @@ from hub.meeting.sitting.schedule import Timing, first_day
 from hub.web.requests import PageRequest
 from office.invitations.calendar_file import format_place
 from office.invitations.paths import MEETINGS, OWN
-from office.invitations.queries import INVITED
+from office.invitations.queries import list_invitations
 from office.invitations.rules import MONTH, Reply
 from office.invitations.tables import announcements, invitations
 from office.invitations.views import members_changed
@@ -22,6 +22,7 @@ SOON = timedelta(days=7)
 
 
 def today(request: PageRequest) -> Iterator[Todo]:
+    """Yield the user's meetings of today, their unanswered invitations and an organizer's work."""
     timing = request.site.sessions.schedule().timing
     ahead = {
         number: outline
@@ -31,29 +32,35 @@ def today(request: PageRequest) -> Iterator[Todo]:
     if not ahead:
         return
     person = request.session.person
-    query = INVITED.where(invitations.c.session.in_(ahead), invitations.c.person == person)
     with request.site.office.connect() as connection:
-        own = {row.session: row for row in connection.execute(query) if not row.withdrawn}
-    seen = set()
+        rows = list_invitations(
+            connection, invitations.c.session.in_(ahead), invitations.c.person == person
+        )
+    invited = {invitation.session: invitation for invitation in rows if not invitation.withdrawn}
+    seen_series = set()
     for number, outline in ahead.items():
-        row = own.get(number)
+        invitation = invited.get(number)
         organizes = bool(outline.host and outline.host.organizer == person)
         if outline.begun or first_day(outline) == str(request.today):
-            if organizes or (row and row.reply in ("", Reply.ACCEPTED)):
+            if organizes or (invitation and invitation.reply in ("", Reply.ACCEPTED)):
                 base = MEETINGS if may_manage(request, number) else OWN
                 yield _todo(request, outline, "meeting", f"{base}/{number}")
-        elif row and (row.series or number) not in seen:  # only a series' next meeting asks
-            seen.add(row.series or number)
-            if not (row.reply or organizes):
+        elif (
+            invitation and (invitation.series or number) not in seen_series
+        ):  # only a series' next meeting asks
+            seen_series.add(invitation.series or number)
+            if not (invitation.reply or organizes):
                 yield _todo(request, outline, "reply", f"{OWN}/{number}")
         if organizes and not outline.begun and first_day(outline) <= str(request.today + SOON):
             yield from _for_organizer(request, number, outline)
 
 
 def _for_organizer(request: PageRequest, number: int, outline: Outline) -> Iterator[Todo]:
-    query = INVITED.where(invitations.c.session == number, ~invitations.c.withdrawn)
+    """Yield to-dos if the members have changed, replies are missing, or the series ends here."""
     with request.site.office.connect() as connection:
-        rows = connection.execute(query).all()
+        rows = list_invitations(
+            connection, invitations.c.session == number, ~invitations.c.withdrawn
+        )
         if not rows:
             return
         series = rows[0].series or 0
@@ -61,13 +68,16 @@ def _for_organizer(request: PageRequest, number: int, outline: Outline) -> Itera
     path = f"{MEETINGS}/{number}"
     if members_changed(request, outline):
         yield _todo(request, outline, "outdated", path)
-    if silent := sum(not row.reply and row.person != request.session.person for row in rows):
-        yield _todo(request, outline, "silent", path, silent)
+    if unanswered := sum(
+        not invitation.reply and invitation.person != request.session.person for invitation in rows
+    ):
+        yield _todo(request, outline, "silent", path, unanswered)
     if last == number and not _meets_later(request, outline):
         yield _todo(request, outline, "extend", f"{MEETINGS}/new?like={number}")
 
 
 def _meets_later(request: PageRequest, outline: Outline) -> bool:
+    """Return whether a later meeting has the same name, apart from its month."""
     name = MONTH.sub("", outline.session.name)
     return any(
         MONTH.sub("", other.session.name) == name and first_day(other) > first_day(outline)

@@ -54,26 +54,27 @@ def index(request: PageRequest) -> Response:
 
 
 def _listing(request: PageRequest) -> dict[str, Any]:
+    """Return the list's values: a page of coming or past meetings, and the user's invitations."""
     timing = request.site.sessions.schedule().timing
     past = request.query.get("view") == "past"
     chosen = request.query.get("body", "")
     bodies: dict[str, str] = {}
     rows = []
     for number, outline in known_meetings(request).items():
-        own = {body.key: body.name for body in (outline.host or Host()).bodies}
-        bodies |= own
-        if (timing[number] > Timing.UPCOMING) == past and (not chosen or chosen in own):
+        hosts = {body.key: body.name for body in (outline.host or Host()).bodies}
+        bodies |= hosts
+        if (timing[number] > Timing.UPCOMING) == past and (not chosen or chosen in hosts):
             rows.append((number, outline, timing[number].name.lower()))
     # Earlier versions linked to the number of a row.
     page = str(parse_id(request.query.get("start", "")) // PAGE_SIZE + 1)
     paginator = Paginator(replace(request, query={"page": page, **request.query}), len(rows))
-    query = queries.INVITED.where(
+    is_ahead = (
         invitations.c.person == request.session.person,
         ~invitations.c.withdrawn,
         announcements.c.starts >= str(request.today),
     )
     with request.site.office.connect() as connection:
-        invited = {row.session: row for row in connection.execute(query)}
+        invited = {row.session: row for row in queries.list_invitations(connection, *is_ahead)}
     return {
         "rows": paginator.slice(rows),
         "paginator": paginator,
@@ -115,7 +116,7 @@ def detail(request: PageRequest) -> Response:
 
 
 def _progress(connection: Connection, number: int) -> dict[str, Any]:
-    """Return how far the files and the mails are."""
+    """Return the counts of files still in intake, the mails' failures and the contacts."""
     stages = count_by_stage(connection, number)
     query = select(mails).join(invitations).filter_by(session=number).order_by(mails.c.id)
     return {
@@ -129,9 +130,14 @@ def _progress(connection: Connection, number: int) -> dict[str, Any]:
 def _preparation(
     request: PageRequest, context: SessionContext, values: dict[str, Any]
 ) -> dict[str, Any]:
+    """Return what an organizer should check: clashes, absences and outdated invitations."""
     meeting = context.meeting
-    invited = {key: row for key, row in values["invited"].items() if not row.withdrawn}
-    absent = {key for key, row in invited.items() if row.reply not in ("", Reply.ACCEPTED)}
+    invited = {
+        key: invitation for key, invitation in values["invited"].items() if not invitation.withdrawn
+    }
+    absent = {
+        key for key, invitation in invited.items() if invitation.reply not in ("", Reply.ACCEPTED)
+    }
     expected = [person for person in meeting.people.values() if person.id not in absent]
     sitting = meeting.sittings[SITTING]
     clashes = find_clashes(
@@ -168,7 +174,7 @@ def members_changed(request: PageRequest, outline: Outline) -> bool:
 
 
 def refresh(request: PageRequest) -> Response:
-    """Take the members anew, also in the following repeats, and invite those who are new."""
+    """Reload the members of a meeting and of its later repeats, and invite those who are new."""
     first = get_unopened(request).number
     numbers = [first, *(row.session for row in queries.following(request, first))]
     for number in numbers:
