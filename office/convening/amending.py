@@ -1,4 +1,4 @@
-"""Gives a session the venue, day and hour that its issued notice asks for."""
+"""Changes a session's venue, day and hour to those that its issued notice states."""
 
 from __future__ import annotations
 
@@ -16,6 +16,7 @@ from office.convening.queries import SUBJECT
 from office.convening.rules import events_of
 from office.official.marks import plain_text
 from office.official.texts import dated
+from office.outgoing.tables import OutgoingPaper
 from office.paperwork.corrections import first_subject
 from office.paperwork.drafts import RecordField, say
 from office.paperwork.journal_queue import queue_update, queued_update
@@ -41,28 +42,33 @@ if TYPE_CHECKING:
 
 
 def amendable(
-    word: Callable[[Summons], Draft], summons: Summons, meeting: Meeting | None = None
+    make_draft: Callable[[Summons], Draft], summons: Summons, meeting: Meeting | None = None
 ) -> Draft:
-    """Word a notice whose venue and opening may change. A `meeting` may refuse other values."""
+    """Return the draft of a notice in which the venue, opening day and hour can be changed.
+
+    If `meeting` is given, values that its rules refuse raise a UserError.
+    """
 
     def reword(values: Mapping[str, str]) -> Draft:
-        changed = _changed(summons, values)
+        changed = _amended(summons, values)
         if meeting:
             for _, command in _commands(meeting, values, say("convening.title")):
                 command.decide(meeting, CommandContext(HUB_ACTOR, meeting.at))
-        return amendable(word, changed)
+        return amendable(make_draft, changed)
 
-    draft = word(summons)
+    draft = make_draft(summons)
     return replace(draft, fields=tuple(_fields(summons, draft)), reword=reword)
 
 
-def _values(venue: str, events: Sequence[Event]) -> dict[str, str]:
+def _amendable_values(venue: str, events: Sequence[Event]) -> dict[str, str]:
+    """Return the venue, and the day and hour of the opening, as texts by field name."""
     starts = events[0].starts if events else ""
     return {"venue": venue, "day": starts[:DAY], "hour": starts[DAY + 1 :]}
 
 
 def _fields(summons: Summons, draft: Draft) -> Iterator[RecordField]:
-    venue, day, hour = _values(summons.venue, summons.events).values()
+    """Yield the fields that can be amended, each with the words that state it in the notice."""
+    venue, day, hour = _amendable_values(summons.venue, summons.events).values()
     yield RecordField("venue", "convening.field_venue", "place", venue, venue)
     if hour:
         yield RecordField("hour", "convening.field_hour", "time", hour, hour)
@@ -71,8 +77,12 @@ def _fields(summons: Summons, draft: Draft) -> Iterator[RecordField]:
     yield RecordField("day", "convening.field_day", "date", day, dated(summons.first_day), opening)
 
 
-def _changed(summons: Summons, values: Mapping[str, str]) -> Summons:
-    events = _moved(summons.events, values)
+def _amended(summons: Summons, values: Mapping[str, str]) -> Summons:
+    """Return the notice with the new venue, day or hour in `values`.
+
+    Refuse an empty venue, or an opening before the notice's own date.
+    """
+    events = _moved_events(summons.events, values)
     if "day" in values and events[0].day < summons.details.day:
         raise UserError("convening.opens_too_early")
     details = replace(summons.details, answer_by=min(summons.details.answer_by, events[0].day))
@@ -84,24 +94,26 @@ def _changed(summons: Summons, values: Mapping[str, str]) -> Summons:
 
 
 def _shift(events: Sequence[Event], values: Mapping[str, str]) -> timedelta:
+    """Return how far the new opening day in `values` lies from the present one."""
     return date.fromisoformat(values["day"]) - events[0].day if "day" in values else timedelta()
 
 
-def _later(time: str, by: timedelta) -> str:
+def _shifted(time: str, by: timedelta) -> str:
+    """Return an ISO day or time moved by whole days. An empty one stays empty."""
     return time and f"{date.fromisoformat(time[:DAY]) + by}{time[DAY:]}"
 
 
-def _moved(events: Sequence[Event], values: Mapping[str, str]) -> tuple[Event, ...]:
-    """Move all sittings as far as the first day. Only the first one gets another hour."""
+def _moved_events(events: Sequence[Event], values: Mapping[str, str]) -> tuple[Event, ...]:
+    """Return the sittings, all moved as far as the opening day. Only the first gets a new hour."""
     by, moved = _shift(events, values), []
     for event in events:
-        starts = _later(event.starts, by)
+        starts = _shifted(event.starts, by)
         if "hour" in values and event is events[0]:
             starts = f"{starts[:DAY]}T{values['hour']}"
         title = event.title
         if starts != event.starts:
             title = update_title(title, event.starts, starts)
-        moved.append(replace(event, title=title, starts=starts, ends=_later(event.ends, by)))
+        moved.append(replace(event, title=title, starts=starts, ends=_shifted(event.ends, by)))
     if "hour" in values and any(other.starts < moved[0].starts for other in moved):
         raise UserError("convening.opens_too_late")
     return tuple(moved)
@@ -115,10 +127,10 @@ def _commands(
     if values.get("venue", session.venue) != session.venue:
         yield "venue", CorrectSession(details={"venue": values["venue"]}, reason=reason)
     by = _shift(events, values)
-    days = {"starts": _later(session.starts, by), "ends": _later(session.ends, by)}
+    days = {"starts": _shifted(session.starts, by), "ends": _shifted(session.ends, by)}
     if by and any(days.values()):
         yield "day", CorrectSession(details=days, reason=reason)
-    for old, new in zip(events, _moved(events, values), strict=True):
+    for old, new in zip(events, _moved_events(events, values), strict=True):
         if new != old and new.id in meeting.sittings:
             details = {"title": new.title, "starts": new.starts, "ends": new.ends}
             command = CorrectSitting(sitting=new.id, details=details, reason=reason)
@@ -131,7 +143,11 @@ def _steps(
     requests: Mapping[str, ChangeRequest],
     meeting: Meeting,
 ) -> Iterator[Step]:
-    current = _values(meeting.session.venue, events_of(meeting))
+    """Yield the journal's commands for the changes requested in an issued notice.
+
+    Refuse a request if the session's value has changed since it was made.
+    """
+    current = _amendable_values(meeting.session.venue, events_of(meeting))
     for name, request in requests.items():
         request.require_unchanged(current[name])
     values = {name: request.value for name, request in requests.items()}
@@ -144,10 +160,12 @@ SESSION = JournalRecord("session", _steps)
 
 
 def _is_notice(connection: Connection, subject: str) -> bool:
+    """Return whether a paper's subject is a convening notice, or a correction of one."""
     return first_subject(connection, subject).startswith(SUBJECT)
 
 
 def check_signing(office: Engine, settings: Settings, paper: int) -> None:
+    """Refuse to sign a notice that has blanks, or asks for changes that the session refuses."""
     registration.check_numbering(office, settings, paper)
     with office.connect() as connection:
         edition = get_edition(connection, paper)
@@ -156,20 +174,26 @@ def check_signing(office: Engine, settings: Settings, paper: int) -> None:
         check_requests(office, settings, paper, SESSION)
 
 
-def issued(tx: Change, paper: Row[Any]) -> None:
+def issued(tx: Change, row: Row[Any]) -> None:
+    """Store an issued notice's number, mail the signed file, and queue its changes."""
+    paper = OutgoingPaper.from_row(row)
     mail.on_issued(tx, paper)
     if paper.session and _is_notice(tx.connection, paper.subject):
         queue_update(tx, paper, SESSION.name)
 
 
 def why_unsendable(connection: Connection, notice: Paper, language: str) -> str:
-    """Say why a notice must not go out: its letters would tell other values than its paper."""
+    """Return why a notice must not be sent yet, or an empty text if it may.
+
+    It must wait while its mails would state other values than the signed paper.
+    """
     if notice.stored.answers and (notice.review.requests or notice.review.overtaken):
         return text(language, "convening.awaits_issue")
     if update := notice.edition and queued_update(connection, notice.edition.id):
         return update.describe(language)
     signed = keys_of(notice.stored.submitted_facts)
     values = (keys_of(field.words) for field in notice.draft.fields)
-    if notice.locked and notice.outdated and any(v and find_run(signed, v) is None for v in values):
+    unsigned = (words for words in values if words and find_run(signed, words) is None)
+    if notice.locked and notice.outdated and any(unsigned):
         return text(language, "convening.signed_otherwise")
     return ""

@@ -30,18 +30,23 @@ if TYPE_CHECKING:
 
 
 def index(request: PageRequest) -> Response:
+    """Show each delegate's reply, by delegate group, and whether the quorum will be met."""
     context, today = get_session(request), request.today
     roster, total = roster_of(context.meeting), total_delegates(context.meeting)
     with request.site.office.connect() as connection:
         issue = queries.issue_of(connection, context.number)
         if issue is None:
             return request.redirect(f"{context.path}/convening")
-        given = queries.replies_of(connection, context.number)
-        to, settings = _silent(connection, issue, context), request.site.auth.settings
-        reminder = mail.mailing(issue).delivery(connection, settings, reminder_of(today), to)
-    said = {person: "yes" if reply.attends else "no" for person, reply in given.items()}
+        reply_by_person = queries.replies_of(connection, context.number)
+        recipients, settings = _not_replied(connection, issue, context), request.site.auth.settings
+        reminder = mail.mailing(issue).delivery(
+            connection, settings, reminder_of(today), recipients
+        )
+    answers = {
+        person: "yes" if reply.attends else "no" for person, reply in reply_by_person.items()
+    }
     values: dict[str, object] = {
-        "replied": {delegate.id: said.get(delegate.id, "open") for delegate in roster},
+        "replied": {delegate.id: answers.get(delegate.id, "open") for delegate in roster},
         "groups": [
             (name, [*delegates])
             for name, delegates in groupby(roster, lambda delegate: delegate.group)
@@ -50,22 +55,24 @@ def index(request: PageRequest) -> Response:
         "over": issue.summons.last_day < today,
         "begun": has_begun(context.meeting),
     }
-    values |= {"roster": roster, "given": given, "issue": issue, "reminder": reminder}
+    values |= {"roster": roster, "given": reply_by_person, "issue": issue, "reminder": reminder}
     return render(request, "convening/answers.html", 200, held=context, **values)
 
 
 def remind(request: PageRequest) -> Response:
+    """Mail a reminder to the delegates who have not replied."""
     context, today = get_session(request), request.today
     if has_begun(context.meeting):
         raise UserError("convening.begun")
     with write(request.site.office) as connection:
-        issue = open_issue(connection, request, context.number)
-        to, settings = _silent(connection, issue, context), request.site.auth.settings
-        mail.mailing(issue).send(connection, settings, reminder_of(today), to, today)
+        issue = get_current_issue(connection, request, context.number)
+        recipients, settings = _not_replied(connection, issue, context), request.site.auth.settings
+        mail.mailing(issue).send(connection, settings, reminder_of(today), recipients, today)
     return request.redirect(request.user.path)
 
 
-def one(request: PageRequest, error: UserError | None = None) -> Response:
+def reply_form(request: PageRequest, error: UserError | None = None) -> Response:
+    """Show the form on which the clerk records one delegate's reply."""
     context = get_session(request)
     person = _get_delegate(request, context)
     with request.site.office.connect() as connection:
@@ -81,40 +88,45 @@ def one(request: PageRequest, error: UserError | None = None) -> Response:
 
 
 def record(request: PageRequest) -> Response:
+    """Save the reply that the clerk has taken from a delegate."""
     context = get_session(request)
     try:
-        keep_reply(request, context.number, _get_delegate(request, context).id)
+        save_reply(request, context.number, _get_delegate(request, context).id)
     except UserError as error:
-        return one(request, error)
+        return reply_form(request, error)
     return request.redirect(f"{context.path}/convening/answers")
 
 
-def keep_reply(request: PageRequest, session: int, person: str) -> None:
-    """Replace somebody's reply. It is taken after the deadline too: people fall ill late."""
+def save_reply(request: PageRequest, session: int, person: str) -> None:
+    """Replace a person's reply with the one in the form, and update the session's roll.
+
+    It is accepted after the deadline too, because people fall ill late.
+    """
     attends, reason = reply_in(request.form)
-    whose = {"session": session, "person": person}
-    said = {
+    key = {"session": session, "person": person}
+    values = {
         "attends": attends,
         "reason": reason,
         "recorded_by": request.session.person,
         "at": request.now,
     }
     with write(request.site.office) as connection:
-        open_issue(connection, request, session)
-        connection.execute(replies.delete().filter_by(**whose))
-        connection.execute(replies.insert().values(**whose, **said))
+        get_current_issue(connection, request, session)
+        connection.execute(replies.delete().filter_by(**key))
+        connection.execute(replies.insert().values(**key, **values))
         people = queries.excused(connection, session)
     record_excuses(request.site, session, people)
 
 
-def open_issue(connection: Connection, request: PageRequest, session: int) -> Issue:
+def get_current_issue(connection: Connection, request: PageRequest, session: int) -> Issue:
+    """Return the notice that was sent for a session, and refuse if the session is over."""
     issue = or_404(queries.issue_of(connection, session))
     if issue.summons.last_day < request.today:
         raise UserError("convening.over")
     return issue
 
 
-def _silent(connection: Connection, issue: Issue, context: SessionContext) -> list[Delegate]:
+def _not_replied(connection: Connection, issue: Issue, context: SessionContext) -> list[Delegate]:
     """Return those without a reply who are still in office."""
     serving = {person.id for person in context.meeting.people.values() if person.mandate}
     return [delegate for delegate in mail.silent(connection, issue) if delegate.id in serving]

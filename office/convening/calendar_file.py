@@ -9,7 +9,10 @@ from office.kit.rendering import format_iso_date, hours
 
 
 def calendar_file(issue: Issue, link: str, organizer: str) -> bytes:
-    """Return the file. It names no agenda item: calendars are copied to their makers' clouds."""
+    """Return an iCalendar file with an event for each sitting, including cancelled ones.
+
+    It names no agenda item, because calendars are copied to their makers' clouds.
+    """
     summons = issue.summons
     sittings = (
         Appointment(

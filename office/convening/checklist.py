@@ -14,6 +14,7 @@ from office.session.access import SessionContext
 
 
 def checklist(request: PageRequest, context: SessionContext) -> Iterator[ChecklistItem]:
+    """Yield the step "send the notice", which is done unless the notice has changed since."""
     t = partial(text, request.user.language)
     with request.site.office.connect() as connection:
         summons = draft(connection, request, context)

@@ -9,8 +9,8 @@ from msgspec.structs import replace
 from hub.errors import NotFound, UserError
 from hub.meeting.kinds import Stage
 from office.convening import mail, queries
-from office.convening.answer_views import keep_reply
-from office.convening.paper import FILE_NAME, ingredients, notice_docx
+from office.convening.answer_views import save_reply
+from office.convening.paper import FILE_NAME, docx_arguments, notice_docx
 from office.convening.signed import SIGNED_NAME, signed_file
 from office.convening.tables import issues
 from office.convening.views import notice_context
@@ -29,14 +29,15 @@ if TYPE_CHECKING:
     from office.convening.queries import Issue
 
 
-def every(request: PageRequest) -> Response:
-    """Lead to the only current notice, or else to the home page, which lists the sessions."""
+def index(request: PageRequest) -> Response:
+    """Redirect to the delegate's only current notice, or else to their home page."""
     with request.site.office.connect() as connection:
         results = current_for(connection, request)
     return request.redirect(results[0].path if len(results) == 1 else "/my")
 
 
 def notice(request: PageRequest, error: UserError | None = None) -> Response:
+    """Show a delegate the notice, its documents and their reply."""
     with request.site.office.connect() as connection:
         issue = _get_user_issue(connection, request)
         papers = queries.papers_for(connection, reader_of(request), issue.session)
@@ -53,31 +54,35 @@ def notice(request: PageRequest, error: UserError | None = None) -> Response:
 
 
 def answer(request: PageRequest) -> Response:
+    """Save the delegate's reply to the notice."""
     with request.site.office.connect() as connection:
         issue = _get_user_issue(connection, request)
     try:
-        keep_reply(request, issue.session, request.session.person)
+        save_reply(request, issue.session, request.session.person)
     except UserError as error:
         return notice(request, error)
     return request.redirect(issue.path)
 
 
 def as_file(request: PageRequest) -> Response:
+    """Download the delegate's own copy of the notice as a Word file."""
     with request.site.office.connect() as connection:
         issue = _get_user_issue(connection, request)
         papers = queries.papers_for(connection, reader_of(request), issue.session)
     to, settings = issue.delegate(request.session.person), request.site.auth.settings
-    result = make_file(notice_docx, *ingredients(settings, issue.summons, to, papers))
+    result = make_file(notice_docx, *docx_arguments(settings, issue.summons, to, papers))
     return download(request, result, FILE_NAME)
 
 
 def signed(request: PageRequest) -> Response:
+    """Show the signed PDF of the notice."""
     with request.site.office.connect() as connection:
         digest = or_404(signed_file(connection, _get_user_issue(connection, request)))
     return send_file(request, digest, SIGNED_NAME, inline=True)
 
 
 def calendar(request: PageRequest) -> Response:
+    """Download the session's sittings as a calendar file."""
     with request.site.office.connect() as connection:
         issue = _get_user_issue(connection, request)
     return download(
@@ -86,17 +91,22 @@ def calendar(request: PageRequest) -> Response:
 
 
 def current_for(connection: Connection, request: PageRequest) -> list[Issue]:
+    """Return the notices that were sent to the user, for sessions that are not over."""
     results = queries.issues_where(connection, issues.c.last_day >= request.today)
     return [issue for issue in results if issue.delegate(request.session.person)]
 
 
 def has_begun(request: PageRequest, issue: Issue) -> bool:
-    """Say whether its session has opened: from then on the hall's check-in says who has come."""
+    """Return whether a notice's session has opened. From then on, check-in replaces replies."""
     outline = request.site.sessions.outlines().get(issue.session)
     return outline is not None and outline.session.stage is not Stage.PLANNED
 
 
 def _get_user_issue(connection: Connection, request: PageRequest) -> Issue:
+    """Return the notice of the session in the path, or raise NotFound if the user got none.
+
+    An item that is being taken in a closed sitting is masked.
+    """
     issue = queries.issue_of(connection, parse_id(request.path["session"]))
     if issue is None or issue.delegate(request.session.person) is None:
         raise NotFound

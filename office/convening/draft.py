@@ -46,6 +46,10 @@ READERS = ORGANIZERS_AND_CHAIR | {Role.PRESIDIUM}
 
 
 def load_notice(request: PageRequest, key: str) -> Draft | None:
+    """Return the draft of the notice of session `key`, for the pages that edit and sign it.
+
+    Return None if the user may not read it, a body holds the meeting, or it has no date.
+    """
     session = parse_id(key)
     roles = request.user.roles_in(session)
     if (
@@ -60,8 +64,8 @@ def load_notice(request: PageRequest, key: str) -> Draft | None:
     if summons is None or meeting.host or session in request.user.hidden_meetings():
         return None
 
-    def keep_deadline(tx: Change, edition: int) -> None:
-        """Stop the deadline for replies from following the calendar."""
+    def freeze_deadline(tx: Change, edition: int) -> None:
+        """Store the deadline for replies, so that it no longer moves with today's date."""
         typed = queries.load_details(tx.connection, session, meeting)
         keep_details(tx, session, typed | {"answer_by": summons.details.answer_by})
 
@@ -69,14 +73,15 @@ def load_notice(request: PageRequest, key: str) -> Draft | None:
         amendable(partial(_draft_of, session), summons, meeting),
         may_edit=bool(roles & ORGANIZERS),
         notes=(text(request.user.language, "convening.own_template"),) if summons.template else (),
-        on_submit=keep_deadline,
+        on_submit=freeze_deadline,
     )
 
 
 def _draft_of(session: int, summons: Summons) -> Draft:
+    """Return the notice in its usual wording, addressed to all delegates."""
     values = values_of(summons, LANGUAGES[0], None)
-    said = ["".join(fill(sentence, values)) for sentence in usual_text(LANGUAGES[0])[1:]]
-    sentences = "\n".join((*said, summons.details.note, say("convening.paper_programme")))
+    filled = ["".join(fill(sentence, values)) for sentence in usual_text(LANGUAGES[0])[1:]]
+    sentences = "\n".join((*filled, summons.details.note, say("convening.paper_programme")))
     opening = blocks_of(sentences)
     return Draft(
         type=SUMMONS,
@@ -110,7 +115,10 @@ def _programme(summons: Summons) -> Table:
 
 
 def _former_programme(summons: Summons) -> Table:
-    """Return the table as 0.4.0 worded it, so that its notices are still compared to the record."""
+    """Return the table of items as release 0.4.0 worded it.
+
+    The notices of that release can thus still be compared with the record.
+    """
 
     def heading(language: str, event: Event | None) -> str:
         if event is None:
@@ -123,13 +131,14 @@ def _former_programme(summons: Summons) -> Table:
 
 
 def paper_of(connection: Connection, session: int, summons: Summons) -> Paper:
+    """Return the notice as the official paper in force, with the clerk's edits."""
     subject = f"{queries.SUBJECT}{session}"
     draft = amendable(partial(_draft_of, session), summons)
     return paper_in_force(connection, subject, draft, summons.council)
 
 
 def as_edited(connection: Connection, session: int, summons: Summons) -> Summons:
-    """Return a notice with the words that the clerk gave it, and its signer and number."""
+    """Return the notice with the clerk's wording and, once submitted, its signer and number."""
     paper, details = paper_of(connection, session, summons), summons.details
     edition = paper.edition if paper.locked else None
     if edition and (signer := store.last_signer(connection, edition)):
@@ -141,10 +150,12 @@ def as_edited(connection: Connection, session: int, summons: Summons) -> Summons
             signer=signer.name,
             signer_post=post_of(signer.capacity),
         )
-    now = paper.up_to_date()
-    stored = now.stored
-    is_edited = now.corrects or stored.text or stored.title or stored.recipients or stored.upload
-    wording = _wording(now, summons) if is_edited and not paper.withheld else None
+    current = paper.up_to_date()
+    stored = current.stored
+    is_edited = (
+        current.corrects or stored.text or stored.title or stored.recipients or stored.upload
+    )
+    wording = _wording(current, summons) if is_edited and not paper.withheld else None
     return replace(summons, details=details, wording=wording)
 
 
@@ -162,6 +173,7 @@ def _wording(paper: Paper, summons: Summons) -> Wording:
 
 
 def _is_programme(block: Block, summons: Summons) -> bool:
+    """Return whether a block is the table of agenda items."""
     if not isinstance(block, Table):
         return False
     words = words_of([block])

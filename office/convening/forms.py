@@ -21,6 +21,8 @@ class DaysField(NumberField):
 
 
 class DayListField(Field):
+    """Numbers of days, such as "3, 1". They are stored in descending order."""
+
     empty, longest = (), 40
 
     def parse(self, raw_value: str) -> tuple[int, ...]:
@@ -33,6 +35,8 @@ class DayListField(Field):
 
 
 class CustomsForm(Form):
+    """The council's deadlines and reminders for notices, in days."""
+
     notice_days = DaysField("convening.notice_days", required=True)
     answer_days = DaysField("convening.answer_days", required=True)
     document_days = DaysField("convening.document_days", required=True)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import secrets
 from datetime import timedelta
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from msgspec import Struct, to_builtins
 from msgspec.structs import asdict, replace
@@ -16,7 +16,7 @@ from hub.clock import localtime
 from hub.web.download import MEDIA_TYPES
 from office.convening import queries, registration
 from office.convening.calendar_file import calendar_file, invitation
-from office.convening.paper import FILE_NAME, ingredients, notice_docx
+from office.convening.paper import FILE_NAME, docx_arguments, notice_docx
 from office.convening.placeholders import values_of
 from office.convening.queries import Issue
 from office.convening.rules import Summons, cancelled_by
@@ -28,6 +28,7 @@ from office.kit.files.tables import files
 from office.kit.jobs import Job, JobKind, Outcome, enqueue
 from office.kit.notices.mail import get_mailbox, receiving_mailbox
 from office.kit.notices.sender import Enclosure, mail_job, send_all
+from office.kit.subjects import Subject
 from office.members.mail import REMINDER, Letter, Mailing, letter_job, mail, reminder_of, way_in
 from office.members.rules import Delegate, reminder_due
 from office.outgoing.series import SUMMONS
@@ -35,10 +36,12 @@ from office.outgoing.series import SUMMONS
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
 
-    from sqlalchemy import Connection, Row
+    from sqlalchemy import Connection
 
     from hub.settings import Settings
     from office.kit.changes import Change
+    from office.members.tables import QueuedLetter
+    from office.outgoing.tables import OutgoingPaper
 
 CALENDAR_NAME = "lich-ky-hop.ics"
 SIGNED = "signed"  # begins the occasion of a letter that brings only the signed notice
@@ -58,35 +61,40 @@ class TrialArgs(Struct, frozen=True):
 
 
 def keep_details(tx: Change, session: int, details: Mapping[str, object]) -> None:
+    """Store the number, date, signer and other details that were typed for a session's notice."""
     tx.update_or_insert(notices, {"session": session}, **details)
 
 
-def on_issued(tx: Change, paper: Row[Any]) -> None:
-    take_number(tx, paper)
+def on_issued(tx: Change, paper: OutgoingPaper) -> None:
+    """Store the number of a notice that was just issued, and mail its signed file."""
+    store_number(tx, paper)
     if paper.kind == SUMMONS and paper.session:
-        _send_signed(tx, paper)
+        _send_signed(tx, paper, paper.session)
 
 
-def _send_signed(tx: Change, paper: Row[Any]) -> None:
-    """Mail a notice that went out with its number, but before it had its scan or seal."""
-    issue, today = queries.issue_of(tx.connection, paper.session), localtime(tx.now).date()
+def _send_signed(tx: Change, paper: OutgoingPaper, session: int) -> None:
+    """Mail the signed file to those who got the notice before it had its scan or seal."""
+    issue, today = queries.issue_of(tx.connection, session), localtime(tx.now).date()
     if issue and issue.summons.details.number == paper.notation and today <= issue.summons.last_day:
         letters = mailing(issue)
-        told = letters.recipients(tx.connection)
-        to = [delegate for delegate in issue.roster if delegate.id in told]
-        letters.post(tx.connection, f"{SIGNED} {paper.id}", to, today)
+        mailed = letters.recipients(tx.connection)
+        recipients = [delegate for delegate in issue.roster if delegate.id in mailed]
+        letters.post(tx.connection, f"{SIGNED} {paper.id}", recipients, today)
 
 
-def take_number(tx: Change, paper: Row[Any]) -> None:
-    """Write on a notice the number and day that the register has just given it."""
+def store_number(tx: Change, paper: OutgoingPaper) -> None:
+    """Copy the number and day from the outgoing register into the notice's details."""
     if paper.subject.startswith(queries.SUBJECT) and paper.number:
-        session = int(paper.subject.removeprefix(queries.SUBJECT))
+        session = int(Subject.parse(paper.subject).key)
         typed = queries.load_details(tx.connection, session)
         keep_details(tx, session, typed | {"number": paper.notation, "day": paper.day})
 
 
 def publish(tx: Change, session: int, summons: Summons, roster: Sequence[Delegate]) -> Issue:
-    """Put a notice before the delegates. Only a changed one gets a new sequence number."""
+    """Store a notice as sent to the delegates, and return it. The caller queues the mails.
+
+    Only a changed notice gets a new sequence number.
+    """
     keep_details(tx, session, asdict(summons.details))  # its days stop following the calendar
     registration.record_sending(tx, session, summons, localtime(tx.now).date())
     summons = summons.masked(queries.on_paper(tx.connection, session))
@@ -120,10 +128,12 @@ def cancel(tx: Change, session: int) -> None:
 
 
 def mailing(issue: Issue) -> Mailing:
+    """Return the mailing that sends and tracks the letters about a notice."""
     return Mailing(LETTERS, issue.id, issue.path)
 
 
 def silent(connection: Connection, issue: Issue) -> list[Delegate]:
+    """Return the delegates who got the notice and have not replied."""
     answered = queries.replies_of(connection, issue.session)
     return [delegate for delegate in issue.roster if delegate.id not in answered]
 
@@ -133,6 +143,7 @@ def calendar_of(settings: Settings, issue: Issue) -> bytes:
 
 
 def remind_when_due(job: Job) -> None:
+    """Remind the delegates who have not replied, on the council's days before each deadline."""
     now = localtime(job.now)
     with write(job.office) as connection:
         days, today = queries.customs_of(connection).reminder_days, now.date()
@@ -142,8 +153,8 @@ def remind_when_due(job: Job) -> None:
             last = max(sent, letters.last_day(connection) or sent)
             due = reminder_due(issue.summons.details.answer_by, days, last, now, works)
             if due and today < issue.summons.first_day:
-                to = silent(connection, issue)
-                letters.send(connection, job.settings, reminder_of(today), to, today)
+                recipients = silent(connection, issue)
+                letters.send(connection, job.settings, reminder_of(today), recipients, today)
 
 
 def send_trial(job: Job[TrialArgs]) -> Outcome:
@@ -153,33 +164,41 @@ def send_trial(job: Job[TrialArgs]) -> Outcome:
     issue = Issue(
         session=session, uid=f"trial{session}", sequence=0, sent_at=job.now, summons=summons
     )
-    letter = _notice(job, issue, None, language, job.args.address)
+    letter = _notice_letter(job, issue, None, language, job.args.address)
     subject = text(language, "convening.trial_subject", subject=letter.subject)
     mail(job, job.args.address, letter._replace(subject=subject))
     return Outcome("notices.trial_sent", link=f"/office/sessions/{session}/convening")
 
 
-def _compose(job: Job, row: Row[Any], language: str) -> Letter | None:
+def _compose(job: Job, queued: QueuedLetter, language: str) -> Letter | None:
+    """Return the notice, signed file or reminder that a queued letter stands for.
+
+    Return None if there is no longer a reason to send it.
+    """
     with job.office.connect() as connection:
-        issue = next(iter(queries.issues_where(connection, issues.c.id == row.matter)), None)
+        issue = next(iter(queries.issues_where(connection, issues.c.id == queued.matter)), None)
         if issue is None:  # its session was deleted while the letter waited
             return None
-        if row.day <= issue.summons.last_day < localtime(job.now).date():  # or ended meanwhile
+        if queued.day <= issue.summons.last_day < localtime(job.now).date():  # or ended meanwhile
             return None
-        answered = row.person in queries.replies_of(connection, issue.session)
-        box = get_mailbox(connection, row.person)
-    to = issue.delegate(row.person)
-    if to and box and row.occasion == issue.occasion:
-        return _notice(job, issue, to, language, box.address)
-    if to and row.occasion.startswith(SIGNED):
-        signed, letter = _signed(job, issue), _worded(job.settings, issue, to, language, SIGNED)
+        answered = queued.person in queries.replies_of(connection, issue.session)
+        mailbox = get_mailbox(connection, queued.person)
+    delegate = issue.delegate(queued.person)
+    if delegate and mailbox and queued.occasion == issue.occasion:
+        return _notice_letter(job, issue, delegate, language, mailbox.address)
+    if delegate and queued.occasion.startswith(SIGNED):
+        signed, letter = (
+            _signed_enclosures(job, issue),
+            _letter_text(job.settings, issue, delegate, language, SIGNED),
+        )
         return None if signed is None else letter._replace(files=signed)
-    if to and row.occasion.startswith(REMINDER) and not answered:
-        return _worded(job.settings, issue, to, language, "reminder")
+    if delegate and queued.occasion.startswith(REMINDER) and not answered:
+        return _letter_text(job.settings, issue, delegate, language, "reminder")
     return None
 
 
 def _send_cancellation(job: Job[CancelArgs], person: str) -> None:
+    """Mail a delegate that a session is cancelled, unless its last day has passed."""
     issue = job.args.issue
     with job.office.connect() as connection:
         box = receiving_mailbox(connection, person)
@@ -198,27 +217,34 @@ def _send_cancellation(job: Job[CancelArgs], person: str) -> None:
 def _invitation(
     settings: Settings, issue: Issue, address: str, *, cancelled: bool = False
 ) -> Enclosure:
+    """Return the calendar invitation to a session, as an attachment."""
     link = settings.public_origins[0] + issue.path
     content = invitation(issue, link, settings.smtp_from, address, cancelled=cancelled)
     return Enclosure(CALENDAR_NAME, MEDIA_TYPES["ics"], content)
 
 
-def _notice(job: Job, issue: Issue, to: Delegate | None, language: str, address: str) -> Letter:
+def _notice_letter(
+    job: Job, issue: Issue, to: Delegate | None, language: str, address: str
+) -> Letter:
+    """Return the letter with the notice, its signed PDF if any, and the calendar invitation."""
     with job.office.connect() as connection:
         reader = queries.as_delegate(to.id if to else "")
         papers = queries.papers_for(connection, reader, issue.session)
-    notice = notice_docx(*ingredients(job.settings, issue.summons, to, papers))
+    notice = notice_docx(*docx_arguments(job.settings, issue.summons, to, papers))
     enclosed = (
-        *(_signed(job, issue) or ()),
+        *(_signed_enclosures(job, issue) or ()),
         Enclosure(FILE_NAME, MEDIA_TYPES["docx"], notice),
         _invitation(job.settings, issue, address),
     )
     kind = "changed" if issue.sequence else "first"
-    return _worded(job.settings, issue, to, language, kind)._replace(files=enclosed)
+    return _letter_text(job.settings, issue, to, language, kind)._replace(files=enclosed)
 
 
-def _signed(job: Job, issue: Issue) -> list[Enclosure] | None:
-    """Return the signed notice, or None without one. A large scan is only on the page."""
+def _signed_enclosures(job: Job, issue: Issue) -> list[Enclosure] | None:
+    """Return the signed notice as a list of attachments, or None if there is no signed one.
+
+    The list is empty if the scan is too large to mail. It is then only on the page.
+    """
     with job.office.connect() as connection:
         if not (digest := signed_file(connection, issue)):
             return None
@@ -228,20 +254,21 @@ def _signed(job: Job, issue: Issue) -> list[Enclosure] | None:
     return [Enclosure(SIGNED_NAME, MEDIA_TYPES["pdf"], read_stored_file(job.settings, digest))]
 
 
-def _worded(
+def _letter_text(
     settings: Settings, issue: Issue, to: Delegate | None, language: str, kind: str
 ) -> Letter:
+    """Return a letter without attachments. `kind` chooses its subject and its main paragraph."""
     values = values_of(issue.summons, language, to)
 
-    def say(key: str) -> str:
+    def translate(key: str) -> str:
         return text(language, key, **values)
 
-    subject = " · ".join(filter(None, (issue.summons.mark, say(f"convening.subject_{kind}"))))
+    subject = " · ".join(filter(None, (issue.summons.mark, translate(f"convening.subject_{kind}"))))
     paragraphs = (
-        say("members.dear"),
-        say("convening.letter_facts"),
+        translate("members.dear"),
+        translate("convening.letter_facts"),
         values["note"],
-        say(f"convening.letter_{kind}"),
+        translate(f"convening.letter_{kind}"),
         way_in(settings, language, issue.path),
     )
     return Letter(subject, paragraphs)

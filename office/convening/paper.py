@@ -1,9 +1,12 @@
-"""The notice as a DOCX. What loads the libraries runs in the worker or a child of `make_file`."""
+"""Makes the notice as a DOCX.
+
+The functions that load the Word libraries run in the worker or in a child of `make_file`.
+"""
 
 from __future__ import annotations
 
 from functools import lru_cache, partial
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 import msgspec
 
@@ -21,12 +24,11 @@ from office.official.prose import blocks_of
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterable, Sequence
 
-    from sqlalchemy import Row
-
     from hub.settings import Settings
     from office.convening.queries import Papers
     from office.convening.rules import Event, Summons
     from office.convening.word_file import Copy
+    from office.documents.tables import VersionDetails
     from office.members.rules import Delegate
 
 FILE_NAME = "giay-trieu-tap.docx"
@@ -34,10 +36,11 @@ BODY = ("to", "calls", "lasts", "reply")
 
 
 def usual_text(language: str) -> list[str]:
+    """Return the paragraphs of the built-in notice, with their placeholders."""
     return [text(language, f"convening.paper_{part}") for part in BODY]
 
 
-def ingredients(
+def docx_arguments(
     settings: Settings, summons: Summons, to: Delegate | None, papers: Papers
 ) -> tuple[bytes | Wording, str, dict[str, str], list[Sequence[str]], str]:
     """Return the arguments of `notice_docx`."""
@@ -53,12 +56,14 @@ def ingredients(
 
 
 def _template_of(settings: Settings, summons: Summons) -> bytes | Wording:
+    """Return the clerk's wording, else the council's template, else no bytes for the built-in."""
     if summons.wording:
         return summons.wording
     return read_stored_file(settings, summons.template) if summons.template else b""
 
 
-def _as_file(template: bytes | Wording, language: str) -> bytes:
+def _template_bytes(template: bytes | Wording, language: str) -> bytes:
+    """Return as a DOCX the template that `_template_of` chose."""
     if isinstance(template, Wording):
         return usual_template(language, template)
     return template or usual_template(language)
@@ -71,9 +76,10 @@ def notice_docx(
     rows: list[Sequence[str]],
     mark: str,
 ) -> bytes:
+    """Return the template filled with `values`, the agenda's `rows` and any rehearsal mark."""
     from office.convening.word_file import filled
 
-    return filled(_as_file(template, language), values, rows, mark)
+    return filled(_template_bytes(template, language), values, rows, mark)
 
 
 def make_copies(
@@ -94,10 +100,10 @@ def _copies_docx(
 ) -> bytes:
     from office.convening.word_file import filled_copies
 
-    return filled_copies(_as_file(template, language), copies, mark)
+    return filled_copies(_template_bytes(template, language), copies, mark)
 
 
-def verdict_on(template: bytes, language: str) -> bytes:
+def check_template(template: bytes, language: str) -> bytes:
     """Return as JSON a template's first paragraphs, or why it can't be used."""
     from office.convening.word_file import checked
 
@@ -128,9 +134,9 @@ def usual_template(language: str, wording: Wording | None = None) -> bytes:
         made_at=machine_time(),
     )
     if wording:
-        own = {"title": wording.title, "recipients": wording.recipients}
+        reworded = {"title": wording.title, "recipients": wording.recipients}
         template = msgspec.structs.replace(
-            template, **own, blocks=blocks_of(wording.text), annexes=()
+            template, **reworded, blocks=blocks_of(wording.text), annexes=()
         )
     return official_docx(template)
 
@@ -139,14 +145,17 @@ def agenda_rows(language: str, summons: Summons, papers: Papers) -> list[Sequenc
     """Return the programme's heads and rows, without a column that no item fills."""
     rows = full_rows(language, summons, papers, event_heading)
     items = [row for row in rows[1:] if row[1:]]
-    kept = [at for at in range(3) if at == 1 or any(row[at] for row in items)]
-    return [[row[at] for at in kept] if row[1:] else row for row in rows]
+    kept = [column for column in range(3) if column == 1 or any(row[column] for row in items)]
+    return [[row[column] for column in kept] if row[1:] else row for row in rows]
 
 
 def full_rows(
     language: str, summons: Summons, papers: Papers, heading: Callable[[str, Event | None], str]
 ) -> list[Sequence[str]]:
-    """Return the heads, and each item's number, title and presenter. A sitting has one cell."""
+    """Return the programme's column heads, and each item's number, title and presenter.
+
+    A row with a single cell is the heading of a sitting.
+    """
     t = partial(text, language)
     rows: list[Sequence[str]] = [
         [t(f"convening.head_{value}") for value in ("item", "what", "who")]
@@ -154,15 +163,16 @@ def full_rows(
     for event, lines in summons.by_event():
         rows.append([heading(language, event)])
         for line in lines:
-            what = _listed(line.title, papers.get(line.item, ()))
+            what = _title_with_papers(line.title, papers.get(line.item, ()))
             rows.append(
                 [str(line.number), t("convening.secret") if line.secret else what, line.presenter]
             )
     if general := papers.get(""):
-        rows.append(["", _listed(t("convening.general"), general), ""])
+        rows.append(["", _title_with_papers(t("convening.general"), general), ""])
     return rows
 
 
-def _listed(title: str, papers: Iterable[Row[Any]]) -> str:
+def _title_with_papers(title: str, papers: Iterable[VersionDetails]) -> str:
+    """Return an item's title, followed by a line for each of its documents."""
     named = (filter(None, (paper.document_number, paper.title)) for paper in papers)
     return "\n".join([title, *(f"- {' · '.join(parts)}" for parts in named)])

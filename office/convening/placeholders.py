@@ -29,6 +29,7 @@ _LAST_DAY = re.compile(r"(?:ngày )?\b(?P<day>\d\d?)/(?P<month>\d\d?)(?:/\d{4})?
 
 
 def format_placeholder(language: str, name: str) -> str:
+    """Return a placeholder as it is written in a template: its label in square brackets."""
     return f"[{text(language, f'convening.slot_{name}')}]"
 
 
@@ -36,13 +37,14 @@ def format_placeholder(language: str, name: str) -> str:
 def placeholders_by_label() -> dict[str, str]:
     """Return the placeholders by their words in any language, without accents or capitals."""
     return {
-        normalize_text(text(its, f"convening.slot_{name}")): name
+        normalize_text(text(language, f"convening.slot_{name}")): name
         for name in NAMES
-        for its in LANGUAGES
+        for language in LANGUAGES
     }
 
 
 def name_in(match: re.Match[str]) -> str | None:
+    """Return the name of the placeholder in a pair of brackets, or None if it is unknown."""
     return placeholders_by_label().get(normalize_text(match[1]))
 
 
@@ -53,7 +55,11 @@ def value_for(match: re.Match[str], values: Mapping[str, str]) -> str:
 
 
 def fill(template: str, values: Mapping[str, str]) -> list[str]:
-    """Return what takes the place of each character. A value stands where its placeholder began."""
+    """Fill a text's placeholders, and return one string for each character of the template.
+
+    A value stands at the position where its placeholder began, and the placeholder's other
+    positions are empty. So a caller can split the result as the template was split.
+    """
     letters = list(template)
 
     def replace(result: re.Match[str], value: str) -> None:
@@ -70,6 +76,7 @@ def fill(template: str, values: Mapping[str, str]) -> list[str]:
 
 
 def _before_day(before_hour: str) -> str:
+    """Return "on" or "vào" to replace "at" or "lúc" before a day without an hour, in its case."""
     word = "on" if before_hour.lower() == "at" else "vào"
     if before_hour.isupper():
         return word.upper()
@@ -77,7 +84,7 @@ def _before_day(before_hour: str) -> str:
 
 
 def values_of(summons: Summons, language: str, to: Delegate | None) -> dict[str, str]:
-    """Return what fills a notice; dots where a pen must go on."""
+    """Return the placeholders' values by name. Dots stand for what must be written by hand."""
     details = summons.details
     typed = {name: getattr(details, name) or DOTS for name in ("number", "place", "signer")}
     return typed | {
@@ -114,6 +121,7 @@ def event_heading(language: str, event: Event | None) -> str:
 
 
 def _when(language: str, event: Event) -> str:
+    """Return a sitting's day and hours in words."""
     t = partial(text, language)
     if event.ends[:10] > event.starts[:10]:
         first, last = _moment(language, event.starts), _moment(language, event.ends)
@@ -128,7 +136,7 @@ def _when(language: str, event: Event) -> str:
 
 
 def _without_day(event: Event) -> str:
-    """Return a sitting's title without its own date. One that is only a date says nothing."""
+    """Return a sitting's title without its own date. A title that is only a date becomes empty."""
     found = _LAST_DAY.search(event.title)
     if found is None:
         return event.title

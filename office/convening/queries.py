@@ -22,12 +22,20 @@ from office.convening.rules import (
     lines_of,
     signer_fields,
 )
-from office.convening.tables import issues, notices, replies, settings
+from office.convening.tables import (
+    ConveningReply,
+    StoredDetails,
+    issues,
+    notices,
+    replies,
+    settings,
+)
 from office.documents.access import KEEPERS, Reader, readable, select_versions
 from office.documents.dossiers.folders import recipients_by_document, voters_left_out
 from office.documents.rules import Kind
-from office.documents.tables import documents, paper_items, versions
+from office.documents.tables import VersionDetails, documents, paper_items, versions
 from office.kit.council.profile import current_profile
+from office.kit.database.records import fetch_all, fetch_first
 from office.kit.rendering import paper_mark
 from office.members.rules import Delegate
 from office.official.texts import place_of
@@ -38,13 +46,13 @@ from office.registers.notation import number_key
 from office.session.agenda import renumbered
 
 if TYPE_CHECKING:
-    from sqlalchemy import ColumnElement, Connection, Row
+    from sqlalchemy import ColumnElement, Connection
 
     from hub.meeting.state.meeting import Meeting
 
 SUBJECT = "convening:"  # with the session's number, in the outgoing register
 CARRIED_OVER = ("place", "signer_post", "signer")
-Papers = dict[str, list["Row[Any]"]]  # versions by item
+Papers = dict[str, list[VersionDetails]]  # versions by item
 
 
 class Customs(Struct, frozen=True, kw_only=True):
@@ -60,7 +68,7 @@ class Customs(Struct, frozen=True, kw_only=True):
 
 
 class Issue(Struct, frozen=True, kw_only=True):
-    """A row of `issues`."""
+    """A session's notice as it was last sent, with the delegates to whom it went."""
 
     id: int = 0
     session: int
@@ -76,6 +84,7 @@ class Issue(Struct, frozen=True, kw_only=True):
 
     @property
     def occasion(self) -> str:
+        """The name under which the letters with this version of the notice are tracked."""
         return f"notice {self.sequence}"
 
     @property
@@ -84,6 +93,7 @@ class Issue(Struct, frozen=True, kw_only=True):
 
 
 def customs_of(connection: Connection) -> Customs:
+    """Return the council's settings for notices, or the defaults if it has saved none."""
     row = connection.execute(select(settings)).first()
     customs = convert(row, Customs, from_attributes=True) if row else Customs()
     if row and row.days_unchosen:
@@ -92,20 +102,26 @@ def customs_of(connection: Connection) -> Customs:
 
 
 def on_paper(connection: Connection, session: int) -> set[str]:
+    """Return the ids of a session's secret items, whose documents exist only on paper."""
     return set(connection.scalars(select(paper_items.c.item).filter_by(session=session)))
 
 
 def agenda_of(connection: Connection, session: int, meeting: Meeting) -> tuple[AgendaLine, ...]:
+    """Return a session's agenda with its secret items masked."""
     return lines_of(meeting, on_paper(connection, session))
+
+
+def _find_details(connection: Connection, session: int) -> StoredDetails | None:
+    return fetch_first(connection, StoredDetails, select(notices).filter_by(session=session))
 
 
 def annulled_number(connection: Connection, session: int) -> str:
     """Return the notice's stored number if the register has annulled it."""
-    notice = connection.execute(select(notices).filter_by(session=session)).first()
+    notice = _find_details(connection, session)
     if notice is None or not notice.number:
         return ""
-    own = outgoing.c.subject.in_(with_corrections(connection, [f"{SUBJECT}{session}"]))
-    query = select(outgoing.c.notation).filter_by(state=State.ANNULLED).where(own)
+    is_this_notice = outgoing.c.subject.in_(with_corrections(connection, [f"{SUBJECT}{session}"]))
+    query = select(outgoing.c.notation).filter_by(state=State.ANNULLED).where(is_this_notice)
     if notice.day:
         query = query.filter_by(year=notice.day.year)
     annulled = {number_key(notation, ()) for notation in connection.scalars(query)}
@@ -115,11 +131,16 @@ def annulled_number(connection: Connection, session: int) -> str:
 def load_details(
     connection: Connection, session: int, meeting: Meeting | None = None
 ) -> dict[str, Any]:
-    """Return what the clerk has typed; a new notice begins with the last one's place and signer."""
-    if row := connection.execute(select(notices).filter_by(session=session)).first():
+    """Return the details that the clerk has typed for a session's notice.
+
+    A new notice begins with the last one's place and signer.
+    """
+    if row := _find_details(connection, session):
         stored = {name: getattr(row, name) for name in Details.__struct_fields__}
         return stored | {"number": ""} if annulled_number(connection, session) else stored
-    last = connection.execute(select(notices).order_by(notices.c.id.desc()).limit(1)).first()
+    last = fetch_first(
+        connection, StoredDetails, select(notices).order_by(notices.c.id.desc()).limit(1)
+    )
     carried = {name: getattr(last, name, "") for name in CARRIED_OVER}
     if meeting:
         carried["place"] = (
@@ -158,7 +179,10 @@ def draft_of(
 
 
 def issues_where(connection: Connection, *conditions: ColumnElement[bool]) -> list[Issue]:
-    """Return notices that went out, the latest session first, less what is secret by now."""
+    """Return the sent notices that meet the conditions, the latest session first.
+
+    Items that have become secret since they were sent are masked.
+    """
     rows = connection.execute(select(issues).where(*conditions).order_by(issues.c.session.desc()))
     results = [convert(row, Issue, from_attributes=True) for row in rows]
     return [
@@ -168,31 +192,43 @@ def issues_where(connection: Connection, *conditions: ColumnElement[bool]) -> li
 
 
 def issue_of(connection: Connection, session: int) -> Issue | None:
+    """Return the notice that was sent for a session, or None."""
     return next(iter(issues_where(connection, issues.c.session == session)), None)
 
 
 def excused(connection: Connection, session: int) -> list[str]:
-    return [person for person, it in replies_of(connection, session).items() if not it.attends]
+    """Return the delegates who replied that they will not attend."""
+    return [
+        person for person, reply in replies_of(connection, session).items() if not reply.attends
+    ]
 
 
-def replies_of(connection: Connection, session: int) -> dict[str, Row[Any]]:
-    rows = connection.execute(select(replies).filter_by(session=session))
-    return {row.person: row for row in rows}
+def replies_of(connection: Connection, session: int) -> dict[str, ConveningReply]:
+    """Return the replies to a session's notice, by person."""
+    query = select(replies).filter_by(session=session)
+    return {reply.person: reply for reply in fetch_all(connection, ConveningReply, query)}
 
 
 def as_delegate(person: str) -> Reader:
-    """Return a delegate as the documents know them; the empty person gets what all get."""
+    """Return a delegate as a reader of documents.
+
+    With an empty `person`, the reader sees only what was issued to all delegates.
+    """
     return Reader(person=person, roles=frozenset({Role.DELEGATE}))
 
 
 def papers_for(connection: Connection, reader: Reader, session: int) -> Papers:
     """Return the newest version of each document issued to a reader, in its dossier's order."""
     issued = select_versions(readable(reader) & (documents.c.session == session))
-    rows = connection.execute(issued.order_by(versions.c.document, versions.c.number))
+    rows = fetch_all(
+        connection, VersionDetails, issued.order_by(versions.c.document, versions.c.number)
+    )
     result: Papers = {}
-    newest = {row.document: row for row in rows}
-    for row in sorted(newest.values(), key=lambda row: list(Kind).index(row.kind)):
-        result.setdefault(row.item, []).append(row)
+    newest = {version.document: version for version in rows}
+    for version in sorted(
+        newest.values(), key=lambda version: list(Kind).index(Kind(version.kind))
+    ):
+        result.setdefault(version.item, []).append(version)
     return result
 
 
@@ -202,7 +238,9 @@ def papers_for_all(connection: Connection, session: int, meeting: Meeting) -> Pa
     named = recipients_by_document(connection, chain.from_iterable(issued.values()))
     return {
         item: [
-            row for row in rows if row.to_all or not voters_left_out(meeting, named[row.document])
+            version
+            for version in item_versions
+            if version.to_all or not voters_left_out(meeting, named[version.document])
         ]
-        for item, rows in issued.items()
+        for item, item_versions in issued.items()
     }

@@ -1,4 +1,4 @@
-"""A notice in the outgoing register: it takes its number there, or brings a typed one."""
+"""Enters a notice in the outgoing register, which gives it a number or accepts a typed one."""
 
 from __future__ import annotations
 
@@ -13,10 +13,12 @@ from hub.errors import UserError
 from office.convening.queries import SUBJECT, load_details
 from office.convening.rules import blanks_in
 from office.kit.database.live import read_live
+from office.kit.subjects import Subject
 from office.outgoing import operations
 from office.outgoing.recipients import Delivery, deliveries_of, note_delivery
 from office.outgoing.series import SUMMONS
-from office.outgoing.tables import outgoing
+from office.outgoing.store import list_papers
+from office.outgoing.tables import OutgoingPaper, outgoing
 from office.paperwork.store import Edition, load_editions, with_corrections
 from office.registers.notation import number_key, tidy_notation
 
@@ -34,6 +36,7 @@ ADDRESSEES = text(LANGUAGES[0], "convening.addressees")
 
 
 def blank_labels(language: str, blanks: Sequence[str]) -> str:
+    """Return the labels of these blank fields, joined by commas."""
     return ", ".join(text(language, f"convening.slot_{name}") for name in blanks)
 
 
@@ -43,13 +46,16 @@ def refuse_blanks(language: str, blanks: Sequence[str]) -> None:
 
 
 def check_numbering(office: Engine, settings: Settings, paper: int) -> None:
-    """A notice that waits in the register may have got blanks since it was entered."""
+    """Refuse to number a notice whose venue, place or signer is blank.
+
+    They may have been emptied since the notice was entered in the register.
+    """
     waiting = select(outgoing.c.subject).filter_by(id=paper, state=operations.State.ENTERED)
     with office.connect() as connection:
         subject = connection.scalar(waiting) or ""
         if not subject.startswith(SUBJECT):
             return
-        session = int(subject.removeprefix(SUBJECT))
+        session = int(Subject.parse(subject).key)
         details = load_details(connection, session)
     with read_live(settings) as connection:
         venue = outline_from_rows(read_outline_rows(connection, session)).session.venue
@@ -57,42 +63,53 @@ def check_numbering(office: Engine, settings: Settings, paper: int) -> None:
 
 
 def update_signer(tx: Change, session: int, signer: str) -> None:
-    """Correct the row that waits for a number, if there is one."""
-    own = {"subject": f"{SUBJECT}{session}", "state": operations.State.ENTERED}
-    if row := tx.connection.execute(select(outgoing).filter_by(**own)).first():
-        operations.amend(tx, row, signer=signer)
+    """Change the signer of the notice's entry that waits for a number, if there is one."""
+    if paper := _find_unnumbered(tx.connection, session):
+        operations.amend(tx, paper, signer=signer)
+
+
+def _find_unnumbered(connection: Connection, session: int) -> OutgoingPaper | None:
+    """Return the notice's entry in the register that waits for a number, or None."""
+    is_waiting = outgoing.c.state == operations.State.ENTERED
+    papers = list_papers(connection, outgoing.c.subject == f"{SUBJECT}{session}", is_waiting)
+    return next(iter(papers), None)
 
 
 def enter(tx: Change, session: int, summons: Summons) -> int:
-    """Return the notice's row that waits for a number, made now if there is none."""
+    """Create or update the notice's entry that waits for a number, and return its id."""
     if is_submitted(tx.connection, session):
         raise UserError("outgoing.already_submitted")
     subject = f"{SUBJECT}{session}"
     facts = {"title": summons.session, "signer": summons.details.signer}
-    waiting = select(outgoing).filter_by(subject=subject, state=operations.State.ENTERED)
-    if row := tx.connection.execute(waiting).first():
-        operations.amend(tx, row, **facts)
-        return int(row.id)
-    own = {"subject": subject, "link": f"/office/sessions/{session}/convening", "series": SUMMONS}
-    return operations.enter(tx, {**own, **facts, "recipients": [ADDRESSEES]}, tx.by.actor)
+    if paper := _find_unnumbered(tx.connection, session):
+        operations.amend(tx, paper, **facts)
+        return paper.id
+    origin = {
+        "subject": subject,
+        "link": f"/office/sessions/{session}/convening",
+        "series": SUMMONS,
+    }
+    return operations.enter(tx, {**origin, **facts, "recipients": [ADDRESSEES]}, tx.by.actor)
 
 
-def _standing(connection: Connection, session: int) -> list[Edition]:
+def _standing_editions(connection: Connection, session: int) -> list[Edition]:
     """Return the notice's editions that are on their way or issued, with their corrections."""
-    own = outgoing.c.subject.in_(with_corrections(connection, [f"{SUBJECT}{session}"]))
-    return load_editions(connection, own, outgoing.c.state.in_(operations.STANDING))
+    is_this_notice = outgoing.c.subject.in_(with_corrections(connection, [f"{SUBJECT}{session}"]))
+    return load_editions(connection, is_this_notice, outgoing.c.state.in_(operations.STANDING))
 
 
 def is_submitted(connection: Connection, session: int) -> bool:
-    """Whether the notice has an edition for signing here, which then decides signer and number."""
-    return not all(edition.only_entered for edition in _standing(connection, session))
+    """Return whether the notice was submitted for signing, which fixes its signer and number."""
+    return not all(edition.only_entered for edition in _standing_editions(connection, session))
 
 
 def record_sending(tx: Change, session: int, summons: Summons, today: date) -> None:
     """Note in the register that a notice goes out. One without a number waits there for it."""
     notation = tidy_notation(summons.details.number)
-    own = {number_key(row.notation, ()): row.id for row in _standing(tx.connection, session)}
-    paper = own.get(number_key(notation, ()))
+    by_number = {
+        number_key(row.notation, ()): row.id for row in _standing_editions(tx.connection, session)
+    }
+    paper = by_number.get(number_key(notation, ()))
     if paper is None:
         paper = enter(tx, session, summons)
         if not notation:

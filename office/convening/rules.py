@@ -63,7 +63,10 @@ class Wording(Struct, frozen=True):
 
 
 class Summons(Struct, frozen=True, kw_only=True):
-    """All that a notice says to everybody alike. Another value is a changed notice."""
+    """The content of a notice that is the same for all delegates.
+
+    If it differs from the one that was sent, the notice has changed.
+    """
 
     council: str
     session: str
@@ -88,7 +91,10 @@ class Summons(Struct, frozen=True, kw_only=True):
         return blanks_in(self.venue, self.details.place, self.details.signer)
 
     def masked(self, secret: Iterable[str | None]) -> "Summons":
-        """Return it without items that have become secret since, and words that may name them."""
+        """Return the notice with these items masked.
+
+        If that hides anything new, the clerk's wording is dropped too, since it may name them.
+        """
         lines = _masked(self.lines, secret)
         return self if lines == self.lines else replace(self, lines=lines, wording=None)
 
@@ -96,11 +102,11 @@ class Summons(Struct, frozen=True, kw_only=True):
         """Return each sitting with its items, and last those of no dated sitting."""
         dated = {event.id for event in self.events}
         rest = [line for line in self.lines if line.sitting not in dated]
-        own = [
+        sittings = [
             (event, [line for line in self.lines if line.sitting == event.id])
             for event in self.events
         ]
-        return [*own, (None, rest)] if rest else [*own]
+        return [*sittings, (None, rest)] if rest else [*sittings]
 
 
 def blanks_in(venue: str, place: str, signer: str) -> list[str]:
@@ -115,11 +121,12 @@ def signer_fields(person: Person) -> dict[str, str]:
 
 
 def post_of(title: str) -> str:
+    """Return "Phó Chủ tịch" for a vice-chair's title, and otherwise an empty post."""
     return "Phó Chủ tịch" if re.search(r"(?i)phó chủ tịch|\bPCT\b", title) else ""
 
 
 def lines_of(meeting: Meeting, on_paper: Iterable[str]) -> tuple[AgendaLine, ...]:
-    """Return the agenda as it may leave the building."""
+    """Return the agenda for use outside the hall: no dropped items, and secret ones masked."""
     known = without_any_closed_period(meeting).items
     unnamed = (key for key, item in known.items() if item.title == UNNAMED)
     lines = (
@@ -151,7 +158,7 @@ def events_of(meeting: Meeting) -> tuple[Event, ...]:
 
 
 def cancelled_by(now: Sequence[Event], earlier: Iterable[Event]) -> list[Event]:
-    """Return the events that calendars may still hold and must strike out."""
+    """Return the `earlier` events that are not among those of `now`, for calendars to cancel."""
     kept = {event.id for event in now}
     return [event for event in earlier if event.id not in kept]
 
@@ -165,9 +172,11 @@ def readiness(
     lacks: bool,
     partial: bool = False,
 ) -> str:
-    """Return how an item's documents stand; all but `ready` and `none` need a look.
+    """Return the state of an item's documents. All but `ready` and `none` need attention.
 
-    `days_late` is None once the session has begun: what is missing then is the dossiers' matter.
+    `issued` of its `total` documents are sent, `lacks` says that a required one is missing, and
+    `partial` that one reached only some delegates. `days_late` is None once the session has begun:
+    from then on the dossiers report what is missing.
     """
     if line.secret:
         return "secret"

@@ -41,6 +41,7 @@ _SPECIAL = re.compile(
 
 
 def section(request: PageRequest, subject: str) -> list[Due] | None:
+    """Return the deadlines for a session's page, the earliest first, or None to show no panel."""
     context = get_session(request)
     if not context.roles & ORGANIZERS or context.meeting.host:
         return None
@@ -53,7 +54,10 @@ def section(request: PageRequest, subject: str) -> list[Due] | None:
 
 
 def todos(connection: Connection, request: PageRequest, context: SessionContext) -> Iterator[Todo]:
-    """Nothing records that results were sent, so each reminder ends with its deadline."""
+    """Yield a to-do for each deadline that follows from a session's votes.
+
+    Nothing records that results were sent, so each to-do ends with its deadline.
+    """
     if not context.roles & ORGANIZERS or context.meeting.mark is Mark.REHEARSAL:
         return
     for due in after_votes(connection, context.meeting):
@@ -80,7 +84,10 @@ def notice_due(connection: Connection, meeting: Meeting, opening: date) -> Due:
 
 
 def documents_due(connection: Connection, meeting: Meeting, opening: date) -> Due:
-    """The law's days are for regular sessions. A number that the council chose is for all."""
+    """Return the last day to send a session's documents.
+
+    The law's period applies to regular sessions, but one that the council chose applies to all.
+    """
     deadlines, days = Deadlines(connection), customs_of(connection).document_days
     if _is_regular(meeting):
         return _by_setting(deadlines, "session_documents", days, opening)
@@ -92,6 +99,7 @@ def documents_due(connection: Connection, meeting: Meeting, opening: date) -> Du
 
 
 def before_opening(connection: Connection, meeting: Meeting) -> Iterator[Due]:
+    """Yield the deadlines that are counted back from a session's first day."""
     if not (events := events_of(meeting)):
         return
     deadlines, opening = Deadlines(connection), events[0].day
@@ -107,6 +115,7 @@ def before_opening(connection: Connection, meeting: Meeting) -> Iterator[Due]:
 
 
 def after_votes(connection: Connection, meeting: Meeting) -> list[Due]:
+    """Return the deadlines that began when elections and confidence votes were declared."""
     starts = {
         (code, day_of(meeting.hours.of(vote.declared_at)))
         for vote in meeting.votes.values()
@@ -116,6 +125,7 @@ def after_votes(connection: Connection, meeting: Meeting) -> list[Due]:
 
 
 def _limit_after(meeting: Meeting, vote: Vote) -> str | None:
+    """Return the code of the time limit that a vote's result starts, or None."""
     if not (vote.sheet and results_of(meeting).counts(vote.id)):
         return None
     if vote.sheet.kind is not SheetKind.ELECTION:
@@ -139,6 +149,7 @@ def is_regular_session(session: Session) -> bool:
 
 
 def _by_setting(deadlines: Deadlines, code: str, days: int, opening: date) -> Due:
+    """Return the deadline `days` before the opening. It cites the rule only if the days agree."""
     usual = rule_on(deadlines.rules, code, opening)
     rule = usual if days == usual.days else Rule(code, days, False, "")
     return Due(opening - timedelta(days=days), rule)

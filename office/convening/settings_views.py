@@ -13,7 +13,7 @@ from hub.meeting.rules.time_limits import BY_CODE, citation_of
 from hub.web.download import safe_name
 from hub.web.requests import PageRequest, Upload
 from office.convening.forms import CustomsForm
-from office.convening.paper import usual_template, verdict_on
+from office.convening.paper import check_template, usual_template
 from office.convening.placeholders import NAMES
 from office.convening.queries import customs_of
 from office.convening.tables import settings
@@ -47,13 +47,13 @@ def save(request: PageRequest) -> Response:
     with change(request.site.office, request.acting_user, request.now) as tx:
         form = CustomsForm(request.user.language, request.form, asdict(customs_of(tx.connection)))
         if form.accepted():
-            _keep(tx, form.data)
+            _save_settings(tx, form.data)
             return request.redirect(f"{PATH}?saved")
     return index(request, form)
 
 
 def template(request: PageRequest) -> Response:
-    """Hand out the template in use, to be changed in Word."""
+    """Download the template in use, so that it can be changed in Word."""
     with request.site.office.connect() as connection:
         customs = customs_of(connection)
     if customs.template:
@@ -63,23 +63,24 @@ def template(request: PageRequest) -> Response:
 
 
 def replace_template(request: PageRequest) -> Response:
-    """Take the council's template, or go back to the built-in one."""
+    """Save an uploaded template, or go back to the built-in one."""
     try:
         usual = {"template": None, "template_name": "", "excerpt": ()}
-        chosen = usual if "usual" in request.form else _taken(request, request.upload)
+        chosen = usual if "usual" in request.form else _store_template(request, request.upload)
     except UserError as error:
         return index(request, refusal=error)
     with change(request.site.office, request.acting_user, request.now) as tx:
-        _keep(tx, chosen)
+        _save_settings(tx, chosen)
     return request.redirect(f"{PATH}?saved")
 
 
-def _taken(request: PageRequest, upload: Upload | None) -> Mapping[str, object]:
+def _store_template(request: PageRequest, upload: Upload | None) -> Mapping[str, object]:
+    """Check and store an uploaded template, and return the settings that refer to it."""
     if upload is None or not upload.content:
         raise UserError("convening.template_missing")
     if len(upload.content) > TEMPLATE_LIMIT:
         raise UserError("convening.template_large", limit=TEMPLATE_LIMIT >> 20)
-    verdict = msgspec.json.decode(make_file(verdict_on, upload.content, request.user.language))
+    verdict = msgspec.json.decode(make_file(check_template, upload.content, request.user.language))
     if "reason" in verdict:
         raise UserError(verdict["reason"], **verdict["values"])
     digest = save_file(
@@ -89,7 +90,8 @@ def _taken(request: PageRequest, upload: Upload | None) -> Mapping[str, object]:
     return {"template": digest, "template_name": name, "excerpt": verdict["excerpt"]}
 
 
-def _keep(tx: Change, values: Mapping[str, object]) -> None:
+def _save_settings(tx: Change, values: Mapping[str, object]) -> None:
+    """Change these settings and keep the others."""
     row = msgspec.to_builtins(
         {**asdict(customs_of(tx.connection)), **values, "days_unchosen": None}
     )

@@ -15,7 +15,10 @@ SIGNED_NAME = "giay-trieu-tap-da-ky.pdf"
 
 
 def signed_file(connection: Connection, issue: Issue) -> str | None:
-    """Return the digest of the issued PDF in force, unless it says other things than `issue`."""
+    """Return the digest of the notice's issued PDF, or None if delegates must not get one.
+
+    They must not if it is withheld, or says something other than `issue` does.
+    """
     from office.convening.draft import paper_of  # avoids an import cycle
 
     paper = paper_of(connection, issue.session, issue.summons)

@@ -33,7 +33,7 @@ SLICE = Slice(
         Page(
             f"{NOTICE}/answers/{{person}}",
             ORGANIZERS,
-            get=answer_views.one,
+            get=answer_views.reply_form,
             post=answer_views.record,
         ),
         Page(settings_views.PATH, ORGANIZERS, get=settings_views.index, post=settings_views.save),
@@ -44,7 +44,7 @@ SLICE = Slice(
             settings_views.replace_template,
             file=True,
         ),
-        Page(f"{MY}/convening", InAnySession(DELEGATES), get=delegate_views.every, doors=SEAT_DOOR),
+        Page(f"{MY}/convening", InAnySession(DELEGATES), get=delegate_views.index, doors=SEAT_DOOR),
         Page(
             OWN, DELEGATES, get=delegate_views.notice, post=delegate_views.answer, doors=SEAT_DOOR
         ),

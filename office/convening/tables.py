@@ -1,5 +1,7 @@
 """The council's settings, each session's notice, and the delegates' replies."""
 
+from datetime import date
+
 from sqlalchemy import (
     JSON,
     BigInteger,
@@ -14,6 +16,7 @@ from sqlalchemy import (
 )
 
 from db.tables import office
+from office.kit.database.records import Record
 from office.kit.files.tables import files
 
 # One row at most.
@@ -47,6 +50,23 @@ notices = Table(
     sqlite_autoincrement=True,
 )
 
+
+class StoredDetails(Record, frozen=True):
+    """What the clerk has typed for a session's notice."""
+
+    stored_in = notices
+
+    id: int
+    session: int
+    number: str
+    day: date | None
+    place: str
+    signer_post: str
+    signer: str
+    answer_by: date | None
+    note: str
+
+
 # A notice as it last went out.
 issues = Table(
     "convening_issue",
@@ -78,3 +98,17 @@ replies = Table(
     UniqueConstraint("session", "person"),
     sqlite_autoincrement=True,
 )
+
+
+class ConveningReply(Record, frozen=True):
+    """A delegate's reply to a session's notice."""
+
+    stored_in = replies
+
+    id: int
+    session: int
+    person: str
+    attends: bool
+    reason: str
+    recorded_by: str
+    at: int

@@ -23,24 +23,26 @@ LOOK_AHEAD = timedelta(days=14)
 
 
 def today(request: PageRequest) -> list[Todo]:
+    """Return the to-dos about notices: a delegate's replies, and an organizer's sending."""
     sessions, todos = upcoming_sessions(request), list[Todo]()
     with request.site.office.connect() as connection:
         if request.user.first_session(DELEGATES):
-            todos += _to_answer(connection, request)
+            todos += _reply_todos(connection, request)
         for context in sessions:
             todos += session_deadlines.todos(connection, request, context)
             if not context.roles & ORGANIZERS or context.meeting.session.stage is not Stage.PLANNED:
                 continue
             issue = queries.issue_of(connection, context.number)
             todos += (
-                _sent(connection, request, context, issue)
+                _follow_up_todos(connection, request, context, issue)
                 if issue
-                else _unsent(connection, request, context)
+                else _sending_todos(connection, request, context)
             )
     return todos
 
 
-def _to_answer(connection: Connection, request: PageRequest) -> Iterator[Todo]:
+def _reply_todos(connection: Connection, request: PageRequest) -> Iterator[Todo]:
+    """Yield a to-do for each notice that the user has not answered, until its session opens."""
     t = partial(text, request.user.language)
     for issue in current_for(connection, request):
         answered = request.session.person in queries.replies_of(connection, issue.session)
@@ -54,10 +56,10 @@ def _to_answer(connection: Connection, request: PageRequest) -> Iterator[Todo]:
             )
 
 
-def _unsent(
+def _sending_todos(
     connection: Connection, request: PageRequest, context: SessionContext
 ) -> Iterator[Todo]:
-    """Yield the notice once there is something to send and its day is near."""
+    """Yield a to-do to send the notice, once there is something to send and its day is near."""
     meeting, today = context.meeting, request.today
     events = events_of(meeting)
     if events and meeting.agenda and any(person.mandate for person in meeting.people.values()):
@@ -68,9 +70,10 @@ def _unsent(
             yield _todo(request, context, "convening.todo_send", due=due)
 
 
-def _sent(
+def _follow_up_todos(
     connection: Connection, request: PageRequest, context: SessionContext, issue: Issue
 ) -> Iterator[Todo]:
+    """Yield to-dos for a sent notice that has changed, missed somebody, or lacks replies."""
     today, settings = request.today, request.site.auth.settings
     if issue.summons.last_day < today:
         return

@@ -1,4 +1,4 @@
-"""The clerk looks a notice over, tries it and sends it."""
+"""The clerk's pages for reviewing a notice, mailing a trial copy and sending it."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from office.convening import mail, queries, registration
 from office.convening.amending import why_unsendable
 from office.convening.draft import as_edited, paper_of
 from office.convening.forms import DetailsForm
-from office.convening.paper import FILE_NAME, ingredients, make_copies, notice_docx, usual_text
+from office.convening.paper import FILE_NAME, docx_arguments, make_copies, notice_docx, usual_text
 from office.convening.placeholders import event_heading, fill, values_of
 from office.convening.rules import AgendaLine, Summons, events_of, readiness
 from office.convening.session_deadlines import documents_due, notice_due
@@ -20,15 +20,16 @@ from office.documents.dossiers.folders import Folder, folders_of, papers_in, par
 from office.documents.dossiers.paths import widen_path
 from office.kit.changes import change
 from office.kit.download import download, make_file
-from office.kit.formats import format_weekday, parse_id
+from office.kit.formats import format_weekday
 from office.kit.jobs import enqueue
 from office.kit.rendering import render
 from office.kit.roles import ORGANIZERS
+from office.kit.subjects import Subject
 from office.members.mail import Delivery, Mailing, addresses
 from office.members.rules import Delegate, roster_of
 from office.official.document import DOTS
 from office.outgoing.queries import is_entered
-from office.outgoing.tables import outgoing
+from office.outgoing.tables import OutgoingPaper, outgoing
 from office.session.access import SessionContext, get_session, require_unchanged
 from office.session.agenda import renumber
 from office.signing.issuing import chosen_path, load_chosen
@@ -43,7 +44,7 @@ if TYPE_CHECKING:
     from hub.web.requests import PageRequest
 
 # The copy that is signed has room for a pen where the others have a name.
-ANYBODY = Delegate(id="", name=DOTS, listed=DOTS, group=DOTS)
+BLANK_DELEGATE = Delegate(id="", name=DOTS, listed=DOTS, group=DOTS)
 
 
 class ItemStatus(NamedTuple):
@@ -58,6 +59,7 @@ class ItemStatus(NamedTuple):
 
 
 def index(request: PageRequest, refusal: UserError | None = None) -> Response:
+    """Show the notice, the state of its documents, and whom it has reached."""
     context = get_session(request)
     roster = roster_of(context.meeting)
     issuing = load_chosen(request, outgoing.c.subject == f"{queries.SUBJECT}{context.number}")
@@ -67,25 +69,32 @@ def index(request: PageRequest, refusal: UserError | None = None) -> Response:
             return render(request, "convening/unready.html", held=context, issuing=issuing)
         values: dict[str, Any] = _before_sending(connection, request, context, summons)
         issue = queries.issue_of(connection, context.number)
-        same = issue if issue and issue.summons == summons else None
-        delivery = _delivery(connection, request, same, roster)
+        unchanged = issue if issue and issue.summons == summons else None
+        delivery = _delivery(connection, request, unchanged, roster)
     values |= {"summons": summons, "issue": issue, "roster": roster, "delivery": delivery}
-    values |= {"changed": issue and not same, "joined": issue and issue.roster != tuple(roster)}
+    values |= {
+        "changed": issue and not unchanged,
+        "joined": issue and issue.roster != tuple(roster),
+    }
     values["issuing"] = issuing
     values["blanks"] = registration.blank_labels(request.user.language, summons.blanks)
     return render(request, "convening/front.html", held=context, refusal=refusal, **values)
 
 
-def paper_page(request: PageRequest, paper: Row[Any]) -> str | None:
-    """Return the page of a notice that only takes its number. `paperwork` shows a signed one."""
+def paper_page(request: PageRequest, row: Row[Any]) -> str | None:
+    """Return the page of a notice that is in the register only to get its number.
+
+    Return None for any other paper: `paperwork` shows a notice that is signed here.
+    """
+    paper = OutgoingPaper.from_row(row)
     if not (paper.subject.startswith(queries.SUBJECT) and is_entered(paper)):
         return None
-    session = parse_id(paper.subject.removeprefix(queries.SUBJECT))
+    session = Subject.parse(paper.subject).id
     return chosen_path(paper) if request.user.roles_in(session) & ORGANIZERS else None
 
 
 def send(request: PageRequest) -> Response:
-    """Send what the page showed. Pressed again, it reaches only those who have no letter."""
+    """Send the notice as the page showed it. A repeat reaches only those who have no letter."""
     context, today = get_session(request), request.today
     roster = roster_of(context.meeting)
     with request.site.office.connect() as connection:
@@ -96,7 +105,7 @@ def send(request: PageRequest) -> Response:
             renumber(request.site, context.number, request.session.person, secret)
             context = get_session(request)
         with change(request.site.office, request.acting_user, request.now) as tx:
-            summons = _required(tx.connection, request, context)
+            summons = _require_draft(tx.connection, request, context)
             _require_sendable(tx.connection, request, context, summons)
             require_unchanged(request, summons)
             if summons.last_day < today:
@@ -117,7 +126,7 @@ def register(request: PageRequest) -> Response:
     context = get_session(request)
     try:
         with change(request.site.office, request.acting_user, request.now) as tx:
-            summons = _required(tx.connection, request, context)
+            summons = _require_draft(tx.connection, request, context)
             _require_sendable(tx.connection, request, context, summons)
             registration.refuse_blanks(request.user.language, summons.blanks)
             proposed = queries.load_details(tx.connection, context.number, context.meeting)
@@ -129,13 +138,14 @@ def register(request: PageRequest) -> Response:
 
 
 def trial(request: PageRequest) -> Response:
+    """Queue a trial copy of the notice to the clerk's own address."""
     context, person = get_session(request), request.session.person
     with request.site.office.connect() as connection:
         address = addresses(connection).get(person)
     if address is None:
         return index(request, UserError("convening.own_address"))
     with write(request.site.office) as connection:
-        summons = _required(connection, request, context)
+        summons = _require_draft(connection, request, context)
         args = mail.TrialArgs(context.number, summons, address, request.user.language)
         enqueue(connection, mail.TRIAL, args, owner=person)
     return request.redirect("/office/jobs")
@@ -164,6 +174,7 @@ def save_details(request: PageRequest) -> Response:
 def _details_form(
     connection: Connection, request: PageRequest, context: SessionContext
 ) -> DetailsForm:
+    """Return the form for a notice's details, less those that submitting it has fixed."""
     stored = queries.load_details(connection, context.number, context.meeting)
     form = DetailsForm(request.user.language, request.form or None, stored)
     form.opening = next((event.day for event in events_of(context.meeting)), None)
@@ -177,7 +188,7 @@ def preview(request: PageRequest) -> Response:
     """Show what a delegate will read."""
     context = get_session(request)
     with request.site.office.connect() as connection:
-        summons = _required(connection, request, context)
+        summons = _require_draft(connection, request, context)
         papers = queries.papers_for_all(connection, context.number, context.meeting)
     return render(
         request,
@@ -189,28 +200,31 @@ def preview(request: PageRequest) -> Response:
 
 
 def as_file(request: PageRequest) -> Response:
-    """Hand out the notice to sign, or with `?person` one delegate's to print."""
+    """Download the notice for signing or, with `?person`, one delegate's copy for printing."""
     context, person = get_session(request), request.query.get("person", "")
     to = next(
-        (delegate for delegate in roster_of(context.meeting) if delegate.id == person), ANYBODY
+        (delegate for delegate in roster_of(context.meeting) if delegate.id == person),
+        BLANK_DELEGATE,
     )
     with request.site.office.connect() as connection:
-        summons = _required(connection, request, context)
+        summons = _require_draft(connection, request, context)
         papers = (
             queries.papers_for_all(connection, context.number, context.meeting)
-            if to is ANYBODY
+            if to is BLANK_DELEGATE
             else queries.papers_for(connection, queries.as_delegate(person), context.number)
         )
-    result = make_file(notice_docx, *ingredients(request.site.auth.settings, summons, to, papers))
+    result = make_file(
+        notice_docx, *docx_arguments(request.site.auth.settings, summons, to, papers)
+    )
     return download(request, result, FILE_NAME)
 
 
 def copies(request: PageRequest) -> Response:
-    """Hand out one file for all whom no e-mail reaches, or with `?all` for every delegate."""
+    """Download one file with the copies of all whom no e-mail reaches, or with `?all` of all."""
     context = get_session(request)
     roster = roster_of(context.meeting)
     with request.site.office.connect() as connection:
-        summons = _required(connection, request, context)
+        summons = _require_draft(connection, request, context)
         issue = queries.issue_of(connection, context.number)
         delivery = _delivery(
             connection, request, issue if issue and issue.summons == summons else None, roster
@@ -238,6 +252,7 @@ def _delivery(
     issue: queries.Issue | None,
     roster: Sequence[Delegate],
 ) -> Delivery:
+    """Return how far a notice's letters have reached the delegates. With no `issue`, none have."""
     letters = mail.mailing(issue) if issue else Mailing(mail.LETTERS, 0)
     occasion = issue.occasion if issue else ""
     return letters.delivery(connection, request.site.auth.settings, occasion, roster)
@@ -253,12 +268,16 @@ def notice_context(
 
 
 def draft(connection: Connection, request: PageRequest, context: SessionContext) -> Summons | None:
+    """Return the notice as it would be sent now, with the clerk's edits. None if it has no date."""
     language = request.site.auth.settings.language
     summons = queries.draft_of(connection, context.number, context.meeting, request.today, language)
     return summons and as_edited(connection, context.number, summons)
 
 
-def _required(connection: Connection, request: PageRequest, context: SessionContext) -> Summons:
+def _require_draft(
+    connection: Connection, request: PageRequest, context: SessionContext
+) -> Summons:
+    """Return the notice as it would be sent now, and refuse if the session has no date."""
     summons = draft(connection, request, context)
     if summons is None:
         raise UserError("convening.unready")
@@ -276,6 +295,7 @@ def _require_sendable(
 def _before_sending(
     connection: Connection, request: PageRequest, context: SessionContext, summons: Summons
 ) -> dict[str, object]:
+    """Return the template's values for checking a notice: documents, excerpt and deadlines."""
     customs, today = queries.customs_of(connection), request.today
     language, opening = request.site.auth.settings.language, summons.first_day
     values = values_of(summons, language, None)
@@ -302,13 +322,14 @@ def _before_sending(
 
 
 def _item_statuses(folders: list[Folder], summons: Summons, late: int | None) -> list[ItemStatus]:
+    """Return the state of each item's documents. `late` is the days since they were due."""
     by_item = {folder.id: folder for folder in folders}
-    days, standings = {event.id: event.day for event in summons.events}, []
+    days, statuses = {event.id: event.day for event in summons.events}, []
     for line in summons.lines:
         folder = by_item[line.item]
         living = [paper for paper in folder.papers if paper.is_living]
         counts = sum(paper.is_sent for paper in living), len(living)
         lacks, is_partial = folder.missing is not None, bool(partly_sent(living))
         state = readiness(line, *counts, late, lacks=lacks, partial=is_partial)
-        standings.append(ItemStatus(line, days.get(line.sitting), *counts, state, late))
-    return standings
+        statuses.append(ItemStatus(line, days.get(line.sitting), *counts, state, late))
+    return statuses

@@ -55,14 +55,14 @@ SIDES = ("top", "left", "bottom", "right", "insideH", "insideV")
 
 
 def checked(template: bytes, language: str) -> list[str]:
-    """Return the first paragraphs of a good template, or refuse it with what to mend."""
-    document = _opened(template)
+    """Check a template and return its first paragraphs. A UserError says what must be mended."""
+    document = _open_template(template)
     if any(next(part.iter(*TRACKED), None) is not None for part in _parts(document)):
         raise UserError("convening.template_tracked")
     used = [_check_paragraph(paragraph, language) for paragraph in _paragraphs(document)]
     if not any(used):
         raise UserError("convening.template_bare", example=format_placeholder(language, "name"))
-    texts = (_shown(paragraph._p) for paragraph in document.paragraphs)
+    texts = (_visible_text(paragraph._p) for paragraph in document.paragraphs)
     return [text for text in texts if text.strip() and not _is_agenda(text)][:EXCERPT]
 
 
@@ -78,7 +78,7 @@ def filled(
 
 def filled_copies(template: bytes, copies: Sequence[Copy], mark: str) -> bytes:
     """Return several notices as one file, each beginning on a new page."""
-    document = _opened(template)
+    document = _open_template(template)
     body = document.element.body
     if not any(_is_agenda(_text_of(paragraph)) for paragraph in body.iter(qn("w:p"))):
         document.add_paragraph().paragraph_format.page_break_before = True
@@ -105,6 +105,7 @@ def filled_copies(template: bytes, copies: Sequence[Copy], mark: str) -> bytes:
 
 
 def _filled_body(blank: Element, values: Mapping[str, str], table: Element) -> Element:
+    """Return a copy of the template's body with the values and the agenda's table in it."""
     body = deepcopy(blank)
     for paragraph in list(body.iter(qn("w:p"))):
         if _is_agenda(_text_of(paragraph)):
@@ -129,6 +130,7 @@ def _fill_shared(document: Document, copies: Sequence[Mapping[str, str]]) -> Non
 
 
 def _restart_pages(section: Element) -> None:
+    """Make a section start on a new page that is numbered 1."""
     section.start_type = WD_SECTION_START.NEW_PAGE
     numbering = section.find(qn("w:pgNumType"))
     if numbering is None:
@@ -138,7 +140,10 @@ def _restart_pages(section: Element) -> None:
 
 
 def _end_section(section: Element) -> None:
-    """End the copy before the body's last `section`. A new paragraph might spill onto a page."""
+    """Insert a section break before the body's last `section`, to end one copy.
+
+    The last paragraph is reused if possible, since a new one might spill onto another page.
+    """
     last = section.getprevious()
     if last.tag != qn("w:p"):
         last = OxmlElement("w:p")
@@ -146,7 +151,8 @@ def _end_section(section: Element) -> None:
     last.set_sectPr(deepcopy(section))
 
 
-def _opened(template: bytes) -> Document:
+def _open_template(template: bytes) -> Document:
+    """Open a DOCX without its hidden text. Refuse one that is unreadable or too large unpacked."""
     try:
         with ZipFile(io.BytesIO(template)) as package:
             parts = package.infolist()
@@ -186,7 +192,7 @@ def _text_of(paragraph: Element) -> str:
     return "".join(piece.text or "" for piece in _pieces(paragraph))
 
 
-def _shown(paragraph: Element) -> str:
+def _visible_text(paragraph: Element) -> str:
     """Return the text with its line breaks and tabs."""
     return "".join(
         GAPS.get(piece.tag, piece.text or "") for piece in _pieces(paragraph, *GAPS)
@@ -194,12 +200,13 @@ def _shown(paragraph: Element) -> str:
 
 
 def _is_agenda(text: str) -> bool:
+    """Return whether a text is the agenda's placeholder and nothing else."""
     match = BRACKETS.fullmatch(text.strip())
     return match is not None and name_in(match) == AGENDA
 
 
 def _check_paragraph(paragraph: Element, language: str) -> bool:
-    """Say whether it has a placeholder."""
+    """Refuse an unclosed, unknown or misplaced placeholder. Return whether there is any."""
     text = _text_of(paragraph)
     if text.count("[") != text.count("]"):
         raise UserError("convening.template_unclosed", words=text[:120])
@@ -214,7 +221,10 @@ def _check_paragraph(paragraph: Element, language: str) -> bool:
 
 
 def _fill(paragraph: Element, values: Mapping[str, str]) -> None:
-    """Word splits text into runs anywhere: a value goes where its placeholder begins."""
+    """Replace the placeholders in a paragraph.
+
+    Word splits text into runs anywhere, so a value goes into the run where its placeholder begins.
+    """
     pieces = _pieces(paragraph)
     text = _text_of(paragraph)
     letters = fill(text, values)
@@ -225,6 +235,7 @@ def _fill(paragraph: Element, values: Mapping[str, str]) -> None:
 
 
 def _write(piece: Element, text: str) -> None:
+    """Set the text of a `w:t` element, and turn its newlines into line breaks."""
     *earlier, piece.text = clean_for_print(text).split("\n")
     piece.set(qn("xml:space"), "preserve")
     for line in earlier:
@@ -251,6 +262,7 @@ def _table(document: Document, rows: Sequence[Sequence[str]]) -> Element:
 
 
 def _add_row(row: _Row, texts: Sequence[str], *, bold: bool) -> None:
+    """Fill a table's row with texts. A single text spans all columns."""
     cells = row.cells
     if len(texts) == 1:
         for cell in cells[1:]:

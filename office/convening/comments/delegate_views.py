@@ -6,7 +6,7 @@ from starlette.responses import Response
 from db.engine import write
 from hub.errors import NotFound
 from hub.web.requests import PageRequest
-from office.convening.comments.subjects import Subject, subjects_of
+from office.convening.comments.subjects import CommentSubject, subjects_of
 from office.convening.comments.tables import comments
 from office.documents.access import readable, reader_of
 from office.kit.formats import parse_id
@@ -19,7 +19,8 @@ class CommentForm(Form):
     text = LongTextField("comments.text")
 
 
-def every(request: PageRequest) -> Response:
+def index(request: PageRequest) -> Response:
+    """List the delegate's comments, and the subjects on which they can still comment."""
     context = get_session(request)
     with request.site.office.connect() as connection:
         subjects = _user_subjects(connection, request, context)
@@ -32,51 +33,57 @@ def every(request: PageRequest) -> Response:
     return render(request, "comments/own_list.html", held=context, offered=offered, written=written)
 
 
-def one(request: PageRequest) -> Response:
+def edit(request: PageRequest) -> Response:
+    """Show the form for the delegate's comment on one subject."""
     context = get_session(request)
     with request.site.office.connect() as connection:
         subject = _get_subject(connection, request, context)
     return _page(
-        request, context, subject, CommentForm(request.user.language, None, _stored(subject))
+        request, context, subject, CommentForm(request.user.language, None, _form_values(subject))
     )
 
 
 def save(request: PageRequest) -> Response:
-    """Keep a comment; an empty one takes the earlier back."""
+    """Save a comment. An empty text withdraws the earlier one."""
     context = get_session(request)
     with write(request.site.office) as connection:
         subject = _get_subject(connection, request, context)
-        form = CommentForm(request.user.language, request.form, _stored(subject))
+        form = CommentForm(request.user.language, request.form, _form_values(subject))
         if form.accepted() and subject.is_open:
-            _keep(connection, request, context, subject, form.text.data)
+            _store_comment(connection, request, context, subject, form.text.data)
             return request.redirect(f"/my/comments/{context.number}")
     return _page(request, context, subject, form)
 
 
-def _keep(
+def _store_comment(
     connection: Connection,
     request: PageRequest,
     context: SessionContext,
-    subject: Subject,
+    subject: CommentSubject,
     text: str,
 ) -> None:
-    if text == _stored(subject)["text"]:
+    """Replace the user's comment on a subject if its text has changed. An empty one deletes it."""
+    if text == _form_values(subject)["text"]:
         return
-    whose = {"session": context.number, "person": request.session.person}
-    whose |= {"item": subject.item, "version": subject.version}
-    connection.execute(comments.delete().filter_by(**whose))
+    key = {"session": context.number, "person": request.session.person}
+    key |= {"item": subject.item, "version": subject.version}
+    connection.execute(comments.delete().filter_by(**key))
     if text:
-        connection.execute(comments.insert().values(**whose, text=text, at=request.now))
+        connection.execute(comments.insert().values(**key, text=text, at=request.now))
 
 
 def _user_subjects(
     connection: Connection, request: PageRequest, context: SessionContext
-) -> list[Subject]:
+) -> list[CommentSubject]:
+    """Return the subjects that the user may read, each with only their own comment."""
     visible = readable(reader_of(request))
     return subjects_of(connection, context, request.user.language, visible, request.session.person)
 
 
-def _get_subject(connection: Connection, request: PageRequest, context: SessionContext) -> Subject:
+def _get_subject(
+    connection: Connection, request: PageRequest, context: SessionContext
+) -> CommentSubject:
+    """Return the subject that the query string names, or raise NotFound."""
     wanted = request.query.get("item", ""), parse_id(request.query.get("version", ""))
     for subject in _user_subjects(connection, request, context):
         if (subject.item, subject.version) == wanted:
@@ -84,12 +91,12 @@ def _get_subject(connection: Connection, request: PageRequest, context: SessionC
     raise NotFound
 
 
-def _stored(subject: Subject) -> dict[str, str]:
+def _form_values(subject: CommentSubject) -> dict[str, str]:
     return {"text": subject.comments[0].text if subject.comments else ""}
 
 
 def _page(
-    request: PageRequest, context: SessionContext, subject: Subject, form: CommentForm
+    request: PageRequest, context: SessionContext, subject: CommentSubject, form: CommentForm
 ) -> Response:
     status = 400 if form.errors or (request.form and not subject.is_open) else 200
     return render(request, "comments/own.html", status, held=context, subject=subject, form=form)

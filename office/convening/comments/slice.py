@@ -12,11 +12,11 @@ SLICE = Slice(
     pages=[
         Page(COLLECTED, ORGANIZERS, get=views.index, post=views.mark_read),
         Page(f"{COLLECTED}/file", ORGANIZERS, get=views.export),
-        Page(OWN, DELEGATES, get=delegate_views.every, doors=SEAT_DOOR),
+        Page(OWN, DELEGATES, get=delegate_views.index, doors=SEAT_DOOR),
         Page(
             f"{OWN}/write",
             DELEGATES,
-            get=delegate_views.one,
+            get=delegate_views.edit,
             post=delegate_views.save,
             doors=SEAT_DOOR,
         ),

@@ -7,15 +7,16 @@ from urllib.parse import urlencode
 
 from msgspec import Struct
 from msgspec.structs import replace
-from sqlalchemy import Row, Select, select
+from sqlalchemy import Select, select
 
 from hub.catalogue import text
 from hub.meeting.kinds import ItemStage, Stage
-from office.convening.comments.tables import comments
+from office.convening.comments.tables import DelegateComment, comments
 from office.convening.queries import agenda_of
 from office.documents.access import select_versions
-from office.documents.tables import documents, versions
+from office.documents.tables import VersionDetails, documents, versions
 from office.kit.council.cached_sql import cached_sql
+from office.kit.database.records import fetch_all
 
 if TYPE_CHECKING:
     from sqlalchemy import ColumnElement, Connection
@@ -23,8 +24,8 @@ if TYPE_CHECKING:
     from office.session.access import SessionContext
 
 
-class Subject(Struct, kw_only=True):
-    """An item, or one version of one of its documents."""
+class CommentSubject(Struct, kw_only=True):
+    """What a comment is about: the session, an item, or one version of an item's document."""
 
     heading: str  # the item's
     item: str = ""
@@ -32,10 +33,11 @@ class Subject(Struct, kw_only=True):
     document: str = ""
     is_open: bool
     newest: bool = True
-    comments: list[Row[Any]] = []
+    comments: list[DelegateComment] = []
 
     @property
     def query(self) -> str:
+        """The query string that names this subject in a URL."""
         return urlencode({"version": self.version} if self.version else {"item": self.item})
 
 
@@ -45,23 +47,27 @@ def subjects_of(
     language: str,
     visible: ColumnElement[bool],
     person: str = "",
-) -> list[Subject]:
-    """Return the subjects among the `visible` versions, with one person's comments or with all."""
-    rows = connection.execute(_versions(visible, context.number)).all()
-    newest = set({row.document: row.id for row in rows}.values())
+) -> list[CommentSubject]:
+    """Return the session, its items and their `visible` versions, each with its comments.
+
+    With `person`, only that person's comments are loaded.
+    """
+    visible_versions = fetch_all(connection, VersionDetails, _versions(visible, context.number))
+    newest = set({version.document: version.id for version in visible_versions}.values())
     subjects = {}
     for item in _items(connection, context, language):
         subjects[item.item, 0] = item
-        for row in (row for row in rows if row.item == item.item):
-            title = text(language, "comments.version", title=row.title, number=row.number)
-            subjects["", row.id] = replace(
-                item, item="", comments=[], version=row.id, document=title
+        for version in (version for version in visible_versions if version.item == item.item):
+            title = text(language, "comments.version", title=version.title, number=version.number)
+            subjects["", version.id] = replace(
+                item, item="", comments=[], version=version.id, document=title
             )
-            subjects["", row.id].newest = row.id in newest
+            subjects["", version.id].newest = version.id in newest
     written = select(comments).filter_by(session=context.number).order_by(comments.c.id)
-    for row in connection.execute(written.filter_by(person=person) if person else written):
-        if subject := subjects.get((row.item, row.version)):
-            subject.comments.append(row)
+    query = written.filter_by(person=person) if person else written
+    for comment in fetch_all(connection, DelegateComment, query):
+        if subject := subjects.get((comment.item, comment.version)):
+            subject.comments.append(comment)
     return list(subjects.values())
 
 
@@ -71,12 +77,15 @@ def _versions(visible: ColumnElement[bool], session: int) -> Select[Any]:
     return query.order_by(versions.c.document, versions.c.number)
 
 
-def _items(connection: Connection, context: SessionContext, language: str) -> list[Subject]:
-    """Return the session as a whole and each item; one is open until it is taken up."""
+def _items(connection: Connection, context: SessionContext, language: str) -> list[CommentSubject]:
+    """Return the subjects for the session as a whole and for each item that is not secret.
+
+    An item is open for comments until it is taken up.
+    """
     meeting = context.meeting
     running = meeting.session.stage is not Stage.CLOSED
     items = [
-        Subject(
+        CommentSubject(
             heading=text(language, "comments.item", number=line.number, title=line.title),
             item=line.item,
             is_open=running and meeting.items[line.item].stage is ItemStage.PLANNED,
@@ -84,4 +93,4 @@ def _items(connection: Connection, context: SessionContext, language: str) -> li
         for line in agenda_of(connection, context.number, meeting)
         if not line.secret
     ]
-    return [Subject(heading=text(language, "comments.whole"), is_open=running), *items]
+    return [CommentSubject(heading=text(language, "comments.whole"), is_open=running), *items]

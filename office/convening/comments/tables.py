@@ -1,8 +1,9 @@
-"""One comment a delegate and subject. Not logged, so that one taken back is gone."""
+"""One comment for each delegate and subject. It is not logged, so a withdrawn one is gone."""
 
 from sqlalchemy import BigInteger, Boolean, Column, Integer, Table, Text, UniqueConstraint
 
 from db.tables import office
+from office.kit.database.records import Record
 
 comments = Table(
     "convening_comment",
@@ -18,3 +19,18 @@ comments = Table(
     UniqueConstraint("session", "item", "version", "person"),
     sqlite_autoincrement=True,
 )
+
+
+class DelegateComment(Record, frozen=True):
+    """A delegate's comment on a session, an item or a version of a document."""
+
+    stored_in = comments
+
+    id: int
+    session: int
+    item: str
+    version: int
+    person: str
+    text: str
+    at: int
+    read: bool

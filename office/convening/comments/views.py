@@ -1,4 +1,4 @@
-"""The office reads the comments item by item and takes them away as a table."""
+"""The office reads the comments item by item, and exports them as a table."""
 
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
@@ -11,7 +11,7 @@ from db.engine import write
 from hub.catalogue import text
 from hub.clock import localtime
 from hub.web.requests import PageRequest
-from office.convening.comments.subjects import Subject, subjects_of
+from office.convening.comments.subjects import CommentSubject, subjects_of
 from office.convening.comments.tables import comments
 from office.documents.access import findable, reader_of
 from office.kit.download import download, make_file
@@ -28,13 +28,13 @@ COLUMNS = ("item", "document", "who", "text", "day")
 def index(request: PageRequest) -> Response:
     context = get_session(request)
     subjects, names = _commented(request, context), _names(context)
-    written = [row for subject in subjects for row in subject.comments]
+    written = [comment for subject in subjects for comment in subject.comments]
     values = {"subjects": subjects, "names": names, "written": written}
     return render(request, "comments/front.html", 200, held=context, **values)
 
 
 def mark_read(request: PageRequest) -> Response:
-    """Mark those that were shown; what has come or changed since stays new."""
+    """Mark the comments that the page showed as read. Newer or changed ones stay unread."""
     shown = (
         comments.c.session == get_session(request).number,
         comments.c.id <= parse_id(request.form.get("last", "")),
@@ -45,27 +45,35 @@ def mark_read(request: PageRequest) -> Response:
 
 
 def export(request: PageRequest) -> Response:
+    """Download all comments as a Word file or, with `?as=xlsx`, as a workbook."""
     context, language = get_session(request), request.user.language
-    names, form = _names(context), "xlsx" if request.query.get("as") == "xlsx" else "docx"
+    names, extension = _names(context), "xlsx" if request.query.get("as") == "xlsx" else "docx"
     rows = [
-        (subject.heading, subject.document, names[row.person], row.text, localtime(row.at).date())
+        (
+            subject.heading,
+            subject.document,
+            names[comment.person],
+            comment.text,
+            localtime(comment.at).date(),
+        )
         for subject in _commented(request, context)
-        for row in subject.comments
+        for comment in subject.comments
     ]
     headings = [text(language, f"comments.head_{column}") for column in COLUMNS]
     title = text(language, "comments.title")
-    result = make_file(as_table, form, title, context.meeting.session.name, headings, rows)
-    return download(request, result, f"gop-y-cua-dai-bieu.{form}")
+    result = make_file(as_table, extension, title, context.meeting.session.name, headings, rows)
+    return download(request, result, f"gop-y-cua-dai-bieu.{extension}")
 
 
 def as_table(form: str, title: str, note: str, headings: list[str], rows: Sequence[Any]) -> bytes:
-    """For a child process."""
+    """Return the rows as an XLSX or DOCX file, as `form` says. This runs in a child process."""
     from office.kit.export import Export, as_docx, as_xlsx
 
     return (as_xlsx if form == "xlsx" else as_docx)(Export(title, note, headings, rows))
 
 
 def today(request: PageRequest) -> Iterator[Todo]:
+    """Yield a to-do for each coming session that has unread comments."""
     for context in upcoming_sessions(request):
         if count := _unread_in(request, context):
             yield Todo(
@@ -82,6 +90,7 @@ def unread(request: PageRequest) -> int:
 
 
 def _unread_in(request: PageRequest, context: SessionContext) -> int:
+    """Count a session's unread comments that the user may see. Only organizers have any."""
     if not context.roles & ORGANIZERS:
         return 0
     with request.site.office.connect() as connection:
@@ -90,10 +99,13 @@ def _unread_in(request: PageRequest, context: SessionContext) -> int:
         )
         if not connection.scalar(new):
             return 0
-    return sum(not row.read for subject in _commented(request, context) for row in subject.comments)
+    return sum(
+        not comment.read for subject in _commented(request, context) for comment in subject.comments
+    )
 
 
-def _commented(request: PageRequest, context: SessionContext) -> list[Subject]:
+def _commented(request: PageRequest, context: SessionContext) -> list[CommentSubject]:
+    """Return the subjects that have comments and that the user may know of."""
     with request.site.office.connect() as connection:
         subjects = subjects_of(
             connection, context, request.user.language, findable(reader_of(request))
