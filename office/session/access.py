@@ -105,7 +105,10 @@ def get_next_session(request: PageRequest) -> SessionContext | None:
 
 
 def upcoming_sessions(request: PageRequest) -> list[SessionContext]:
-    """Return the user's next session and the council's, which a smaller meeting must not hide."""
+    """Return the user's next session and, if it is another, the council's current one.
+
+    Both are returned so that a smaller meeting does not hide the council's.
+    """
     numbers = dict.fromkeys((next_session(request), request.site.sessions.schedule().council))
     return [_load_session(request, number) for number in numbers if number]
 
@@ -117,6 +120,7 @@ def _load_session(request: PageRequest, number: int) -> SessionContext:
 
 
 def _allowed_roles(request: PageRequest) -> frozenset[Role]:
+    """Return the roles that may open the requested page. Raise NotFound if it names none."""
     rule = request.site.pages.rule_for(request.user.path)
     if rule is None or isinstance(rule.allowed, Everyone):
         raise NotFound

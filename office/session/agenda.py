@@ -58,7 +58,10 @@ def renumbered(meeting: Meeting, secret: Collection[str]) -> Meeting:
 
 
 def renumber(site: Site, session: int, actor: str, secret: Collection[str]) -> None:
-    """Record the meeting as `renumbered`. It writes to the journal, so call it outside a change."""
+    """Remove an unopened meeting's dropped items, so that the numbers have no gaps.
+
+    It writes to the journal, so call it outside a `change`.
+    """
     meeting = site.sessions.meeting(session, FORM_TIMEOUT)
     if (after := renumbered(meeting, secret)) is not meeting:
         plan = replace(plan_of_meeting(after), host=meeting.host)

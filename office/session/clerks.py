@@ -27,6 +27,7 @@ def without_role(person: Person, role: Role) -> Person:
 
 
 def with_clerks(people: Iterable[Person], clerks: Iterable[Person]) -> tuple[Person, ...]:
+    """Return the people with each clerk added to the list, or given the clerk's role."""
     listed = {person.id: person for person in people}
     for clerk in clerks:
         listed[clerk.id] = with_role(listed.get(clerk.id, clerk), Role.CLERK)

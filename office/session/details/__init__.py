@@ -1,1 +1,1 @@
-"""A title, an hour, the venue or the kind of session is corrected without importing anew."""
+"""Corrects a session's titles, hours, venue or kind without importing it again."""

@@ -1,4 +1,4 @@
-"""When a session is put on other days its sittings go along."""
+"""Moves a session's sittings, and updates their titles, when the session moves to other days."""
 
 from __future__ import annotations
 
@@ -31,8 +31,11 @@ def astray(meeting: Meeting, session: Session) -> list[Sitting]:
     return [sitting for sitting in dated if not first <= sitting.starts[:DAY] <= last]
 
 
-def moved_along(meeting: Meeting, details: Mapping[str, str]) -> list[CorrectSitting]:
-    """Return the sittings moved as far as the first day, if that alone makes all of them fit."""
+def sitting_moves(meeting: Meeting, details: Mapping[str, str]) -> list[CorrectSitting]:
+    """Return the commands that move each sitting as far as the session's first day moves.
+
+    There are none if the sittings fit the new days already, or would not fit after the move.
+    """
     was, new = meeting.session, replace(meeting.session, **details)
     if not (was.starts and new.ends and astray(meeting, new)):
         return []
@@ -43,10 +46,11 @@ def moved_along(meeting: Meeting, details: Mapping[str, str]) -> list[CorrectSit
     ]
     if min(days).days < 0 or max(days) > _day(new.ends) - _day(new.starts):
         return []
-    return [_moved(sitting, _day(new.starts) - first) for sitting in dated]
+    return [_move_command(sitting, _day(new.starts) - first) for sitting in dated]
 
 
-def _moved(sitting: Sitting, by: timedelta) -> CorrectSitting:
+def _move_command(sitting: Sitting, by: timedelta) -> CorrectSitting:
+    """Return the command that moves one sitting by some days and updates its title."""
     times = {"starts": sitting.starts, "ends": sitting.ends}
     details = {key: f"{_day(time) + by}{time[DAY:]}" for key, time in times.items() if time}
     title = update_title(sitting.title, sitting.starts, details["starts"])
@@ -60,6 +64,7 @@ def update_title(title: str, was: str, now: str) -> str:
     old, new = _day(was), _day(now)
 
     def redated(match: re.Match[str]) -> str:
+        """Return the new day written like the matched date, if that was the sitting's old day."""
         day, gap, month, year_gap, year = match.groups()
         if (int(day), int(month)) != (old.day, old.month):
             return match[0]

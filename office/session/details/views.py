@@ -23,7 +23,7 @@ from office.session.convener import (
     parse_convener,
     set_convener,
 )
-from office.session.details.rules import moved_along, update_title
+from office.session.details.rules import sitting_moves, update_title
 from office.session.importing.by_hand import KINDS
 
 if TYPE_CHECKING:
@@ -37,20 +37,20 @@ Fields = dict[str, str]
 
 
 def item_keepers(*, begun: bool) -> frozenset[Role]:
-    """Return whose business the programme is: an administrator's only until it opens."""
+    """Return the roles that may correct agenda items. An administrator may only until it opens."""
     return PREPARING if begun else ChangeItem.allowed
 
 
 def may_correct_items(context: SessionContext) -> bool:
-    """Say whether the programme is the visitor's business."""
+    """Return whether the user may correct this session's agenda items."""
     return bool(context.roles & item_keepers(begun=has_begun(context.meeting)))
 
 
 def index(request: PageRequest, refusal: UserError | None = None) -> Response:
-    """Show the form of what the address names, filled in as it stands."""
+    """Show the form for the session, sitting or item that the query names."""
     context = get_session(request)
     part, id = _get_target(request)
-    now = _as_it_stands(context, part, id)
+    now = _stored_fields(context, part, id)
     typed = request.form if refusal and refusal.reason != "changed_meanwhile" else {}
     return render(
         request,
@@ -74,7 +74,7 @@ def correct(request: PageRequest) -> Response:
     """Store what was changed on the form."""
     context = get_session(request)
     part, id = _get_target(request)
-    was = _as_it_stands(context, part, id)
+    was = _stored_fields(context, part, id)
     new = was | {key: " ".join(request.form[key].split()) for key in was if key in request.form}
     changed = {key: value for key, value in new.items() if value != was[key]}
     try:
@@ -89,10 +89,12 @@ def correct(request: PageRequest) -> Response:
                 new["title"] = update_title(
                     new["title"], context.meeting.sittings[id].starts, starts
                 )
-            wish = _wish(part, id, new, changed, request.form.get("reason", ""))
-            run_commands(request, context, wish)
-            if isinstance(wish, CorrectSession):
-                run_commands(request, context, *moved_along(context.meeting, wish.details), first=1)
+            command = _correction(part, id, new, changed, request.form.get("reason", ""))
+            run_commands(request, context, command)
+            if isinstance(command, CorrectSession):
+                run_commands(
+                    request, context, *sitting_moves(context.meeting, command.details), first=1
+                )
         if convener is not None:
             set_convener(request, context.number, parse_convener(convener))
     except UserError as error:
@@ -101,7 +103,7 @@ def correct(request: PageRequest) -> Response:
 
 
 def _refuse_promotion(request: PageRequest, context: SessionContext, changed: Fields) -> None:
-    """Refuse a new name or term that would change whose meeting this is taken for."""
+    """Refuse a new name or term that would change the inferred convener of the meeting."""
     was = outline_of(context.meeting)
     new = replace(was, session=replace(was.session, **changed))
     if convener_of(request, context.number, new) != convener_of(request, context.number, was):
@@ -109,11 +111,16 @@ def _refuse_promotion(request: PageRequest, context: SessionContext, changed: Fi
 
 
 def _get_target(request: PageRequest) -> tuple[str, str]:
-    said = request.form or request.query
-    return next(((key, said[key]) for key in ("sitting", "item") if key in said), ("session", ""))
+    """Return what the request is about: "sitting" or "item" with its id, or else "session"."""
+    parameters = request.form or request.query
+    return next(
+        ((key, parameters[key]) for key in ("sitting", "item") if key in parameters),
+        ("session", ""),
+    )
 
 
-def _as_it_stands(context: SessionContext, part: str, id: str) -> Fields:
+def _stored_fields(context: SessionContext, part: str, id: str) -> Fields:
+    """Return the form's fields as they are stored for the session, a sitting or an item."""
     meeting = context.meeting
     if part == "sitting":
         sitting = require_sitting(meeting, id)
@@ -123,8 +130,8 @@ def _as_it_stands(context: SessionContext, part: str, id: str) -> Fields:
         if not may_correct_items(context):
             raise UserError("doors.not_allowed")
         item = known_item(meeting, id)
-        said = ("title", "kind", "presenter", "minutes")
-        return {key: " ".join(str(getattr(item, key)).split()) for key in said}
+        names = ("title", "kind", "presenter", "minutes")
+        return {key: " ".join(str(getattr(item, key)).split()) for key in names}
     days = {
         "starts": format_iso_date(meeting.session.starts),
         "ends": format_iso_date(meeting.session.ends),
@@ -133,9 +140,10 @@ def _as_it_stands(context: SessionContext, part: str, id: str) -> Fields:
     return details | days | {"convener": str(meeting.convener or "")}
 
 
-def _wish(part: str, id: str, new: Fields, changed: Fields, reason: str) -> Command:
+def _correction(part: str, id: str, new: Fields, changed: Fields, reason: str) -> Command:
+    """Return the command for the `changed` fields of the session, a sitting or an item."""
     if part == "item":
-        return _item(id, changed, reason)
+        return _item_correction(id, changed, reason)
     if part == "session":
         days = {key: to_iso_date(new[key]) for key in ("starts", "ends") if key in changed}
         return CorrectSession(details=changed | days, reason=reason)
@@ -147,7 +155,8 @@ def _wish(part: str, id: str, new: Fields, changed: Fields, reason: str) -> Comm
     return CorrectSitting(sitting=id, details={"title": new["title"]} | times, reason=reason)
 
 
-def _item(id: str, changed: Fields, reason: str) -> ChangeItem:
+def _item_correction(id: str, changed: Fields, reason: str) -> ChangeItem:
+    """Return the command that changes these fields of an item."""
     kind = next((item_kind for item_kind in ItemKind if item_kind == changed.get("kind")), None)
     try:
         minutes = int(changed["minutes"] or 0) if "minutes" in changed else None

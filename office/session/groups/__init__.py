@@ -1,1 +1,1 @@
-"""The groups that discuss side by side: their rooms, who leads them, who discusses where."""
+"""Discussion groups: their rooms, their leaders, and which delegates belong to each."""

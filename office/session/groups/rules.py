@@ -1,4 +1,4 @@
-"""How the delegates are shared out among the groups' rooms: as filled in, or as a suggestion."""
+"""Assigns delegates to the rooms of the discussion groups, from a form or as a suggestion."""
 
 from __future__ import annotations
 
@@ -26,10 +26,10 @@ if TYPE_CHECKING:
     from hub.meeting.state.meeting import Meeting
 
 MOST_AT_ONCE = 20
-GROUP, PERSON = "group-", "person-"  # how the fields of the sharing are called
+GROUP, PERSON = "group-", "person-"  # prefixes of the form's field names
 
 
-class Figures(Struct, frozen=True, kw_only=True):
+class GroupTotals(Struct, frozen=True, kw_only=True):
     """The sums over all groups."""
 
     rooms: int
@@ -40,12 +40,12 @@ class Figures(Struct, frozen=True, kw_only=True):
 
     @property
     def left(self) -> int:
-        """How many delegates discuss nowhere yet."""
+        """The number of delegates who have no group yet."""
         return self.delegates - self.shared
 
 
-class Lead(Struct, frozen=True, kw_only=True):
-    """One group: who leads it, who discusses there, and how far it has come."""
+class GroupStatus(Struct, frozen=True, kw_only=True):
+    """One discussion group: its room, its members, and the items it has discussed."""
 
     room: Room
     members: tuple[Person, ...]
@@ -54,7 +54,7 @@ class Lead(Struct, frozen=True, kw_only=True):
 
     @property
     def stage(self) -> str:
-        """How far the group has come, as a key of the words."""
+        """How far the group's discussion is, as part of a catalogue key."""
         if self.room.item is not None:
             return "under_way"
         if not self.discussed:
@@ -62,10 +62,10 @@ class Lead(Struct, frozen=True, kw_only=True):
         return "summed_up" if set(self.discussed) <= set(self.summaries) else "ended"
 
 
-def figures(meeting: Meeting) -> Figures:
-    """Return how many groups, leaders and places there are."""
+def figures(meeting: Meeting) -> GroupTotals:
+    """Count the rooms, the delegates assigned to them, and the rooms that lack a leader."""
     rooms = [meeting.rooms[key] for key in group_rooms(meeting)]
-    return Figures(
+    return GroupTotals(
         rooms=len(rooms),
         delegates=sum(person.mandate for person in meeting.people.values()),
         shared=len(groups_places(meeting)),
@@ -74,11 +74,11 @@ def figures(meeting: Meeting) -> Figures:
     )
 
 
-def leads(meeting: Meeting) -> list[Lead]:
-    """Return every group with its members by given name, and what it has discussed."""
+def leads(meeting: Meeting) -> list[GroupStatus]:
+    """Return each group with its members, sorted by given name, and what it has discussed."""
     places, people = groups_places(meeting), told_apart(meeting)
     return [
-        Lead(
+        GroupStatus(
             room=meeting.rooms[key],
             members=tuple(
                 sorted(
@@ -100,7 +100,7 @@ def leads(meeting: Meeting) -> list[Lead]:
 
 
 def wanted(meeting: Meeting) -> int:
-    """Return how many rooms to offer: one for each discussion planned side by side, else four."""
+    """Return how many rooms to suggest: one for each group discussion if several, else four."""
     kind, gone = ItemKind.GROUP_DISCUSSION, ItemStage.DROPPED
     items = [
         item for item in meeting.items.values() if item.kind is kind and item.stage is not gone
@@ -109,7 +109,7 @@ def wanted(meeting: Meeting) -> int:
 
 
 def new_rooms(meeting: Meeting, raw_value: str) -> list[Command]:
-    """Return what makes so many rooms more, numbered on; a number given up is used again."""
+    """Return the commands that add the typed number of rooms, under the lowest free numbers."""
     count = (
         int(raw_value)
         if raw_value.isascii() and raw_value.isdecimal() and len(raw_value) < 4
@@ -127,12 +127,12 @@ def new_rooms(meeting: Meeting, raw_value: str) -> list[Command]:
 
 
 def name_of(no: int) -> str:
-    """Return what a group is called by its number, as an imported one is."""
+    """Return the name of the group with this number, as the import would name it."""
     return text("vi", "office.import.discussion_room_named", no=no)
 
 
 def changed(room: Room, form: Mapping[str, str]) -> list[Command]:
-    """Return what the form of one group asks for; what stands there already is not asked again."""
+    """Return the commands for what the form changes of a group's name, leader and secretary."""
     name = " ".join(form.get("name", "").split())
     to, secretary = form.get("presiding", ""), form.get("secretary", "")
     commands: list[Command] = []
@@ -148,7 +148,7 @@ def changed(room: Room, form: Mapping[str, str]) -> list[Command]:
 
 
 def filled_in(meeting: Meeting, form: Mapping[str, str]) -> tuple[Share, ...]:
-    """Return the sharing a form says; who is named in no field stays where they are."""
+    """Return the assignment that a form asks for. Whoever has no field in it keeps their room."""
     groups, people = _chosen(meeting, form)
     for share in shares_of(meeting):
         for group in share.groups:
@@ -159,7 +159,7 @@ def filled_in(meeting: Meeting, form: Mapping[str, str]) -> tuple[Share, ...]:
 
 
 def _chosen(meeting: Meeting, form: Mapping[str, str]) -> tuple[dict[str, str], dict[str, str]]:
-    """Return the room chosen for each group and each delegate; nothing means none."""
+    """Return the room chosen for each delegate group and each delegate. Empty means no room."""
     groups = {key: form[GROUP + key] for key in meeting.groups if GROUP + key in form}
     people = {key: form[PERSON + key] for key in meeting.people if PERSON + key in form}
     return groups, people
@@ -168,6 +168,7 @@ def _chosen(meeting: Meeting, form: Mapping[str, str]) -> tuple[dict[str, str], 
 def _shares(
     rooms: Iterable[str], groups: Mapping[str, str], people: Mapping[str, str]
 ) -> tuple[Share, ...]:
+    """Return each room with the delegate groups and the single delegates assigned to it."""
     return tuple(
         Share(
             room=room,
@@ -179,16 +180,17 @@ def _shares(
 
 
 def suggested(meeting: Meeting) -> tuple[Share, ...]:
-    """Return a fair sharing: neighbouring delegate groups together, all rooms about as full.
+    """Suggest an assignment in which all rooms are about equally full.
 
-    Delegates of no group are put by hand where there is most room.
+    Neighbouring delegate groups stay together. Delegates without a group go singly to the emptiest
+    room.
     """
     rooms = group_rooms(meeting)
     if not rooms:
         return ()
     delegates = [entry for entry in meeting.people.values() if entry.mandate]
     sizes = Counter(delegate.group for delegate in delegates if delegate.group in meeting.groups)
-    groups = _in_a_row(meeting.groups, rooms, sizes)
+    groups = _split_evenly(meeting.groups, rooms, sizes)
     filled = Counter(dict.fromkeys(rooms, 0))
     for group, room in groups.items():
         filled[room] += sizes[group]
@@ -201,10 +203,10 @@ def suggested(meeting: Meeting) -> tuple[Share, ...]:
     return _shares(rooms, groups, people)
 
 
-def _in_a_row(
+def _split_evenly(
     groups: Iterable[str], rooms: tuple[str, ...], sizes: Mapping[str, int]
 ) -> dict[str, str]:
-    """Return the groups cut into rows of about the same size, one for each room."""
+    """Return each delegate group's room, by cutting the list into runs of similar size."""
     whole, before = sum(sizes.values()), 0
     places: dict[str, str] = {}
     for group in groups:

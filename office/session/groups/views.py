@@ -1,4 +1,4 @@
-"""The page of the groups: made, led, and the delegates shared out among them."""
+"""The page on which discussion groups are created and get their leaders and members."""
 
 from __future__ import annotations
 
@@ -28,14 +28,14 @@ FIELDS = 1500  # one for every delegate and every delegate group
 
 
 def index(request: PageRequest) -> Response:
-    """Show every group; asked for, the sharing is filled in with a suggestion and not stored."""
+    """Show the groups. With `?suggest`, fill in a suggested assignment without storing it."""
     context = get_session(request)
-    told = rules.suggested(context.meeting) if "suggest" in request.query else None
-    return _front(request, context, told)
+    suggestion = rules.suggested(context.meeting) if "suggest" in request.query else None
+    return _front(request, context, suggestion)
 
 
 def make(request: PageRequest) -> Response:
-    """Make some rooms more."""
+    """Add the number of rooms that the form asks for."""
     context = get_session(request)
     try:
         run_commands(
@@ -47,13 +47,13 @@ def make(request: PageRequest) -> Response:
 
 
 def change(request: PageRequest) -> Response:
-    """Call a group something else, or let others lead it."""
+    """Change a group's name, leader or secretary."""
     context = get_session(request)
     room = context.meeting.rooms.get(request.path["room"])
     if room is None:
         raise UserError("unknown_room")
     try:
-        require_unchanged(request, _led(room))
+        require_unchanged(request, _editable_fields(room))
         run_commands(request, context, *rules.changed(room, request.form))
     except UserError as error:
         return _front(request, get_session(request), refusal=error, refused=room.id)
@@ -61,7 +61,7 @@ def change(request: PageRequest) -> Response:
 
 
 def give_up(request: PageRequest) -> Response:
-    """Give a group up in which nothing has happened."""
+    """Remove a group in which nothing has happened."""
     context = get_session(request)
     try:
         run_commands(request, context, GiveUpGroupRoom(room=request.path["room"]))
@@ -71,7 +71,7 @@ def give_up(request: PageRequest) -> Response:
 
 
 def share(request: PageRequest) -> Response:
-    """Share the delegates out as the form says; what another has changed is not undone."""
+    """Assign the delegates as the form says, unless somebody has changed that meanwhile."""
     context = get_session(request)
     seen = shares_of(context.meeting)
     filled = rules.filled_in(context.meeting, request.form)
@@ -86,10 +86,11 @@ def share(request: PageRequest) -> Response:
 def _front(
     request: PageRequest,
     context: SessionContext,
-    told: tuple[Share, ...] | None = None,
+    shares: tuple[Share, ...] | None = None,
     refusal: UserError | None = None,
     refused: str = "",
 ) -> Response:
+    """Render the page. `shares` replaces the stored assignment; `refused` names a failed form."""
     meeting = context.meeting
     return render(
         request,
@@ -100,18 +101,18 @@ def _front(
         refused=refused,
         saved="saved" in request.query,
         suggested="suggest" in request.query,
-        open=_open(context),
+        open=_is_editable(context),
         figures=rules.figures(meeting),
         leads=rules.leads(meeting),
         wanted=rules.wanted(meeting),
         most=rules.MOST_AT_ONCE,
         sections=load_sections(request, Slot.GROUPS, f"session:{context.number}"),
-        **_choices(meeting, shares_of(meeting) if told is None else told),
+        **_choices(meeting, shares_of(meeting) if shares is None else shares),
     )
 
 
 def _choices(meeting: Meeting, shares: tuple[Share, ...]) -> dict[str, object]:
-    """Return whom the forms offer, and where each stands in them."""
+    """Return the people whom the forms offer, and the room of each group and delegate."""
     people = sorted(told_apart(meeting).values(), key=lambda person: sort_key(person.name))
     return {
         "people": people,
@@ -120,14 +121,15 @@ def _choices(meeting: Meeting, shares: tuple[Share, ...]) -> dict[str, object]:
         "groups_at": {group: entry.room for entry in shares for group in entry.groups},
         "people_at": {person: entry.room for entry in shares for person in entry.members},
         "seen": fingerprint_of(shares_of(meeting)),
-        "led_mark": lambda room: fingerprint_of(_led(room)),
+        "led_mark": lambda room: fingerprint_of(_editable_fields(room)),
     }
 
 
-def _led(room: Room) -> tuple[str, str | None, str | None]:
+def _editable_fields(room: Room) -> tuple[str, str | None, str | None]:
+    """Return a room's name, leader and secretary, to detect a change made meanwhile."""
     return room.name, room.presiding, room.secretary
 
 
-def _open(context: SessionContext) -> bool:
-    """Say whether anything can still be changed: a closed session's record stands."""
+def _is_editable(context: SessionContext) -> bool:
+    """Return whether the groups can still be changed, which is until the session closes."""
     return context.meeting.session.stage is not Stage.CLOSED

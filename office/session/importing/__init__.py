@@ -1,1 +1,1 @@
-"""A session comes into the house: from a file that is looked over first, or written by hand."""
+"""Creates or updates a session from files, after a preview, or from a form."""

@@ -24,7 +24,10 @@ NO_RESOLUTION = PlannedResolution(no=0, title="")
 
 
 def save_appraisers(office: Engine, session: int, read: SessionPlan, stored: Plan) -> None:
-    """`stored` has the items that were `read`, in their order, but perhaps under other ids."""
+    """Store each imported item's submitter, appraiser and type, in place of the earlier ones.
+
+    `stored` has the items that were `read`, in their order, but perhaps under other ids.
+    """
     if not read.agenda:
         return
     resolutions = {resolution.no: resolution for resolution in read.resolutions}
@@ -33,13 +36,13 @@ def save_appraisers(office: Engine, session: int, read: SessionPlan, stored: Pla
         is_report = item.kind is ItemKind.REPORT
         number = 0 if is_report else planned.resolution_no or 0
         resolution = resolutions.get(number, NO_RESOLUTION)
-        said = {
+        values = {
             "appraiser": planned.appraiser or resolution.appraiser,
             "submitter": resolution.submitter,
             "type": resolution.type,
         }
-        if any(said.values()):
-            rows.append({"session": session, "item": item.id, **said})
+        if any(values.values()):
+            rows.append({"session": session, "item": item.id, **values})
     try:
         with write(office) as connection:
             connection.execute(appraisers.delete().filter_by(session=session))

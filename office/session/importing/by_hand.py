@@ -1,4 +1,4 @@
-"""A session written into a form instead of a file: its name, its days, and whose council it is."""
+"""Makes a session's plan from a form, and carries people over from an earlier session."""
 
 from __future__ import annotations
 
@@ -102,16 +102,17 @@ def for_later_session(plan: Plan, *, by_roster: bool = False) -> Plan:
     holders = {holder.person for holder in plan.office_holders}
 
     def later(person: Person) -> Person:
+        """Return a person back in the hall, and without a presidium role that has ended."""
         seated = person.id in presidium
         roles = tuple(role for role in person.roles if seated or role is not Role.PRESIDIUM)
         return replace(person, roles=roles, room=HALL if person.room == HOME else person.room)
 
-    people = (one for one in map(later, plan.people) if one.roles or one.id in holders)
+    people = (listed for listed in map(later, plan.people) if listed.roles or listed.id in holders)
     return replace(plan, people=tuple(people), presiding=presiding)
 
 
 def _rooms(before: Meeting, serving: Container[str]) -> tuple[Room, ...]:
-    """Return the rooms with the groups that meet in them; who leads a group is said anew."""
+    """Return the earlier session's rooms with their groups and members, but without leaders."""
     return tuple(
         Room(
             id=room.id,
@@ -127,6 +128,7 @@ def _rooms(before: Meeting, serving: Container[str]) -> tuple[Room, ...]:
 
 
 def _presiding(before: Meeting, serving: Mapping[str, Person]) -> str | None:
+    """Return who presided before, if they are still a delegate or in the presidium."""
     person = serving.get(before.rooms[HALL].presiding or "")
     return person.id if person and (person.mandate or Role.PRESIDIUM in person.roles) else None
 
@@ -139,7 +141,7 @@ def _day(form: Mapping[str, str], field: str) -> date:
 
 
 def _sittings(starts: date, ends: date, language: str) -> tuple[Sitting, ...]:
-    """Return a morning and an afternoon for each day; the office strikes what is not needed."""
+    """Return a morning and an afternoon sitting for each day. The office removes spare ones."""
     days = [starts + timedelta(days=number) for number in range((ends - starts).days + 1)]
     return tuple(
         Sitting(

@@ -17,11 +17,11 @@ if TYPE_CHECKING:
     from office.session.importing.differences import Differences
 
 _BY_TITLE = ("sittings_added", "sittings_gone", "rooms_changed", "items_added", "items_gone")
-Said = dict[str, str]  # values by the key of their label
+LabelledValues = dict[str, str]  # values by the key of their label
 
 
 def sitting_said(sitting: Sitting) -> str:
-    """Return a sitting with its day, once, and its hours."""
+    """Return a sitting's title, day and hours. The day is not repeated if the title has it."""
     when = format_iso_date(sitting.starts)
     title = (
         sitting.title + when[5:] if sitting.title.endswith(when[:5]) else sitting.title
@@ -36,7 +36,7 @@ def changes(
 ) -> dict[str, list[str]]:
     """Return the changes line by line, under their headings."""
     new, t = after(old, plan), partial(text, language)
-    item, told = partial(_item, language), partial(_describe_change, language)
+    item, describe = partial(_item, language), partial(_describe_change, language)
     lines = {
         "votes_lost": _voting_only(
             old, [*differences.people_gone, *differences.people_changed], new
@@ -45,39 +45,47 @@ def changes(
             new, [*differences.people_added, *differences.people_changed], old
         ),
         "details": [
-            told(_detail(key, was), _detail(key, now)) for key, was, now in differences.details
+            describe(_detail(key, was), _detail(key, now)) for key, was, now in differences.details
         ],
         "sittings": [" → ".join(map(sitting_said, pair)) for pair in differences.sittings],
         "presiding": [f"{_chair(old)} → {_chair(new)}"] if differences.presiding else [],
         **{key: list(getattr(differences, key)) for key in _BY_TITLE},
         "items_changed": [
-            f"{now.title} · {told(item(was, old), item(now, new))}"
+            f"{now.title} · {describe(item(was, old), item(now, new))}"
             for was, now in differences.items_changed
         ],
         "items_moved": [f"{title}: {was} → {now}" for title, was, now in differences.items_moved],
         **_of_people(differences, old, new, language),
         "others": [t(key) for key in differences.others],
     }
-    return {t(f"office.diff_{key}", count=len(some)): some for key, some in lines.items() if some}
+    return {
+        t(f"office.diff_{key}", count=len(section)): section
+        for key, section in lines.items()
+        if section
+    }
 
 
 def _of_people(
     differences: Differences, old: Meeting, new: Meeting, language: str
 ) -> dict[str, list[str]]:
-    person, told = partial(_person, language), partial(_describe_change, language)
+    """Return the lines about the people who are added, removed or changed."""
+    person, describe = partial(_person, language), partial(_describe_change, language)
     return {
         "people_added": [f"{entry.name} ({entry.id})" for entry in differences.people_added],
         "people_gone": [f"{entry.name} ({entry.id})" for entry in differences.people_gone],
         "people_changed": [
             f"{entry.name} ({entry.id}) · "
-            f"{told(person(old.people[entry.id], old), person(entry, new))}"
+            f"{describe(person(old.people[entry.id], old), person(entry, new))}"
             for entry in differences.people_changed
         ],
     }
 
 
 def _voting_only(meeting: Meeting, people: list[Person], other: Meeting) -> list[str]:
-    """Return who votes in one session and not the other: one line, so that none is folded away."""
+    """Return the names of those who vote in `meeting` but not in `other`.
+
+    They are joined into one line, so that the preview folds none of them away.
+    """
     here, there = (
         {person.id for person in entry.people.values() if person.mandate}
         for entry in (meeting, other)
@@ -86,7 +94,8 @@ def _voting_only(meeting: Meeting, people: list[Person], other: Meeting) -> list
     return [", ".join(names)] if names else []
 
 
-def _describe_change(language: str, was: Said, now: Said) -> str:
+def _describe_change(language: str, was: LabelledValues, now: LabelledValues) -> str:
+    """Return "label: old → new" for each value that differs."""
     return "; ".join(
         f"{text(language, key)}: {was[key] or '–'} → {now[key] or '–'}"
         for key in now
@@ -94,7 +103,8 @@ def _describe_change(language: str, was: Said, now: Said) -> str:
     )
 
 
-def _detail(key: str, value: str) -> Said:
+def _detail(key: str, value: str) -> LabelledValues:
+    """Return one detail of the session, formatted, under the key of its label."""
     label = f"office.session_{key}" if key in ("name", "number", "kind") else f"office.{key}"
     return {label: format_iso_date(value) if key in ("starts", "ends") else value}
 
@@ -104,7 +114,8 @@ def _chair(meeting: Meeting) -> str:
     return person.name if person else "–"
 
 
-def _item(language: str, item: Item, meeting: Meeting) -> Said:
+def _item(language: str, item: Item, meeting: Meeting) -> LabelledValues:
+    """Return what the preview compares of an item."""
     sitting, parent = meeting.sittings.get(item.sitting), meeting.items.get(item.parent or "")
     return {
         "office.item": item.title,
@@ -117,7 +128,8 @@ def _item(language: str, item: Item, meeting: Meeting) -> Said:
     }
 
 
-def _person(language: str, person: Person, meeting: Meeting) -> Said:
+def _person(language: str, person: Person, meeting: Meeting) -> LabelledValues:
+    """Return what the preview compares of a person."""
     group, room = meeting.groups.get(person.group or ""), meeting.rooms.get(person.room)
     return {
         "office.name": person.name,

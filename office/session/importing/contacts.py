@@ -8,13 +8,15 @@ from sqlalchemy.exc import SQLAlchemyError
 from hub.web.requests import PageRequest
 from office.kit.changes import Change
 from office.roster.contacts import Contact, load_contacts, protected_people, save_contacts
-from office.session.importing.state import Work
+from office.session.importing.state import ImportState
 from office.session.matching.rules import MatchResult
 
 log = logging.getLogger(__name__)
 
 
 class ContactChange(NamedTuple):
+    """A delegate's contact details before and after. It is saved only if `allowed`."""
+
     person: str
     name: str
     before: Contact
@@ -22,8 +24,10 @@ class ContactChange(NamedTuple):
     allowed: bool
 
 
-def contact_changes(request: PageRequest, work: Work, match: MatchResult) -> list[ContactChange]:
-    """Compare a list with what is stored. An empty cell keeps the stored value."""
+def contact_changes(
+    request: PageRequest, work: ImportState, match: MatchResult
+) -> list[ContactChange]:
+    """Return the changes to the stored contact details. An empty cell keeps the stored value."""
     # A plan lists its delegates first, in the file's order.
     pairs = zip(match.plan.people, work.placed.reading.plan.delegates, strict=False)
     rows = {person.id: row for person, row in pairs if row.email or row.phone}

@@ -1,4 +1,4 @@
-"""What the files don't say is taken from a stored session: people, programme, name, seats."""
+"""Fills in what the files lack from a stored session: people, programme, name and seats."""
 
 from __future__ import annotations
 
@@ -29,7 +29,11 @@ def complete_plan(
     lender: Meeting | None,
     roster: Roster | None = None,
 ) -> Plan:
-    """Return the whole plan; `plan` has the house's ids, `before` is the target if there is one."""
+    """Return the plan completed from the stored sessions and the roster.
+
+    `plan` already has the people's stored ids. `before` is the session that is updated, or else the
+    council's current one. `lender` is the session whose people are taken.
+    """
     whole = _from_sessions(plan, placed, before, lender, by_roster=roster is not None)
     if roster is None:
         return whole
@@ -49,6 +53,7 @@ def _from_sessions(
     *,
     by_roster: bool,
 ) -> Plan:
+    """Return the plan with the people of `lender`, and with whatever it lacks from `before`."""
     if lender:
         plan = _with_people(plan, lender, by_roster=by_roster)
         if placed.lender != placed.target:
@@ -78,7 +83,10 @@ def with_profile(plan: Plan) -> Plan:
 
 
 def with_item_ids(plan: Plan, before: Meeting) -> Plan:
-    """Let items keep their ids: what was entered for one must not pass to the next in its place."""
+    """Return the plan with the stored ids for the items that it shares with `before`.
+
+    Otherwise what was entered for an item would pass to the next one in its place.
+    """
     titles = [before.items[key].title for key in before.agenda]
     stayed, moved = pair_titles(titles, [item.title for item in plan.items])
     kept = {plan.items[now].id: before.agenda[was] for now, was in (stayed | moved).items()}
@@ -93,7 +101,10 @@ def with_item_ids(plan: Plan, before: Meeting) -> Plan:
 
 
 def _with_people(plan: Plan, lender: Meeting, *, by_roster: bool) -> Plan:
-    """Guests of the file come in addition; being named as one takes no delegate's vote."""
+    """Return the plan with the lender's people, and the file's guests in addition.
+
+    A delegate whom the file names as a guest keeps their vote.
+    """
     lent = with_people_of(plan, lender, by_roster=by_roster)
     people = {person.id: person for person in (*lent.people, *plan.people)}
     people |= {person.id: person for person in lent.people if person.mandate}
@@ -111,7 +122,7 @@ def _with_people(plan: Plan, lender: Meeting, *, by_roster: bool) -> Plan:
 
 
 def _with_guests(plan: Plan, before: Meeting) -> Plan:
-    """A list of delegates alone uninvites nobody."""
+    """Return the plan with the stored guests and staff, if the file lists only delegates."""
     if not all(person.mandate for person in plan.people):
         return plan
     ids, taken = {person.id for person in plan.people}, {person.seat for person in plan.people}
@@ -124,7 +135,7 @@ def _with_guests(plan: Plan, before: Meeting) -> Plan:
 
 
 def _with_rooms(plan: Plan, before: Meeting) -> Plan:
-    """A list that names no room but the hall dissolves no discussion group."""
+    """Return the plan with the stored rooms, if the file names no room but the hall."""
     if len(plan.rooms) > 1:
         return plan
     groups, ids = (
@@ -143,6 +154,7 @@ def _with_rooms(plan: Plan, before: Meeting) -> Plan:
 
 
 def _with_programme(plan: Plan, before: Meeting) -> Plan:
+    """Return the plan with the stored details, sittings, items and questioning."""
     ids, questioning = {person.id for person in plan.people}, before.questioning
     holders = {key: holder for key, holder in questioning.office_holders.items() if key in ids}
     holders |= {holder.person: holder for holder in plan.office_holders}
@@ -162,7 +174,7 @@ def _with_programme(plan: Plan, before: Meeting) -> Plan:
 
 
 def _seated_as_before(plan: Plan, before: Meeting) -> Plan:
-    """Where a list gives no seats, a name put into it moves nobody; it gets a free seat, if any."""
+    """Return the plan with everybody in their stored seat. A new delegate gets a free one."""
     staying = [before.people[person.id] for person in plan.people if person.id in before.people]
     had = {person.id: person.seat for person in staying}
     if not any(person.seat for person in staying if person.mandate):

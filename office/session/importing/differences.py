@@ -84,7 +84,7 @@ def differences(before: Meeting, plan: Plan) -> Differences:
 
 
 def resolved_differences(result: Differences, match: MatchResult) -> Differences:
-    """Return the differences without those still asked about: they are neither new nor gone yet."""
+    """Return the differences without the people whose identity is still being asked about."""
     maybe = {existing_person.person.id for doubt in match.open for existing_person in doubt.among}
     return replace(
         result,
@@ -97,15 +97,16 @@ def resolved_differences(result: Differences, match: MatchResult) -> Differences
 
 
 def _of_convening(before: Meeting, plan: Plan) -> Differences:
+    """Return the differences in the session's details, its sittings and its rooms."""
     details = (
         (key, getattr(before.session, key), getattr(plan.session, key)) for key in OF_SESSION
     )
     old, new = before.sittings, {sitting.id: sitting for sitting in plan.sittings}
-    said = attrgetter(*OF_SITTING)
+    details_of = attrgetter(*OF_SITTING)
     pairs = ((old.get(key, sitting), sitting) for key, sitting in new.items())
     return Differences(
         details=tuple((key, was, now) for key, was, now in details if was != now),
-        sittings=tuple((was, now) for was, now in pairs if said(was) != said(now)),
+        sittings=tuple((was, now) for was, now in pairs if details_of(was) != details_of(now)),
         sittings_added=tuple(sitting.title for key, sitting in new.items() if key not in old),
         sittings_gone=tuple(sitting.title for key, sitting in old.items() if key not in new),
         rooms_changed=tuple(
@@ -115,6 +116,7 @@ def _of_convening(before: Meeting, plan: Plan) -> Differences:
 
 
 def _rooms(rooms: Iterable[Room]) -> set[tuple[str, object]]:
+    """Return the name, leaders and members of each room but the hall, for comparing."""
     return {
         (
             room.name,
@@ -126,6 +128,7 @@ def _rooms(rooms: Iterable[Room]) -> set[tuple[str, object]]:
 
 
 def _with_items(result: Differences, before: Meeting, then: Meeting) -> Differences:
+    """Return `result` with the items that are added, removed, changed or moved."""
     old, new = ([meeting.items[key] for key in meeting.agenda] for meeting in (before, then))
     stayed, moved = pair_titles([item.title for item in old], [item.title for item in new])
     pairs = [(old[was], new[now]) for now, was in sorted((stayed | moved).items())]
@@ -146,9 +149,11 @@ def _with_items(result: Differences, before: Meeting, then: Meeting) -> Differen
 
 
 def pair_titles(old: list[str], new: list[str]) -> tuple[dict[int, int], dict[int, int]]:
-    """Return the old place by the new one: of titles that kept their order, and of those moved.
+    """Pair old and new titles, as two maps from new position to old position.
 
-    Ids are mere places, so items are the same by title; one reworded in its place is too.
+    The first has the titles that kept their order, and the second those that moved. Items are
+    matched by title, because a file's ids are only positions. A title reworded in its place also
+    matches.
     """
     steps = SequenceMatcher(None, old, new).get_opcodes()
     gone, come = set(old) - set(new), set(new) - set(old)

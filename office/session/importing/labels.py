@@ -29,15 +29,19 @@ _ENGLISH = {
 def labels_in(language: str) -> Labels:
     """Return the labels; in Vietnamese they are the headings of the workbook to fill in."""
 
-    def called(name: str, headings: tuple[str, ...]) -> str:
+    def label(name: str, headings: tuple[str, ...]) -> str:
         english = _ENGLISH.get(name, name.replace("_", " ").capitalize())
         return headings[0] if language == "vi" and headings else english
 
     fields = {
-        name: {key: called(key, said) for key, said in table.columns.items() if key != "heading"}
+        name: {
+            key: label(key, spellings)
+            for key, spellings in table.columns.items()
+            if key != "heading"
+        }
         for name, table in SCHEMA.tables.items()
     }
-    tables = {name: called(name, table.names) for name, table in SCHEMA.tables.items()}
+    tables = {name: label(name, table.names) for name, table in SCHEMA.tables.items()}
     offered = {
         "agenda-kind": [words[0] for words in WORDINGS.kinds.values()],
         "delegates-role_vi": [words[0] for words in WORDINGS.roles.values()],

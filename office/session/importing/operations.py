@@ -1,4 +1,4 @@
-"""The stored sessions as the import's pages find them, and how a plan joins them."""
+"""Lists the sessions that an import can use, and stores a plan as a session."""
 
 from __future__ import annotations
 
@@ -58,7 +58,7 @@ def store(request: PageRequest, plan: Plan, target: SessionContext | None, file:
 
 
 def after_storing(request: PageRequest, number: int, path: str) -> Response:
-    """Lead to a stored session's page, or say why its maker cannot open it."""
+    """Redirect to a stored session's page, or say why its creator cannot open it."""
     person, site = request.session.person, request.site
     standing = accounts.standing_roles(site.auth, person)
     if site.sessions.schedule().roles_in(person, number, standing) & ORGANIZERS:
@@ -67,6 +67,7 @@ def after_storing(request: PageRequest, number: int, path: str) -> Response:
 
 
 def _create(request: PageRequest, plan: Plan) -> int:
+    """Create a session with the council's rules, and return its number."""
     rules = get_or_create_council_rules(request)
     command = PlanSession(plan=replace(plan, settings=rules.settings, rules=rules.rules))
     number = request.site.sessions.make(command_context(request), command, command_id(request))
@@ -76,7 +77,7 @@ def _create(request: PageRequest, plan: Plan) -> int:
 
 
 def mark_plan(request: PageRequest, plan: Plan) -> Plan:
-    """Return the plan marked as what the house holds, where that is no real session."""
+    """Return the plan marked as a demonstration or rehearsal, if any stored session is one."""
     outlines = request.site.sessions.outlines().values()
     mark = next((outline.mark for outline in outlines if outline.mark), None)
     return replace(plan, mark=mark)
@@ -99,7 +100,7 @@ def roster_days(request: PageRequest) -> RosterDays:
 
 
 def open_to(request: PageRequest) -> dict[int, Outline]:
-    """Return the sessions in which the visitor may import, the latest first."""
+    """Return the sessions into which the user may import, the latest first."""
     outlines = request.site.sessions.outlines()
     return {
         number: outlines[number]

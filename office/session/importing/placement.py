@@ -41,7 +41,7 @@ NO_ROSTER = RosterDays()
 
 
 class Placement(Struct, frozen=True):
-    """What was read, and the numbers of the sessions it has to do with; 0 is none."""
+    """A session read from files, and the stored sessions related to it. The number 0 is none."""
 
     reading: Reading
     plan: Plan
@@ -60,6 +60,7 @@ class Placement(Struct, frozen=True):
 
     @property
     def people_from(self) -> int:
+        """The number of the session whose people are taken, or ROSTER."""
         return ROSTER if self.from_roster else self.lender
 
 
@@ -71,7 +72,10 @@ def find_placement(
     people_from: int = 0,
     rosters: RosterDays = NO_ROSTER,
 ) -> Placement:
-    """Read the files; unless another place is `wanted` they update the session they are of."""
+    """Read the files, and decide which session they update and where its people come from.
+
+    Unless another session is `wanted`, they update the unopened session that they describe.
+    """
     reading = read_sources(sources, decisions)
     plan = plan_of(reading.plan)
     same = [number for number, outline in stored.items() if is_same(outline.session, plan.session)]
@@ -117,9 +121,9 @@ def with_opening_hour(plan: Plan, opening: str) -> Plan:
 
 
 def is_same(first: Session, other: Session) -> bool:
-    """Say whether two are one session: by council, term and number, else by name.
+    """Return whether two sessions are the same: by council, term and number, or else by name.
 
-    Every term has its third session, so a name counts only where nothing speaks against it.
+    Every term has a third session, so equal names count only if no other detail differs.
     """
     pairs = [
         (_words(getattr(first, key)), _words(getattr(other, key)))
@@ -138,7 +142,7 @@ def _words(text: str) -> str:
 
 
 def lists_offered(stored: Mapping[int, Outline], day: str = "") -> list[int]:
-    """Return the sessions that have people to take; first the council's last before `day`."""
+    """Return the sessions whose people can be taken. The council's last before `day` is first."""
     plenary = council_sessions(stored)
 
     def preference(number: int) -> tuple[bool, bool, str, int]:
@@ -151,6 +155,7 @@ def lists_offered(stored: Mapping[int, Outline], day: str = "") -> list[int]:
 
 
 def _lacking(reading: Reading, target: Outline | None) -> tuple[str, ...]:
+    """Return the tables that the files lack and that the updated session supplies."""
     read = reading.plan
     if target is None:
         return ()

@@ -1,4 +1,7 @@
-"""What storing an import would do just now. Whatever takes long is done apart, once a change."""
+"""Works out what storing an import would do.
+
+The slow steps run in a child process, and only after their input has changed.
+"""
 
 from __future__ import annotations
 
@@ -24,7 +27,7 @@ from office.session.importing.defaults import complete_plan, with_profile
 from office.session.importing.labels import KIND
 from office.session.importing.operations import council_session, mark_plan, open_to, roster_days
 from office.session.importing.rules import refuse_more_rights
-from office.session.importing.state import MOST_FILES, Work, WorkT, read, with_doubts
+from office.session.importing.state import MOST_FILES, ImportState, ImportStateT, read, with_doubts
 from office.session.matching.rules import comparisons, doubts_about, existing_people, match_people
 from office.session.membership.queries import known_people
 
@@ -44,9 +47,9 @@ FEW_COMPARISONS = 1000  # of names: quicker than starting a process
 
 
 class PreparedImport(NamedTuple):
-    """The plan, in place of which session or beside which, and why it can't be if it can't."""
+    """The plan to be stored, the sessions related to it, and any reason to refuse it."""
 
-    work: Work
+    work: ImportState
     plan: Plan
     target: SessionContext | None
     before: Meeting | None
@@ -62,13 +65,13 @@ class PreparedImport(NamedTuple):
 
     @property
     def convener(self) -> Convener | None:
-        """What would be stated after storing."""
+        """The convener that the session would have after storing."""
         chosen = self.work.convener
         return self.stored_convener if chosen is None else parse_convener(chosen)
 
     @property
     def seen(self) -> str:
-        """A mark of what would be stored."""
+        """A fingerprint of what would be stored."""
         lent = self.lender and self.lender.people
         return fingerprint_of(
             (self.work.decisions, self.work.placed.plan, lent, self.work.convener, self.roster)
@@ -76,7 +79,7 @@ class PreparedImport(NamedTuple):
 
     @property
     def over(self) -> str:
-        """A mark of what would be replaced."""
+        """A fingerprint of what would be replaced."""
         if self.target is None:
             return ""
         old = self.target.meeting
@@ -90,31 +93,35 @@ def memory(request: PageRequest) -> LayoutStore:
     return LayoutStore(request.site.auth.engine, KIND)
 
 
-def begun_with(request: PageRequest, more: Sequence[tuple[str, bytes]], wanted: int | None) -> Work:
-    """Return the work on files that were just handed in."""
+def start_import(
+    request: PageRequest, more: Sequence[tuple[str, bytes]], wanted: int | None
+) -> ImportState:
+    """Read newly uploaded files, and return the state of their import."""
     decisions, stored = Decisions(layouts=memory(request).recall()), open_to(request)
     rosters = roster_days(request)
     with reading_files(len(more)):
         files, placed = read_in_child(read, (), more, decisions, stored, wanted, 0, rosters)
-    work = Work(files=files, decisions=decisions, wanted=wanted, placed=placed)
-    return replace(work, read_for=_mark(work, stored, rosters))
+    work = ImportState(files=files, decisions=decisions, wanted=wanted, placed=placed)
+    return replace(work, read_for=_reading_fingerprint(work, stored, rosters))
 
 
-def read_again(request: PageRequest, work: Work, more: Sequence[tuple[str, bytes]] = ()) -> Work:
-    """Return the work read anew, if anything that it depends on has changed."""
+def read_again(
+    request: PageRequest, work: ImportState, more: Sequence[tuple[str, bytes]] = ()
+) -> ImportState:
+    """Read the files again if there are `more`, or anything that the reading used has changed."""
     stored = open_to(request)
     rosters = roster_days(request)
-    if not more and work.read_for == _mark(work, stored, rosters):
+    if not more and work.read_for == _reading_fingerprint(work, stored, rosters):
         return work
     with reading_files(len(work.files) + len(more)):
         files, placed = read_in_child(
             read, work.files, more, work.decisions, stored, work.wanted, work.people_from, rosters
         )
     work = replace(work, files=files, placed=placed)
-    return replace(work, read_for=_mark(work, stored, rosters))
+    return replace(work, read_for=_reading_fingerprint(work, stored, rosters))
 
 
-def prepare_import(request: PageRequest, work: Work) -> PreparedImport:
+def prepare_import(request: PageRequest, work: ImportState) -> PreparedImport:
     """Return what storing the work, as it was read last, would do."""
     placed = work.placed
     target = get_session_by_number(request, placed.target) if placed.target else None
@@ -146,6 +153,7 @@ def prepare_import(request: PageRequest, work: Work) -> PreparedImport:
 
 
 def _refusal(request: PageRequest, prepared: PreparedImport) -> UserError | None:
+    """Return why the import cannot be stored: an opened session, a wrong plan or new rights."""
     if prepared.target and outline_of(prepared.target.meeting).begun:
         return UserError("session_begun")
     try:
@@ -160,8 +168,8 @@ def _refusal(request: PageRequest, prepared: PreparedImport) -> UserError | None
     return prepared.refusal
 
 
-def find_doubts(work: WorkT, existing_persons: Sequence[ExistingPerson]) -> WorkT:
-    """Return the work with the rows that may be somebody known."""
+def find_doubts(work: ImportStateT, existing_persons: Sequence[ExistingPerson]) -> ImportStateT:
+    """Return the import with its doubts: the rows that may or may not be a known person."""
     plan, years = work.placed.plan, work.placed.birth_years
     mark = fingerprint_of((plan.people, plan.groups, years, existing_persons))
     if mark == work.doubted_for:
@@ -176,7 +184,10 @@ def find_doubts(work: WorkT, existing_persons: Sequence[ExistingPerson]) -> Work
     return replace(with_doubts(work, doubts), doubted_for=mark)
 
 
-def _mark(work: Work, stored: Mapping[int, Outline], rosters: RosterDays) -> str:
+def _reading_fingerprint(
+    work: ImportState, stored: Mapping[int, Outline], rosters: RosterDays
+) -> str:
+    """Return a fingerprint of everything that the reading of the files depends on."""
     sessions = [
         (key, outline.session, outline.begun, outline.delegates, outline.convener)
         for key, outline in stored.items()
@@ -188,7 +199,7 @@ def _mark(work: Work, stored: Mapping[int, Outline], rosters: RosterDays) -> str
 
 @contextmanager
 def reading_files(files: int = 0) -> Iterator[None]:
-    """Turn what keeps files from being read at all into a refusal of the page."""
+    """Raise UserError if there are too many files, or if the block finds one unreadable."""
     if files > MOST_FILES:
         raise UserError("office.importing.too_many_files", most=MOST_FILES)
     try:

@@ -63,7 +63,7 @@ def preview_page(
 
 
 def _membership(request: PageRequest, prepared: PreparedImport) -> dict[str, object]:
-    """Name who leaves and joins the council with a new session, or say that it is not its own."""
+    """Return the preview's values on who convenes the session, and who leaves or joins."""
     now = {person.id: person.name for person in prepared.plan.people if person.mandate}
     new = Outline(session=prepared.plan.session, delegates=len(now), convener=prepared.convener)
     number, before = prepared.work.placed.target, prepared.before
@@ -74,11 +74,8 @@ def _membership(request: PageRequest, prepared: PreparedImport) -> dict[str, obj
         "convener": new.convener,
         "guess": guess_convener(request, number, new),
     }
-    if (
-        smaller
-        or prepared.target
-        or not (before and now and prepared.work.placed.reading.acceptable)
-    ):
+    is_new_council_session = not (smaller or prepared.target)
+    if not (is_new_council_session and before and now and prepared.work.placed.reading.acceptable):
         return {**whose, "left": (), "joined": ()}
     was = {person.id: person.name for person in before.people.values() if person.mandate}
     return {
@@ -89,6 +86,7 @@ def _membership(request: PageRequest, prepared: PreparedImport) -> dict[str, obj
 
 
 def _off_roster(request: PageRequest, prepared: PreparedImport) -> list[str]:
+    """Return the names of the delegates who are in only one of the plan and the roster."""
     day = prepared.work.placed.roster_day
     if day is None or prepared.match.open:
         return []
@@ -98,6 +96,7 @@ def _off_roster(request: PageRequest, prepared: PreparedImport) -> list[str]:
 
 
 def _changes(prepared: PreparedImport, language: str) -> dict[str, object]:
+    """Return the preview's values on what changes in the updated session, if there is one."""
     if prepared.target is None or not prepared.work.placed.reading.acceptable:
         return {"differences": None}
     old = prepared.target.meeting

@@ -21,9 +21,9 @@ STANDING = frozenset({Role.ADMINISTRATOR, Role.TECHNICIAN})
 
 
 def carry_over(plan: Plan, before: Meeting | None) -> Plan:
-    """Return a plan with what the council keeps: its settings, its rules, the office's people.
+    """Return the plan with the settings, rules and staff of the session `before`.
 
-    The seats of a plan drawn before stay where everybody of the new list still finds theirs.
+    The earlier seat plan stays if it has the seat of everybody on the new list.
     """
     if before is None:
         return plan
@@ -37,7 +37,10 @@ def carry_over(plan: Plan, before: Meeting | None) -> Plan:
 
 
 def with_leaders(plan: Plan, before: Meeting) -> Plan:
-    """Return a plan whose unchanged groups keep leader and secretary: no file names those."""
+    """Return the plan with the stored leader and secretary of each unchanged discussion group.
+
+    No file names them.
+    """
     listed = {person.id: person.id for person in plan.people}
 
     def led(room: Room) -> Room:
@@ -57,7 +60,7 @@ def as_convened(plan: Plan, before: Meeting) -> Plan:
 
 
 def retained_staff(plan: Plan, before: Meeting) -> tuple[Person, ...]:
-    """Return the office's people whom the file does not name: without them nobody could go on."""
+    """Return the earlier session's staff whom the plan lacks. The session needs them to run."""
     named = {person.id for person in plan.people}
     taken = {person.seat for person in plan.people}
     return tuple(
@@ -76,13 +79,17 @@ def fits(seats: SeatPlan, people: Iterable[Person]) -> bool:
 def refuse_more_rights(
     plan: Plan, asker: str, roles: frozenset[Role], before: Meeting | None
 ) -> None:
-    """Raise UserError when somebody who is no administrator would make one, or raise themselves."""
+    """Refuse a plan in which somebody other than an administrator grants roles.
+
+    They may make nobody an administrator or a technician, nor give themselves a new staff role.
+    """
     if Role.ADMINISTRATOR in roles:
         return
     for person in plan.people:
         known = before.people.get(person.id) if before else None
         had = set(known.roles) if known else set()
-        watched = STAFF if person.id == asker else STANDING
-        own = roles if person.id == asker else frozenset()
-        if watched & (set(person.roles) - had - own):
+        restricted = STAFF if person.id == asker else STANDING
+        held_by_asker = roles if person.id == asker else frozenset()
+        gained = set(person.roles) - had - held_by_asker
+        if restricted & gained:
             raise UserError("office.import_rights", name=person.name)

@@ -1,4 +1,4 @@
-"""An import that a clerk is working on: the files, her decisions, and what came of them last."""
+"""The state of an import in progress: its files, the clerk's decisions and the last reading."""
 
 from __future__ import annotations
 
@@ -31,8 +31,12 @@ class File(Struct, frozen=True):
     readable: bool
 
 
-class Work(Struct, frozen=True, kw_only=True):
-    """`placed` and `doubts` take long to find; the marks say what they were found for."""
+class ImportState(Struct, frozen=True, kw_only=True):
+    """An import in progress.
+
+    `placed` and `doubts` are slow to compute. `read_for` and `doubted_for` are fingerprints of the
+    input from which they were computed.
+    """
 
     files: tuple[File, ...]
     decisions: Decisions
@@ -47,7 +51,7 @@ class Work(Struct, frozen=True, kw_only=True):
     convener: str | None = None  # as chosen in the preview; None until the clerk changes it
 
 
-WorkT = TypeVar("WorkT", bound=Work)
+ImportStateT = TypeVar("ImportStateT", bound=ImportState)
 
 
 def read(
@@ -78,11 +82,15 @@ def open_files(
     return (*files, *packed), (*sources, *opened)
 
 
-def with_doubts(work: WorkT, doubts: tuple[Doubt, ...]) -> WorkT:
-    """Let answers follow their people: the ids of rows shift when one above is dropped."""
+def with_doubts(work: ImportStateT, doubts: tuple[Doubt, ...]) -> ImportStateT:
+    """Return the import with new doubts, and the earlier answers moved to the same people.
+
+    This is needed because the ids of rows shift when a row above is dropped.
+    """
     names = Counter(doubt.name for doubt in work.doubts) | Counter(doubt.name for doubt in doubts)
 
     def about(doubt: Doubt) -> str:
+        """Return what identifies a doubt's person: the name, or for namesakes the description."""
         return doubt.name if names[doubt.name] == 1 else doubt.said
 
     given = {about(doubt): work.who[doubt.row] for doubt in work.doubts if doubt.row in work.who}

@@ -1,4 +1,4 @@
-"""The pages by which a session comes in: hand in, look over and correct, then store."""
+"""The pages that import a session: upload the files, review and correct them, then store."""
 
 from __future__ import annotations
 
@@ -46,14 +46,14 @@ from office.session.importing.operations import (
 from office.session.importing.placement import ROSTER, SEPARATE, lists_offered
 from office.session.importing.plan import (
     PreparedImport,
-    begun_with,
     memory,
     prepare_import,
     read_again,
+    start_import,
 )
 from office.session.importing.preview import preview_page
 from office.session.importing.rules import as_convened, carry_over, refuse_more_rights
-from office.session.importing.state import Work
+from office.session.importing.state import ImportState
 from office.session.membership.plans import session_day, with_roster
 
 if TYPE_CHECKING:
@@ -67,18 +67,21 @@ ANSWER = "who-"
 
 
 class ImportPages:
-    """The pages share the files that were handed in."""
+    """The import's pages, which share the uploaded files."""
 
     def __init__(self) -> None:
-        self.uploads = ParsedUploads(KIND, Work, DAY)
+        self.uploads = ParsedUploads(KIND, ImportState, DAY)
 
     def hand_in(self, request: PageRequest) -> Response:
         """Read files and keep what was understood; nothing is stored yet."""
-        files, wanted = handed_in(request), _wanted(request.form.get("session", "")) or None
+        files, wanted = (
+            handed_in(request),
+            _parse_session_number(request.form.get("session", "")) or None,
+        )
         if not files:
             return _front(request, UserError("office.no_file"))
         try:
-            upload = self.uploads.add(request, files[0][0], begun_with(request, files, wanted))
+            upload = self.uploads.add(request, files[0][0], start_import(request, files, wanted))
         except UserError as error:
             return _front(request, error)
         return request.redirect(
@@ -89,19 +92,22 @@ class ImportPages:
         """Show every question and problem by its row, and what would be stored."""
         work = kept = self.uploads.find(request).read
         if "session" in request.query:
-            work = replace(work, wanted=_wanted(request.query["session"]))
+            work = replace(work, wanted=_parse_session_number(request.query["session"]))
         prepared = prepare_import(request, read_again(request, work))
         if prepared.work != kept:
             self.uploads.update(request, prepared.work)
         return preview_page(request, prepared)
 
     def send(self, request: PageRequest) -> Response:
-        """Keep what was typed, whichever key was pressed; the gold one stores what was seen."""
+        """Save the preview's form, whichever button was pressed.
+
+        The main button also stores the session, if it is still what the page showed.
+        """
         kept, more = self.uploads.find(request).read, handed_in(request)
-        work, path = _filled_in(request, kept), f"/office/import/{request.path['upload']}"
+        work, path = _with_form_values(request, kept), f"/office/import/{request.path['upload']}"
         try:
             prepared = prepare_import(
-                request, read_again(request, _pressed_on(request, work), more)
+                request, read_again(request, _apply_action(request, work), more)
             )
             self.uploads.update(request, prepared.work)
         except UserError as error:
@@ -114,6 +120,7 @@ class ImportPages:
         return request.redirect(path + _where_next(request, kept, prepared))
 
     def _store(self, request: PageRequest, prepared: PreparedImport) -> Response:
+        """Store the session with its convener, appraisers and contacts, and end the import."""
         work, plan = prepared.work, prepared.plan
         error = prepared.refusal or _unsettled(prepared)
         if error or not work.placed.reading.acceptable:
@@ -146,7 +153,7 @@ def index(request: PageRequest) -> Response:
 
 
 def template(request: PageRequest) -> Response:
-    """Hand out the workbook to fill in."""
+    """Download the blank workbook."""
     name = "mau-ky-hop.xlsx" if request.user.language == "vi" else "session-template.xlsx"
     return download(request, make_file(sample.blank_xlsx, request.user.language), name)
 
@@ -154,12 +161,12 @@ def template(request: PageRequest) -> Response:
 def _is_listed(request: PageRequest, plan: Plan) -> bool:
     """Say whether another form has made a session of this name and day."""
     with request.site.auth.engine.connect() as connection:
-        own = meeting_of(connection, command_id(request))
+        created_by_form = meeting_of(connection, command_id(request))
     return any(
         (wording(other.session.name), other.session.starts)
         == (wording(plan.session.name), plan.session.starts)
         for number, other in request.site.sessions.outlines().items()
-        if number != own
+        if number != created_by_form
     )
 
 
@@ -200,7 +207,8 @@ def _from_roster(request: PageRequest, plan: Plan) -> Plan:
 def _front(
     request: PageRequest, refusal: UserError | None = None, written: UserError | None = None
 ) -> Response:
-    number = _wanted(request.form.get("session", request.query.get("session", "")))
+    """Render the upload page. `refusal` is an upload's error, and `written` that of the form."""
+    number = _parse_session_number(request.form.get("session", request.query.get("session", "")))
     stored = open_to(request)
     target = stored.get(number)
     return render(
@@ -220,6 +228,7 @@ def _front(
 
 
 def handed_in(request: PageRequest) -> list[tuple[str, bytes]]:
+    """Return the name and content of each uploaded file, of pasted text, or of the sample."""
     if "sample" in request.form and request.site.mark() is Mark.DEMONSTRATION:
         return demo_hooks().session_files()
     files = [(upload.name[:200], upload.content) for upload in request.uploads if upload.name]
@@ -228,30 +237,36 @@ def handed_in(request: PageRequest) -> list[tuple[str, bytes]]:
     return files
 
 
-def _wanted(raw_value: str) -> int:
+def _parse_session_number(raw_value: str) -> int:
+    """Parse a session's number. Anything else means a separate, new session."""
     return int(raw_value) if raw_value.isdecimal() and len(raw_value) < 9 else SEPARATE
 
 
-def answers_in(request: PageRequest, work: Work) -> dict[str, str]:
-    """Return who the form says that each doubtful row is."""
+def answers_in(request: PageRequest, work: ImportState) -> dict[str, str]:
+    """Return the known person whom the form chose for each doubtful row."""
     rows = (doubt.row for doubt in work.doubts if ANSWER + doubt.row in request.form)
     return {row: request.form[ANSWER + row] for row in rows}
 
 
-def _filled_in(request: PageRequest, work: Work) -> Work:
+def _with_form_values(request: PageRequest, work: ImportState) -> ImportState:
+    """Return the import with the corrections, answers and choices of the preview's form."""
     form, placed = request.form, work.placed
     shown_for = form.get("was:session", str(placed.target))
-    chosen = _wanted(form.get("session", shown_for))
-    said = chosen != _wanted(shown_for) or "separate" in form
+    chosen = _parse_session_number(form.get("session", shown_for))
+    target_changed = chosen != _parse_session_number(shown_for) or "separate" in form
     lender = placed.people_from
     if "people_from" in form:
-        lender = ROSTER if form["people_from"] == "roster" else _wanted(form["people_from"])
+        lender = (
+            ROSTER
+            if form["people_from"] == "roster"
+            else _parse_session_number(form["people_from"])
+        )
     convener = form.get("convener", "")
     labels = labels_in(request.user.language)
     return replace(
         work,
         decisions=apply_form(work.decisions, form, placed.reading.review, labels),
-        wanted=chosen if said else work.wanted,
+        wanted=chosen if target_changed else work.wanted,
         people_from=work.people_from if lender == placed.people_from else lender,
         convener=work.convener if convener == form.get("was:convener", "") else convener,
         who=work.who | answers_in(request, work),
@@ -259,8 +274,8 @@ def _filled_in(request: PageRequest, work: Work) -> Work:
     )
 
 
-def _pressed_on(request: PageRequest, work: Work) -> Work:
-    """Do what a key does beyond the decisions."""
+def _apply_action(request: PageRequest, work: ImportState) -> ImportState:
+    """Carry out the buttons that forget a remembered layout or remove the last file."""
     action, subject = parse_action(request.form)
     if action == "forget":
         memory(request).forget(reused_signatures(work.placed.reading.review))
@@ -272,8 +287,12 @@ def _pressed_on(request: PageRequest, work: Work) -> Work:
     return work
 
 
-def _where_next(request: PageRequest, old: Work, prepared: PreparedImport) -> str:
-    """Return to the rows, unless something above them is new: files, target, who is who."""
+def _where_next(request: PageRequest, old: ImportState, prepared: PreparedImport) -> str:
+    """Return the query that scrolls back to the edited rows.
+
+    It is empty if something above them has changed: the files, the target or the matching of
+    people.
+    """
     new, reading = prepared.work, prepared.work.placed.reading
     guessed = reading.acceptable and any(doubt.likely is not None for doubt in prepared.match.open)
     moved = (new.placed.target, new.placed.people_from) != (
@@ -286,6 +305,7 @@ def _where_next(request: PageRequest, old: Work, prepared: PreparedImport) -> st
 
 
 def _was_seen(request: PageRequest, prepared: PreparedImport) -> bool:
+    """Return whether the page showed exactly what would be stored and what would be replaced."""
     return request.form.get("seen") == prepared.seen and prepared.over in (
         "",
         request.form.get("over"),
@@ -293,6 +313,7 @@ def _was_seen(request: PageRequest, prepared: PreparedImport) -> bool:
 
 
 def _unsettled(prepared: PreparedImport) -> UserError | None:
+    """Return an error if this same session has already opened or doubts remain, else None."""
     if prepared.work.placed.begun:
         return UserError("office.importing.begun_open")
     return (

@@ -1,1 +1,1 @@
-"""Who in a new list is somebody the house knows: cards and PINs stay with their people."""
+"""Matches a new list's people with known ones, so that cards and PINs stay with their owners."""

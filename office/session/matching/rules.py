@@ -53,8 +53,9 @@ class Facts(Struct, frozen=True):
 
 
 class ExistingPerson(Struct, frozen=True):
-    """Somebody who is known; of who is not `listed` in a session or the roster, only the name.
+    """A known person, with `said` as their description in a question.
 
+    Of somebody who is not `listed` in a session or the roster, only the name is known.
     `person.born` may be only a year.
     """
 
@@ -78,7 +79,7 @@ class Doubt(Struct, frozen=True):
 
 
 class MatchResult(Struct, frozen=True):
-    """The plan under the house's ids; while a doubt is `open` it must not be stored."""
+    """The plan with the people's stored ids. It must not be stored while a doubt is `open`."""
 
     plan: Plan
     doubts: tuple[Doubt, ...]
@@ -90,7 +91,7 @@ class MatchResult(Struct, frozen=True):
 def existing_people(
     accounts: Mapping[str, str], recent: Iterable[Meeting], term: str = ""
 ) -> list[ExistingPerson]:
-    """Return who holds each id, for a list of a `term`. A later session overrules an earlier."""
+    """Return the known people, for matching a list of `term`. A later session's facts prevail."""
     known = {
         id: _existing(Person(id=id, name=name), (), "", listed=False)
         for id, name in accounts.items()
@@ -118,7 +119,7 @@ def doubts_about(
     `years` has the rows' years of birth, for which a plan has no place.
     """
     plan = _with_years(plan, years)
-    sure = _sure(plan.people, existing_persons)
+    sure = _certain_matches(plan.people, existing_persons)
     taken = set(sure.values())
     free = [known for known in existing_persons if known.person.id not in taken]
     doubts = _doubts(plan, sure, free)
@@ -138,7 +139,7 @@ def comparisons(
     plan: Plan, existing_persons: Sequence[ExistingPerson], years: Mapping[str, str] = NO_YEARS
 ) -> int:
     """Return how many pairs of names have to be compared letter by letter."""
-    sure = len(_sure(_with_years(plan, years).people, existing_persons))
+    sure = len(_certain_matches(_with_years(plan, years).people, existing_persons))
     return (len(plan.people) - sure) * (len(existing_persons) - sure)
 
 
@@ -150,7 +151,7 @@ def match_people(
     years: Mapping[str, str] = NO_YEARS,
 ) -> MatchResult:
     """Give everybody the id they had, and newcomers one that nobody ever had."""
-    ids = _sure(_with_years(plan, years).people, existing_persons)
+    ids = _certain_matches(_with_years(plan, years).people, existing_persons)
     doubts = doubts_about(plan, existing_persons, years) if doubts is None else doubts
     unanswered = []
     for doubt in doubts:
@@ -161,7 +162,7 @@ def match_people(
             ids[doubt.row] = answer
         elif answer != NEW:
             unanswered.append(doubt)
-    ids |= _fresh([person.id for person in plan.people if person.id not in ids], existing_persons)
+    ids |= _new_ids([person.id for person in plan.people if person.id not in ids], existing_persons)
     asked = {doubt.row for doubt in unanswered}
     moved = (
         (person, ids[person.id])
@@ -169,7 +170,7 @@ def match_people(
         if person.id not in {ids[person.id], *asked}
     )
     unsure = frozenset(ids[row] for row in asked)
-    return MatchResult(_under(plan, ids), doubts, tuple(unanswered), tuple(moved), unsure)
+    return MatchResult(_with_ids(plan, ids), doubts, tuple(unanswered), tuple(moved), unsure)
 
 
 def _with_years(plan: Plan, years: Mapping[str, str]) -> Plan:
@@ -180,6 +181,7 @@ def _with_years(plan: Plan, years: Mapping[str, str]) -> Plan:
 def _existing(
     person: Person, groups: Collection[Group], term: str, *, listed: bool
 ) -> ExistingPerson:
+    """Return a known person with their description and facts."""
     name = f"{person.name} ({person.id})"
     facts = _facts(name, person, groups, term)
     return ExistingPerson(person, _described(name, person, groups), listed, facts=facts)
@@ -191,8 +193,8 @@ def _facts(name: str, person: Person, groups: Iterable[Group], term: str) -> Fac
     return Facts(name, born, person.title, group, person.constituency or "", term)
 
 
-def _quoted(row: Person, plan: Plan) -> str:
-    """Describe a row without id and seat: where the file has none, they are somebody else's."""
+def _describe_row(row: Person, plan: Plan) -> str:
+    """Describe a row without its id and seat, which may have been generated."""
     same = [person for person in plan.people if person.name == row.name]
     which = f" ({same.index(row) + 1}/{len(same)})" if len(same) > 1 else ""
     return _described(row.name + which, replace(row, seat=None), plan.groups)
@@ -203,7 +205,7 @@ def _described(name: str, person: Person, groups: Iterable[Group]) -> str:
     return " · ".join(filter(None, (name, facts.born, facts.title, facts.group, person.seat)))
 
 
-def _by(
+def _group_by(
     key: Callable[[Person], Hashable], people: Iterable[Person]
 ) -> dict[Hashable, list[Person]]:
     result = defaultdict(list)
@@ -212,13 +214,15 @@ def _by(
     return result
 
 
-def _sure(rows: Iterable[Person], existing_persons: Sequence[ExistingPerson]) -> dict[str, str]:
-    """Return the ids of the rows for which there is evidence."""
+def _certain_matches(
+    rows: Iterable[Person], existing_persons: Sequence[ExistingPerson]
+) -> dict[str, str]:
+    """Map the ids of rows to those of known people, where there is evidence for the match."""
     by_name: dict[Hashable, list[ExistingPerson]] = defaultdict(list)
     for known in existing_persons:
         by_name[spelt(known.person.name)].append(known)
     ids: dict[str, str] = {}
-    for name, namesakes in _by(lambda person: spelt(person.name), rows).items():
+    for name, namesakes in _group_by(lambda person: spelt(person.name), rows).items():
         dated = _by_birth(namesakes, [known.person for known in by_name[name]])
         free = [known for known in by_name[name] if known.person.id not in dated.values()]
         listed = [known for known in free if known.listed] or free
@@ -228,7 +232,7 @@ def _sure(rows: Iterable[Person], existing_persons: Sequence[ExistingPerson]) ->
 
 
 def _by_birth(rows: list[Person], people: list[Person]) -> dict[str, str]:
-    """Pair people of one name whose date of birth fits nobody else."""
+    """Pair rows and people of one name whose equal date of birth fits nobody else."""
     pairs = [
         (row.id, person.id)
         for row in rows
@@ -240,13 +244,13 @@ def _by_birth(rows: list[Person], people: list[Person]) -> dict[str, str]:
 
 
 def _by_place(rows: list[Person], people: list[Person]) -> dict[str, str]:
-    """Pair people of one name and term whose place on the list leaves no choice."""
+    """Pair rows and people of one name and term whose mandate, group or post leaves no choice."""
     ids: dict[str, str] = {}
     # Where only one of two lists names groups, the post has to tell namesakes apart.
     comparable = any(person.group for person in rows) == any(person.group for person in people)
     for trait in _TRAITS if comparable else (_mandate, _post):
-        had = _by(trait, people)
-        for value, same in _by(trait, rows).items():
+        had = _group_by(trait, people)
+        for value, same in _group_by(trait, rows).items():
             if len(same) == len(had[value]) == 1 and not _born_apart(same[0], had[value][0]):
                 ids[same[0].id] = had[value][0].id
     left = {person for person in rows if person.id not in ids}
@@ -259,20 +263,24 @@ def _by_place(rows: list[Person], people: list[Person]) -> dict[str, str]:
 
 
 def _born_apart(row: Person, person: Person) -> bool:
+    """Return whether two dates of birth contradict each other."""
     return compare_births(row.born, person.born) is Evidence.DIFFERENT
 
 
 def _mandate(person: Person) -> Hashable:
+    """Return the key that groups all delegates together, and everybody else by their post."""
     return person.mandate or _post(person)
 
 
 def _post(person: Person) -> Hashable:
+    """Return the key that groups people by mandate, title or group, and roles."""
     return person.mandate, person.title or person.group, frozenset(person.roles)
 
 
 def _doubts(
     plan: Plan, sure: Mapping[str, str], free: Sequence[ExistingPerson]
 ) -> tuple[Doubt, ...]:
+    """Return a doubt for each unmatched row whose name resembles that of an unmatched person."""
     plain = [fold(existing_person.person.name) for existing_person in free]
     doubts = []
     for row in (person for person in plan.people if person.id not in sure):
@@ -286,17 +294,30 @@ def _doubts(
         if among:
             facts = _facts(row.name, row, plan.groups, plan.session.term)
             apart = all(_born_apart(row, known.person) for known in among)
-            doubts.append(Doubt(row.id, _quoted(row, plan), among, row.name, None, facts, apart))
+            doubts.append(
+                Doubt(row.id, _describe_row(row, plan), among, row.name, None, facts, apart)
+            )
     return tuple(doubts)
 
 
 def _likely(
     row: Person, among: Sequence[ExistingPerson], offered: Mapping[ExistingPerson, int]
 ) -> str | None:
-    """Propose an answer only on evidence. An equal name alone gets none."""
+    """Return the answer to propose for a doubtful row: a known id, NEW, or None for no proposal.
+
+    A known person is proposed only on evidence, never for an equal name alone.
+    """
     possible = [known for known in among if not _born_apart(row, known.person)]
-    dated = [it for it in possible if compare_births(row.born, it.person.born) is Evidence.SAME]
-    placed = [it for it in possible if not it.former and _TRAITS[-1](it.person) == _TRAITS[-1](row)]
+    dated = [
+        candidate
+        for candidate in possible
+        if compare_births(row.born, candidate.person.born) is Evidence.SAME
+    ]
+    placed = [
+        candidate
+        for candidate in possible
+        if not candidate.former and _TRAITS[-1](candidate.person) == _TRAITS[-1](row)
+    ]
     named = [known for known in possible if fold(known.person.name) == fold(row.name)]
     if not named:
         return None if dated or placed else NEW
@@ -310,8 +331,11 @@ def _resembles(name: str, other: str) -> bool:
     return SequenceMatcher(None, name, other).ratio() >= ALIKE_WITH_ID
 
 
-def _fresh(rows: Sequence[str], existing_persons: Sequence[ExistingPerson]) -> dict[str, str]:
-    """Return newcomers' ids; one that is made ends in a free number, which its holder types."""
+def _new_ids(rows: Sequence[str], existing_persons: Sequence[ExistingPerson]) -> dict[str, str]:
+    """Return an id for each newcomer: the file's own if it is free, or else a generated one.
+
+    A generated id ends in an unused number, which its holder types to sign in.
+    """
     taken = {existing_person.person.id.casefold() for existing_person in existing_persons}
     used = {int(match[0]) for id in (*taken, *rows) if (match := _NUMBER.search(id))}
     free = (number for number in count(1) if number not in used)
@@ -323,33 +347,33 @@ def _fresh(rows: Sequence[str], existing_persons: Sequence[ExistingPerson]) -> d
     return {id: made(id) if id.casefold() in taken else id for id in rows}
 
 
-def _under(plan: Plan, ids: Mapping[str, str]) -> Plan:
-    """Return the plan with every mention of a person under the new id."""
+def _with_ids(plan: Plan, ids: Mapping[str, str]) -> Plan:
+    """Return the plan with every mention of a person changed to their new id."""
 
-    def maybe(id: str | None) -> str | None:
+    def optional_id(id: str | None) -> str | None:
         return id and ids.get(id, id)
 
-    def each(some: Iterable[str]) -> tuple[str, ...]:
-        return tuple(ids.get(id, id) for id in some)
+    def all_ids(people_ids: Iterable[str]) -> tuple[str, ...]:
+        return tuple(ids.get(id, id) for id in people_ids)
 
     people = (
-        replace(person, id=ids[person.id], represents=maybe(person.represents))
+        replace(person, id=ids[person.id], represents=optional_id(person.represents))
         for person in plan.people
     )
     led = (
-        replace(room, presiding=maybe(room.presiding), secretary=maybe(room.secretary))
+        replace(room, presiding=optional_id(room.presiding), secretary=optional_id(room.secretary))
         for room in plan.rooms
     )
     holders = (
         replace(holder, person=ids.get(holder.person, holder.person))
         for holder in plan.office_holders
     )
-    issues = (replace(group, respondents=each(group.respondents)) for group in plan.issue_groups)
+    issues = (replace(group, respondents=all_ids(group.respondents)) for group in plan.issue_groups)
     return replace(
         plan,
         people=tuple(people),
-        rooms=tuple(replace(room, members=each(room.members)) for room in led),
-        presiding=maybe(plan.presiding),
+        rooms=tuple(replace(room, members=all_ids(room.members)) for room in led),
+        presiding=optional_id(plan.presiding),
         office_holders=tuple(holders),
         issue_groups=tuple(issues),
     )

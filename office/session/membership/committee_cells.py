@@ -24,12 +24,15 @@ _MAX_NAME_PIECES = 5
 
 
 class Entry(NamedTuple):
+    """One part of a cell, with the committee and the post that it names."""
+
     written: str
     committee: str  # empty if the words name none
     post: str  # empty if the cell states none
 
 
 def read_cell(cell: str, bodies: Mapping[str, str], council: str) -> list[Entry]:
+    """Return the entries of a cell. `bodies` has the kinds of the council's bodies by name."""
     parts = (list(_entries(part, bodies, council)) for part in cell.split(";"))
     return [entry for entries in parts for entry in _attach_posts(entries)]
 
@@ -46,6 +49,7 @@ def split_post(written: str) -> tuple[str, str]:
 
 
 def _entries(text: str, bodies: Mapping[str, str], council: str) -> Iterator[Entry]:
+    """Yield the entries of one part of a cell. Adjacent unknown words make a single entry."""
     pieces = _SEPARATOR.split(text)  # words and separators in turn
     start = 0
     unread = ""

@@ -36,7 +36,10 @@ class CommitteeQuestions:
         return "; ".join(f"{entry.post} {name}" if name else entry.written for name, entry in named)
 
     def check_title(self, row: SeenRow) -> None:
-        """Warn only of near misses, since a title also names posts outside the council."""
+        """Warn if a row's title nearly names a committee.
+
+        Only near misses count, since a title also names posts outside the council.
+        """
         known = self._known()
         for post, name in map(split_post, clauses_of(row.cells.get("role_vi", ""))):
             key = committee_key(name)
@@ -54,10 +57,12 @@ class CommitteeQuestions:
                 self.findings.problems.append(problem)
 
     def _known(self) -> dict[str, str]:
+        """Return the names of the usual committees and the council's own, by normalised key."""
         own = (name for name, kind in self.bodies.items() if kind == "committee")
         return {committee_key(name): name for name in (*COMMITTEES, *own)}
 
     def _ask(self, row: SeenRow, entry: Entry) -> str:
+        """Ask which committee an entry means, and return its name, or nothing if it is skipped."""
         known = self._known()
         key = committee_key(split_post(entry.written)[1])
         nearest = get_close_matches(key, known, len(known), 0)

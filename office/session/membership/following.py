@@ -1,4 +1,4 @@
-"""Until it opens, a session of the council has the delegates that the roster has on its day."""
+"""Keeps the delegates of a council's unopened session equal to the roster on its day."""
 
 import secrets
 from collections.abc import Iterable
@@ -34,7 +34,7 @@ from office.session.membership.rules import delegate_of
 
 
 def is_councils(schedule: Schedule, number: int) -> bool:
-    """Whether a meeting is the whole council's, also while it has no delegates yet."""
+    """Return whether a meeting is the whole council's, even if it has no delegates yet."""
     outline = schedule.outlines[number]
     if outline.convener:
         return outline.convener is Convener.COUNCIL
@@ -45,7 +45,10 @@ def is_councils(schedule: Schedule, number: int) -> bool:
 def roster_for(
     connection: Connection, schedule: Schedule, number: int, today: date
 ) -> Roster | None:
-    """Return the roster of the day on which a session of the council can next sit, if it will."""
+    """Return the roster on the next day on which a session of the council can sit.
+
+    Return None for any other meeting, and for a session that will not sit again.
+    """
     outline = schedule.outlines.get(number)
     if outline is None or not is_councils(schedule, number):
         return None
@@ -58,7 +61,7 @@ def roster_for(
 
 
 def followed_roster(site: Site, number: int) -> Roster | None:
-    """Return the roster that a session follows."""
+    """Return the roster that a session follows. None if it has opened or that is incomplete."""
     schedule = site.sessions.schedule()
     outline = schedule.outlines.get(number)
     if outline is None or outline.begun:
@@ -95,7 +98,7 @@ def follow_roster(site: Site, number: int) -> None:
         *(UnlistOfficeHolder(person=person) for person in sorted(unlisted)),
     ]
     context = CommandContext(HUB_ACTOR, site.now())
-    site.sessions.ask(number, context, [(secrets.token_hex(16), it) for it in commands])
+    site.sessions.ask(number, context, [(secrets.token_hex(16), command) for command in commands])
 
 
 def refuse_former_holder(site: Site, number: int, holder: OfficeHolder) -> None:
@@ -117,7 +120,7 @@ def refuse_off_roster(site: Site, number: int, meeting: Meeting, person: Person)
 
 
 def sketch_of(site: Site, number: int) -> Meeting | None:
-    """Return a session with at least its people."""
+    """Return a session as it is loaded, or else a partial copy that has its people."""
     if loaded := site.sessions.meetings().get(number):
         return loaded
     with site.auth.engine.connect() as connection:
@@ -125,11 +128,13 @@ def sketch_of(site: Site, number: int) -> Meeting | None:
 
 
 def _respondent_rows(site: Site, number: int) -> list[Row]:
+    """Return the journal's events from which a session's people and respondents are read."""
     with site.auth.engine.connect() as connection:
         return read_respondent_rows(connection, number)
 
 
 def _with_names(site: Site, roster: Roster) -> Roster:
+    """Return the roster with the names of all accounts added."""
     return replace(roster, names={**accounts.names(site.auth), **roster.names})
 
 
@@ -141,9 +146,12 @@ def _newer_plan(site: Site, meeting: Meeting, roster: Roster, rows: list[Row]) -
 
 
 def _plan_by_roster(meeting: Meeting, roster: Roster, earlier: Iterable[OfficeHolder] = ()) -> Plan:
+    """Return the plan that a session would have with the roster's delegates and respondents."""
     plan, groups = plan_of_meeting(meeting), meeting.questioning.groups
     by_hand = [
-        it for it in groups.values() if it.id.isdecimal() and it.stage is not GroupStage.DROPPED
+        group
+        for group in groups.values()
+        if group.id.isdecimal() and group.stage is not GroupStage.DROPPED
     ]
     kept = _leavers_with_business(meeting, roster)
     same_term = is_same_term(plan.session.term, roster.term.label)
@@ -165,7 +173,9 @@ def _plan_by_roster(meeting: Meeting, roster: Roster, earlier: Iterable[OfficeHo
     questioned = {question.to for question in meeting.questioning.questions.values()}
     plan = with_roster(plan, roster, keep_duties=True, questioned=questioned, earlier=earlier)
     # Groups that were entered by hand outlast a plan, so it only holds those that it changes.
-    return replace(plan, issue_groups=tuple(it for it in plan.issue_groups if it not in by_hand))
+    return replace(
+        plan, issue_groups=tuple(group for group in plan.issue_groups if group not in by_hand)
+    )
 
 
 def _leavers_with_business(meeting: Meeting, roster: Roster) -> dict[str, Person]:
@@ -194,7 +204,11 @@ def _differing(meeting: Meeting, after: Plan) -> set[str]:
     names = {group.id: group for group in after.groups}
     before = replace(plan_of_meeting(meeting), groups=tuple((meeting.groups | names).values()))
     titles = {person.id: person.title for person in before.people}
-    retitled = {it.id for it in after.people if titles.get(it.id, it.title) != it.title}
+    retitled = {
+        planned.id
+        for planned in after.people
+        if titles.get(planned.id, planned.title) != planned.title
+    }
     return retitled | {delegate.person for delegate, _ in _delegates(before) ^ _delegates(after)}
 
 

@@ -1,4 +1,4 @@
-"""Import a list of delegates into the roster: hand in, see who is new, changed or gone, save."""
+"""Imports a list of delegates into the roster, after a preview of who is new, changed or gone."""
 
 from datetime import date
 from typing import NamedTuple
@@ -31,7 +31,7 @@ from office.session.importing.contacts import contact_changes, save_contact_chan
 from office.session.importing.labels import labels_in
 from office.session.importing.placement import Placement
 from office.session.importing.plan import find_doubts, memory, reading_files
-from office.session.importing.state import Work
+from office.session.importing.state import ImportState
 from office.session.importing.views import answers_in, handed_in
 from office.session.matching.rules import MatchResult, match_people
 from office.session.membership.queries import known_people, stored_delegates
@@ -42,13 +42,17 @@ from office.session.reading.commands import plan_of
 PATH = "/office/roster/import"
 
 
-class ListWork(Work, frozen=True, kw_only=True):
+class ListImportState(ImportState, frozen=True, kw_only=True):
+    """An import of a list in progress. `close` names the leavers whose accounts are closed."""
+
     day: date  # from which the list applies
     close: tuple[str, ...] = ()
 
 
 class Preview(NamedTuple):
-    work: ListWork
+    """What saving an imported list would change in the roster."""
+
+    work: ListImportState
     term: Term  # with the id 0 if saving would begin the first term
     match: MatchResult
     delegates: list[Delegate]
@@ -57,10 +61,11 @@ class Preview(NamedTuple):
 
     @property
     def seen(self) -> str:
+        """A fingerprint of the changes that the page shows."""
         return fingerprint_of((self.term, self.work.day, self.differences))
 
 
-UPLOADS = ParsedUploads("roster", ListWork, DAY)
+UPLOADS = ParsedUploads("roster", ListImportState, DAY)
 
 
 def index(request: PageRequest, error: UserError | None = None) -> Response:
@@ -69,6 +74,7 @@ def index(request: PageRequest, error: UserError | None = None) -> Response:
 
 
 def hand_in(request: PageRequest) -> Response:
+    """Read the uploaded list, and redirect to its preview."""
     more = handed_in(request)
     if not more:
         return index(request, UserError("office.no_file"))
@@ -78,7 +84,9 @@ def hand_in(request: PageRequest) -> Response:
             files, reading = read_in_child(read_list, (), more, decisions, *_council(request))
         placed = Placement(reading, plan_of(reading.plan))
         day = _likely_day(request, placed.plan.session.term)
-        work = ListWork(files=files, decisions=decisions, wanted=None, placed=placed, day=day)
+        work = ListImportState(
+            files=files, decisions=decisions, wanted=None, placed=placed, day=day
+        )
         return request.redirect(f"{PATH}/{UPLOADS.add(request, more[0][0], work)}")
     except UserError as error:
         return index(request, error)
@@ -92,7 +100,10 @@ def _council(request: PageRequest) -> tuple[dict[str, str], str]:
 
 
 def _likely_day(request: PageRequest, stated: str) -> date:
-    """A term's first list applies from its first day, and a later one from the day shown."""
+    """Return the day from which a list probably applies.
+
+    That is the term's first day for its first list, and the day shown for a later one.
+    """
     day = parse_day(request.form.get("day", "")) or request.today
     with request.site.office.connect() as connection:
         coming = (term for term in queries.list_terms(connection) if term.first_day > day)
@@ -111,12 +122,12 @@ def preview(request: PageRequest) -> Response:
 
 
 def send(request: PageRequest) -> Response:
-    """Keep what was typed. The gold button saves, if that changes exactly what was shown."""
+    """Save the preview's form. The main button also saves the list, if it is still as shown."""
     with request.site.office.connect() as connection:
         if is_resubmission(connection, request):
             return to_roster(request, request.today)
     kept = UPLOADS.find(request).read
-    prepared = _prepare(request, _filled_in(request, kept))
+    prepared = _prepare(request, _with_form_values(request, kept))
     UPLOADS.update(request, prepared.work)
     path = f"{PATH}/{request.path['upload']}"
     reading = prepared.work.placed.reading
@@ -138,7 +149,8 @@ def send(request: PageRequest) -> Response:
         return _page(request, prepared, error)
 
 
-def _filled_in(request: PageRequest, work: ListWork) -> ListWork:
+def _with_form_values(request: PageRequest, work: ListImportState) -> ListImportState:
+    """Return the import with the form's choices. The files are read again if needed."""
     review = work.placed.reading.review
     decisions = apply_form(work.decisions, request.form, review, labels_in(request.user.language))
     if parse_action(request.form)[0] == "forget":
@@ -158,7 +170,8 @@ def _filled_in(request: PageRequest, work: ListWork) -> ListWork:
     )
 
 
-def _prepare(request: PageRequest, work: ListWork) -> Preview:
+def _prepare(request: PageRequest, work: ListImportState) -> Preview:
+    """Match the list's people with the known ones, and compare the result with the roster."""
     plan, years = work.placed.plan, work.placed.birth_years
     names = accounts.names(request.site.auth)
     council = request.site.council_session()
@@ -179,8 +192,12 @@ def _prepare(request: PageRequest, work: ListWork) -> Preview:
 
 
 def _compare(
-    connection: Connection, work: ListWork, match: MatchResult, refusal: UserError | None = None
+    connection: Connection,
+    work: ListImportState,
+    match: MatchResult,
+    refusal: UserError | None = None,
 ) -> Preview:
+    """Merge the matched list with the roster of its day, and return the differences."""
     session = match.plan.session
     term = queries.nearest_term(connection, work.day)
     term = term or replace(first_term(session.term, work.day), first_day=work.day)
@@ -207,6 +224,7 @@ def _compare(
 
 
 def _save(request: PageRequest, prepared: Preview) -> Response:
+    """Save the list and its contacts, close the chosen accounts, and redirect to the next step."""
     work = prepared.work
     contacts = contact_changes(request, work, prepared.match)
 
@@ -263,7 +281,7 @@ def _page(request: PageRequest, prepared: Preview, error: UserError | None = Non
 
 
 def _against_last_term(request: PageRequest, prepared: Preview) -> Differences:
-    """For a term's first list, show who is new to the council and who was not re-elected."""
+    """Return the differences to show. A term's first list is compared with the last term."""
     day = prepared.work.day
     with request.site.office.connect() as connection:
         if prepared.match.open or queries.roster_on(connection, day):

@@ -75,7 +75,9 @@ def with_roster(
     if is_new:
         plan = without_former_guests(plan, before, roster)
     plan = with_seats(_without_leavers(plan), before, is_new=is_new)
-    seated = (suspend(it) if it.id in roster.suspended else it for it in plan.people)
+    seated = (
+        suspend(member) if member.id in roster.suspended else member for member in plan.people
+    )
     return _without_leavers(replace(plan, people=tuple(seated)))
 
 
@@ -102,6 +104,7 @@ def groups_of(delegates: Iterable[Delegate], known: Iterable[Group]) -> dict[str
 def as_person(
     delegate: Delegate, groups: Mapping[str, Group], officers: Collection[Officer] = ()
 ) -> Person:
+    """Return a delegate of the roster as a person on a session's list."""
     roles = [Role.DELEGATE]
     if delegate.role != "delegate":
         roles.append(Role.PRESIDIUM if delegate.role in LEADER_TITLES else Role.SECRETARY)
@@ -157,6 +160,7 @@ def _own_roles(plan: Plan, roster: Roster, *, keep_duties: bool) -> set[Role]:
 
 
 def _merge(person: Person, listed: Mapping[str, Person], own_roles: set[Role]) -> Person:
+    """Return the roster's person with the seat, room and `own_roles` that the session gave them."""
     before = listed.get(person.id, Person(id=person.id, name=person.name))
     roles = (
         *(role for role in person.roles if role not in own_roles),
@@ -166,7 +170,7 @@ def _merge(person: Person, listed: Mapping[str, Person], own_roles: set[Role]) -
 
 
 def _was_chosen(person: Person | None, chair: Delegate, listed: Mapping[str, Person]) -> bool:
-    """Whether somebody presides by choice, and not because the list is older than the chair."""
+    """Return whether somebody presides by choice, and not because the list predates the chair."""
     known = listed.get(chair.person)
     if person and not person.mandate and Role.PRESIDIUM in person.roles:  # the outgoing chair
         return True
@@ -176,7 +180,10 @@ def _was_chosen(person: Person | None, chair: Delegate, listed: Mapping[str, Per
 
 
 def _without_vote(person: Person, people: Mapping[str, Person]) -> Person | None:
-    """Return what somebody outside the roster remains. A leaver keeps only a job in the Office."""
+    """Return a person who is not on the roster as they stay on the list, or None if they go.
+
+    A former delegate stays only if they have a job in the Office.
+    """
     if not person.mandate:
         return person if person.represents in (None, *people) else None
     jobs = tuple(role for role in person.roles if role in JOBS)

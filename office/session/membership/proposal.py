@@ -56,6 +56,7 @@ def sources(request: PageRequest) -> dict[date, int]:
 
 
 def show(request: PageRequest) -> Response:
+    """Show the roster that the stored sessions suggest."""
     plans = _plans(request)
     with request.site.office.connect() as connection:
         steps = _steps(connection, plans, request.today)
@@ -65,6 +66,7 @@ def show(request: PageRequest) -> Response:
 
 
 def confirm(request: PageRequest) -> Response:
+    """Save the proposed terms and lists, unless the proposal has changed since it was shown."""
     plans = _plans(request)
 
     def work(tx: Change) -> bool:
@@ -96,12 +98,15 @@ def _plans(request: PageRequest) -> dict[date, Plan]:
             meeting = sketch_in(read_outline_rows(connection, number))
         if meeting:
             plan = plan_of_meeting(meeting)
-            people = (replace(one, name=names.get(one.id, one.name)) for one in plan.people)
+            people = (
+                replace(person, name=names.get(person.id, person.name)) for person in plan.people
+            )
             plans[day] = replace(plan, people=tuple(people))
     return plans
 
 
 def _steps(connection: Connection, plans: Mapping[date, Plan], today: date) -> list[Step]:
+    """Return the proposed roster, one step for each session. There is none if a roster exists."""
     if queries.has_delegates(connection):
         return []
     steps: list[Step] = []
@@ -115,7 +120,9 @@ def _steps(connection: Connection, plans: Mapping[date, Plan], today: date) -> l
         for delegate in [] if begins else last:
             stored[delegate.person] = _with_entered_posts(delegate, stored)
         delegates = merge_list(plan, stored, bodies, {}, redrawn=begins and bool(steps))
-        bodies = {held.body: held.kind for one in delegates for held in one.positions} | bodies
+        bodies = {
+            held.body: held.kind for member in delegates for held in member.positions
+        } | bodies
         first_day = day if steps else min(day, today)
         term = label if begins else None
         steps.append(Step(first_day, plan.session.name, term, delegates, compare(last, delegates)))

@@ -42,26 +42,29 @@ def known_people(
         return existing_people(names, sessions, label)
     if any(is_same_term(label, stored.label) for stored in list_terms(connection)):
         label = term.label
-    ever = last_known(connection)
-    births = {person: delegate.born for person, (_, delegate) in ever.items()}
+    all_terms = last_known(connection)
+    births = {person: delegate.born for person, (_, delegate) in all_terms.items()}
     serving = delegates_on(connection, term.nearest(day))
     last = delegates_on(connection, term.first_day - ONE_DAY)
     by_term = defaultdict(list)
-    for person, (its_term, delegate) in ever.items():
+    for person, (last_term, delegate) in all_terms.items():
         if person not in serving:
-            by_term[its_term].append(last.get(person, delegate))
+            by_term[last_term].append(last.get(person, delegate))
     lists = [
-        _as_term(its_term, delegates, plan.groups, births)
-        for its_term, delegates in (*by_term.items(), (term, list(serving.values())))
+        _as_term(last_term, delegates, plan.groups, births)
+        for last_term, delegates in (*by_term.items(), (term, list(serving.values())))
     ]
     known = existing_people(names, (*lists[:-1], *sessions, lists[-1]), label)
     # Neither a roster without a term's name nor a session's old list makes a leaver current.
     leavers = {
         person
-        for person, (its_term, _) in ever.items()
-        if person not in serving and (serving or is_same_term(its_term.label, label))
+        for person, (last_term, _) in all_terms.items()
+        if person not in serving and (serving or is_same_term(last_term.label, label))
     }
-    return [replace(it, former=True) if it.person.id in leavers else it for it in known]
+    return [
+        replace(candidate, former=True) if candidate.person.id in leavers else candidate
+        for candidate in known
+    ]
 
 
 def _as_term(
@@ -69,7 +72,7 @@ def _as_term(
 ) -> Meeting:
     """Return a term's delegates for matching, with days or years of birth."""
     listed = _as_meeting(delegates, known)
-    people = {id: replace(it, born=births[id] or None) for id, it in listed.people.items()}
+    people = {id: replace(person, born=births[id] or None) for id, person in listed.people.items()}
     return replace(listed, people=people, session=replace(listed.session, term=term.label))
 
 
@@ -93,6 +96,7 @@ def council_on(connection: Connection, site: Site, day: date) -> Meeting:
 
 
 def _as_meeting(delegates: list[Delegate], known: Iterable[Group]) -> Meeting:
+    """Return a meeting that has only these delegates and their groups."""
     groups = groups_of(delegates, known)
     return Meeting(
         people={delegate.person: as_person(delegate, groups) for delegate in delegates},

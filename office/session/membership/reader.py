@@ -58,7 +58,10 @@ def read_list(
 
 
 def _read_delegates(sources: tuple[Source, ...], decisions: Decisions) -> Reading:
-    """If no table lists people, take the longest for the list, to say which column it lacks."""
+    """Read the files without requiring a programme.
+
+    If no table lists people, the longest is read as the list, to report the column that it lacks.
+    """
     optional = frozenset({"agenda", "session"})
     reading = read_sources(sources, decisions, optional)
     tables = reading.review.tables
@@ -72,6 +75,7 @@ def _read_delegates(sources: tuple[Source, ...], decisions: Decisions) -> Readin
 
 
 def _columns_not_kept(review: Review) -> list[Problem]:
+    """Return a note that names the filled columns which the roster does not store."""
     headings = dict.fromkeys(
         column.heading or column.letter
         for table in review.tables

@@ -43,7 +43,7 @@ def with_respondents(
     gone = lost.keys() - holders.keys()
     groups = tuple(_answered_by(group, successors, gone) for group in plan.issue_groups)
     named = {*questioned, *(person for group in groups for person in group.respondents)}
-    holders |= {key: _as_former(it) for key, it in lost.items() if key in gone & named}
+    holders |= {key: _as_former(former) for key, former in lost.items() if key in gone & named}
     return replace(
         plan,
         people=(*plan.people, *_invited(plan, holders.values(), roster)),
@@ -53,7 +53,10 @@ def with_respondents(
 
 
 def has_left_post(holder: OfficeHolder, roster: Roster) -> bool:
-    """Say whether the roster contradicts an entry. Of a post that it lacks, its titles decide."""
+    """Return whether the roster says that a respondent no longer holds their post.
+
+    For a post that the roster does not have, the delegates' titles decide.
+    """
     if officers := officers_named(_wording(holder), roster.officers):
         return has_lost(holder.person, officers)
     titled = _titled(holder, roster)
@@ -64,27 +67,40 @@ def without_former_guests(plan: Plan, before: Plan, roster: Roster) -> Plan:
     """Drop the guests who were invited for a post that they no longer hold."""
     posts = {person.id: person.title for person in before.people}
     respondents = {holder.person for holder in plan.office_holders}
-    lost = {it.person for it in before.office_holders if has_left_post(it, roster)}
+    lost = {listed.person for listed in before.office_holders if has_left_post(listed, roster)}
     lost |= {person.id for person in plan.people if posts.get(person.id) and not person.title}
     serving = {officer.person for officer in roster.officers if not officer.ended}
     gone = lost - respondents - serving
-    people = (it for it in plan.people if it.id not in gone or set(it.roles) - {Role.INVITEE})
+    people = (
+        listed
+        for listed in plan.people
+        if listed.id not in gone or set(listed.roles) - {Role.INVITEE}
+    )
     return replace(plan, people=tuple(people))
 
 
 def _successor(holder: OfficeHolder, roster: Roster, listed: Collection[str]) -> str:
-    """Return who has taken a post over. Of several deputies, that is one who came afterwards."""
+    """Return who has taken over a post, or an empty id.
+
+    If several people hold such a post, it is one who came after the respondent left.
+    """
     officers = officers_named(_wording(holder), roster.officers)
     if not officers:
         return _titled(holder, roster)[0]
     left = max(
-        (it.ended for it in officers if it.person == holder.person and it.ended), default=None
+        (
+            officer.ended
+            for officer in officers
+            if officer.person == holder.person and officer.ended
+        ),
+        default=None,
     )
-    present = (it for it in officers if not it.ended)
+    present = (officer for officer in officers if not officer.ended)
     successors = (
-        it.person
-        for it in present
-        if has_one_holder(it) or (left and it.since >= left and it.person not in listed)
+        officer.person
+        for officer in present
+        if has_one_holder(officer)
+        or (left and officer.since >= left and officer.person not in listed)
     )
     return next(successors, "")
 
@@ -92,11 +108,16 @@ def _successor(holder: OfficeHolder, roster: Roster, listed: Collection[str]) ->
 def _refilled(
     earlier: list[OfficeHolder], roster: Roster, listed: Mapping[str, OfficeHolder]
 ) -> Iterable[OfficeHolder]:
-    """Yield the successors who were never listed. Whom the office has taken off stays off."""
+    """Yield the successors of earlier respondents, unless they were ever listed for that post.
+
+    So somebody whom the office has removed is not added again.
+    """
     for holder in earlier:
         post = _wording(holder)
         known = {
-            it.person for it in (*earlier, *listed.values()) if is_same_post(post, _wording(it))
+            other.person
+            for other in (*earlier, *listed.values())
+            if is_same_post(post, _wording(other))
         }
         person = _successor(holder, roster, ()) if has_left_post(holder, roster) else ""
         if person and person not in known:
@@ -106,12 +127,14 @@ def _refilled(
 def _answered_by(
     group: IssueGroup, successors: Mapping[str, str], gone: Collection[str]
 ) -> IssueGroup:
+    """Return a group with successors in place of leavers. It is unchanged if none would remain."""
     people = (successors.get(person, person) for person in group.respondents)
     respondents = tuple(dict.fromkeys(person for person in people if person not in gone))
     return replace(group, respondents=respondents or group.respondents)
 
 
 def _invited(plan: Plan, holders: Iterable[OfficeHolder], roster: Roster) -> Iterable[Person]:
+    """Yield as invitees the serving respondents who are not on the session's list."""
     listed = {person.id for person in plan.people}
     serving = {officer.person for officer in roster.officers if not officer.ended}
     for holder in holders:
@@ -138,8 +161,10 @@ def _wording(holder: OfficeHolder) -> str:
 
 
 def _passed_to(person: str, holder: OfficeHolder) -> OfficeHolder:
+    """Return a respondent's post with another person as its holder."""
     return replace(holder, person=person, office=holder.office.removeprefix(FORMER))
 
 
 def _as_former(holder: OfficeHolder) -> OfficeHolder:
+    """Return a respondent whose office is marked as a former one."""
     return replace(holder, office=FORMER + holder.office.removeprefix(FORMER))

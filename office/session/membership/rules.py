@@ -31,6 +31,7 @@ def delegate_of(person: Person, plan: Plan) -> Delegate:
 
 
 def _role(person: Person, plan: Plan) -> str:
+    """Return a person's role in the roster: chair, vice-chair, secretary or delegate."""
     if Role.PRESIDIUM not in person.roles:
         return "secretary" if Role.SECRETARY in person.roles else "delegate"
     # Whoever presides may only be standing in for the chair.
@@ -84,6 +85,7 @@ def merge_list(
 
 
 def _with_all(delegate: Delegate, positions: Iterable[Position]) -> Delegate:
+    """Return a delegate with these posts. A leader's Standing Committee post is left alone."""
     for position in positions:
         if position.kind != "standing" or delegate.role not in rules.LEADER_TITLES:
             delegate = rules.with_position(delegate, position)

@@ -39,8 +39,13 @@ def with_seats(plan: Plan, before: Plan, *, is_new: bool) -> Plan:
 
 
 def _leaders(plan: Plan) -> set[str]:
+    """Return the ids of the presidium and of whoever presides."""
     people = map(reinstate, plan.people)
-    return {it.id for it in people if Role.PRESIDIUM in it.roles or it.id == plan.presiding}
+    return {
+        person.id
+        for person in people
+        if Role.PRESIDIUM in person.roles or person.id == plan.presiding
+    }
 
 
 def _chair_first(plan: Plan) -> list[Person]:
@@ -48,6 +53,7 @@ def _chair_first(plan: Plan) -> list[Person]:
 
 
 def _placed(plan: Plan, seats: Mapping[str, str | None]) -> Plan:
+    """Return the plan with these people moved to these seats."""
     people = (replace(person, seat=seats.get(person.id, person.seat)) for person in plan.people)
     return replace(plan, people=tuple(people))
 
@@ -59,18 +65,22 @@ def _on_stage(
     stage = [seat.id for seat in plan.seats.seats if seat.section == PRESIDIUM]
     leaders = _leaders(plan)
     seats = {person.id: person.seat for person in plan.people}
-    people = [it for it in _chair_first(plan) if it.id in moved and it.room == HALL]
+    people = [
+        delegate
+        for delegate in _chair_first(plan)
+        if delegate.id in moved and delegate.room == HALL
+    ]
     for person in people:
         stays = person.id in leaders or not person.mandate or Role.SECRETARY in person.roles
         if person.seat in stage and not stays:
             seats[person.id] = None
     # The chair's seat is the predecessor's, or else the first if somebody has just left it.
     had = {person.id: person.seat for person in before.people}
-    own = [seat for seat in (had.get(before.presiding or ""), *stage[:1]) if seat in stage]
+    chair_seats = [seat for seat in (had.get(before.presiding or ""), *stage[:1]) if seat in stage]
     if before.presiding == plan.presiding:
-        own.reverse()
-    vacated = [seat for seat in own if seat in had.values() and seat not in seats.values()]
-    for person in (it for it in people if it.id in leaders):
+        chair_seats.reverse()
+    vacated = [seat for seat in chair_seats if seat in had.values() and seat not in seats.values()]
+    for person in (delegate for delegate in people if delegate.id in leaders):
         free = (seat for seat in stage if seat not in seats.values())
         if person.id == plan.presiding and vacated:
             seats[person.id] = vacated[0]
@@ -112,5 +122,5 @@ def _drawn(plan: Plan, sections: Mapping[str, str]) -> SeatPlan:
         PlannedDelegate(id=id, name=id, seat=id, room="" if section in in_hall else section)
         for id, section in sections.items()
     ]
-    rooms = [RemoteRoom(id=it.id, name=it.name) for it in plan.rooms if it.kind == "remote"]
+    rooms = [RemoteRoom(id=room.id, name=room.name) for room in plan.rooms if room.kind == "remote"]
     return generate_plan(seats, rooms).for_meeting()

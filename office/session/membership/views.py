@@ -11,6 +11,7 @@ from hub.catalogue import text
 from hub.meeting.rules.day_count import day_of
 from hub.web.requests import PageRequest
 from office.kit.rights.actors import covers
+from office.kit.subjects import Subject
 from office.kit.today import Todo
 from office.roster.permissions import KEEPERS, READERS
 from office.roster.tables import mandates
@@ -23,11 +24,12 @@ log = logging.getLogger(__name__)
 
 
 def to_people(request: PageRequest) -> Response:
-    """Keep the address working at which a clerk used to accept the roster's changes."""
+    """Redirect to a session's people from the former page for accepting the roster's changes."""
     return request.redirect(f"{get_session(request).path}/people")
 
 
 def _warnings(request: PageRequest, numbers: Iterable[int]) -> Iterator[Todo]:
+    """Yield a to-do for each session that differs from the roster and cannot follow it."""
     site = request.site
     language = request.user.language
     schedule = site.sessions.schedule()
@@ -84,9 +86,13 @@ def _leavers(request: PageRequest) -> Iterator[Todo]:
 
 
 def session_offers(request: PageRequest, subject: str) -> list[Todo] | None:
-    """A session's own pages must open even while the office's database fails."""
+    """Return the warnings about one session's list, or None if there are none.
+
+    A database error gives None too, since a session's pages must open without the office's
+    database.
+    """
     try:
-        return list(_warnings(request, [int(subject.removeprefix("session:"))])) or None
+        return list(_warnings(request, [Subject.parse(subject).id])) or None
     except SQLAlchemyError:
         log.warning("the roster could not be read")
         return None
@@ -106,5 +112,8 @@ def offers(request: PageRequest, subject: str = "") -> list[Todo]:
 
 
 def today(request: PageRequest) -> list[Todo]:
-    """The proposal is not urgent, so it waits on the pages of the roster and of the import."""
+    """Return the offers that have a deadline.
+
+    The proposed roster is not urgent, so it appears only on the pages of the roster and the import.
+    """
     return [offer for offer in offers(request) if offer.due]

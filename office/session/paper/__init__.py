@@ -1,1 +1,1 @@
-"""Paper that takes over when screens fail, and the counts that come back from it."""
+"""Printed sheets for when the screens fail, and the entry of counts made on paper."""

@@ -35,7 +35,10 @@ def filtered_report(make: Callable[[PrintRequest], Printout], request: PrintRequ
 
 
 def marked_form(printout: Printout, request: PrintRequest) -> Printout:
-    """Mark a ballot or counting form on closed business. Its vote cannot be held without it."""
+    """Mark a ballot or counting form as confidential if it is about closed business.
+
+    It is marked and not filtered, because the vote cannot be held without it.
+    """
     meeting, public = request.meeting, public_record(request.meeting)
     vote, item = request.vote, meeting.items.get(request.item or "")
     if vote:
@@ -43,9 +46,8 @@ def marked_form(printout: Printout, request: PrintRequest) -> Printout:
     else:
         closed = item is not None and public.items[item.id].title != item.title
     pending = vote is None or vote.declared_at is None
-    return (
-        _marked(printout, request) if closed or (pending and sits_in_private(meeting)) else printout
-    )
+    is_confidential = closed or (pending and sits_in_private(meeting))
+    return _marked(printout, request) if is_confidential else printout
 
 
 def _marked(printout: Printout, request: PrintRequest) -> Printout:
@@ -54,7 +56,10 @@ def _marked(printout: Printout, request: PrintRequest) -> Printout:
 
 
 def _printable(meeting: Meeting) -> Meeting:
-    """Without its closed repeat, a replaced result would seem to stand. Treat it as annulled."""
+    """Return the meeting's public record, with replaced results treated as annulled.
+
+    Otherwise a result that a closed vote has replaced would seem to stand.
+    """
     public, results = public_record(meeting), results_of(meeting)
     replaced = {
         key: replace(vote, stage=VoteStage.ANNULLED)

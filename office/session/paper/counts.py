@@ -26,7 +26,7 @@ WAITING = frozenset({VoteStage.OPEN, VoteStage.CLOSED})
 
 
 def index(request: PageRequest) -> Response:
-    """Show the votes whose count is waited for, and the ones already confirmed."""
+    """Show the votes that wait for a count, and those that are confirmed or declared."""
     return _front(request, get_session(request))
 
 
@@ -124,17 +124,22 @@ def _sheets(context: SessionContext) -> dict[str, object]:
         "sheets": [vote for vote in reversed(votes) if vote.sheet and vote.form is Form.PAPER],
         "committee": context.meeting.committee,
         "delegates": [person for person in people if person.mandate],
-        "open_votes": [vote for vote in reversed(votes) if _chooses(context.meeting, vote)],
+        "open_votes": [
+            vote for vote in reversed(votes) if _may_choose_committee(context.meeting, vote)
+        ],
     }
 
 
 def _is_listed(vote: Vote) -> bool:
-    """Say whether a declared vote has a card; a personnel ballot on paper has its own."""
+    """Return whether a vote is shown among the declared ones.
+
+    A personnel ballot on paper is not, because it has a list of its own.
+    """
     counted_by_people = vote.verifiable or (vote.form in FIELDS and vote.sheet is None)
     return counted_by_people and vote.stage is VoteStage.DECLARED
 
 
-def _chooses(meeting: Meeting, vote: Vote) -> bool:
-    """Say whether a vote could be the one that chose the counting committee."""
+def _may_choose_committee(meeting: Meeting, vote: Vote) -> bool:
+    """Return whether a vote could be the one that chose the counting committee."""
     passed = vote.result and vote.result.passed and results_of(meeting).counts(vote.id)
     return vote.form in (Form.NAMED, Form.HANDS) and bool(passed)

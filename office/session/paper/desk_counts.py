@@ -1,4 +1,4 @@
-"""Whoever has counted steps up to the desk, shows card and PIN, and enters the figures there."""
+"""Lets a counter identify themselves at the desk by card and PIN, and enter figures there."""
 
 from __future__ import annotations
 
@@ -30,14 +30,14 @@ if TYPE_CHECKING:
 
 
 def token(request: PageRequest) -> dict[str, str]:
-    """Give the desk what every form carries; its page was not made with one."""
+    """Return the CSRF token for the desk's forms, since its page is served without one."""
     return {"token": csrf_token(request.site, request.user)}
 
 
 def counter(request: PageRequest) -> dict[str, str]:
-    """Find out who stands at the desk, and hand out the proof for one entry."""
+    """Identify the person at the desk, and return a proof that is good for one entry."""
     context = get_session(request)
-    vote, person = counted_vote(request, context), _who(request, context)
+    vote, person = counted_vote(request, context), _identify(request, context)
     counted_by(context.meeting, vote.id, vote.room, person)
     proof = forms.encrypt_field(
         request.site.auth.key, _purpose(request, context, vote, person), person, request.now
@@ -45,13 +45,17 @@ def counter(request: PageRequest) -> dict[str, str]:
     return {"person": person, "proof": proof}
 
 
-def _who(request: PageRequest, context: SessionContext) -> str:
-    """Return who asks; the office needs no card at its own desk, and made-up people have none."""
+def _identify(request: PageRequest, context: SessionContext) -> str:
+    """Return the person whose card and PIN were sent.
+
+    Neither is needed in a demonstration, or for office staff at their own desk.
+    """
     named, desk = request.form.get("person"), request.session.person
     if named is None:
         card, pin = request.form.get("card", ""), request.form.get("pin", "")
         return verify_identity(request.site.auth, card, pin, desk, request.user.visit, request.now)
-    if context.meeting.demonstration or (named == desk and OFFICE & context.roles):
+    is_staff_at_own_desk = named == desk and OFFICE & context.roles
+    if context.meeting.demonstration or is_staff_at_own_desk:
         return named
     raise UserError("doors.pin_needed")
 
@@ -64,9 +68,9 @@ def _purpose(request: PageRequest, context: SessionContext, vote: Vote, person: 
 
 def enter(request: PageRequest) -> dict[str, str]:
     """Record figures in the name of whoever has proven to stand at the desk."""
-    result = get_session(request)
-    vote = counted_vote(request, result)
-    purpose = _purpose(request, result, vote, request.form.get("person", ""))
+    session = get_session(request)
+    vote = counted_vote(request, session)
+    purpose = _purpose(request, session, vote, request.form.get("person", ""))
     person = forms.decrypt_field(
         request.site.auth.key, purpose, request.form.get("proof", ""), request.now
     )
@@ -75,27 +79,29 @@ def enter(request: PageRequest) -> dict[str, str]:
     except msgspec.DecodeError:
         raise UserError("figures_incomplete") from None
     # The desk lends its rights to this one command: from a tablet nobody enters a count.
-    context = CommandContext(person, request.now, standing=result.roles)
+    context = CommandContext(person, request.now, standing=session.roles)
     command = EnterFigures(
         room=vote.room, vote=vote.id, figures=figures, hall_only="hall_only" in request.form
     )
-    request.site.sessions.ask(result.number, context, [(command_id(request), command)])
+    request.site.sessions.ask(session.number, context, [(command_id(request), command)])
     return {}
 
 
 def record(request: PageRequest) -> Response:
-    """Hand out the counting record, also to a presidium that prints nothing else."""
+    """Download a vote's counting record. The presidium may, though it prints no other sheet."""
     vote = counted_vote(request, get_session(request))
     return pdf(replace(request, path={**request.path, "sheet": "minutes"}, query={"vote": vote.id}))
 
 
 def as_json(handler: Callable[[PageRequest], dict[str, str]]) -> Callable[[PageRequest], Response]:
+    """Wrap a handler so that its result, or its UserError, is answered as JSON."""
+
     def answer(request: PageRequest) -> Response:
         try:
-            said, status = handler(request), 200
+            body, status = handler(request), 200
         except UserError as error:
-            said = {"reason": error.reason, "text": error_message(request.user.language, error)}
+            body = {"reason": error.reason, "text": error_message(request.user.language, error)}
             status = 429 if error.reason in RATE_LIMIT_REASONS else 400
-        return with_cookies(request.site, request.user, JSONResponse(said, status))
+        return with_cookies(request.site, request.user, JSONResponse(body, status))
 
     return answer

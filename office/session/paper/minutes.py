@@ -1,4 +1,4 @@
-"""The minutes of the counting board: every figure the law asks for, or dots for the pen."""
+"""Writes the counting committee's minutes, with dots where a figure must be added by hand."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ if TYPE_CHECKING:
 
 
 class Figures(Struct, frozen=True):
-    """What the minutes rest on: of the vote once it was opened, of now before."""
+    """The delegates in total, present and needed: as frozen by the vote, or else as of now."""
 
     total: int
     present: int
@@ -41,7 +41,7 @@ class Figures(Struct, frozen=True):
 def minutes_of(
     meeting: Meeting, vote: Vote | None, language: str, *, counts: bool
 ) -> tuple[Block, ...]:
-    """Return the blocks of the minutes; `counts`: figures not declared yet may stand there."""
+    """Return the blocks of the minutes. With `counts`, undeclared figures are included."""
     figures = figures_of(meeting, vote)
     counted = counted_of(vote, counts=counts)
 
@@ -68,6 +68,7 @@ _CHOICES = ("in_favour", "against", "abstain")
 
 
 def _board(meeting: Meeting, vote: Vote | None, t: _Say) -> tuple[Paragraph, ...]:
+    """Return the lines that name the counting committee, or dots for its names."""
     people, members = told_apart(meeting), vote.committee.members if vote and vote.committee else ()
     head, *others = [people[member].name for member in members] or [DOTS * 3] * 3
     rows = (("time", DOTS * 3), ("head", head), *(("member", name) for name in others))
@@ -75,7 +76,7 @@ def _board(meeting: Meeting, vote: Vote | None, t: _Say) -> tuple[Paragraph, ...
 
 
 def figures_of(meeting: Meeting, vote: Vote | None) -> Figures:
-    """Return N, those present and what is needed."""
+    """Return the numbers of delegates in total, present and needed to pass."""
     if vote and vote.frozen:
         return Figures(vote.frozen.total, vote.frozen.present, vote.frozen.needed)
     total, present = total_delegates(meeting), len(present_delegates(meeting))
@@ -84,7 +85,7 @@ def figures_of(meeting: Meeting, vote: Vote | None) -> Figures:
 
 
 def counted_of(vote: Vote | None, *, counts: bool) -> Counted | None:
-    """Return what was counted, where it may be seen: never of an annulled vote."""
+    """Return a vote's count if it is declared, or `counts` allows it. Never of an annulled vote."""
     if vote and vote.form is Form.SECRET:
         return _box(vote)
     if vote is None or vote.entry is None or vote.stage is VoteStage.ANNULLED:
@@ -106,14 +107,14 @@ def _ballot_lines(figures: Figures, counted: Counted | None, t: _Say, *, hands: 
             (t("present"), t("delegates", count=figures.present or DOTS))]  # fmt: skip
     if not hands:
         valid = None if counted is None else counted.returned - counted.invalid
-        values = {key: _of(counted, key) for key in ("issued", "returned")}
-        values |= {"valid": valid, "invalid": _of(counted, "invalid")}
+        values = {key: _count_of(counted, key) for key in ("issued", "returned")}
+        values |= {"valid": valid, "invalid": _count_of(counted, "invalid")}
         rows += [(t(key), t("ballots", count=_or_dots(values[key]))) for key in values]
     return tuple(rows)
 
 
 def _result_lines(figures: Figures, counted: Counted | None, t: _Say, language: str) -> _Rows:
-    values = [(key, _of(counted, key)) for key in _CHOICES]
+    values = [(key, _count_of(counted, key)) for key in _CHOICES]
     rows = [
         (
             t(key),
@@ -129,7 +130,7 @@ def _result_lines(figures: Figures, counted: Counted | None, t: _Say, language: 
 
 
 def _verdict(vote: Vote | None, figures: Figures, language: str) -> str:
-    """Return the conclusion; before it is declared nobody's paper says so."""
+    """Return the concluding sentence. Until the result is declared, it has only dots."""
     if vote is None or vote.result is None or vote.stage is not VoteStage.DECLARED:
         return text(language, "office.minutes_verdict_open", dots=DOTS * 4)
     key = "adopted" if vote.result.passed else "rejected"
@@ -137,7 +138,8 @@ def _verdict(vote: Vote | None, figures: Figures, language: str) -> str:
     return text(language, f"office.minutes_verdict_{key}", citation=citation, needed=figures.needed)
 
 
-def _of(counted: Counted | None, field: str) -> int | None:
+def _count_of(counted: Counted | None, field: str) -> int | None:
+    """Return one figure of a count, or None without a count."""
     value: int | None = None if counted is None else getattr(counted, field)
     return value
 

@@ -40,11 +40,13 @@ PAGE = "/office/sessions/{session}"
 
 
 def misjudged_votes(meeting: Meeting) -> list[Vote]:
+    """Return the standing confidence votes whose outcome the law in force would change."""
     votes = meeting.votes.values()
     return [vote for vote in votes if misjudged(vote) and results_of(meeting).counts(vote.id)]
 
 
 def checklist(request: PageRequest, context: SessionContext) -> Iterator[ChecklistItem]:
+    """Yield a line for each misjudged vote. It names nobody if the vote was held in private."""
     t, meeting = partial(text, request.user.language), context.meeting
     for vote in misjudged_votes(meeting):
         people = [
@@ -64,13 +66,14 @@ def checklist(request: PageRequest, context: SessionContext) -> Iterator[Checkli
 
 
 def notify_keepers(job: Job) -> None:
+    """Notify the record's keepers, once for each session that has a misjudged vote."""
     with job.office.connect() as connection:
-        told = set(connection.scalars(select(notice.c.link).filter_by(key=NOTICE)))
+        notified = set(connection.scalars(select(notice.c.link).filter_by(key=NOTICE)))
     with read_live(job.settings) as connection:
         meetings = {
             link: replay_rows(number, EMPTY_CHECKPOINT, journal.read(connection, number))[0]
             for number in _sessions_with_repealed_rule(connection)
-            if (link := PAGE.format(session=number)) not in told
+            if (link := PAGE.format(session=number)) not in notified
         }
     with write(job.office) as connection:
         for link, checkpoint in meetings.items():
@@ -78,6 +81,7 @@ def notify_keepers(job: Job) -> None:
 
 
 def _sessions_with_repealed_rule(connection: Connection) -> set[int]:
+    """Return the sessions with a confidence vote whose limits were counted on all delegates."""
     event = journal.event
     rows = connection.execute(select(event.c.meeting, event.c.body).filter_by(name="VotePrepared"))
     return {

@@ -1,4 +1,4 @@
-"""What votes in series, amendments and the programme's versions came to, for the minutes."""
+"""Writes the annexes on votes in series, amendments and the programme's versions."""
 
 from __future__ import annotations
 
@@ -37,20 +37,22 @@ if TYPE_CHECKING:
 
 NOTHING = "–"
 WIDTHS = (12.0, 66.0, 27.0, 28.0, 19.0, 19.0)
-Row = tuple[str, ...]
+TableRow = tuple[str, ...]
 
 
 class Annex:
-    """What there is to tell, in one language."""
+    """Builds the blocks of a session's annexes in one language."""
 
     def __init__(self, meeting: Meeting, language: str) -> None:
         self.meeting = meeting
         self.language = language
 
     def say(self, key: str, **values: object) -> str:
+        """Return one of the annex's own texts."""
         return text(self.language, f"office.annex_{key}", **values)
 
     def word(self, key: str, **values: object) -> str:
+        """Return one of the texts that are shared with the hall's screens."""
         return text(self.language, f"words.{key}", **values)
 
     def name(self, person: str | None) -> str:
@@ -60,7 +62,7 @@ class Annex:
     # What was voted on in parts.
 
     def series(self) -> tuple[Block, ...]:
-        """Return every series and every draft's amendments, each with what it came to."""
+        """Return a table of outcomes for each draft's amendments and for each series of votes."""
         blocks: list[Block] = []
         procedure = self.meeting.procedure
         for item in dict.fromkeys(amendment.item for amendment in procedure.amendments.values()):
@@ -76,7 +78,7 @@ class Annex:
         return tuple(blocks)
 
     def parts_of(self, vote: Vote) -> tuple[Block, ...]:
-        """Return what a vote on a whole draft, or on a list of drafts, consists of."""
+        """Return the table of the parts of a vote on a whole draft, or on a list of drafts."""
         of = vote.about.of if vote.about else ""
         series = self.meeting.procedure.series.get(of)
         whole = vote.about and vote.about.kind in (SubjectKind.WHOLE, SubjectKind.CONSENT)
@@ -92,30 +94,33 @@ class Annex:
         ]
 
     def _head(self, series: Series) -> tuple[Paragraph, ...]:
+        """Return a series' heading, and the reason if it was dropped."""
         lines = [Paragraph(self.say(series.kind, title=series.title), Style.HEADING)]
         if series.dropped:
             lines.append(Paragraph(self.say("dropped", reason=series.dropped)))
         return tuple(lines)
 
-    def _grid(self, rows: list[Row]) -> Table:
+    def _grid(self, rows: list[TableRow]) -> Table:
+        """Return a table of outcomes with these rows."""
         heads = [self.say("head_order"), self.say("head_content"), self.say("head_outcome")]
         heads += [self.word(choice) for choice in Choice]
         return Table(tuple(heads), tuple(rows), WIDTHS)
 
-    def _amendments(self, item: str) -> list[Row]:
+    def _amendments(self, item: str) -> list[TableRow]:
         procedure = self.meeting.procedure
         amendments = (procedure.amendments[key] for key in procedure.order)
         ours = (amendment for amendment in amendments if amendment.item == item)
         return [self._amendment(number, amendment) for number, amendment in enumerate(ours, 1)]
 
-    def _amendment(self, number: int, amendment: Amendment) -> Row:
+    def _amendment(self, number: int, amendment: Amendment) -> TableRow:
         by = self.say("proposed", name=amendment.body or self.name(amendment.person))
         content = ": ".join(part for part in (amendment.place, amendment.text) if part)
         ended = amendment_outcome(self.meeting, amendment)
         vote = vote_about(self.meeting, of_amendment(amendment))
         return (str(number), f"{content} ({by})", *self._came_to(ended, vote))
 
-    def _rows(self, series: Series) -> list[Row]:
+    def _rows(self, series: Series) -> list[TableRow]:
+        """Return a row for each part of a series, and a last one for the vote on the whole."""
         rows = [
             self._part(series, number, part) for number, part in enumerate(series.parts.values(), 1)
         ]
@@ -127,7 +132,7 @@ class Annex:
         called = self.word("the_whole") if issues else self.say("list", count=listed)
         return [*rows, ("", called, *self._came_to(outcome_of(vote), vote))]
 
-    def _part(self, series: Series, number: int, part: Draft) -> Row:
+    def _part(self, series: Series, number: int, part: Draft) -> TableRow:
         vote = deciding_vote(self.meeting, deciding(series, part), part.item)
         title = part.title
         if part.out_by:
@@ -135,8 +140,11 @@ class Annex:
         apart = vote and vote.about != Subject(kind=SubjectKind.CONSENT, of=series.id)
         return (str(number), title, *self._came_to(outcome_of(vote), vote if apart else None))
 
-    def _came_to(self, ended: Outcome, vote: Vote | None) -> Row:
-        """Return the outcome and the three counts; what is not declared has none."""
+    def _came_to(self, ended: Outcome, vote: Vote | None) -> TableRow:
+        """Return the cells for the outcome and the three counts.
+
+        An undeclared vote has no counts.
+        """
         word = self.word(f"outcome_{ended}")
         if vote is None or vote.result is None or vote.tally is None or vote.frozen is None:
             return (word, NOTHING, NOTHING, NOTHING)
@@ -151,13 +159,14 @@ class Annex:
         versions = self.meeting.procedure.versions
         if not versions:
             return ()
-        told = [block for version in versions for block in self._version(version)]
+        blocks = [block for version in versions for block in self._version(version)]
         since = unvoted(self.meeting)
         if since:
-            told += self._changes(self.word("version_since"), since)
-        return (*told, Paragraph(self.say("programme_now"), Style.HEADING), self._items())
+            blocks += self._changes(self.word("version_since"), since)
+        return (*blocks, Paragraph(self.say("programme_now"), Style.HEADING), self._items())
 
     def _version(self, version: Version) -> list[Block]:
+        """Return one version of the programme: its vote, its reason and its changes."""
         vote = self.meeting.votes.get(version.vote)
         got = vote.tally.in_favour if vote and vote.tally else 0
         total = vote.frozen.total if vote and vote.frozen else 0
@@ -171,6 +180,7 @@ class Annex:
         return blocks + self._changes(self.word("changed_unvoted"), version.unvoted)
 
     def _changes(self, title: str, changes: tuple[Difference, ...]) -> list[Block]:
+        """Return a titled table of changes to the programme, or nothing if there are none."""
         if not changes:
             return []
         heads = (self.say("head_order"), self.say("head_content"), self.say("head_change"))
@@ -181,6 +191,7 @@ class Annex:
         return [Paragraph(title), Table(heads, rows, (12.0, 90.0, 70.0))]
 
     def _change(self, difference: Difference) -> str:
+        """Describe one change to the programme in words."""
         if not difference.field:
             return self.word(f"differs_{difference.kind}", number=difference.number)
         field = self.word(f"differs_{difference.field}")
@@ -197,6 +208,7 @@ class Annex:
         return sitting.title if sitting else value or NOTHING
 
     def _items(self) -> Table:
+        """Return the table of the present programme, with notes on unopened and unvoted items."""
         heads = ("head_order", "head_content", "head_presenter", "head_minutes")
         items = [self.meeting.items[key] for key in self.meeting.agenda]
         left = dict.fromkeys(left_open(self.meeting), f" ({self.word('item_not_begun')})")

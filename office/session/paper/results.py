@@ -17,7 +17,7 @@ if TYPE_CHECKING:
 
 
 class Results(Annex):
-    """What is declared and stands; nothing that is only counted, annulled or replaced."""
+    """Builds the sheet of declared results, without those that were annulled or replaced."""
 
     def blocks(self) -> tuple[Block, ...]:
         """Return a line for each question, then a table for each ballot on persons."""

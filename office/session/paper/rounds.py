@@ -1,4 +1,4 @@
-"""What paper and the office's lists call a vote: an election's later rounds say which they are."""
+"""Names a vote on paper and in lists. An election's later round says which round it is."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ if TYPE_CHECKING:
 
 
 def heading_of(meeting: Meeting, vote: Vote, language: str) -> str:
-    """Return a vote's title; of a later round, each post with its round and the seats left."""
+    """Return a vote's title. For a later round, name each post with its round and open seats."""
     again = rounds(meeting, vote)
     parts = vote.sheet.parts if vote.sheet else ()
     if not any(part.id in again for part in parts):

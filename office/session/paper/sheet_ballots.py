@@ -32,6 +32,7 @@ def title_of(sheet: Sheet, language: str) -> str:
 
 
 def _sections(sheet: Sheet, language: str) -> list[BallotSection]:
+    """Return a ballot's tables: one for each post in an election, and otherwise a single one."""
     if sheet.kind is not SheetKind.ELECTION:
         return [BallotSection("", _grid(sheet, tuple(range(len(sheet.lines))), language))]
     sections = zip(sheet.parts, sections_of(sheet), strict=True)
@@ -63,7 +64,7 @@ def _person(sheet: Sheet, row: int) -> str:
 
 
 def _hints(sheet: Sheet, language: str) -> list[str]:
-    """Return how it is marked, and what makes it invalid."""
+    """Return the sentences that say how a ballot is marked and what makes it invalid."""
     election = sheet.kind is SheetKind.ELECTION
     how = f"{sheet.kind}_{sheet.style}" if election else sheet.kind.value
     by_line = sheet.invalid_scope is InvalidScope.LINE

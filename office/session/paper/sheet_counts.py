@@ -33,13 +33,13 @@ MOST_MEMBERS = 60
 
 
 def page(request: PageRequest) -> Response:
-    """Show one ballot's count: mine to be entered, or where two entries differ."""
+    """Show the form for the user's own count of a ballot, or where the two entries differ."""
     context = get_session(request)
     return _page(request, context, _vote(request, context))
 
 
 def enter(request: PageRequest) -> Response:
-    """Enter one's own count."""
+    """Save the user's count of a ballot."""
     context = get_session(request)
     vote = _vote(request, context)
     try:
@@ -50,7 +50,7 @@ def enter(request: PageRequest) -> Response:
 
 
 def confirm(request: PageRequest) -> Response:
-    """Let the count stand that two have entered alike."""
+    """Confirm a count that two people have entered alike."""
     context = get_session(request)
     vote = _vote(request, context)
     try:
@@ -72,6 +72,7 @@ def committee(request: PageRequest) -> Response:
 
 
 def _entry(vote: Vote, form: Mapping[str, str]) -> EnterSheets:
+    """Return the command that enters the form's figures."""
     optional = optional_figures(vote)
     names = [name for name in names_of(vote) if form.get(name, "").strip() or name not in optional]
     tally = sheet_tally(vote, {name: parse_count(form, name) for name in names})
@@ -91,6 +92,7 @@ def parse_count(form: Mapping[str, str], field: str) -> int:
 
 
 def _vote(request: PageRequest, context: SessionContext) -> Vote:
+    """Return the personnel ballot on paper that the path names, and refuse any other vote."""
     vote = context.meeting.votes.get(request.path["vote"])
     if vote is None or vote.sheet is None or vote.form is not Form.PAPER:
         raise UserError("unknown_vote")
@@ -118,7 +120,7 @@ def _page(
 
 
 def _vote_context(context: SessionContext, vote: Vote) -> dict[str, object]:
-    """Return what the page says of the vote, whoever looks at it."""
+    """Return the page's values that are the same for every user."""
     sheet, wrong = sheet_of(vote), differences(vote)
     people = {person.id: person.name for person in told_apart(context.meeting).values()}
     members = vote.committee.members if vote.committee else ()
@@ -142,6 +144,6 @@ def _field(what: str, line: int | None) -> str:
 
 
 def may_enter(vote: Vote, person: str) -> bool:
-    """Say whether somebody's count is wanted: one of the first two, and not once it stands."""
+    """Return whether a person may enter a count: as one of the first two, until it stands."""
     running = vote.stage in (VoteStage.OPEN, VoteStage.CLOSED) and vote.sheet_tally is None
     return running and (person in vote.sheet_entries or len(vote.sheet_entries) < 2)

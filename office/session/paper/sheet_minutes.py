@@ -36,15 +36,20 @@ def person_words(name: str, posts: str, stands_for: str, language: str) -> str:
 
 
 class Record:
-    """What the record says of one vote, in one language, as far as it may be said."""
+    """Builds the counting record of one personnel ballot in one language.
+
+    Figures appear once they are declared or, with `counts`, once the vote has closed.
+    """
 
     def __init__(self, meeting: Meeting, vote: Vote, language: str, *, counts: bool) -> None:
         self.meeting = meeting
         self.vote = vote
         self.language = language
         self.sheet = sheet_of(vote)
-        told = vote.stage is VoteStage.DECLARED or (counts and vote.stage is VoteStage.CLOSED)
-        self.tally: SheetTally | None = vote.sheet_tally if told else None
+        shows_figures = vote.stage is VoteStage.DECLARED or (
+            counts and vote.stage is VoteStage.CLOSED
+        )
+        self.tally: SheetTally | None = vote.sheet_tally if shows_figures else None
 
     def say(self, key: str, **values: object) -> str:
         return text(self.language, f"ballots.record.{key}", **values)
@@ -92,6 +97,7 @@ class Record:
         return self.say("from_to", since=since, until=until)
 
     def _papers(self) -> tuple[Paragraph, ...]:
+        """Return the lines with the numbers of delegates and of ballots."""
         frozen = self.vote.frozen
         rows = [
             (self.say("total"), str(frozen.total) if frozen else DOTS),
@@ -121,13 +127,14 @@ class Record:
         return (str(row + 1), self.person(line), *figures, *invalid)
 
     def person(self, line: SheetLine) -> str:
-        """Return who stands on a line."""
+        """Return the name and posts of the person on a line."""
         return person_words(line.name, line.posts, self._post(line), self.language)
 
     def _post(self, line: SheetLine) -> str:
         return next((part.name for part in self.sheet.parts if part.id == line.part), "")
 
     def _figure(self, row: int, mark: str) -> str:
+        """Return one person's count for one mark, with its percentages."""
         if self.tally is None:
             return DOTS
         count = next(n for key, n in self.tally.lines[row].counts.items() if key == mark)
@@ -136,10 +143,14 @@ class Record:
         return f"{count} ({'; '.join(shares)})"
 
     def _of_ballots(self) -> bool:
-        """Whether the law counts ballots. The model regulations' form adds the share of all."""
+        """Return whether the law's limits are shares of the ballots and not of all delegates.
+
+        The form in the model regulations then also shows the share of all delegates.
+        """
         return bool(self.vote.limits) and not is_on_all_delegates(self.vote.limits)
 
     def _bases(self) -> tuple[Paragraph, ...]:
+        """Return the sentence that says what the percentages and consequences are based on."""
         if self.tally is None or self.vote.frozen is None:
             return ()
         base = text(self.language, f"ballots.base.{self.sheet.base}")
@@ -155,15 +166,18 @@ class Record:
         return (Paragraph(f"{shares}. {follows}."),)
 
     def _conclusions(self, number: str) -> tuple[Block, ...]:
-        """Return what follows for whom; before it is declared nobody's paper says so."""
+        """Return the consequence for each person.
+
+        Until the result is declared, there are only dots.
+        """
         if self.vote.stage is not VoteStage.DECLARED or self.tally is None:
             return (Paragraph(self.say("open", dots=DOTS * 4)),)
         ended = zip(self.sheet.lines, as_told(self.vote, outcomes(self.vote)), strict=True)
-        told = [(line.name, self.follows(line, end)) for line, end in ended if end not in SILENT]
-        told += self.vacant()
+        lines = [(line.name, self.follows(line, end)) for line, end in ended if end not in SILENT]
+        lines += self.vacant()
         nobody = "nobody_elected" if self.sheet.kind is SheetKind.ELECTION else "nobody"
         head = Paragraph(number + self.say("conclusion"), Style.HEADING)
-        return (head, *fact_lines(told)) if told else (head, Paragraph(self.say(nobody)))
+        return (head, *fact_lines(lines)) if lines else (head, Paragraph(self.say(nobody)))
 
     def follows(self, line: SheetLine, outcome: str) -> str:
         """Return what an outcome means for the person on a line."""
@@ -180,6 +194,7 @@ class Record:
         return [(name, self.say("vacant", seats=free)) for name, free in left if free > 0]
 
     def _excluded(self) -> tuple[Block, ...]:
+        """Return the list of people who were left off the ballot, with the reasons."""
         if not self.sheet.excluded:
             return ()
         rows = tuple(
@@ -192,7 +207,10 @@ class Record:
         )
 
     def signers(self) -> tuple[Signer, ...]:
-        """Return who signs; an electronic box was counted by nobody, the secretary attests it."""
+        """Return who signs.
+
+        For an electronic box without a committee, the secretary and chair do.
+        """
         if self.vote.form is Form.SECRET and self.vote.committee is None:
             return hand_signers(self.say("secretary"), self.say("chair"))
         chief = Signer("", self.say("chief"), self._members()[0] if self.vote.committee else "")

@@ -58,7 +58,7 @@ VOTING_FORMS = frozenset({"named", "ballots", "minutes", "sealing"})
 
 
 class PrintRequest(Struct, frozen=True, kw_only=True):
-    """What is to be printed about what, from which state, in which language."""
+    """What a sheet is printed from: the meeting, the chosen sitting, item or vote, and options."""
 
     meeting: Meeting
     language: str
@@ -133,6 +133,7 @@ def blank(key: str, print_request: PrintRequest) -> Printout:
 
 
 def _roll(print_request: PrintRequest) -> Printout:
+    """Return the attendance sheet of a sitting, with what is recorded so far."""
     meeting = print_request.meeting
     roll = meeting.attendance.get(print_request.sitting or "", {})
     sitting = meeting.sittings.get(print_request.sitting or "")
@@ -164,7 +165,7 @@ def _roll(print_request: PrintRequest) -> Printout:
 
 
 def _attends(print_request: PrintRequest, attendance: Attendance | None) -> tuple[str, str, str]:
-    """Return the two boxes and the note of one delegate."""
+    """Return one delegate's boxes for present and absent, and their note."""
     if attendance is None:
         return EMPTY, EMPTY, ""
     if attendance.kind in ABSENT:
@@ -175,6 +176,7 @@ def _attends(print_request: PrintRequest, attendance: Attendance | None) -> tupl
 
 
 def _roll_call_sheet(print_request: PrintRequest) -> Printout:
+    """Return the sheet on which each voter marks their choice and signs."""
     meeting = print_request.meeting
     roll = (
         set(print_request.vote.frozen.roll)
@@ -209,6 +211,7 @@ def _roll_call_sheet(print_request: PrintRequest) -> Printout:
 
 
 def _ballots(print_request: PrintRequest) -> Printout:
+    """Return the paper ballots, by default one for each delegate who is present."""
     default = len(present_delegates(print_request.meeting)) or total_delegates(
         print_request.meeting
     )
@@ -236,6 +239,7 @@ def _ballots(print_request: PrintRequest) -> Printout:
 
 
 def _minutes(print_request: PrintRequest) -> Printout:
+    """Return the counting committee's minutes of a vote."""
     printout = replace(blank("minutes", print_request), title=print_request.question)
     if print_request.vote and print_request.vote.sheet:
         record = Record(
@@ -262,6 +266,7 @@ def _minutes(print_request: PrintRequest) -> Printout:
 
 
 def _sealing(print_request: PrintRequest) -> Printout:
+    """Return the record of sealing the paper ballots."""
     blocks, signer = sealing_record(
         print_request.meeting,
         print_request.vote,

@@ -23,18 +23,19 @@ COLUMNS = 2  # in the larger type of an annex, three would break each tracker
 
 
 def notice(language: str) -> str:
+    """Return the sentences that mark a vote as verifiable and its method as unreviewed."""
     return f"{text(language, 'words.verifiable')}. {text(language, 'words.unreviewed')}"
 
 
 def brief(box: BoxRecord, language: str) -> str:
-    """Return what stands beside a declared result, also before the public."""
-    said = [notice(language)]
-    said += [text(language, "boxed.unissued_are", count=box.unissued)] if box.unissued else []
-    return " ".join((*said, text(language, "boxed.code_is", code=grouped(box.code or ""))))
+    """Return the short note that stands beside a declared result, in public papers too."""
+    sentences = [notice(language)]
+    sentences += [text(language, "boxed.unissued_are", count=box.unissued)] if box.unissued else []
+    return " ".join((*sentences, text(language, "boxed.code_is", code=grouped(box.code or ""))))
 
 
 def facts(box: BoxRecord, name: Callable[[str], str], language: str) -> Iterator[tuple[str, str]]:
-    """Yield the committee's acts in their order, as far as they have happened."""
+    """Yield the label and value of each fact known about a box, such as its keys' holders."""
     without = ", ".join(map(name, box.without_ballot))
     objections = "; ".join(
         f"{name(objection.member)} ({text(language, f'words.objection.{objection.objection}')})"
@@ -56,6 +57,7 @@ def facts(box: BoxRecord, name: Callable[[str], str], language: str) -> Iterator
 
 
 def form_blocks(vote: Vote | None, language: str) -> tuple[Block, ...]:
+    """Return the paragraph that marks a verifiable vote, or nothing for any other."""
     return (Paragraph(notice(language)),) if vote and vote.verifiable else ()
 
 
@@ -76,7 +78,10 @@ def box_blocks(meeting: Meeting, vote: Vote | None, language: str) -> tuple[Bloc
 
 
 def _wiped(meeting: Meeting, vote: Vote) -> list[str]:
-    """The meeting knows only its newest sealing; the session's minutes tell of all."""
+    """Return the trustees whose keys for this vote were wiped.
+
+    The meeting knows only its newest sealing. The session's minutes report on all of them.
+    """
     sealing = meeting.sealing
     if not (sealing and vote.box and sealing.id == vote.box.sealing.id):
         return []
@@ -84,6 +89,7 @@ def _wiped(meeting: Meeting, vote: Vote) -> list[str]:
 
 
 def _trackers(trackers: tuple[str, ...], language: str) -> tuple[Block, ...]:
+    """Return a heading and a table of the ballots' trackers, if there are any."""
     if not trackers:
         return ()
     columns = (map(grouped, trackers[first::COLUMNS]) for first in range(COLUMNS))

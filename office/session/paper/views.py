@@ -1,4 +1,4 @@
-"""The pages that print: one touch for each sheet, from the meeting as it stands."""
+"""The pages that print sheets from the meeting's present state."""
 
 from __future__ import annotations
 
@@ -46,8 +46,8 @@ def index(request: PageRequest) -> Response:
         sitting=sitting_at_hand(meeting),
         items=[meeting.items[key] for key in meeting.agenda],
         item=hall.item or _next_vote(meeting),
-        votes=[vote for vote in reversed(meeting.votes.values()) if _recorded(vote)],
-        vote=hall.vote if hall.vote and _recorded(meeting.votes[hall.vote]) else "",
+        votes=[vote for vote in reversed(meeting.votes.values()) if _has_counting_record(vote)],
+        vote=hall.vote if hall.vote and _has_counting_record(meeting.votes[hall.vote]) else "",
         present=len(present_delegates(meeting)) or total_delegates(meeting),
         most=MOST_COPIES,
         called=lambda vote: heading_of(meeting, vote, request.user.language),
@@ -56,20 +56,23 @@ def index(request: PageRequest) -> Response:
 
 
 def _sheets(meeting: Meeting) -> dict[str, Any]:
-    """Return the personnel ballots whose paper may be printed, the one before the hall first."""
-    paper = [vote for vote in reversed(meeting.votes.values()) if _on_paper(meeting, vote)]
+    """Return the personnel ballots that may be printed, and the one that the hall has up."""
+    paper = [
+        vote for vote in reversed(meeting.votes.values()) if _needs_paper_ballots(meeting, vote)
+    ]
     current = meeting.rooms[HALL].vote
     before_hall = next((vote.id for vote in paper if vote.id == current), "")
     return {"annexes": ANNEXES, "sheets": paper, "sheet_vote": before_hall}
 
 
-def _on_paper(meeting: Meeting, vote: Vote) -> bool:
+def _needs_paper_ballots(meeting: Meeting, vote: Vote) -> bool:
+    """Return whether a vote is a personnel ballot on paper that is prepared or open."""
     printed = vote.stage in (VoteStage.PREPARED, VoteStage.OPEN) and not put_by(meeting, vote)
     return vote.sheet is not None and vote.form is Form.PAPER and printed
 
 
-def one(request: PageRequest) -> Response:
-    """Show one sheet to be printed; opened for that, it prints by itself."""
+def show_sheet(request: PageRequest) -> Response:
+    """Show one sheet. With `?print`, the browser prints it at once."""
     context = get_session(request)
     printout = _build_printout(request, context)
     vote = _vote(context, request.query.get("vote", ""))
@@ -117,7 +120,8 @@ def docx(request: PageRequest) -> Response:
     return download(request, make_file(official_docx, printout), f"{printout.key}.docx")
 
 
-def _recorded(vote: Vote) -> bool:
+def _has_counting_record(vote: Vote) -> bool:
+    """Return whether a counting record can be printed for a vote."""
     return vote.form in BY_HAND or vote.sheet is not None or _is_declared_box(vote)
 
 
@@ -126,7 +130,7 @@ def _is_declared_box(vote: Vote) -> bool:
 
 
 def _build_printout(request: PageRequest, context: SessionContext) -> Printout:
-    """Return the sheet that was asked for; that it left the house is written down."""
+    """Return the sheet that the request asks for, and record its export in the audit log."""
     choice = _choice(request)
     copies = choice.get("copies", "")
     printout = sheet(
@@ -158,13 +162,16 @@ def _build_printout(request: PageRequest, context: SessionContext) -> Printout:
 
 
 def _vote(context: SessionContext, name: str) -> Vote | None:
-    """Return a vote that paper may tell of; an electronic box only once it is declared."""
+    """Return the vote with this id if it may be printed.
+
+    A secret one only with a counting record.
+    """
     vote = context.meeting.votes.get(name)
-    return vote if vote and (vote.form is not Form.SECRET or _recorded(vote)) else None
+    return vote if vote and (vote.form is not Form.SECRET or _has_counting_record(vote)) else None
 
 
 def _choice(request: PageRequest) -> dict[str, str]:
-    """Return what the sheet is to be about, as far as anything was chosen."""
+    """Return the query's sitting, item, vote and options, without the empty ones."""
     names = ("sitting", "item", "vote", "copies", "closed")
     chosen = {name: request.query.get(name, "") for name in names}
     return {name: value for name, value in chosen.items() if value}

@@ -1,4 +1,4 @@
-"""Prints cards: whom they are for, what ends with them, and the sheets themselves."""
+"""Prints sign-in cards and PIN slips, and asks before it replaces earlier ones."""
 
 from __future__ import annotations
 
@@ -60,7 +60,10 @@ def _ask_first(
     chosen: list[Person],
     earlier: cards.ReplacedCards,
 ) -> Response:
-    """Name whose cards would be worthless; the answer is good for these very cards, so once."""
+    """Ask for confirmation, and name the people whose earlier cards would stop working.
+
+    The confirmation applies to exactly those cards, so it can be used only once.
+    """
     return render(
         request,
         "people/cards_again.html",
@@ -82,6 +85,7 @@ def _sheets(
     new_cards: list[NewCard],
     known: dict[str, Account],
 ) -> bytes:
+    """Return the PDF of these people's new cards."""
     language, meeting = request.user.language, context.meeting
     now = request.site.sessions.hour(context.number)
     printing = Printing(
@@ -102,6 +106,7 @@ def _sheets(
 def _printed(
     person: Person, account: Account, new: NewCard, context: SessionContext, language: str
 ) -> PrintedCard:
+    """Return what is printed on one person's card and slip."""
     kind = next((role for role in person.roles if role in ("delegate", "invitee", "behalf")), None)
     content = translate_name(language, "role", kind or next(iter(person.roles), "observer"))
     group = context.meeting.groups.get(person.group or "")
@@ -117,6 +122,7 @@ def _printed(
 
 
 def _people(context: SessionContext) -> list[Person]:
+    """Return the session's people who get a card, sorted by given name."""
     people = (
         person for person in context.meeting.people.values() if gets_card(context.meeting, person)
     )
@@ -124,5 +130,6 @@ def _people(context: SessionContext) -> list[Person]:
 
 
 def _accounts(request: PageRequest) -> dict[str, Account]:
+    """Return the open accounts by person."""
     every = accounts.list_accounts(request.site.auth)
     return {account.person: account for account in every if not account.closed}

@@ -35,11 +35,12 @@ def cards_pdf(cards: Sequence[PrintedCard], printing: Printing) -> bytes:
         if card.card:
             _draw_card(paper, LEFT, y, card, printing)
         if card.pin:
-            _slip(paper, LEFT + WIDTH + GAP, y, card, printing)
+            _draw_slip(paper, LEFT + WIDTH + GAP, y, card, printing)
     return paper.done()
 
 
 def _draw_cuts(paper: Paper, rows: int) -> None:
+    """Draw the lines along which the cards and slips are cut."""
     bottom = TOP + rows * HEIGHT
     for x in (LEFT, LEFT + WIDTH, LEFT + WIDTH + GAP, LEFT + 2 * WIDTH + GAP):
         paper.cut(x, TOP - 4, x, bottom + 4)
@@ -54,7 +55,7 @@ def _draw_card(paper: Paper, x: float, y: float, card: PrintedCard, printing: Pr
     _draw_line(paper, x + PAD, y + 3.5, wide, printing.council, SANS, 8.5)
     _draw_line(paper, x + PAD, y + 7.8, wide, printing.session, SANS, 7, bold=False)
     _draw_line(paper, x + PAD, y + 14, beside, card.kind.upper(), SANS, 8)
-    _name(paper, x + PAD, y + 19, beside, card.name)
+    _draw_name(paper, x + PAD, y + 19, beside, card.name)
     _draw_line(paper, x + PAD, y + 34, beside, card.title, SANS, 7.5, bold=False)
     _draw_line(
         paper, x + PAD, y + 40, beside, text(language, "office.card_number"), SANS, 7, bold=False
@@ -64,7 +65,7 @@ def _draw_card(paper: Paper, x: float, y: float, card: PrintedCard, printing: Pr
     _draw_code(paper, x + QR_X, y + QR_Y, card.card)
 
 
-def _slip(paper: Paper, x: float, y: float, card: PrintedCard, printing: Printing) -> None:
+def _draw_slip(paper: Paper, x: float, y: float, card: PrintedCard, printing: Printing) -> None:
     language, wide = printing.language, WIDTH - 2 * PAD
     _draw_line(paper, x + PAD, y + 3.5, wide, printing.council, SANS, 8.5)
     _draw_line(paper, x + PAD, y + 10, wide, card.name, SERIF, 12)
@@ -83,7 +84,7 @@ def _slip(paper: Paper, x: float, y: float, card: PrintedCard, printing: Printin
     _draw_line(paper, x + PAD, y + 48, wide, content, SANS, 7, bold=False)
 
 
-def _name(paper: Paper, x: float, y: float, width: float, name: str) -> None:
+def _draw_name(paper: Paper, x: float, y: float, width: float, name: str) -> None:
     """Write a name on at most two lines, as large as it fits."""
     for size in (14, 13, 12, 11, 10, 9):
         paper.write_in(SERIF, size, bold=True)

@@ -26,6 +26,7 @@ def index(request: PageRequest) -> Response:
 
 
 def change(request: PageRequest) -> Response:
+    """Add the remote room that the form names, or remove an empty one."""
     context = get_session(request)
     try:
         if "remove" in request.form:
@@ -49,7 +50,7 @@ def _add(request: PageRequest, context: SessionContext) -> None:
 def _remove(request: PageRequest, context: SessionContext, id: str) -> None:
     """Remove a room from the plan. This is refused once the session has opened."""
     meeting = context.meeting
-    if not any(one.room.id == id and not one.people for one in remote_rooms(meeting)):
+    if not any(remote.room.id == id and not remote.people for remote in remote_rooms(meeting)):
         raise UserError("changed_meanwhile")
     plan = plan_of_meeting(meeting)
     plan = replace(plan, rooms=tuple(room for room in plan.rooms if room.id != id))

@@ -53,7 +53,7 @@ def remote_rooms(meeting: Meeting) -> list[RemoteRoom]:
 
 
 def listed(meeting: Meeting, asked: str, kind: str) -> list[Person]:
-    """Return those whose name, id or seat was asked for, by given name."""
+    """Return the people of one kind whose name, id or seat matches `asked`, by given name."""
     seated = find_by_seat(meeting, asked)
     people = (
         person
@@ -68,7 +68,7 @@ def listed(meeting: Meeting, asked: str, kind: str) -> list[Person]:
 
 
 def is_of(person: Person, kind: str) -> bool:
-    """Say whether somebody belongs to a part of the list."""
+    """Return whether a person is of one of the `KINDS` by which the list is filtered."""
     staff = bool(STAFF & set(person.roles)) and not person.mandate
     match kind:
         case "delegates":
@@ -116,7 +116,7 @@ def gets_card(meeting: Meeting, person: Person) -> bool:
 
 
 def _ordered(roles: set[Role], person: Person | None) -> tuple[Role, ...]:
-    """Keep the order somebody's roles had, so that nothing changed looks unchanged."""
+    """Return roles in the order that the person had them, so that an unchanged form is equal."""
     before = [role for role in person.roles if role in roles] if person else []
     return (
         *before,

@@ -10,7 +10,7 @@ SLICE = Slice(
     manual="preparing",
     pages=[
         Page(f"{SESSION}/people", ORGANIZERS, get=views.people, post=views.add),
-        Page(f"{SESSION}/people/{{person}}", ORGANIZERS, get=views.one, post=views.change),
+        Page(f"{SESSION}/people/{{person}}", ORGANIZERS, get=views.detail, post=views.change),
         Page(f"{SESSION}/people/{{person}}/mandate", ORGANIZERS, post=views.end_mandate),
         Page(f"{SESSION}/people/{{person}}/chair", ORGANIZERS, post=views.appoint_chair),
         Page(f"{SESSION}/remote-rooms", ORGANIZERS, remote_rooms.index, remote_rooms.change),

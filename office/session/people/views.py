@@ -39,18 +39,18 @@ if TYPE_CHECKING:
 
 
 def people(request: PageRequest) -> Response:
-    """Show everybody by given name, or those who were asked for."""
+    """Show the session's people by given name, or those who match the search."""
     return render_people(request, get_session(request))
 
 
 def add(request: PageRequest) -> Response:
-    """Let somebody take part; an account is made by itself."""
+    """Add a person to the session. Their account is created automatically."""
     context = get_session(request)
     person = rules.parse_person_form(request.form, request.form_lists.get("role", []), None)
     try:
         if person.id not in context.meeting.people:
             _refuse_anothers_account(request, person)
-            check_new_name(person.name, (one.name for one in context.meeting.people.values()))
+            check_new_name(person.name, (listed.name for listed in context.meeting.people.values()))
         run_commands(
             request, context, AddPerson(person=person, reason=request.form.get("reason", ""))
         )
@@ -87,23 +87,23 @@ def _unlisted_clerks(request: PageRequest, context: SessionContext) -> dict[str,
     """Return whom the user may add: an administrator any clerk, a clerk themselves."""
     if context.meeting.session.stage is Stage.CLOSED:
         return {}
-    own = request.session.person if Role.CLERK in context.roles else None
+    user = request.session.person if Role.CLERK in context.roles else None
     return {
         id: clerk
         for id, clerk in office_clerks(request).items()
         if Role.CLERK not in context.meeting.roles_of(id)
-        and (id == own or Role.ADMINISTRATOR in context.roles)
+        and (id == user or Role.ADMINISTRATOR in context.roles)
     }
 
 
-def one(request: PageRequest) -> Response:
+def detail(request: PageRequest) -> Response:
     """Show one person with the form to correct what is known of them."""
     context = get_session(request)
-    return _one(request, context, _get_person(request, context))
+    return _render_person(request, context, _get_person(request, context))
 
 
 def change(request: PageRequest) -> Response:
-    """Correct what is known of somebody; what another has changed meanwhile is not undone."""
+    """Save a person's corrected details, unless somebody has changed them meanwhile."""
     context = get_session(request)
     person = _get_person(request, context)
     return _change(
@@ -115,7 +115,7 @@ def change(request: PageRequest) -> Response:
 
 
 def end_mandate(request: PageRequest) -> Response:
-    """End a delegate's mandate: N is smaller from the next vote on."""
+    """End a delegate's mandate. The total of delegates is smaller from the next vote on."""
     context = get_session(request)
     person = _get_person(request, context)
     return _change(request, context, person, without_mandate(person))
@@ -128,13 +128,14 @@ def appoint_chair(request: PageRequest) -> Response:
     try:
         run_commands(request, context, AppointPresiding(to=person.id))
     except UserError as error:
-        return _one(request, context, person, error)
+        return _render_person(request, context, person, error)
     return request.redirect(f"{context.path}/people/{person.id}?saved")
 
 
 def _change(
     request: PageRequest, context: SessionContext, person: Person, wanted: Person
 ) -> Response:
+    """Replace a person with `wanted`, or show their page again with the refusal."""
     try:
         require_unchanged(request, person)
         if wanted.name != person.name:
@@ -142,7 +143,7 @@ def _change(
         reason = request.form.get("reason", "")
         run_commands(request, context, ChangePerson(was=person, person=wanted, reason=reason))
     except UserError as error:
-        return _one(request, context, person, error)
+        return _render_person(request, context, person, error)
     return request.redirect(f"{context.path}/people/{person.id}?saved")
 
 
@@ -154,7 +155,7 @@ def _refuse_anothers_account(request: PageRequest, person: Person) -> None:
 
 
 def _refuse_handing_on(request: PageRequest, person: Person, wanted: Person) -> None:
-    """Ask before a name is typed over that of somebody who can sign in."""
+    """Refuse to rename somebody who can sign in, until the form confirms it is the same person."""
     theirs = (
         account
         for account in accounts.list_accounts(request.site.auth)
@@ -175,11 +176,16 @@ def _get_person(request: PageRequest, context: SessionContext) -> Person:
 def render_people(
     request: PageRequest, context: SessionContext, error: UserError | None = None
 ) -> Response:
+    """Render the list of people, with its forms for cards, new people and remote rooms."""
     asked, kind = request.query.get("q", "").strip()[:60], request.query.get("kind", "")
     kind = kind if kind in rules.KINDS else "everybody"
     known = {account.person: account for account in accounts.list_accounts(request.site.auth)}
     only = request.query.get("person", "")
-    listed = [one for one in rules.listed(context.meeting, asked, kind) if only in ("", one.id)]
+    listed = [
+        candidate
+        for candidate in rules.listed(context.meeting, asked, kind)
+        if only in ("", candidate.id)
+    ]
     issuable = {
         person.id
         for person in listed
@@ -213,7 +219,7 @@ def render_people(
     )
 
 
-def _one(
+def _render_person(
     request: PageRequest, context: SessionContext, person: Person, error: UserError | None = None
 ) -> Response:
     accounted = {account.person: account for account in accounts.list_accounts(request.site.auth)}

@@ -31,27 +31,27 @@ def paper(print_request: PrintRequest, results: PromiseResults) -> Printout:
     """Return the report as it stands now, ready to be printed."""
 
     def make(request: PrintRequest) -> Printout:
-        told = report(request.meeting, day_of(request.now), whole=print_request.meeting)
-        return replace(blank(KEY, request), blocks=_blocks(request, told, results))
+        questioning = report(request.meeting, day_of(request.now), whole=print_request.meeting)
+        return replace(blank(KEY, request), blocks=_blocks(request, questioning, results))
 
     return filtered_report(make, print_request)
 
 
 def _blocks(
-    print_request: PrintRequest, told: Report, results: PromiseResults
+    print_request: PrintRequest, questioning: Report, results: PromiseResults
 ) -> tuple[Block, ...]:
     return (
         *fact_lines(
-            (report_text(print_request, f"sum_{key}"), str(getattr(told.figures, key)))
+            (report_text(print_request, f"sum_{key}"), str(getattr(questioning.figures, key)))
             for key in FIGURES
         ),
         *fact_lines(
             (text(print_request.language, key), str(count)) for key, count in results.counts.items()
         ),
         Paragraph(report_text(print_request, "questions"), Style.HEADING),
-        _questions(print_request, told),
+        _questions(print_request, questioning),
         Paragraph(report_text(print_request, "promises"), Style.HEADING),
-        _promises(print_request, told, results),
+        _promises(print_request, questioning, results),
     )
 
 
@@ -60,12 +60,14 @@ def report_text(print_request: PrintRequest, key: str, **values: object) -> str:
     return text(print_request.language, f"office.questioning_{key}", **values)
 
 
-def _questions(print_request: PrintRequest, told: Report) -> Table:
+def _questions(print_request: PrintRequest, questioning: Report) -> Table:
     heads = tuple(
         report_text(print_request, f"head_{key}")
         for key in ("no", "asker", "to", "question", "result")
     )
-    rows = tuple(_row(print_request, number, line) for number, line in enumerate(told.lines, 1))
+    rows = tuple(
+        _row(print_request, number, line) for number, line in enumerate(questioning.lines, 1)
+    )
     return Table(heads, rows, (12, 36, 40, 56, 34))
 
 
@@ -92,21 +94,22 @@ def result(print_request: PrintRequest, line: ReportedQuestion) -> str:
     return f"{content} ({report_text(print_request, 'overdue')})" if line.overdue else content
 
 
-def _promises(print_request: PrintRequest, told: Report, results: PromiseResults) -> Table:
+def _promises(print_request: PrintRequest, questioning: Report, results: PromiseResults) -> Table:
     heads = tuple(
         report_text(print_request, f"head_{key}")
         for key in ("no", "body", "promise", "due", "moment", "result")
     )
     rows = tuple(
-        _promised(print_request, number, promise, results)
-        for number, promise in enumerate(told.promises, 1)
+        _promise_row(print_request, number, promise, results)
+        for number, promise in enumerate(questioning.promises, 1)
     )
     return Table(heads, rows, (12, 30, 44, 25, 27, 40))
 
 
-def _promised(
+def _promise_row(
     print_request: PrintRequest, number: int, promise: Promise, results: PromiseResults
 ) -> tuple[str, ...]:
+    """Return the table's row for one promise, with what has become of it."""
     now = promise.wording
     due = format_iso_date(now.due) if now.due else report_text(print_request, "no_due")
     outcome = report_text(print_request, "not_followed")
@@ -119,7 +122,7 @@ def _promised(
 
 
 def asker(print_request: PrintRequest, question: Question) -> str:
-    """Return who asks; of a form also on which day it was handed in."""
+    """Return the asker's name and, for a question form, the day on which it was handed in."""
     name = name_of(print_request, question.person)
     if not question.form:
         return name

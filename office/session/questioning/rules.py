@@ -1,4 +1,4 @@
-"""What the forms of questioning ask for: each act of the page and the command it becomes."""
+"""Turns each form of the questioning page into a command."""
 
 from __future__ import annotations
 
@@ -22,44 +22,44 @@ if TYPE_CHECKING:
     Ticked = Mapping[str, list[str]]
 
 
-def _holder(form: Form, ticked: Ticked) -> Command:
+def _list_holder(form: Form, ticked: Ticked) -> Command:
     return ListOfficeHolder(
         person=form.get("person", ""), office=form.get("office", ""), body=form.get("body", "")
     )
 
 
-def _unlist(form: Form, ticked: Ticked) -> Command:
+def _unlist_holder(form: Form, ticked: Ticked) -> Command:
     return UnlistOfficeHolder(person=form.get("person", ""))
 
 
-def _group(form: Form, ticked: Ticked) -> Command:
+def _propose_group(form: Form, ticked: Ticked) -> Command:
     respondents = tuple(ticked.get("respondents", []))
     item = form.get("item") or None
     return ProposeGroup(title=form.get("title", ""), respondents=respondents, item=item)
 
 
-def _drop(form: Form, ticked: Ticked) -> Command:
+def _drop_group(form: Form, ticked: Ticked) -> Command:
     return DropGroup(group=form.get("group", ""), reason=form.get("reason", ""))
 
 
-def _adopt(form: Form, ticked: Ticked) -> Command:
+def _adopt_groups(form: Form, ticked: Ticked) -> Command:
     groups = tuple(ticked.get("groups", []))
     vote = form.get("vote") or None
     return AdoptGroups(groups=groups, vote=vote, decision=form.get("decision", ""))
 
 
-def _question(form: Form, ticked: Ticked) -> Command:
+def _enter_question(form: Form, ticked: Ticked) -> Command:
     names = ("person", "to", "topic", "text")
     return EnterQuestion(
         day=to_iso_date(form.get("day", "")), **{name: form.get(name, "") for name in names}
     )
 
 
-def _sort(form: Form, ticked: Ticked) -> Command:
+def _sort_question(form: Form, ticked: Ticked) -> Command:
     return SortQuestion(question=form.get("question", ""), group=form.get("group") or None)
 
 
-def _defer(form: Form, ticked: Ticked) -> Command:
+def _defer_answer(form: Form, ticked: Ticked) -> Command:
     try:
         reason = InWriting(form.get("why", ""))
     except ValueError:
@@ -67,44 +67,44 @@ def _defer(form: Form, ticked: Ticked) -> Command:
     return DeferAnswer(question=form.get("question", ""), why=reason)
 
 
-def _deliver(form: Form, ticked: Ticked) -> Command:
+def _deliver_question(form: Form, ticked: Ticked) -> Command:
     return DeliverQuestion(question=form.get("question", ""), day=to_iso_date(form.get("day", "")))
 
 
-def _receive(form: Form, ticked: Ticked) -> Command:
+def _receive_answer(form: Form, ticked: Ticked) -> Command:
     document = form.get("document", "")
     return ReceiveAnswer(
         question=form.get("question", ""), day=to_iso_date(form.get("day", "")), document=document
     )
 
 
-def _reword(form: Form, ticked: Ticked) -> Command:
+def _reword_promise(form: Form, ticked: Ticked) -> Command:
     names = ("promise", "text", "body", "due", "reason")
     return RewordPromise(**{name: form.get(name, "") for name in names})
 
 
-def _withdraw(form: Form, ticked: Ticked) -> Command:
+def _withdraw_promise(form: Form, ticked: Ticked) -> Command:
     return WithdrawPromise(promise=form.get("promise", ""), reason=form.get("reason", ""))
 
 
 ACTS: dict[str, Callable[[Form, Ticked], Command]] = {
-    "holder": _holder,
-    "unlist": _unlist,
-    "group": _group,
-    "drop": _drop,
-    "adopt": _adopt,
-    "question": _question,
-    "sort": _sort,
-    "defer": _defer,
-    "deliver": _deliver,
-    "receive": _receive,
-    "reword": _reword,
-    "withdraw": _withdraw,
+    "holder": _list_holder,
+    "unlist": _unlist_holder,
+    "group": _propose_group,
+    "drop": _drop_group,
+    "adopt": _adopt_groups,
+    "question": _enter_question,
+    "sort": _sort_question,
+    "defer": _defer_answer,
+    "deliver": _deliver_question,
+    "receive": _receive_answer,
+    "reword": _reword_promise,
+    "withdraw": _withdraw_promise,
 }
 
 
 def parse_command(action: str, form: Form, ticked: Ticked) -> Command:
-    """Return what a form asks for; there is no other act."""
+    """Return the command for a form's action, or raise NotFound for an unknown action."""
     if action not in ACTS:
         raise NotFound
     return ACTS[action](form, ticked)

@@ -8,7 +8,7 @@ SLICE = Slice(
     manual="questioning",
     pages=[
         Page(f"{SESSION}/questioning", QUESTION_TIME_ROLES, get=views.index),
-        Page(f"{SESSION}/questioning/report", QUESTION_TIME_ROLES, get=views.one),
+        Page(f"{SESSION}/questioning/report", QUESTION_TIME_ROLES, get=views.show_report),
         Page(f"{SESSION}/questioning/report/pdf", QUESTION_TIME_ROLES, get=views.pdf),
         Page(
             f"{SESSION}/questioning/act/{{act}}",

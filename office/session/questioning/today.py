@@ -1,4 +1,4 @@
-"""Written answers on "Việc hôm nay": waited for until they are due, then to be urged."""
+"""To-dos for written answers: the office waits until they are due, and then sends reminders."""
 
 from collections.abc import Iterator
 from datetime import date

@@ -52,7 +52,7 @@ def index(request: PageRequest) -> Response:
 
 
 def change(request: PageRequest) -> Response:
-    """Ask for what one of the page's forms says."""
+    """Run the command that one of the page's forms asks for."""
     context = get_session(request)
     action = request.path["act"]
     try:
@@ -67,10 +67,16 @@ def change(request: PageRequest) -> Response:
 
 
 def _check_against_saved(request: PageRequest, context: SessionContext, command: Command) -> None:
-    """Ask about a group that is there; refuse to undo a colleague's sorting or the roster."""
+    """Check a command against what is stored.
+
+    A group with a listed title needs confirmation. A respondent who has left their post is refused,
+    and so is sorting a question that a colleague has sorted meanwhile.
+    """
     questioning = context.meeting.questioning
     if isinstance(command, ProposeGroup):
-        groups = (one for one in questioning.groups.values() if one.stage is not GroupStage.DROPPED)
+        groups = (
+            saved for saved in questioning.groups.values() if saved.stage is not GroupStage.DROPPED
+        )
         titles = {wording(group.title) for group in groups}
         ask_if_listed(command.title, wording(command.title) in titles)
     elif isinstance(command, ListOfficeHolder):
@@ -80,7 +86,7 @@ def _check_against_saved(request: PageRequest, context: SessionContext, command:
         require_unchanged(request, known_question(context.meeting, command.question).group or "")
 
 
-def one(request: PageRequest) -> Response:
+def show_report(request: PageRequest) -> Response:
     """Show the report to be printed."""
     context = get_session(request)
     printout = _build_report(request, context)
@@ -108,6 +114,7 @@ def _report_context(request: PageRequest, context: SessionContext) -> PrintReque
 
 
 def _promise_results(request: PageRequest, context: SessionContext) -> PromiseResults:
+    """Return what has become of the session's promises, from the slice that follows them up."""
     for office_slice in active_slices():
         if office_slice.promise_results:
             return office_slice.promise_results(request, context.number)
@@ -115,7 +122,7 @@ def _promise_results(request: PageRequest, context: SessionContext) -> PromiseRe
 
 
 def _build_report(request: PageRequest, context: SessionContext) -> Printout:
-    """Return the report; that it left the house is written down."""
+    """Return the report, and record its export in the audit log."""
     printout = paper(_report_context(request, context), _promise_results(request, context))
     with write(request.site.auth.engine) as connection:
         subject = f"session-{context.number}"
@@ -162,7 +169,10 @@ def _front(
 
 
 def _contest_days(request: PageRequest, meeting: Meeting) -> dict[str, str]:
-    """Return by question the last day to contest its answer. The page must open without them."""
+    """Return the last day to contest each received answer, by question.
+
+    It is empty if the office's database fails, because the page must still open.
+    """
     received = {
         question.id: read_day(question.answer.received)
         for question in meeting.questioning.questions.values()

@@ -43,7 +43,7 @@ _GRAVITY = {Severity.ERROR: 0, Severity.WARNING: 1, Severity.NOTE: 2}
 
 
 class Reading(Struct, frozen=True):
-    """What was understood of a file, and everything there is to say about it, the gravest first."""
+    """The session that was read from files, and their problems, the gravest first."""
 
     plan: SessionPlan
     problems: tuple[Problem, ...]
@@ -65,6 +65,7 @@ class Source(Struct, frozen=True):
 
 
 def open_source(data: bytes, name: str = "") -> Source:
+    """Open a file as JSON or as sheets. An unreadable file is returned with its problem."""
     try:
         return Source(name, json=data) if is_json(data) else Source(name, open_file(data, name))
     except Unreadable as unreadable:
@@ -79,7 +80,10 @@ def read_session(data: bytes) -> Reading:
 def read_sources(
     sources: tuple[Source, ...], decisions: Decisions, supplied: frozenset[str] = frozenset()
 ) -> Reading:
-    """Read a session; whatever is wrong is only told. Tables `supplied` elsewhere may be absent."""
+    """Read a session from opened files. Mistakes are returned as problems, never raised.
+
+    The tables named in `supplied` come from elsewhere and may be absent.
+    """
     if unread := tuple(source.problem for source in sources if source.problem):
         return Reading(SessionPlan(), unread)
     findings = Findings(SCHEMA, decisions)
@@ -102,6 +106,7 @@ def with_first_day(decisions: Decisions, day: str) -> Decisions:
 
 
 def _tables(sources: tuple[Source, ...], findings: Findings) -> Tables:
+    """Return the rows of all sheets, or of a single JSON file."""
     if not any(source.json for source in sources):
         return read_sheets((grid for source in sources for grid in source.grids), findings)
     if len(sources) > 1:
@@ -115,5 +120,6 @@ def _check_lengths(tables: Tables) -> None:
 
 
 def _lacking(problem: Problem) -> str | None:
+    """Return the table whose absence a problem reports, or None."""
     missing = problem.key == "office.import.sheet_missing"
     return problem.field if missing else _LACKS.get(problem.key)

@@ -16,7 +16,7 @@ from office.kit.tables.words import normalize_text
 from office.session.reading.build_agenda import agenda_of, resolutions_of, sittings_of
 from office.session.reading.build_questioning import issue_groups_of, office_holders_of
 from office.session.reading.contact_cells import read_contact
-from office.session.reading.draft import Draft
+from office.session.reading.draft import SessionDraft
 from office.session.reading.headings import choose
 from office.session.reading.plan import (
     DelegateGroup,
@@ -34,7 +34,7 @@ if TYPE_CHECKING:
     from office.session.reading.draft import Entries, Tables
 
 
-def draft_of(tables: Tables) -> Draft:
+def draft_of(tables: Tables) -> SessionDraft:
     """Return every record that can be made of the rows; what cannot is reported and left out."""
     rows = tables.of("session")
     session_row = rows[0] if rows else Row("session", "session", "", 0, {}, tables.findings)
@@ -45,7 +45,7 @@ def draft_of(tables: Tables) -> Draft:
     holders = office_holders_of(
         tables, (*(delegate for _, delegate in delegates), *(person for _, person in people))
     )
-    return Draft(
+    return SessionDraft(
         session_row=session_row,
         session=_dated(session, [sitting for _, sitting in sittings]),
         sittings=sittings,
@@ -81,7 +81,7 @@ def _session(row: Row) -> PlannedSession:
 
 
 def _dated(session: PlannedSession, sittings: list[PlannedSitting]) -> PlannedSession:
-    """Return the session lasting from its first sitting to its last, where it does not say."""
+    """Return the session with missing dates taken from its first and last sittings."""
     days = [sitting.date for sitting in sittings if sitting.date]
     return replace(
         session,
@@ -120,12 +120,14 @@ def _room(row: Row, rooms: dict[str, str]) -> str:
 
 
 def _names(rooms: Entries[RemoteRoom]) -> dict[str, str]:
+    """Map each room's normalised name, and its id, to its id."""
     return {normalize_text(name): room.id for _, room in rooms for name in (room.name, room.id)}
 
 
 def _delegates(
     tables: Tables, rooms: dict[str, str], session: PlannedSession
 ) -> Entries[PlannedDelegate]:
+    """Return the delegates who have an id and a name, and report ids that were generated."""
     rows = tables.of("delegates")
     ids, roles = _ids(tables, "delegates", "DB{:03}"), roles_of(rows, session)
     if bare := [row for row in rows if ids[row] and not row.has("id")]:
@@ -135,7 +137,10 @@ def _delegates(
 
 
 def _ids(tables: Tables, table: str, form: str) -> dict[Row, str]:
-    """Return everybody's id; a sheet may leave some out, JSON only all."""
+    """Return each row's id, generating missing ones by the pattern `form`.
+
+    A sheet may omit any ids. A JSON file must give all of them or none.
+    """
     rows = tables.of(table)
     if tables.parents is None and any(row.has("id") for row in rows):
         return {row: row.needed("id") for row in rows}
@@ -198,6 +203,7 @@ def _groups(delegates: Entries[PlannedDelegate]) -> tuple[DelegateGroup, ...]:
 def _discussion_groups(
     tables: Tables, delegates: Entries[PlannedDelegate]
 ) -> Entries[DiscussionGroup]:
+    """Return the discussion groups that are listed, or else those that the delegates' rows name."""
     listed = [(row, _discussion_group(row)) for row in tables.of("discussion_groups")]
     if listed:
         return [(row, group) for row, group in listed if group]
@@ -236,6 +242,7 @@ def _numbers(text: str) -> tuple[int, ...]:
 
 
 def _people(tables: Tables, rooms: dict[str, str]) -> Entries[PlannedPerson]:
+    """Return the guests and staff who have an id, a name and a known duty."""
     entries: Entries[PlannedPerson] = []
     for row, key in _ids(tables, "people", "K{:02}").items():
         name, duty = row.needed("name"), row.needed("role")

@@ -39,7 +39,7 @@ def sittings_of(tables: Tables) -> tuple[Entries[PlannedSitting], Places]:
     """Return the sittings listed, or else those that the agenda's rows speak of."""
     places = Places()
     if not tables.of("sittings"):
-        return _spoken_of(tables, places), places
+        return _implied_sittings(tables, places), places
     entries = [(row, _sitting(row)) for row in tables.of("sittings")]
     entries = [(row, sitting) for row, sitting in entries if sitting.id]
     for _, sitting in entries:
@@ -67,6 +67,7 @@ def _sitting(row: Row) -> PlannedSitting:
 
 
 def _part(name: str, start: time | None) -> str:
+    """Return the part of the day that a name mentions, or else that of the hour."""
     for word in normalize_text(name).split():
         if word in _PARTS:
             return _PARTS[word]
@@ -76,6 +77,10 @@ def _part(name: str, start: time | None) -> str:
 
 
 def _place(row: Row, places: Places) -> str:
+    """Return the id of the listed sitting that a row names.
+
+    Report an unknown one or a wrong day.
+    """
     name = row.text("sitting")
     marked = _MARKED.fullmatch(name)
     known = places.by_name.get(normalize_text(name))
@@ -86,15 +91,17 @@ def _place(row: Row, places: Places) -> str:
     day = row.date("date")
     expected = places.dates.get(known or "")
     if day and expected and day != expected:
-        row.report("office.import.date_differs", "date", value=_shown(day), date=_shown(expected))
+        row.report(
+            "office.import.date_differs", "date", value=_format_day(day), date=_format_day(expected)
+        )
     return known or ""
 
 
-def _shown(day: date) -> str:
+def _format_day(day: date) -> str:
     return day.strftime("%d/%m/%Y")
 
 
-def _spoken_of(tables: Tables, places: Places) -> Entries[PlannedSitting]:
+def _implied_sittings(tables: Tables, places: Places) -> Entries[PlannedSitting]:
     """Return a sitting for every name in the agenda's column of sittings."""
     result: dict[str, tuple[Row, PlannedSitting]] = {}
     for row in tables.of("agenda"):
@@ -110,8 +117,8 @@ def _spoken_of(tables: Tables, places: Places) -> Entries[PlannedSitting]:
                 "office.import.sitting_two_dates",
                 "date",
                 sitting=name,
-                value=_shown(day),
-                date=_shown(sitting.date),
+                value=_format_day(day),
+                date=_format_day(sitting.date),
             )
         result[key] = first, _stretched(sitting, row, start)
         places.of_row[row] = sitting.id
@@ -119,6 +126,10 @@ def _spoken_of(tables: Tables, places: Places) -> Entries[PlannedSitting]:
 
 
 def _key(name: str, day: date | None, start: time | None) -> str:
+    """Return the key by which rows of the same sitting are grouped.
+
+    It is empty if none is named.
+    """
     if any(character.isdigit() for character in name):
         return normalize_text(name)
     if not day:
@@ -127,6 +138,7 @@ def _key(name: str, day: date | None, start: time | None) -> str:
 
 
 def _named_sitting(name: str, day: date | None, start: time | None, number: int) -> PlannedSitting:
+    """Return a sitting made from a name in the agenda. Without an id there, it gets `number`."""
     marked = _MARKED.fullmatch(name)
     title = (marked[2] or "") if marked else name
     if not title and day:
@@ -194,6 +206,7 @@ def _item(row: Row, position: int, sitting: str) -> PlannedItem | None:
 
 
 def _kind(row: Row, title: str) -> ItemKind:
+    """Return an item's kind as written, or else guess it and report the guess."""
     written = row.text("kind")
     if known := choose("kinds", written):
         return ItemKind(known)
@@ -218,6 +231,7 @@ def _numbered(entries: Entries[PlannedItem]) -> Entries[PlannedItem]:
 
 
 def _side_by_side(entries: Entries[PlannedItem]) -> Entries[PlannedItem]:
+    """Mark as parallel the group discussions that start at the same hour of one sitting."""
     hours = [
         (item.sitting, item.start) if item.kind is ItemKind.GROUP_DISCUSSION else None
         for _, item in entries
@@ -231,6 +245,7 @@ def _side_by_side(entries: Entries[PlannedItem]) -> Entries[PlannedItem]:
 def _shared(
     hour: tuple[str, time | None] | None, hours: list[tuple[str, time | None] | None]
 ) -> bool:
+    """Return whether a known hour occurs more than once among `hours`."""
     return hour is not None and hour[1] is not None and hours.count(hour) > 1
 
 
@@ -241,6 +256,7 @@ def _related(entries: Entries[PlannedItem]) -> Entries[PlannedItem]:
 
 
 def _parent(row: Row, item: PlannedItem, by_label: dict[str, int]) -> int | None:
+    """Return the order of an item's parent: the one that the row names, or that of its number."""
     above = row.text("parent")
     if above and (above not in by_label or above == item.label):
         row.report("office.import.unknown_item", "parent", value=above)

@@ -21,13 +21,16 @@ if TYPE_CHECKING:
 
 @dataclass(frozen=True)
 class Holders:
-    """Those who can be questioned, and everybody by how a row may name them."""
+    """The office holders who can be questioned, and everybody's ids by normalised name or id."""
 
     entries: Entries[PlannedHolder]
     named: dict[str, tuple[str, ...]]
 
     def find(self, row: Row, field: str, value: str) -> str:
-        """Return whom a value names, by id or by name; nobody, or several, is a problem."""
+        """Return the id of the person whom a value names.
+
+        Report it if it names nobody or several.
+        """
         result = self.named.get(normalize_text(value), ())
         if len(result) == 1:
             return result[0]
@@ -37,10 +40,10 @@ class Holders:
 
 
 def office_holders_of(
-    tables: Tables, everybody: Iterable[PlannedDelegate | PlannedPerson]
+    tables: Tables, all_people: Iterable[PlannedDelegate | PlannedPerson]
 ) -> Holders:
     """Return the office-holders of a file; whoever is not among its people is reported."""
-    holders = Holders([], _names(everybody))
+    holders = Holders([], _names(all_people))
     seen: set[str] = set()
     for row in tables.of("office_holders"):
         value = row.needed("person")
@@ -56,7 +59,7 @@ def office_holders_of(
 
 
 def _names(everybody: Iterable[PlannedDelegate | PlannedPerson]) -> dict[str, tuple[str, ...]]:
-    """Return who is meant by an id or a name; an id is never anybody else's name."""
+    """Map each normalised name or id to the ids that it may mean. An id prevails over a name."""
     people = list(everybody)
     named: dict[str, tuple[str, ...]] = {}
     for person in people:
@@ -90,7 +93,7 @@ def _issue_group(
 
 
 def _respondents(row: Row, holders: Holders, listed: set[str]) -> tuple[str, ...]:
-    """Return who answers, the one in charge first; only those on the list can."""
+    """Return who answers for a group, the lead first. Each must be a listed office holder."""
     results: list[str] = []
     for value in re.split(r"\s*[,;\n]\s*", row.needed("respondents")):
         person = holders.find(row, "respondents", value) if value else ""

@@ -1,4 +1,4 @@
-"""Turns a session read from a file into what the meeting is asked to store."""
+"""Turns a session that was read from files into the `Plan` that the hub stores."""
 
 from __future__ import annotations
 
@@ -65,7 +65,7 @@ def plan_of(plan: SessionPlan, *, seats: SeatPlan | None = None, mark: Mark | No
 
 
 def _with_seats(plan: SessionPlan) -> list[PlannedDelegate]:
-    """Return those without a mandate who have a seat, for the plan of the hall to draw it."""
+    """Return the guests and staff who have a seat, as delegates, so that their seats are drawn."""
     others = (person for person in plan.people if person.seat)
     return [
         PlannedDelegate(id=person.id, name=person.name, seat=person.seat, room=person.room)
@@ -133,6 +133,7 @@ def _item(item: PlannedItem, numbers: dict[int, str]) -> Item:
 
 
 def _group(no: int | None) -> str:
+    """Return the id of the delegate group with this number. It is empty for None."""
     return "" if no is None else f"T{no}"
 
 
@@ -183,7 +184,7 @@ def _rooms(plan: SessionPlan) -> tuple[Room, ...]:
 
 
 def _apart(plan: SessionPlan, group: DiscussionGroup) -> tuple[str, ...]:
-    """Return the delegates whom the file puts into this group though theirs discusses elsewhere."""
+    """Return the delegates who are in this discussion group although their own group is not."""
     return tuple(
         delegate.id
         for delegate in plan.delegates

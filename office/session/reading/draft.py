@@ -1,4 +1,4 @@
-"""A session's file half understood: every record beside the row it came from."""
+"""The records read from a session's files, each kept beside its row for reporting problems."""
 
 from __future__ import annotations
 
@@ -54,7 +54,7 @@ class Tables:
 
 
 @dataclass
-class Draft:
+class SessionDraft:
     """The records of a plan, each with its row; `stated` names the tables the file really has."""
 
     session_row: Row

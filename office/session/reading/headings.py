@@ -14,7 +14,11 @@ Wording = dict[str, tuple[str, ...]]
 
 
 class Wordings(msgspec.Struct, frozen=True, kw_only=True):
-    """Lists are exact wordings, a template's first; single texts are patterns, tried in order."""
+    """The words of `wordings.json`.
+
+    A list holds exact spellings, with the template's first. A single text is a pattern, and
+    patterns are tried in order.
+    """
 
     kinds: Wording
     kind_leads: dict[str, str]
@@ -43,6 +47,7 @@ SCHEMA = msgspec.json.decode((_FOLDER / "tables.json").read_bytes(), type=Schema
 
 @cache
 def _choices(subject: str) -> dict[str, str]:
+    """Map every normalised spelling in one of the wordings to its key."""
     wording: Wording = getattr(WORDINGS, subject)
     return {normalize_text(name): key for key in wording for name in (key, *wording[key])}
 

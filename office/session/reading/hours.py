@@ -22,7 +22,7 @@ def read_hours(row: Row, announced: time | None, part: str) -> time | None:
     """Fill `start` and `minutes` from wherever the row has them; return the start."""
     _sort_cells(row, part)
     hours = _hours(row, "start") or _hours(row, "time") or _hours(row, "date")
-    hours = [_by_day(entry, part) for entry in hours + (_hours(row, "end") if hours else [])]
+    hours = [_as_24_hours(entry, part) for entry in hours + (_hours(row, "end") if hours else [])]
     _report_unread(row)
     if len(hours) > 1 and hours[1] < hours[0] and not row.has("minutes"):
         row.report("office.import.ends_before_start", "time" if row.has("time") else "start")
@@ -54,6 +54,7 @@ def _sort_cells(row: Row, part: str) -> None:
 
 
 def _hours(row: Row, field: str) -> list[time]:
+    """Return the times of day in a cell, which may be a spreadsheet's number or bare digits."""
     value = row.value(field)
     if isinstance(value, float) and field != "date":
         value = as_time(value)[0] if value < 1 else f"{value:.2f}"  # 7.30 is kept as 7.3
@@ -63,7 +64,7 @@ def _hours(row: Row, field: str) -> list[time]:
 
 
 def _is_length(row: Row, part: str) -> bool:
-    """Whether `Thời gian` says how long, and not when."""
+    """Return whether the column `Thời gian` holds a length and not a time of day."""
     if as_minutes(row.value("time"))[0] is None:
         return False
     hours = _hours(row, "time")
@@ -76,17 +77,19 @@ def _is_length(row: Row, part: str) -> bool:
 
 
 def on_twelve_hours(rows: list[Row]) -> bool:
-    """Whether `1h30`, `2h`, `3h15` rise from row to row: an afternoon's hours, not lengths."""
+    """Return whether times like `1h30`, `2h`, `3h15` rise by row, and so are afternoon hours."""
     hours = [results[0] for row in rows if (results := _hours(row, "time"))]
     return len(hours) > 2 and hours == sorted(set(hours)) and time(1) <= hours[0] < DAWN
 
 
-def _by_day(hour: time, part: str) -> time:
+def _as_24_hours(hour: time, part: str) -> time:
+    """Return an hour before dawn, or a morning hour in an evening sitting, twelve hours later."""
     late = 0 < hour.hour < DAWN.hour or (part == "tối" and hour.hour < NOON)
     return hour.replace(hour=hour.hour + NOON) if late else hour
 
 
 def _report_unread(row: Row) -> None:
+    """Report each time cell that has digits but could not be read."""
     for field in ("time", "start", "end"):
         text = row.written(field)
         when = extract_times(text)
@@ -99,7 +102,10 @@ def _start(row: Row) -> time | None:
 
 
 def share_minutes(rows: list[Row], parents: dict[Row, Row]) -> None:
-    """Let items without a length share the time until the next hour, or their merged cell's."""
+    """Give a length to items without one.
+
+    They share equally the time until the next stated hour, or the length in their merged cell.
+    """
     headings = set(parents.values())
     for _, sitting in groupby(
         rows, lambda entry: (entry.written("date"), entry.written("sitting"))
@@ -114,6 +120,7 @@ def share_minutes(rows: list[Row], parents: dict[Row, Row]) -> None:
 
 
 def _share(run: list[Row], until: time | None, headings: set[Row]) -> None:
+    """Divide a run's length, or the time from its start to `until`, among its items."""
     start, total = _start(run[0]), as_minutes(run[0].value("minutes"))[0]
     if run[0].has("minutes"):
         run = run[:1] + [row for row in run[1:] if _is_merged(row) or run[0] in headings]
@@ -134,7 +141,7 @@ def _is_merged(row: Row) -> bool:
 
 
 def in_order(rows: list[Row]) -> list[Row]:
-    """Return the rows as they stand, unless hours or numbers speak against it."""
+    """Return the rows in the file's order, or ask if their hours or numbers suggest another."""
     timed = _by_hours(rows)
     labels = [row.written("order") for row in rows]
     counted = len(set(labels)) == len(rows) and all(

@@ -17,17 +17,18 @@ DELEGATES, PEOPLE = LISTS = "delegates", "people"
 
 
 def is_guest(row: Row) -> bool:
+    """Return whether a row's columns or remarks say that the person has no vote."""
     denied = row.has("votes") and as_flag(row.value("votes")) == (False, None)
     staff = choose("duties", row.written("standing")) not in (None, "secretary")
     called = any(
         search_words(WORDINGS.guest, text) for text in _remarks(row) if text not in row.key
     )
-    said = called or bool(_saying(WORDINGS.guest_clause, row))
-    return denied or staff or said or as_flag(row.value("invited"))[0]
+    has_guest_clause = called or bool(_matching_remark(WORDINGS.guest_clause, row))
+    return denied or staff or has_guest_clause or as_flag(row.value("invited"))[0]
 
 
 def ask_remarks(row: Row) -> str | None:
-    """Return the answer about a remark that may cost the vote; None without such a remark."""
+    """Ask about a remark that suggests a person has no vote, and return the answer, or None."""
     if gone := next((text for text in _remarks(row) if search_words(WORDINGS.former, text)), ""):
         likely = KEEP if search_words("thay|bổ sung", gone) else SKIP
         return row.doubt("former", likely, KEEP, SKIP, remark=gone[:200])
@@ -38,7 +39,7 @@ def ask_remarks(row: Row) -> str | None:
     if first_matching_key(WORDINGS.sections, standing) == "outsiders":
         return row.doubt("former", PEOPLE, *LISTS, SKIP, remark=noted)
     for likely, pattern in WORDINGS.doubtful.items():
-        if remark := _saying(pattern, row):
+        if remark := _matching_remark(pattern, row):
             return row.doubt("former", likely, *LISTS, SKIP, remark=remark[:200])
     return None
 
@@ -47,8 +48,8 @@ def _remarks(row: Row) -> list[str]:
     return [*row.texts, *map(row.written, ("standing", "note", "role_vi", "delegation_no"))]
 
 
-def _saying(pattern: str, row: Row) -> str:
-    """Return the first remark that says this, as a whole or in one of its clauses."""
+def _matching_remark(pattern: str, row: Row) -> str:
+    """Return the first remark that matches a pattern, as a whole or in one of its clauses."""
     for text in (remark for remark in _remarks(row) if remark not in row.key):
         if any(
             search_words(pattern, value)

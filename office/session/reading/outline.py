@@ -35,13 +35,14 @@ NUMBERS = 2  # the depth of `1`, `2`, `3`
 
 
 def read_outline(block: Block) -> None:
+    """Split a programme's rows into items, and leave out headings, breaks and continued lines."""
     block.rows = [part for row in block.rows for part in _split(row)]
     rows = [row for row in block.rows if not row.why]
     for row in rows:
         _unpack(row)
     above = None
     for row, below in zip(rows, [*rows[1:], None], strict=False):
-        reason = _no_item(row, above, below, prose=block.sheet.rows[row.number].prose)
+        reason = _why_not_an_item(row, above, below, prose=block.sheet.rows[row.number].prose)
         if reason == "heading" and row is not rows[0] and _heads_nothing(row, below):
             row.doubt("heading", KEEP, SKIP)
             _take_title(row)
@@ -58,13 +59,13 @@ def read_outline(block: Block) -> None:
 
 
 def depth(row: Row) -> int | None:
-    """Return how deep a row's number says that it lies; None without a number."""
+    """Return the nesting level that the style of a row's number implies. None without a number."""
     label = row.written("order").rstrip(".)/ ")
     return next((at for at, form in enumerate(_DEPTHS) if re.fullmatch(form, label)), None)
 
 
 def tells_time(text: str) -> bool:
-    """Whether a line announces a day or a half-day, and doesn't merely mention one."""
+    """Return whether a line announces a day or a half-day, and doesn't merely mention one."""
     text = split_marker(text)[1]
     when = extract_times(text)
     return bool(
@@ -99,11 +100,13 @@ def _split(row: Row) -> list[Row]:
 
 
 def _hour_lines(row: Row, field: str) -> list[str]:
+    """Return a cell's lines if each begins with its own hour, and otherwise none."""
     lines = row.lines(field)
     return lines if all(split_hours(line)[0] and line[-1] not in "-–" for line in lines) else []
 
 
 def _part(row: Row, items: list[str], at: int) -> Row:
+    """Return the row for item number `at` of a split row, with its share of the other cells."""
     cells = dict(row.fields)
     for field, cell in row.fields.items():
         hours = field in ("time", "start", "end")
@@ -134,6 +137,7 @@ def _unpack(row: Row) -> None:
 
 
 def _take_title(row: Row) -> None:
+    """Make a row's longest text its title."""
     title = max(row.texts, key=len, default="")
     for field in [value for value in row.fields if row.written(value) == title]:
         row.put(field, None)
@@ -141,7 +145,8 @@ def _take_title(row: Row) -> None:
     _unpack(row)
 
 
-def _no_item(row: Row, above: Row | None, below: Row | None, *, prose: bool) -> str:
+def _why_not_an_item(row: Row, above: Row | None, below: Row | None, *, prose: bool) -> str:
+    """Return why a row is not an item: "day", "continued", "pause" or "heading". Else empty."""
     text, lone = row.key or " ".join(row.texts), len(row.texts) == 1
     if row.key and row.has("kind"):
         return ""
@@ -165,7 +170,7 @@ def _no_item(row: Row, above: Row | None, below: Row | None, *, prose: bool) -> 
 
 
 def _heads_nothing(row: Row, below: Row | None) -> bool:
-    """Whether a heading names business and ends its half-day, so that it may be the item itself."""
+    """Return whether a heading names business and ends its half-day, and so may be an item."""
     text = " ".join(row.texts)
     named = (row.across or text.isupper()) and guess_item_kind(text) and not text.startswith("(")
     ends = below is None or _announces(below, below.key or " ".join(below.texts))
@@ -177,6 +182,7 @@ def _heads_nothing(row: Row, below: Row | None) -> bool:
 
 
 def _announces(row: Row, text: str) -> bool:
+    """Return whether a row announces a day or half-day, and is not an item that mentions one."""
     if not row.key:
         return not (row.numbered and len(row.texts) > 1) and any(map(tells_time, row.texts))
     business = ":" in text and search_words(
@@ -189,7 +195,7 @@ def _announces(row: Row, text: str) -> bool:
 
 
 def _fills_half_day(row: Row, below: Row | None) -> bool:
-    """Make an item of `Buổi chiều: Thảo luận tổ` where no item follows it."""
+    """Turn `Buổi chiều: Thảo luận tổ` into an item if none follows. Return whether it did."""
     when, _, title = (row.key or " ".join(row.texts)).partition(": ")
     ends = below is None or (
         tells_time(below.key or " ".join(below.texts)) and extract_times(when).part
@@ -203,12 +209,14 @@ def _fills_half_day(row: Row, below: Row | None) -> bool:
 
 
 def _runs_over(row: Row) -> bool:
+    """Return whether a row continues the title or presenter of the row above."""
     if any(row.has(time) and not row.fields[time].merged for time in TIMES) or row.across:
         return False
     return row.key[0].islower() or row.key[0] == "(" if row.key else row.has("presenter")
 
 
 def _append(row: Row, above: Row) -> None:
+    """Add a continued row's title and presenter to the row above."""
     for field, between in (("title", " "), ("presenter", "; ")):
         parts = dict.fromkeys(filter(None, (above.written(field), row.written(field))))
         if field not in above.corrected:
@@ -216,10 +224,10 @@ def _append(row: Row, above: Row) -> None:
 
 
 def _heads(row: Row, below: Row | None) -> bool:
-    """Whether a row only names the section below it: `II. THẢO LUẬN`."""
-    own, deeper = depth(row), depth(below) if below else 0
-    if own is not None:
-        return own < NUMBERS and (deeper is None or deeper > own)
+    """Return whether a row only names the section below it: `II. THẢO LUẬN`."""
+    level, deeper = depth(row), depth(below) if below else 0
+    if level is not None:
+        return level < NUMBERS and (deeper is None or deeper > level)
     titled = row.key.isupper() or bool(search_words("^phần (thứ|[ivx\\d]+)", row.key))
     return len(row.texts) == 1 and titled
 
@@ -229,18 +237,21 @@ def parents(rows: list[Row]) -> dict[Row, Row]:
     result: dict[Row, Row] = {}
     open_items: list[tuple[int, Row]] = []
     for row in rows:
-        own = depth(row)
-        if own is None:
+        level = depth(row)
+        if level is None:
             open_items = [(0, row)] if row.key.endswith(":") else []
             continue
-        open_items = [(at, entry) for at, entry in open_items if at < own and _holds(entry, row)]
+        open_items = [
+            (at, entry) for at, entry in open_items if at < level and _is_parent_of(entry, row)
+        ]
         if open_items:
             result[row] = open_items[-1][1]
-        open_items += [(own, row)] * (own >= NUMBERS)
+        open_items += [(level, row)] * (level >= NUMBERS)
     return result
 
 
-def _holds(parent: Row, row: Row) -> bool:
+def _is_parent_of(parent: Row, row: Row) -> bool:
+    """Return whether a more deeply numbered row is a part of `parent`."""
     label, above = (
         entry.written("order").replace(",", ".").rstrip(".)") for entry in (row, parent)
     )

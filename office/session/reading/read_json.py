@@ -51,6 +51,7 @@ def read_json(data: bytes, findings: Findings) -> Tables:
 
 
 def _document(data: bytes) -> dict[str, object]:
+    """Decode the file, and raise Unreadable unless it is a JSON object of the right schema."""
     try:
         document: object = msgspec.json.decode(unicode_text(data))
     except (UnicodeDecodeError, msgspec.DecodeError, RecursionError) as broken:
@@ -67,6 +68,7 @@ def _short(text: str) -> str:
 
 
 def _rows(table: str, value: object, findings: Findings) -> list[Row]:
+    """Return one table's records as rows, and report wrong shapes and unknown keys."""
     records = [value] if table == "session" else value
     if not isinstance(records, list):
         findings.problems.append(Problem(key="office.import.not_a_table", sheet=table))

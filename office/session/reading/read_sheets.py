@@ -30,6 +30,7 @@ if TYPE_CHECKING:
 
 
 def read_sheets(grids: Iterable[Grid], findings: Findings) -> Tables:
+    """Find the session's tables in the sheets, and return their cleaned rows."""
     blocks = read_tables(grids, findings)
     programme = [block for block in blocks if block.table == "agenda"]
     read_roster([block for block in blocks if block.table in LISTS])
@@ -53,6 +54,7 @@ def read_sheets(grids: Iterable[Grid], findings: Findings) -> Tables:
 
 
 def _take(row: Row, tables: Tables) -> None:
+    """Add a row to its table and report its flaws, unless it is a heading or was left out."""
     if row.table not in ("agenda", *LISTS):
         filled = set(filter(row.has, row.fields)) - {"order"}
         if row.across or (len(filled) < 2 and row.rules.missing(filled)):
@@ -70,16 +72,17 @@ def _session(blocks: list[Block], programme: list[Block], findings: Findings) ->
     row = Row("session", "session", sheet.name if sheet else "", 0, fields, findings)
     lines = [line for block in programme for line in block.caption]
     others = [line for block in blocks for line in (*block.caption, block.sheet.name)]
-    said = parse_titles(lines, findings.covers + others)
-    added = [field for field in said if not row.has(field)]
+    from_titles = parse_titles(lines, findings.covers + others)
+    added = [field for field in from_titles if not row.has(field)]
     for field in added:
-        row.put(field, said[field])
+        row.put(field, from_titles[field])
     if added:
         row.report("office.import.from_title", columns=", ".join(map(row.heading, added)))
     return row
 
 
 def _schedule(programme: list[Block], tables: Tables) -> None:
+    """Give the programme's items their days, sittings, order, parents and lengths."""
     session, items = tables.of("session")[0], tables.of("agenda")
     first, last = (as_date(session.value(end))[0] for end in ("start", "end"))
     ask_swapped(items, first, last)
@@ -106,7 +109,10 @@ def _schedule(programme: list[Block], tables: Tables) -> None:
 
 
 def _note_sections(programme: list[Block], above: dict[Row, Row]) -> None:
-    """Tell each item what stands over it: under `Biểu quyết`, a resolution's title is a vote."""
+    """Store in each item the heading or parent above it.
+
+    Under `Biểu quyết`, for example, a resolution's title is a vote.
+    """
     heading = ""
     for row in (row for block in programme for row in block.rows):
         if row.why in ("heading", "day"):

@@ -47,6 +47,7 @@ class Section:
 
 
 def read_roster(blocks: list[Block]) -> None:
+    """Sort the rows of the lists into delegates and guests, and complete their details."""
     ended: dict[tuple[str, str], Section] = {}
     several = sum(block.table == DELEGATES for block in blocks) > 1
     for block in blocks:
@@ -82,13 +83,17 @@ def _group_of(block: Block, *, several: bool) -> str:
         block.sheet.name,
     ]
     lines = [split_marker(line)[1] for line in lines]
-    own = block.sheet.name if several and " " in block.sheet.name and _is_place(lines[-1]) else ""
+    sheet_group = (
+        block.sheet.name if several and " " in block.sheet.name and _is_place(lines[-1]) else ""
+    )
     return next(
-        (_group(line) for line in lines if search_words(WORDINGS.sections["group"], line)), own
+        (_group(line) for line in lines if search_words(WORDINGS.sections["group"], line)),
+        sheet_group,
     )
 
 
 def _is_titled(block: Block) -> bool:
+    """Return whether a block's caption names a list of members or a group."""
     return any(
         first_matching_key(WORDINGS.sections, value) in ("members", "group")
         for value in block.caption[-3:]
@@ -96,11 +101,13 @@ def _is_titled(block: Block) -> bool:
 
 
 def _group(heading: str) -> str:
+    """Return a group's name from its heading, without "danh sách" and the number of members."""
     counted = r"^danh sách (đại biểu )?|[\s:,(–-]*(gồm |có )?\d+ (đại biểu|đb|người|vị)\)?\.?$"
     return re.sub(counted, "", heading, flags=re.I).strip(": ")
 
 
 def _read_list(block: Block, section: Section) -> Section:
+    """Classify one block's rows, starting in `section`. Return the section in which it ends."""
     people = [row for row in block.rows if not row.why and is_person(row.key)]
     numbered = 2 * sum(row.numbered for row in people) > len(people)
     detailed = len(people) > 1 and all(len(row.texts) > 1 for row in people[:-1])
@@ -126,7 +133,10 @@ def _read_list(block: Block, section: Section) -> Section:
 
 
 def _numbered_units(rows: list[Row]) -> set[Row]:
-    """Return each `2` that a `2.1` follows: a place may be named after a person."""
+    """Return the rows numbered like `2` that a `2.1` follows.
+
+    They are headings even if they look like names, since a place may be named after a person.
+    """
     above = (
         row
         for row, below in pairwise(rows)
@@ -138,6 +148,7 @@ def _numbered_units(rows: list[Row]) -> set[Row]:
 
 
 def _is_heading(row: Row, section: Section, rich: bool) -> bool:
+    """Return whether a row is a heading. `rich` says that people's rows have numbers or details."""
     words = [text for text in row.texts if not re.fullmatch(r"\(?\d+( \D{2,9})?\)?", text)]
     if (row.wanted and row.key) or not row.texts:
         return False
@@ -157,15 +168,20 @@ def _is_heading(row: Row, section: Section, rich: bool) -> bool:
 
 
 def _names_section(text: str) -> bool:
+    """Return whether a text is a known heading of a section, and not a person's name."""
     return is_nobody(text) and first_matching_key(WORDINGS.sections, text) is not None
 
 
 def _is_title(row: Row) -> bool:
+    """Return whether a row's only text spans the table or is not capitalised like a name."""
     return len(row.texts) == 1 and (row.across or row.key != row.key.title())
 
 
 def _under(row: Row, section: Section, block: Block) -> Section:
-    """Return the section that a heading begins. Only plain words lead back to the delegates."""
+    """Return the section that a heading begins.
+
+    After guests, only a heading that plainly names delegates returns to them.
+    """
     heading = split_marker(row.key if row.key and len(row.texts) > 1 else row.texts[0])[1]
     if _continues(row, section):
         return section
@@ -192,13 +208,18 @@ def _under(row: Row, section: Section, block: Block) -> Section:
 
 
 def _of_group(row: Row, heading: str, above: Section) -> str:
+    """Return the list to which the rows under a group's heading belong, and ask if in doubt."""
     if _is_other_unit(heading, above.group):
         return _ask_section(row, PEOPLE)
     return _ask_section(row, DELEGATES) if above.group and above.table != DELEGATES else DELEGATES
 
 
 def _is_other_unit(heading: str, before: str) -> bool:
-    """`Tổ Phong Hải` names a place, `Tổ kỹ thuật` doesn't; in capitals, the group above tells."""
+    """Return whether a heading names some other unit than a delegate group.
+
+    `Tổ Phong Hải` names a place, and `Tổ kỹ thuật` doesn't. For a heading in capitals, the group
+    above decides.
+    """
     vague = search_words(WORDINGS.vague, heading)
     name = " ".join(_group(heading).split()[len(vague[0].split()) :]) if vague else ""
     common = any(value.islower() for value in unbracketed(name).split()[:2])
@@ -207,12 +228,13 @@ def _is_other_unit(heading: str, before: str) -> bool:
 
 
 def _is_place(heading: str) -> bool:
+    """Return whether a heading looks like a place's name: a few capitalised words."""
     words = re.findall(r"\w+", unbracketed(heading))
     return len(words) < 5 and all(word[0].isupper() for word in words) and not is_nobody(heading)
 
 
 def _continues(row: Row, section: Section) -> bool:
-    """Add a post that runs over into a row of its own to the person above."""
+    """Add a row that only continues a post to the person above. Return whether it did."""
     above = section.last
     if above is None or row.key or row.across or row.has("order") or not row.has("role_vi"):
         return False
@@ -224,11 +246,15 @@ def _continues(row: Row, section: Section) -> bool:
 
 
 def _ask_section(row: Row, likely: str) -> str:
+    """Ask which list the rows under a heading belong to, and return the answer."""
     return row.put_question("section", "", choices(likely, *LISTS, SKIP))
 
 
 def _after_break(row: Row, section: Section) -> Section:
-    """Ask who follows where the list has ended, or counts from 1 again, without saying why."""
+    """Return the section for a person's row.
+
+    If the list has ended, or counts from 1 again without a heading, ask who follows.
+    """
     last = section.last
     again = last and re.fullmatch(r"0*1[.)]?", row.written("order"))
     same = last and all(
@@ -241,6 +267,7 @@ def _after_break(row: Row, section: Section) -> Section:
 
 
 def _place(row: Row, section: Section) -> None:
+    """Put a row among the delegates or the guests, or leave it out, as its section says."""
     table = PEOPLE if section.table == DELEGATES and is_guest(row) else section.table
     table = row.answer if row.answer in LISTS else table
     if table == SKIP:
@@ -256,7 +283,7 @@ def _place(row: Row, section: Section) -> None:
 
 
 def _is_odd(row: Row, block: Block, *, numbered: bool, detailed: bool) -> bool:
-    """Whether a row has less than its neighbours, as a name under a signature has."""
+    """Return whether a row has less than its neighbours, as a name under a signature has."""
     bare = all(map(is_person, row.texts)) and not row.has("note")
     last = all(entry.why for entry in block.rows[block.rows.index(row) + 1 :])
     serves = search_words(WORDINGS.staff, row.written("role_vi"))
@@ -271,6 +298,7 @@ def _is_odd(row: Row, block: Block, *, numbered: bool, detailed: bool) -> bool:
 
 
 def _ask_mandate(row: Row, block: Block, *, odd: bool) -> None:
+    """Ask whether a row is a delegate if a remark, its name or an `odd` look raises a doubt."""
     answer = ask_remarks(row)
     if answer == PEOPLE:
         _place(row, Section(PEOPLE))
@@ -280,7 +308,7 @@ def _ask_mandate(row: Row, block: Block, *, odd: bool) -> None:
 
 
 def _ask_twice(rows: list[Row]) -> None:
-    """Ask of namesakes whom nothing tells apart: one person must not have two votes."""
+    """Ask about namesakes whom nothing tells apart, since one person must not have two votes."""
     earlier: dict[str, list[Row]] = {}
     for row in filter(lambda entry: entry.key, rows):
         namesakes = earlier.setdefault(row.key.casefold(), [])
@@ -294,6 +322,7 @@ def _ask_twice(rows: list[Row]) -> None:
 
 
 def _differ(first: Row, other: Row) -> bool:
+    """Return whether two rows differ in an identifying field that both have."""
     both = (value for value in _TELLING if first.has(value) and other.has(value))
     return any(
         normalize_text(first.written(value)) != normalize_text(other.written(value))

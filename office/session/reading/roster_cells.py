@@ -39,7 +39,8 @@ def one_each(row: Row) -> list[Row]:
     for at, name in enumerate(names):
         lines = {value: row.lines(value) for value in row.fields if value not in row.rules.shared}
         cells = {
-            value: Cell(own[at] if len(own) == len(names) else None) for value, own in lines.items()
+            value: Cell(cell_lines[at] if len(cell_lines) == len(names) else None)
+            for value, cell_lines in lines.items()
         }
         parts.append(part_of(row, at + 1, cells | {"name": Cell(name)}))
         row.leave_out("split")
@@ -65,6 +66,7 @@ def complete_names(rows: list[Row]) -> None:
 
 
 def _append(row: Row, field: str, text: str) -> None:
+    """Add a text to a cell, unless the cell has it already or the clerk has corrected it."""
     if text not in row.written(field) and field not in row.corrected:
         row.put(field, ", ".join(filter(None, ("\n".join(row.lines(field)), text))))
 
@@ -94,6 +96,7 @@ def _ask_unmarked(rows: list[Row]) -> None:
 
 
 def _join(row: Row, *, sorting: bool) -> None:
+    """Join the columns of family, middle and given name into `name`."""
     if "given" not in row.fields or (sorting and row.has("name")):
         return
     if row.numbered and row.has("family") and not is_nobody(row.written("family")):
@@ -103,6 +106,7 @@ def _join(row: Row, *, sorting: bool) -> None:
 
 
 def _strip(row: Row, *, titled: bool) -> None:
+    """Remove honorifics, posts and remarks from `name`, and move them to their own fields."""
     lines = row.lines("name")
     below = " ".join(lines[1:])
     whole = (" " if is_capitalised(below) and not search_words(COMMON.post, below) else ", ").join(
@@ -126,7 +130,7 @@ def _strip(row: Row, *, titled: bool) -> None:
 
 
 def ask_cut_names(rows: list[Row]) -> None:
-    """Ask where names look as if a column of them were missing: nobody's ends in `Thị`."""
+    """Ask whether a column of the names is missing if many begin or end with `Thị`."""
     cut = [row for row in rows if search_words("thị$", row.key) and not row.key.isascii()]
     headless = [row for row in rows if search_words("^thị", row.key)]
     if len(odd := cut + headless) > max(1, len(rows) / 20):
@@ -134,7 +138,7 @@ def ask_cut_names(rows: list[Row]) -> None:
 
 
 def _carry(rows: list[Row], field: str) -> None:
-    """Let a group that is written once, beside its first member, hold for those below."""
+    """Copy a value that is written only beside a group's first member to the rows below."""
     people = [row for row in rows if not is_nobody(row.key) and not row.why]
     values = [row.written(field) for row in people if row.has(field)]
     if len(values) < 2 or len(set(values)) < len(values) or not people[0].has(field):
@@ -146,7 +150,7 @@ def _carry(rows: list[Row], field: str) -> None:
 
 
 def complete_details(rows: list[Row]) -> None:
-    """Read sex and date of birth; neither is a reason to refuse a list."""
+    """Fill in sex and date of birth. An unreadable one does not stop the import."""
     for row in rows:
         for field, sex in (("male", "Nam"), ("female", "Nữ")):
             if row.written(field).strip("-0"):
@@ -177,7 +181,7 @@ def _year(row: Row, field: str) -> int | None:
 
 
 def number_groups(rows: list[Row]) -> None:
-    """Give groups that have only a name the numbers that no other has."""
+    """Replace the groups' names with numbers: the one in the name, or else an unused one."""
     for row in rows:
         row.fill("delegation_no", row.value("delegation"))
     for field in ("delegation_no", "discussion_group"):

@@ -1,4 +1,4 @@
-"""Whether a session's records agree with each other; every disagreement is told at its own row."""
+"""Checks that a session's records agree with each other, and reports each conflict at its row."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ if TYPE_CHECKING:
     from collections.abc import Iterable
 
     from office.kit.tables.rows import Row
-    from office.session.reading.draft import Draft, Entries
+    from office.session.reading.draft import Entries, SessionDraft
     from office.session.reading.plan import (
         PlannedDelegate,
         PlannedItem,
@@ -25,13 +25,13 @@ if TYPE_CHECKING:
     )
 
 
-def check(draft: Draft) -> None:
-    """Report everything about a draft that would surprise the hall."""
+def check(draft: SessionDraft) -> None:
+    """Run every check on a draft, which reports its problems at their rows."""
     for rule in _RULES:
         rule(draft)
 
 
-def session_is_named(draft: Draft) -> None:
+def check_name_and_dates(draft: SessionDraft) -> None:
     row, session = draft.session_row, draft.session
     if not session.name and session.number is None:
         row.report("office.import.session_unnamed", "name")
@@ -39,47 +39,48 @@ def session_is_named(draft: Draft) -> None:
         row.report("office.import.ends_before_start", "end")
 
 
-def something_is_there(draft: Draft) -> None:
+def check_not_empty(draft: SessionDraft) -> None:
     if not draft.agenda:
         draft.session_row.report("office.import.no_items")
     if not draft.delegates:
         draft.session_row.report("office.import.no_delegates")
 
 
-def ids_are_single(draft: Draft) -> None:
-    _single(
+def check_unique_ids(draft: SessionDraft) -> None:
+    _report_duplicates(
         ((row, sitting.id, "id") for row, sitting in draft.sittings), "office.import.duplicate_id"
     )
-    _single(
+    _report_duplicates(
         ((row, remote_room.id, "id") for row, remote_room in draft.rooms),
         "office.import.duplicate_id",
     )
     people = [(row, entry.id, "id") for row, entry in _everybody(draft)]
-    _single(people, "office.import.duplicate_id")
+    _report_duplicates(people, "office.import.duplicate_id")
     seats = [(row, entry.seat, "seat") for row, entry in _everybody(draft)]
-    _single(seats, "office.import.duplicate_seat")
+    _report_duplicates(seats, "office.import.duplicate_seat")
 
 
-def _everybody(draft: Draft) -> Entries[PlannedDelegate | PlannedPerson]:
+def _everybody(draft: SessionDraft) -> Entries[PlannedDelegate | PlannedPerson]:
     return [*draft.delegates, *draft.people]
 
 
-def numbers_are_single(draft: Draft) -> None:
+def check_unique_numbers(draft: SessionDraft) -> None:
     drafts = ((row, str(resolution.no), "no") for row, resolution in draft.resolutions)
-    _single(drafts, "office.import.duplicate_number")
+    _report_duplicates(drafts, "office.import.duplicate_number")
     groups = (
         (row, str(discussion_group.no), "no") for row, discussion_group in draft.discussion_groups
     )
-    _single(groups, "office.import.duplicate_number")
+    _report_duplicates(groups, "office.import.duplicate_number")
     issues = ((row, str(issue_group.no), "no") for row, issue_group in draft.issue_groups)
-    _single(issues, "office.import.duplicate_number")
+    _report_duplicates(issues, "office.import.duplicate_number")
     # Numbers may begin anew in each sitting or section; a dash is no number.
     orders = [(row, item.label, "order") for row, item in draft.agenda if item.label.isdigit()]
     anew = any(above[1] != "1" == below[1] for above, below in pairwise(orders))
-    _single([] if anew else orders, "office.import.order_twice")
+    _report_duplicates([] if anew else orders, "office.import.order_twice")
 
 
-def _single(named: Iterable[tuple[Row, str, str]], key: str) -> None:
+def _report_duplicates(named: Iterable[tuple[Row, str, str]], key: str) -> None:
+    """Report each row whose value an earlier row has. The entries are row, value and field."""
     first: dict[str, Row] = {}
     for row, name, field in named:
         if name and first.setdefault(name.casefold(), row) is not row:
@@ -87,11 +88,11 @@ def _single(named: Iterable[tuple[Row, str, str]], key: str) -> None:
             row.report(key, field, value=name, sheet=earlier.sheet, row=earlier.number)
 
 
-def sittings_have_their_hours(draft: Draft) -> None:
+def check_sitting_hours(draft: SessionDraft) -> None:
     for row, sitting in draft.sittings:
         if sitting.start and sitting.end and sitting.end <= sitting.start:
             row.report("office.import.ends_before_start", "end")
-        _within_session(row, sitting, draft)
+        _check_within_session(row, sitting, draft)
     timed = [
         (row, entry) for row, entry in draft.sittings if entry.date and entry.start and entry.end
     ]
@@ -101,7 +102,8 @@ def sittings_have_their_hours(draft: Draft) -> None:
             row.report("office.import.sittings_overlap", "start", other=before.id)
 
 
-def _within_session(row: Row, sitting: PlannedSitting, draft: Draft) -> None:
+def _check_within_session(row: Row, sitting: PlannedSitting, draft: SessionDraft) -> None:
+    """Report a sitting outside the session's days, and say if day and month look swapped."""
     start, end, day = draft.session.start, draft.session.end, sitting.date
     if not (start and end and day) or end < start or start <= day <= end:
         return
@@ -111,10 +113,11 @@ def _within_session(row: Row, sitting: PlannedSitting, draft: Draft) -> None:
 
 
 def _at(hour: time | None) -> datetime:
+    """Return an hour on an arbitrary day, so that minutes can be added to it."""
     return datetime.combine(date(2000, 1, 1), hour or time())
 
 
-def items_fit_their_sittings(draft: Draft) -> None:
+def check_items_fit_sittings(draft: SessionDraft) -> None:
     items: dict[str, Entries[PlannedItem]] = {}
     for row, item in draft.agenda:
         items.setdefault(item.sitting, []).append((row, item))
@@ -123,13 +126,14 @@ def items_fit_their_sittings(draft: Draft) -> None:
         if not own:
             row.report("office.import.sitting_empty", "id", sitting=sitting.id)
         for item_row, item in own:
-            _inside(item_row, item, sitting)
-        _not_overfull(row, sitting, [entry for _, entry in own])
+            _check_within_sitting(item_row, item, sitting)
+        _check_not_overfull(row, sitting, [entry for _, entry in own])
     for own in items.values():
-        _one_after_another(own)
+        _check_no_overlap(own)
 
 
-def _inside(row: Row, item: PlannedItem, sitting: PlannedSitting) -> None:
+def _check_within_sitting(row: Row, item: PlannedItem, sitting: PlannedSitting) -> None:
+    """Report an item that begins before its sitting or ends after it."""
     if not (item.start and sitting.start and sitting.end):
         return
     until = _at(item.start) + timedelta(minutes=item.minutes)
@@ -138,7 +142,8 @@ def _inside(row: Row, item: PlannedItem, sitting: PlannedSitting) -> None:
         row.report("office.import.item_outside", "start", value=f"{item.start:%H:%M}", hours=hours)
 
 
-def _not_overfull(row: Row, sitting: PlannedSitting, items: list[PlannedItem]) -> None:
+def _check_not_overfull(row: Row, sitting: PlannedSitting, items: list[PlannedItem]) -> None:
+    """Report a sitting whose items take longer than it lasts."""
     if not (items and sitting.start and sitting.end):
         return
     alone = sum(item.minutes for item in items if not item.parallel)
@@ -148,7 +153,8 @@ def _not_overfull(row: Row, sitting: PlannedSitting, items: list[PlannedItem]) -
         row.report("office.import.sitting_overfull", "end", planned=alone + together, length=length)
 
 
-def _one_after_another(items: Entries[PlannedItem]) -> None:
+def _check_no_overlap(items: Entries[PlannedItem]) -> None:
+    """Report an item that begins before the previous one ends, unless they run side by side."""
     timed = [(row, item) for row, item in items if item.start]
     for (_, before), (row, after) in pairwise(timed):
         until = _at(before.start) + timedelta(minutes=before.minutes)
@@ -157,7 +163,8 @@ def _one_after_another(items: Entries[PlannedItem]) -> None:
             row.report("office.import.item_overlaps", "start", until=f"{until:%H:%M}")
 
 
-def resolutions_are_voted(draft: Draft) -> None:
+def check_resolutions_voted(draft: SessionDraft) -> None:
+    """Report resolutions that are unknown, voted on twice, or never voted on."""
     known = {entry.no for _, entry in draft.resolutions}
     voted: dict[int, Row] = {}
     for row, item in draft.agenda:
@@ -174,7 +181,8 @@ def resolutions_are_voted(draft: Draft) -> None:
             row.report("office.import.resolution_not_voted", "no", value=resolution.no)
 
 
-def names_are_names(draft: Draft) -> None:
+def check_names(draft: SessionDraft) -> None:
+    """Report names that have one word, digits or an honorific, and delegates listed twice."""
     for row, person in _everybody(draft):
         if " " not in person.name and person.name:
             row.report("office.import.name_short", "name", value=person.name)
@@ -189,7 +197,7 @@ def names_are_names(draft: Draft) -> None:
             row.report("office.import.same_name", "name", value=delegate.name, row=earlier.number)
 
 
-def delegates_have_their_places(draft: Draft) -> None:
+def check_seats_and_groups(draft: SessionDraft) -> None:
     seated = any(delegate.seat for _, delegate in draft.delegates)
     known = {group.no for _, group in draft.discussion_groups}
     for row, delegate in draft.delegates:
@@ -200,7 +208,8 @@ def delegates_have_their_places(draft: Draft) -> None:
             row.report("office.import.unknown_group", "discussion_group", value=group)
 
 
-def delegations_meet_once(draft: Draft) -> None:
+def check_delegate_groups(draft: SessionDraft) -> None:
+    """Report a delegate group that is assigned to two discussion groups."""
     first: dict[int, int] = {}
     for row, group in draft.discussion_groups:
         for delegation in group.delegations:
@@ -210,7 +219,7 @@ def delegations_meet_once(draft: Draft) -> None:
                 row.report(key, "delegations", value=delegation, other=other)
 
 
-def one_chair(draft: Draft) -> None:
+def check_single_chair(draft: SessionDraft) -> None:
     chairs = [row for row, delegate in draft.delegates if delegate.role is DelegateRole.CHAIR]
     if draft.delegates and not chairs:
         draft.session_row.report("office.import.no_chair")
@@ -218,7 +227,7 @@ def one_chair(draft: Draft) -> None:
         row.report("office.import.two_chairs", "role_vi", row=chairs[0].number)
 
 
-def attendees_on_behalf(draft: Draft) -> None:
+def check_substitutes(draft: SessionDraft) -> None:
     delegates = {delegate.id.casefold() for _, delegate in draft.delegates}
     for row, person in draft.people:
         if person.represents and person.represents.casefold() not in delegates:
@@ -227,13 +236,13 @@ def attendees_on_behalf(draft: Draft) -> None:
             row.report("office.import.missing", "represents")
 
 
-def totals_agree(draft: Draft) -> None:
+def check_stated_totals(draft: SessionDraft) -> None:
     row, session = draft.session_row, draft.session
-    _agree(row, "delegates_total", session.delegates_total, len(draft.delegates))
-    _agree(row, "resolutions_adopted", session.resolutions_adopted, len(draft.resolutions))
+    _check_total(row, "delegates_total", session.delegates_total, len(draft.delegates))
+    _check_total(row, "resolutions_adopted", session.resolutions_adopted, len(draft.resolutions))
     for group_row, group in draft.discussion_groups:
         here = sum(delegate.discussion_group == group.no for _, delegate in draft.delegates)
-        _agree(group_row, "members", group.members, here)
+        _check_total(group_row, "members", group.members, here)
 
 
 _DIFFER = {
@@ -243,23 +252,24 @@ _DIFFER = {
 }
 
 
-def _agree(row: Row, field: str, stated: int | None, count: int) -> None:
+def _check_total(row: Row, field: str, stated: int | None, count: int) -> None:
+    """Report a stated total that differs from the count."""
     if stated is not None and stated != count:
         row.report(_DIFFER[field], field, stated=stated, count=count)
 
 
 _RULES = (
-    session_is_named,
-    something_is_there,
-    ids_are_single,
-    numbers_are_single,
-    sittings_have_their_hours,
-    items_fit_their_sittings,
-    resolutions_are_voted,
-    names_are_names,
-    delegates_have_their_places,
-    delegations_meet_once,
-    one_chair,
-    attendees_on_behalf,
-    totals_agree,
+    check_name_and_dates,
+    check_not_empty,
+    check_unique_ids,
+    check_unique_numbers,
+    check_sitting_hours,
+    check_items_fit_sittings,
+    check_resolutions_voted,
+    check_names,
+    check_seats_and_groups,
+    check_delegate_groups,
+    check_single_chair,
+    check_substitutes,
+    check_stated_totals,
 )

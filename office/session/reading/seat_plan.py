@@ -61,7 +61,7 @@ class HallPlan(Struct, frozen=True, kw_only=True):
 
 
 def assign_seats(delegates: Sequence[PlannedDelegate]) -> tuple[PlannedDelegate, ...]:
-    """Return the delegates with a seat each; who has none gets the next free one, in order."""
+    """Return the delegates with a seat each. Those without one get the next free one, in order."""
     taken = {delegate.seat for delegate in delegates}
     counts: dict[str, int] = {}
     return tuple(
@@ -82,6 +82,7 @@ def _free(delegate: PlannedDelegate, taken: set[str], counts: dict[str, int]) ->
 
 
 def _kind(delegate: PlannedDelegate) -> str:
+    """Return where a delegate sits: a remote room, the presidium, the secretaries or the floor."""
     if delegate.room:
         return delegate.room
     if delegate.role in {DelegateRole.CHAIR, DelegateRole.VICE_CHAIR}:
@@ -90,6 +91,7 @@ def _kind(delegate: PlannedDelegate) -> str:
 
 
 def _label(kind: str, number: int) -> str:
+    """Return the label of the nth seat in a section, such as `CT1` or `B03`."""
     if kind in {PRESIDIUM, SECRETARIES}:
         return f"{'CT' if kind == PRESIDIUM else 'TK'}{number}"
     if kind != FLOOR:
@@ -105,6 +107,7 @@ def _capacity(row: int) -> int:
 
 
 def _row_name(row: int) -> str:
+    """Return a row's letters: A to Z, then AA and so on."""
     name = ""
     while row >= 0:
         row, letter = divmod(row, 26)
@@ -151,11 +154,13 @@ def _widened(plan: HallPlan) -> HallPlan:
 
 
 def _part(label: str) -> str:
+    """Return the letters of a label such as `B03`, or nothing if it has another form."""
     match = _LABEL.fullmatch(label.upper())
     return match[1] if match else ""
 
 
 def _number(label: str) -> tuple[int, str]:
+    """Return the key that sorts labels by their last number."""
     match = re.search(r"(\d{1,6})\D*$", label, re.ASCII)
     return (int(match[1]) if match else 0), label
 
@@ -173,6 +178,7 @@ def _rows(floor: dict[str, list[str]]) -> list[list[str]]:
 
 
 def _stage(stage: dict[str, list[str]]) -> Iterable[Seat]:
+    """Yield the presidium's seats in the middle of the stage, and the secretaries' beside them."""
     chairs = sorted(stage[PRESIDIUM], key=_number)
     yield from _straight(chairs, PRESIDIUM, MIDDLE, _STAGE_Y, 40)
     clerks = sorted(stage[SECRETARIES], key=_number)
@@ -183,12 +189,14 @@ def _stage(stage: dict[str, list[str]]) -> Iterable[Seat]:
 def _straight(
     labels: Sequence[str], section: str, middle: float, y: float, step: float
 ) -> Iterable[Seat]:
+    """Yield seats in a straight line, centred on `middle`."""
     for place, label in enumerate(labels):
         x = middle + (place - (len(labels) - 1) / 2) * step
         yield Seat(id=label, label=label, x=round(x, 1), y=round(y, 1), section=section)
 
 
 def _floor(rows: Sequence[Sequence[str]]) -> Iterable[Seat]:
+    """Yield the floor's seats, each row on an arc around the stage."""
     for number, labels in enumerate(rows):
         radius = _FIRST_RADIUS + _ROW_STEP * number
         for label, along in zip(labels, _along(len(labels)), strict=True):
@@ -241,6 +249,7 @@ def _remote(
 
 
 def _boxed(labels: Sequence[str], box: Section) -> Iterable[Seat]:
+    """Yield a remote room's seats inside its box, three to a line."""
     for place, label in enumerate(labels):
         x, y = box.x + 16 + 26 * (place % 3), box.y + 20 + 26 * (place // 3)
         yield Seat(id=label, label=label, x=round(x, 1), y=round(y, 1), section=box.id)

@@ -94,6 +94,7 @@ def _blank_plan() -> SessionPlan:
 
 
 def _example(table: str) -> dict[str, object]:
+    """Return a table's example row, worded for the council's level."""
     return {
         field: for_level(value) if isinstance(value, str) else value
         for field, value in EXAMPLES[table].items()
@@ -101,6 +102,7 @@ def _example(table: str) -> dict[str, object]:
 
 
 def _guide(book: Workbook, language: str) -> None:
+    """Add the sheet of instructions."""
     sheet = book.create_sheet(SCHEMA.tables["guide"].names[0])
     sheet.column_dimensions["A"].width = 110
     _put(sheet, 1, 1, text(language, "office.template.guide")).font = Font(bold=True, size=14)
@@ -155,6 +157,7 @@ def _write_labels(sheet: Worksheet, plan: SessionPlan, language: str) -> None:
 
 
 def _write_table(sheet: Worksheet, table: str, plan: SessionPlan | None, language: str) -> None:
+    """Write a table's headings, and its rows from the plan or else one example."""
     fields = columns_of(table)
     _write_headings(sheet, [SCHEMA.tables[table].columns[field][0] for field in fields])
     rows = [_example(table)] if plan is None else rows_of(plan, table)
@@ -174,7 +177,7 @@ def _write_table(sheet: Worksheet, table: str, plan: SessionPlan | None, languag
 
 
 def _offer(sheet: Worksheet, table: str, field: str, letter: str, language: str) -> None:
-    """Offer the known values of a column; others may be written all the same."""
+    """Add a drop-down list or a range check to a column. A list also allows other values."""
     wording = _LISTS.get((table, field))
     area = f"{letter}{HEADINGS_ROW + 1}:{letter}{LAST_ROW}"
     if wording:

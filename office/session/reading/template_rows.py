@@ -12,11 +12,11 @@ from office.session.reading.headings import WORDINGS
 if TYPE_CHECKING:
     from office.session.reading.plan import SessionPlan
 
-Values = dict[str, object]
+SheetRow = dict[str, object]
 
 _DAY = date(2026, 12, 8)
 
-EXAMPLES: dict[str, Values] = {
+EXAMPLES: dict[str, SheetRow] = {
     "sittings": {
         "id": "B1",
         "date": _DAY,
@@ -79,7 +79,7 @@ EXAMPLES: dict[str, Values] = {
 }
 
 
-def rows_of(plan: SessionPlan, table: str) -> list[Values]:
+def rows_of(plan: SessionPlan, table: str) -> list[SheetRow]:
     """Return the records of one table in the office's own words."""
     rows = [asdict(record) for record in getattr(plan, table)]
     labels = {item.order: item.label for item in plan.agenda}
@@ -98,7 +98,8 @@ def rows_of(plan: SessionPlan, table: str) -> list[Values]:
     return rows
 
 
-def _in_words(row: Values, table: str) -> None:
+def _in_words(row: SheetRow, table: str) -> None:
+    """Replace a row's codes and tuples with the words that an office would write."""
     if table == "agenda":
         row["kind"] = WORDINGS.kinds[str(row["kind"])][0]
     if table == "people":

@@ -26,7 +26,7 @@ _BEGIN = (time(0), time(12, 30), time(18, 30))
 
 @dataclasses.dataclass
 class Timetable:
-    """Walks down a programme; what was said last holds until something else is said."""
+    """Reads down a programme. A day, half-day or sitting holds until another is named."""
 
     first: date | None
     year: int
@@ -42,6 +42,7 @@ class Timetable:
     dated: bool = False  # a day was named since that item
 
     def read(self, block: Block) -> None:
+        """Give each item of a block its day, sitting and start."""
         if not block.rows:
             return
         name = re.sub(r"^(?:CT\W*)?(?=\d\d?[._-]\d)", "ngày ", block.sheet.name)
@@ -57,23 +58,24 @@ class Timetable:
             elif not row.why:
                 self._place(row)
             elif row.why in ("heading", "pause", "hidden", "struck", "by_hand"):
-                self._pass(row)
+                self._read_skipped_row(row)
 
     def _announce(self, line: str, row: Row) -> None:
+        """Take the day, half-day and hours from a line that announces them."""
         when = extract_times(line)
         if not when.day and (day := _implied(line, self.first, self.day)):
-            self._turn(day)
-        self._hear(when, row, "")
+            self._set_day(day)
+        self._apply_time(when, row, "")
         self.start = when.hours[0] if when.hours else self.start
         if self.day and when.part and len(when.hours) == 2 and when.hours[0] < when.hours[1]:
             self.closes[self.day, when.part] = when.hours[1]
 
-    def _pass(self, row: Row) -> None:
-        """Take the day from a row that is left out: those below rely on it."""
+    def _read_skipped_row(self, row: Row) -> None:
+        """Take the day and hour from a row that is left out, since the rows below rely on them."""
         if row.across or (row.why == "heading" and not row.has("time")):
             when = extract_times(" ".join(row.texts))
             if when.day and (when.part or re.search(r"(?i)[(:–-] ?ngày", " ".join(row.texts))):
-                self._hear(when, row, "")
+                self._apply_time(when, row, "")
         if not row.across:
             self._read_cells(row)
         hours = extract_times(f"{row.written('time')} {row.written('start')}").hours
@@ -82,18 +84,20 @@ class Timetable:
         elif hours and row.why == "pause" and self.last and part_at(hours[0]) == self.above[1]:
             self.last.fill("closes", hours[0])
 
-    def _turn(self, day: date) -> None:
+    def _set_day(self, day: date) -> None:
+        """Make a day the current one. Moving on from another day resets half-day and sitting."""
         if day != self.day:
             self.part, self.name = self.part if self.day is None else "", ""
         self.day, self.dated = day, True
 
-    def _hear(self, when: When, row: Row, field: str) -> None:
+    def _apply_time(self, when: When, row: Row, field: str) -> None:
+        """Take over a parsed day and half-day. Report a lunar or impossible date."""
         if when.day == LUNAR_DAY:
             if "date" not in row.corrected:
                 text = row.written(field) or " ".join(row.texts)
                 row.report("office.import.date_lunar", field, value=abbreviate_value(text))
         elif when.day and (day := self._day_of(when, row, field)):
-            self._turn(day)
+            self._set_day(day)
         elif when.day and "date" not in row.corrected:
             value = "/".join(str(element) for element in when.day if element)
             row.report("office.import.date_unreadable", field, value=value)
@@ -102,6 +106,7 @@ class Timetable:
             self.part, self.name = when.part, ""
 
     def _day_of(self, when: When, row: Row, field: str) -> date | None:
+        """Return a parsed date with its year. The clerk is asked if no year is known yet."""
         if not self.year and when.day and not when.day[2]:
             years = (str(date.today().year + ahead) for ahead in (0, 1, -1))
             self.year = int(
@@ -114,12 +119,13 @@ class Timetable:
         return day
 
     def _read_cells(self, row: Row) -> None:
+        """Take the day, half-day and sitting's name from a row's own cells."""
         stated = as_date(row.value("date"))[0]
         if stated:
-            self._turn(stated)
+            self._set_day(stated)
         for field in ("date", "sitting", "time", "start"):
             when = extract_times(row.written(field))
-            self._hear(When(part=when.part) if stated else when, row, field)
+            self._apply_time(When(part=when.part) if stated else when, row, field)
             if not stated and not when.day and _implied(row.written(field), self.first, self.day):
                 self._announce(row.written(field), row)
         name = row.written("sitting")
@@ -127,6 +133,7 @@ class Timetable:
             self.name = name
 
     def _place(self, row: Row) -> None:
+        """Fill in an item's start, date and sitting."""
         self._read_cells(row)
         start = read_hours(row, self.start, self.part)
         self.start = None
@@ -149,7 +156,10 @@ class Timetable:
         self._make_last(row)
 
     def _make_last(self, row: Row) -> None:
-        """Only a half-day's last item says when it closes: a break before it closed nothing."""
+        """Make a row the last item so far, which alone carries the half-day's closing hour.
+
+        A break before this row did not close the half-day after all.
+        """
         if self.last and self.above == (self.day, self.part):
             self.last.put("closes", None)
         self.above, self.dated, self.last = (self.day, self.part), False, row
@@ -163,6 +173,7 @@ class Timetable:
             self.part = part
 
     def _settle_day(self, row: Row) -> None:
+        """Default to the first day. If the half-day goes back, ask whether a new day has begun."""
         self.day = self.day or self.first
         day, part = self.above
         earlier = part and self.part and PARTS.index(self.part) < PARTS.index(part)
@@ -204,11 +215,12 @@ def _implied(text: str, first: date | None, now: date | None) -> date | None:
 
 
 def part_at(hour: time) -> str:
+    """Return the part of the day in which an hour lies."""
     return PARTS[sum(hour >= begin for begin in _BEGIN) - 1]
 
 
 def ask_swapped(rows: list[Row], first: date | None, last: date | None) -> None:
-    """Ask of days outside the session that fit it with day and month swapped, as Excel does."""
+    """Ask about dates that fit the session only with day and month swapped, as Excel does."""
     answers: dict[date, str] = {}
     for row in rows:
         day = as_date(row.value("date"))[0]

@@ -15,7 +15,7 @@ from office.official.texts import session_ordinal
 if TYPE_CHECKING:
     from collections.abc import Sequence
 
-Said = dict[str, str | int | date]
+TitleFacts = dict[str, str | int | date]
 
 _LEVEL = r"(tỉnh|thành phố|tp\.?|thị xã|thị trấn|huyện|quận|xã|phường|đặc khu)"
 _BODY = r"(?:hội đồng nhân dân|hđnd)"
@@ -43,31 +43,34 @@ _PAPER = (
 )
 
 
-def parse_titles(lines: Sequence[str], others: Sequence[str] = ()) -> Said:
-    """Return what the lines say, the first being believed. Days in `lines` come first."""
-    said: Said = {}
+def parse_titles(lines: Sequence[str], others: Sequence[str] = ()) -> TitleFacts:
+    """Return the session's facts that title lines state. An earlier line prevails.
+
+    Days are taken from `others` only if `lines` name none.
+    """
+    facts: TitleFacts = {}
     # A letterhead may name the council above as well; the session's own line says which sits.
     sits = (re.search(rf"kỳ họp.*?{_BODY}\s+{_LEVEL}", value, re.I) for value in (*lines, *others))
     level = next((_level(match[1]) for match in sits if match), None)
     for line in sorted(
         _rejoined([*lines, *others]), key=lambda value: bool(search_words(_PAPER, value))
     ):
-        there = _parse_line(line[:500])
-        said = (there if level in (None, there.get("level", level)) else {}) | said
+        in_line = _parse_line(line[:500])
+        facts = (in_line if level in (None, in_line.get("level", level)) else {}) | facts
     titles = [line for line in others if search_words("họp", line)]
     if days := [day for line in lines for day in days_in(line)] or [
         day for line in titles for day in days_in(line)
     ]:
-        said |= {"start": min(days), "end": max(days)}
-    if "number" in said:
-        ordinal = session_ordinal(str(said["number"]))
-        said["name"] = text("vi", "office.import.session_named", number=ordinal)
-    if "name" in said:
-        term = "term_no" in said and text("vi", "office.import.term_named", term=said["term_no"])
-        said["name"] = " ".join(
-            str(entry) for entry in (said["name"], said.get("council"), term) if entry
+        facts |= {"start": min(days), "end": max(days)}
+    if "number" in facts:
+        ordinal = session_ordinal(str(facts["number"]))
+        facts["name"] = text("vi", "office.import.session_named", number=ordinal)
+    if "name" in facts:
+        term = "term_no" in facts and text("vi", "office.import.term_named", term=facts["term_no"])
+        facts["name"] = " ".join(
+            str(entry) for entry in (facts["name"], facts.get("council"), term) if entry
         )
-    return said
+    return facts
 
 
 def _rejoined(lines: list[str]) -> list[str]:
@@ -82,26 +85,28 @@ def _rejoined(lines: list[str]) -> list[str]:
     return whole
 
 
-def _parse_line(line: str) -> Said:
-    said = _council(line)
+def _parse_line(line: str) -> TitleFacts:
+    """Return the council, number, name, term and venue that one line states."""
+    facts = _council(line)
     if (match := _NUMBER.search(line)) and (number := parse_numeral(match[1])):
-        said["number"] = number
+        facts["number"] = number
     if match := _SPECIAL.search(line):
-        said["name"] = match[0].capitalize()
+        facts["name"] = match[0].capitalize()
     if match := _TERM_NO.search(line):
-        said["term_no"] = match[1].upper()
+        facts["term_no"] = match[1].upper()
     if match := _TERM.search(line):
-        said["term"] = f"{match[1]}-{match[2]}"
+        facts["term"] = f"{match[1]}-{match[2]}"
     if match := _VENUE.search(line):
-        said["venue"] = match[1]
-    return said
+        facts["venue"] = match[1]
+    return facts
 
 
 def _level(written: str) -> str:
     return "thành phố" if written.lower().startswith("tp") else written.lower()
 
 
-def _council(line: str) -> Said:
+def _council(line: str) -> TitleFacts:
+    """Return the level, place and name of the council that a line names, if any."""
     match = _COUNCIL.search(line)
     place = _AFTER_PLACE.sub("", match[2]).strip(" -–.)") if match else ""
     place = " ".join(takewhile(lambda word: not word[0].islower(), place.split())).strip(" -–")
@@ -114,6 +119,7 @@ def _council(line: str) -> Said:
 
 
 def dates_paper(line: str) -> bool:
+    """Return whether a line's date is that of the paper, and not of the session."""
     return is_dateline(line) or bool(search_words(_PAPER, line))
 
 

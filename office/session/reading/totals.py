@@ -15,8 +15,8 @@ if TYPE_CHECKING:
 
 
 def check_totals(blocks: list[Block]) -> None:
-    """A sum may be of its section, of its sheet, or of all."""
-    everybody = Counter(row.table for block in blocks for row in block.rows if not row.why)
+    """Check each stated total against the rows of its section, its sheet, or all sheets."""
+    overall = Counter(row.table for block in blocks for row in block.rows if not row.why)
     for block in (entry for entry in blocks if entry.table in ("delegates", "agenda")):
         here = Counter(row.table for row in block.rows if not row.why)
         section = above = 0
@@ -24,13 +24,13 @@ def check_totals(blocks: list[Block]) -> None:
             if row.why == "total":
                 # Guests below a sum are no part of it, unless it stands above the whole list.
                 with_guests = above or here.total()
-                _compare(row, here[block.table], {section, with_guests, everybody[block.table]})
+                _compare(row, here[block.table], {section, with_guests, overall[block.table]})
             above += not row.why
             section = 0 if row.why in ("total", "heading") else section + (not row.why)
 
 
 def is_counted(row: Row, block: Block) -> bool:
-    """Whether the sum right below a row comes out only with that row."""
+    """Return whether the total right below a row is correct only if that row is counted."""
     below = block.rows.index(row) + 1
     count = sum(not entry.why and entry.table == row.table for entry in block.rows[:below])
     return any(
@@ -40,10 +40,12 @@ def is_counted(row: Row, block: Block) -> bool:
 
 
 def _stated(row: Row) -> list[int]:
+    """Return the numbers that a row contains."""
     return [int(number) for number in re.findall(r"\b[0-9]{1,4}\b", " ".join(row.texts))]
 
 
 def _compare(row: Row, count: int, others: set[int]) -> None:
+    """Report or ask about a stated total that matches neither `count` nor any of `others`."""
     text = " ".join(row.texts)
     stated = _stated(row)
     if not stated or {count, *others} & {*stated, sum(stated)}:

@@ -1,1 +1,1 @@
-"""The rehearsal of the night before, started and read in the office."""
+"""Starts a rehearsal of the hall's machine, network and tablets, and shows its result."""

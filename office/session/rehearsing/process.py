@@ -1,4 +1,4 @@
-"""`nghitruong rehearse` as a process beside the hub; all that is known of it lies in files."""
+"""Runs `nghitruong rehearse` as a process beside the hub, and reads its state from files."""
 
 from __future__ import annotations
 
@@ -34,7 +34,7 @@ class Outcome(Struct, frozen=True):
 
 
 class RehearsalStatus(Struct, frozen=True):
-    """How the latest rehearsal stands: the tablets' link, what it said last and when."""
+    """The latest rehearsal's state: the tablets' link, its last log line and that line's time."""
 
     running: bool = False
     link: str = ""
@@ -49,41 +49,41 @@ def folder_of(settings: Settings) -> Path:
 
 
 class Rehearsals:
-    """One at a time: the process holds the lock of the file it tells into, as long as it lives."""
+    """Runs one rehearsal at a time. Its process holds a lock on the log file until it ends."""
 
     def __init__(self) -> None:
         self._process: subprocess.Popen[bytes] | None = None
-        self._looking = Lock()  # a look takes the file's lock for a moment too
+        self._file_access = Lock()  # reading the status also locks the file for a moment
 
     def start(self, settings: Settings, language: str, port: int, tablets: int) -> None:
-        """Start one, unless one is under way."""
+        """Start a rehearsal, unless one is running."""
         folder = folder_of(settings)
         folder.mkdir(mode=0o700, exist_ok=True)
-        with self._looking, (folder / LOG_FILE).open("ab") as told:
-            if not _locks(told):
+        with self._file_access, (folder / LOG_FILE).open("ab") as log_file:
+            if not _try_lock(log_file):
                 return
-            told.truncate(0)
+            log_file.truncate(0)
             with (folder / ANSWER).open("wb") as answer:
                 self._process = start_background(
                     _command(settings, port, tablets),
                     _environment(settings, language),
                     stdout=answer,
-                    stderr=told,
+                    stderr=log_file,
                 )
 
     def stop(self) -> None:
-        """End it in good order; its report says that it is incomplete."""
+        """Terminate the rehearsal that this hub started. Its report says that it is incomplete."""
         if self._process is None:
             raise UserError("office.rehearsal_elsewhere")
         self._process.terminate()
 
     def standing(self, settings: Settings) -> RehearsalStatus:
-        """Return how the latest one stands."""
+        """Return the status of the latest rehearsal."""
         file = folder_of(settings) / LOG_FILE
         if not file.exists():
             return RehearsalStatus()
-        with self._looking, file.open("rb") as told:
-            running, text = not _locks(told), told.read().decode(errors="replace")
+        with self._file_access, file.open("rb") as log_file:
+            running, text = not _try_lock(log_file), log_file.read().decode(errors="replace")
         link, outcome = _LINK.search(text), None
         with suppress(OSError, msgspec.DecodeError):
             outcome = msgspec.json.decode(file.with_name(ANSWER).read_bytes(), type=Outcome)
@@ -94,7 +94,8 @@ class Rehearsals:
         return RehearsalStatus(running, link[0] if link else "", last, at, outcome)
 
 
-def _locks(file: IO[bytes]) -> bool:
+def _try_lock(file: IO[bytes]) -> bool:
+    """Lock a file without waiting, and return whether that succeeded."""
     try:
         fcntl.flock(file, fcntl.LOCK_EX | fcntl.LOCK_NB)
     except BlockingIOError:
@@ -111,7 +112,7 @@ def _command(settings: Settings, port: int, tablets: int) -> list[str]:
 
 
 def _environment(settings: Settings, language: str) -> dict[str, str]:
-    """Return the hub's environment without its ways to the real sound, picture and recordings."""
-    own = {"LANGUAGE": language, "TLS": str(settings.tls).lower(), "LOGS": "json"}
-    own |= {"MEDIA": "off", "RECORDINGS_AT": "", "EDGES": "false"}
-    return os.environ | {f"NGHITRUONG_{name}": value for name, value in own.items()}
+    """Return the rehearsal's environment: the hub's, with media, recordings and edges off."""
+    overrides = {"LANGUAGE": language, "TLS": str(settings.tls).lower(), "LOGS": "json"}
+    overrides |= {"MEDIA": "off", "RECORDINGS_AT": "", "EDGES": "false"}
+    return os.environ | {f"NGHITRUONG_{name}": value for name, value in overrides.items()}

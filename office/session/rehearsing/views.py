@@ -1,4 +1,4 @@
-"""The page of the rehearsal: one key starts it, tablets join by a code, the verdict stays."""
+"""The page that starts a rehearsal, shows the QR code for tablets, and keeps the verdict."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ class RehearsalPages:
         self._rehearsals = Rehearsals()
 
     def front(self, request: PageRequest, refusal: UserError | None = None) -> Response:
-        """Show the rehearsal under way, or the last verdict and the key for another."""
+        """Show the running rehearsal, or the last verdict and the form that starts another."""
         _refuse_on_province_server(request)
         rehearsal_status = self._rehearsals.standing(request.site.auth.settings)
         return render(
@@ -45,7 +45,7 @@ class RehearsalPages:
         )
 
     def start(self, request: PageRequest) -> Response:
-        """Start one; never beside a real sitting, whose machine it would load."""
+        """Start a rehearsal. It is refused during a real sitting, whose machine it would load."""
         _refuse_on_province_server(request)
         try:
             _refuse_beside_a_sitting(request)
@@ -64,18 +64,18 @@ class RehearsalPages:
         return request.redirect(PATH)
 
     def stop(self, request: PageRequest) -> Response:
-        """End the one under way."""
+        """Stop the running rehearsal."""
         self._rehearsals.stop()
         return request.redirect(PATH)
 
     def progress(self, request: PageRequest) -> Response:
-        """Say how far it is, and whether the page that asks is out of date."""
+        """Answer with the last log line, and whether the page must be reloaded."""
         now = self._rehearsals.standing(request.site.auth.settings)
         over = not now.running or bool(now.link) != ("linked" in request.query)
         return JSONResponse({"over": over, "said": now.said})
 
     def report(self, request: PageRequest) -> Response:
-        """Hand out the page that the last rehearsal wrote."""
+        """Download the last rehearsal's report."""
         file = folder_of(request.site.auth.settings) / REPORT
         if not file.is_file():
             raise NotFound

@@ -26,34 +26,35 @@ LONGEST = 40
 
 
 def seating(meeting: Meeting, seat: str, person: str) -> list[ChangePerson]:
-    """Return what seats somebody (or, empty, nobody) there; who sat there takes the other's seat.
+    """Return the commands that put a person on a seat, or clear it if `person` is empty.
 
-    A seat never has two people, so whoever leaves it does so first.
+    Its occupant gets the person's former seat. They leave first, as no seat may have two people.
     """
     if seat not in {entry.id for entry in meeting.plan.seats}:
         raise UserError("office.no_seat")
-    sits = next((entry for entry in meeting.people.values() if entry.seat == seat), None)
-    comes = meeting.people.get(person)
-    if person and comes is None:
+    occupant = next((entry for entry in meeting.people.values() if entry.seat == seat), None)
+    newcomer = meeting.people.get(person)
+    if person and newcomer is None:
         raise UserError("unknown_person")
-    if sits == comes:
+    if occupant == newcomer:
         raise UserError("nothing_changed")
     changes: list[ChangePerson] = []
-    if sits:
-        changes.append(_seat(sits, None))
-    if comes:
-        changes.append(_seat(comes, seat))
-    if sits and comes and comes.seat:
-        changes.append(_seat(replace(sits, seat=None), comes.seat))
+    if occupant:
+        changes.append(_seat(occupant, None))
+    if newcomer:
+        changes.append(_seat(newcomer, seat))
+    if occupant and newcomer and newcomer.seat:
+        changes.append(_seat(replace(occupant, seat=None), newcomer.seat))
     return changes
 
 
 def _seat(person: Person, seat: str | None) -> ChangePerson:
+    """Return the command that gives a person a seat, or takes it away."""
     return ChangePerson(was=person, person=replace(person, seat=seat))
 
 
 def generated(meeting: Meeting) -> tuple[SeatPlan, list[ChangePerson]]:
-    """Return a plan with a seat for every delegate, and the seats of those who had none."""
+    """Return a plan with a seat for every delegate, and commands that seat those without one."""
     delegates = assign_seats(
         [_planned(person, meeting) for person in meeting.people.values() if person.mandate]
     )
@@ -90,7 +91,7 @@ def _role(person: Person, meeting: Meeting) -> DelegateRole:
 
 
 def read_plan(data: bytes) -> SeatPlan:
-    """Return the plan in a file of the form of `hall_plan.json`; refused if it is none."""
+    """Parse a file in the format of `hall_plan.json`, and refuse an invalid one."""
     try:
         plan = msgspec.json.decode(unicode_text(data), type=SeatPlan)
     except (msgspec.DecodeError, UnicodeDecodeError, RecursionError) as wrong:

@@ -23,7 +23,7 @@ if TYPE_CHECKING:
 
 
 class SeatPages:
-    """The pages share the plans that were handed in."""
+    """The pages that upload a seat plan, which share the uploaded files."""
 
     def __init__(self) -> None:
         self.uploads = ParsedUploads("seats", SeatPlan)
@@ -41,11 +41,11 @@ class SeatPages:
         return request.redirect(f"{context.path}/seats/plan/{upload}")
 
     def preview(self, request: PageRequest) -> Response:
-        """Show the plan with everybody on it, and whose seat it does not have."""
+        """Show the uploaded plan with everybody on it, and the people whose seats it lacks."""
         return self._preview(request, get_session(request))
 
     def store(self, request: PageRequest) -> Response:
-        """Put the plan in place of the one there is."""
+        """Replace the session's seat plan with the uploaded one."""
         context, parsed_upload = get_session(request), self.uploads.find(request)
         try:
             run_commands(request, context, ChangeSeats(seats=parsed_upload.read))
@@ -96,7 +96,7 @@ def sit(request: PageRequest) -> Response:
     """Seat somebody; whoever sat there takes the seat that became free."""
     context, seat = get_session(request), request.form.get("seat", "")
     try:
-        require_unchanged(request, _sitting(context))
+        require_unchanged(request, _seat_assignments(context))
         run_commands(
             request, context, *rules.seating(context.meeting, seat, request.form.get("person", ""))
         )
@@ -140,10 +140,11 @@ def _seats(
             (drawn_seat for drawn_seat in picture.seats if drawn_seat.seat.id == chosen), None
         ),
         people=sorted(people, key=lambda person: names.sort_key(person.name)),
-        seen=fingerprint_of(_sitting(context)),
+        seen=fingerprint_of(_seat_assignments(context)),
         saved="saved" in request.query,
     )
 
 
-def _sitting(context: SessionContext) -> list[tuple[str, str | None]]:
+def _seat_assignments(context: SessionContext) -> list[tuple[str, str | None]]:
+    """Return everybody's seat, to detect a change made meanwhile."""
     return [(person.id, person.seat) for person in context.meeting.people.values()]

@@ -2,6 +2,7 @@
 
 import secrets
 from collections.abc import Callable
+from typing import Any
 
 from msgspec import convert
 from sqlalchemy import select
@@ -12,8 +13,17 @@ from hub.meeting.base import HUB_ACTOR, Command, CommandContext
 from hub.meeting.conditions import has_begun
 from hub.meeting.people import Role
 from hub.web.users import OPEN_SECONDS, Site
+from office.kit.database.records import Record, fetch_all
 from office.session.settings.rule_set import RuleSet
 from office.session.settings.tables import rule_updates
+
+
+class _RuleUpdate(Record, frozen=True):
+    """A queued change of a body's rules. Both sides are a `RuleSet` in JSON."""
+
+    id: int
+    old: dict[str, Any]
+    new: dict[str, Any]
 
 
 def apply_rules(site: Site, number: int, wanted: RuleSet) -> None:
@@ -45,16 +55,16 @@ def follow_rules(
     """Apply a meeting's queued changes. They stay queued if that fails, and are safe to repeat."""
     query = select(rule_updates).filter_by(session=number).order_by(rule_updates.c.id)
     with site.office.connect() as connection:
-        updates = connection.execute(query).all()
+        updates = fetch_all(connection, _RuleUpdate, query)
     if not updates:
         return
     outline = site.sessions.schedule().outlines.get(number)
     if outline and not outline.begun:
-        own = RuleSet.of(site.sessions.meeting(number, OPEN_SECONDS))
-        wanted = own
+        current = RuleSet.of(site.sessions.meeting(number, OPEN_SECONDS))
+        wanted = current
         for update in updates:
             wanted = wanted.merge(convert(update.old, RuleSet), convert(update.new, RuleSet))
-        if wanted != own:
+        if wanted != current:
             apply(site, number, wanted)
     done = rule_updates.c.id.in_([update.id for update in updates])
     with write(site.office) as connection:

@@ -19,6 +19,8 @@ V = TypeVar("V")
 
 
 class Differences(Struct, frozen=True):
+    """The settings, voting rules and citations in which two rule sets differ."""
+
     settings: list[str]
     rules: list[Rule]
     citations: list[str]  # their subjects
@@ -44,6 +46,8 @@ def flatten_rules(content: Mapping[str, Any]) -> dict[str, str]:
 
 
 class RuleSet(Struct, frozen=True):
+    """A body's or a meeting's settings, voting rules and legal citations."""
+
     settings: Settings = Settings()
     rules: tuple[Rule, ...] = ()
     citations: Versions = {}
@@ -70,7 +74,10 @@ class RuleSet(Struct, frozen=True):
             yield name, before.get(name, ""), after.get(name, "")
 
     def merge(self, old: Self, new: Self) -> Self:
-        """Take the changes from `old` to `new`. Keep exceptions: all that differs from `old`."""
+        """Return these rules with the changes from `old` to `new`.
+
+        Whatever differs from `old` is an exception of this meeting, and is kept.
+        """
         settings = _merge(asdict(self.settings), asdict(old.settings), asdict(new.settings))
         rules = _merge(self._rule_versions(), old._rule_versions(), new._rule_versions())
         citations = _merge(self.citations, old.citations, new.citations)
@@ -98,10 +105,12 @@ class RuleSet(Struct, frozen=True):
 
 
 def _differing(first: Mapping[K, V], second: Mapping[K, V]) -> list[K]:
+    """Return the keys whose values differ, including those that only one mapping has."""
     return [key for key in {**first, **second} if first.get(key) != second.get(key)]
 
 
-def _merge(own: Mapping[K, V], old: Mapping[K, V], new: Mapping[K, V]) -> dict[K, V]:
-    exceptions = _differing(own, old)
-    merged = {key: (own if key in exceptions else new).get(key) for key in {**new, **own}}
+def _merge(current: Mapping[K, V], old: Mapping[K, V], new: Mapping[K, V]) -> dict[K, V]:
+    """Return `new`, but with the current value wherever that differs from `old`."""
+    exceptions = _differing(current, old)
+    merged = {key: (current if key in exceptions else new).get(key) for key in {**new, **current}}
     return {key: value for key, value in merged.items() if value is not None}

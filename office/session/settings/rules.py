@@ -84,7 +84,7 @@ MAX_FIELDS = 200
 
 
 class SettingRow(Struct, frozen=True):
-    """One setting on the page; `wrong` is what was typed and can't be."""
+    """One setting on the page. `wrong` is the error in the value that was typed."""
 
     setting: Setting
     value: Value
@@ -104,7 +104,7 @@ class SettingRow(Struct, frozen=True):
 
 
 class ParsedSettings(Struct, frozen=True):
-    """What a filled-in form asks for: the changes, and what can't be taken."""
+    """The valid changes in a settings form, and the errors in the others, by setting."""
 
     changes: dict[str, Value]
     wrong: dict[str, UserError]
@@ -130,9 +130,9 @@ def setting_rows(
 
 
 def parse_settings_form(form: Mapping[str, str], language: str = "vi") -> ParsedSettings:
-    """Return what was changed on the form: against what it showed, so that nobody else's is lost.
+    """Return the settings that differ from what the form showed, so others' changes are kept.
 
-    A field whose `was-` is missing was locked and asks for nothing.
+    A field without a `was-` value was locked, and is ignored.
     """
     changes: dict[str, Value] = {}
     wrong: dict[str, UserError] = {}
@@ -150,31 +150,40 @@ def parse_settings_form(form: Mapping[str, str], language: str = "vi") -> Parsed
 
 
 def _given(form: Mapping[str, str], setting: Setting) -> str:
-    """Return a value as it is kept: a field of the setting's own name already holds it so."""
+    """Return a setting's value from the form, in the text form in which it is stored.
+
+    Days off and durations may be typed in separate fields, which are combined here.
+    """
     key = setting.key
     if key in form or setting.kind not in ("days", "seconds"):
         return form.get(key, "").strip()
     if setting.kind == "days":
         return parse_days_off(form.get(f"{key}-days", ""))
     minutes, seconds = (form.get(f"{key}-{unit}") or "0" for unit in ("minutes", "seconds"))
-    return str(60 * int(minutes) + int(seconds)) if _whole(minutes) and _whole(seconds) else ""
+    return (
+        str(60 * int(minutes) + int(seconds))
+        if _is_whole_number(minutes) and _is_whole_number(seconds)
+        else ""
+    )
 
 
-def _whole(given: str) -> bool:
+def _is_whole_number(given: str) -> bool:
     return given.isascii() and given.isdecimal() and len(given) < 9
 
 
 def _value(setting: Setting, given: str) -> Value:
+    """Convert a text to the setting's type, or raise ValueError."""
     if setting.kind == "switch":
         return given == "on"
     if setting.kind in ("choice", "days"):
         return given
-    if not _whole(given):
+    if not _is_whole_number(given):
         raise ValueError(given)
     return int(given)
 
 
 def _refusal(setting: Setting, language: str) -> UserError:
+    """Return the error that says which values a setting allows."""
     if setting.kind == "seconds":
         least, most = (format_duration(language, bound) for bound in (setting.least, setting.most))
         return UserError("office.length_wrong", least=least, most=most)

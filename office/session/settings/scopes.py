@@ -32,7 +32,10 @@ MAX_SESSIONS = 3  # each loads a journal
 
 
 class CouncilScope:
-    """The rules are put into a blank `meeting`, so that a session's own checks apply to them."""
+    """Edits the council's rules.
+
+    They are put into a blank `meeting`, so that a session's own checks apply to them.
+    """
 
     held = None
     page = COUNCIL_PATH
@@ -47,6 +50,7 @@ class CouncilScope:
         self.meeting = store.council_rules(request.site).applied_to(blank)
 
     def run(self, command: ChangeSettings | ChangeRules) -> None:
+        """Apply a command to the council's rules, save them, and pass them to the next sessions."""
         request = self.request
         site = request.site
         schedule = site.sessions.schedule()
@@ -72,6 +76,7 @@ class CouncilScope:
         }
 
     def _coming(self) -> list[int]:
+        """Return the council's next few sessions that have not closed."""
         schedule = self.request.site.sessions.schedule()
         return [
             number
@@ -82,6 +87,8 @@ class CouncilScope:
 
 
 class MeetingScope:
+    """Edits one meeting's exceptions to its body's rules."""
+
     rule_prefix = "own"
 
     def __init__(self, request: PageRequest) -> None:
@@ -93,6 +100,7 @@ class MeetingScope:
         self.page = f"{self.path}/settings"
 
     def run(self, command: ChangeSettings | ChangeRules) -> None:
+        """Apply a command to this meeting only."""
         if isinstance(command, ChangeRules):
             require_unchanged(self.request, self.meeting.rules)
         if self.meeting.host is None:

@@ -46,13 +46,17 @@ def body_settings(connection: Connection, body: str) -> Settings:
 
 
 def council_rules(site: Site) -> RuleSet:
+    """Return the council's saved rules, or else those that it inherits."""
     with site.office.connect() as connection:
         saved = saved_rules(connection, COUNCIL)
     return saved or _inherited_rules(site)
 
 
 def get_or_create_council_rules(request: PageRequest) -> RuleSet:
-    """Save the inherited rules before a new session or an exception changes their source."""
+    """Return the council's rules, and save the inherited ones if it has none yet.
+
+    Call it before a new session or an exception changes the source that they are inherited from.
+    """
     site = request.site
     try:
         with site.office.connect() as connection:
@@ -70,7 +74,7 @@ def get_or_create_council_rules(request: PageRequest) -> RuleSet:
 
 
 def _inherited_rules(site: Site) -> RuleSet:
-    """Until the council has saved any rules, it has those of its current session."""
+    """Return the rules of the council's current session, or the defaults if it has none."""
     if number := site.sessions.schedule().council:
         return RuleSet.of(site.sessions.meeting(number, OPEN_SECONDS))
     return RuleSet(GUIDED_DEFAULTS if first_run.progress(site.auth).started else USUAL_SETTINGS)

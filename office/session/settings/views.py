@@ -51,6 +51,7 @@ def index(request: PageRequest) -> Response:
 
 
 def change(request: PageRequest) -> Response:
+    """Save the settings that the form changed."""
     scope = get_scope(request)
     parsed = rules.parse_settings_form(request.form, request.user.language)
     if parsed.wrong:
@@ -65,6 +66,7 @@ def change(request: PageRequest) -> Response:
 
 
 def reset(request: PageRequest) -> Response:
+    """Remove a meeting's exceptions, so that it has its body's rules again."""
     scope = MeetingScope(request)
     try:
         scope.reset()
@@ -86,6 +88,7 @@ def add_rule(request: PageRequest) -> Response:
 
 
 def drop_rule(request: PageRequest) -> Response:
+    """Remove one version of a voting rule, which the form names as `id/day`."""
     scope = get_scope(request)
     name, _, day = request.form.get("rule", "").rpartition("/")
     wanted = voting_rules.without_rule(scope.meeting.rules, name, day)
@@ -121,7 +124,7 @@ def _page(
     part: str = "",
     wrong: Mapping[str, UserError] | None = None,
 ) -> Response:
-    """`part` names the folded part whose form was refused."""
+    """Render the rules page. `part` names the folded part whose form was refused."""
     meeting = scope.meeting
     # The rest of the presidium gets only the council's thresholds and the calculator.
     may_read = bool(scope.roles & OFFICE_AND_CHAIR)
@@ -166,6 +169,7 @@ def _page(
 
 
 def _council_context(request: PageRequest, scope: CouncilScope) -> dict[str, Any]:
+    """Return the values that only the council's page has: exceptions and the installation."""
     settings = request.site.auth.settings
     installed = asdict(settings) | {"origins": settings.public_origins}
     usual = RuleSet.of(scope.meeting)

@@ -59,7 +59,7 @@ def rule_lines(meeting: Meeting, total: int) -> tuple[RuleLine, ...]:
 
 def parse_rule_form(form: Mapping[str, str], meeting: Meeting, prefix: str) -> Rule:
     """Return the rule a form asks for; the id of a new one starts with `prefix`."""
-    own = within(" ".join(form.get("name", "").split()), NAME)
+    name = within(" ".join(form.get("name", "").split()), NAME)
     chosen = form.get("rule", "")
     if chosen not in OF_THE_LAW and chosen not in {rule.id for rule in meeting.rules}:
         chosen = _free_id(meeting, prefix)
@@ -67,9 +67,9 @@ def parse_rule_form(form: Mapping[str, str], meeting: Meeting, prefix: str) -> R
         raise UserError("rule_without_citation")
     return Rule(
         id=chosen,
-        name=own,
-        numerator=_whole(form, "numerator"),
-        denominator=_whole(form, "denominator"),
+        name=name,
+        numerator=_parse_positive(form, "numerator"),
+        denominator=_parse_positive(form, "denominator"),
         at_least=form.get("reached", "") == "at_least",
         base=Base(form["base"]),
         citation=within(" ".join(form.get("citation", "").split()), CITATION),
@@ -87,7 +87,8 @@ def without_rule(rules: tuple[Rule, ...], name: str, day: str) -> tuple[Rule, ..
     return tuple(rule for rule in rules if (rule.id, rule.effective_from) != (name, day))
 
 
-def _whole(form: Mapping[str, str], field: str) -> int:
+def _parse_positive(form: Mapping[str, str], field: str) -> int:
+    """Return a form's numerator or denominator, and refuse one that is out of range."""
     given = form.get(field, "").strip()
     if not (given.isascii() and given.isdecimal() and 0 < int(given[:9]) <= MOST):
         raise UserError("office.share_wrong", most=MOST)

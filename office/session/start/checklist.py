@@ -39,6 +39,7 @@ class Checklist(NamedTuple):
 
 
 def load_checklist(request: PageRequest, context: SessionContext) -> Checklist:
+    """Return a session's own steps and those of all slices, in the order of their phases."""
     items = [item_of(request, context, step) for step in steps_of(request, context)]
     items.append(_sitting_item(request, context))
     hooks = [entry.checklist for entry in active_slices() if entry.checklist]
@@ -76,6 +77,7 @@ def steps_of(request: PageRequest, context: SessionContext) -> tuple[Step, ...]:
 
 
 def item_of(request: PageRequest, context: SessionContext, step: Step) -> ChecklistItem:
+    """Return a step as a line of the checklist, in the user's language."""
     t = partial(text, request.user.language)
     path = step.path
     if path == "/office/import":  # a plan is imported again only until the session opens
@@ -103,6 +105,7 @@ def _phase(step: Step) -> Phase:
 
 
 def _sitting_item(request: PageRequest, context: SessionContext) -> ChecklistItem:
+    """Return the line for holding the session, which is done once it has closed."""
     t = partial(text, request.user.language)
     stage = context.meeting.session.stage
     return ChecklistItem(

@@ -27,7 +27,7 @@ if TYPE_CHECKING:
 
 
 class Step(Struct, frozen=True):
-    """One thing of the list: how much of it is done, of how many, and where it is done."""
+    """One step of the preparation: `count` of `whole` are done, on the page at `path`."""
 
     key: str
     count: int
@@ -49,7 +49,7 @@ def checklist(
     accounts: Mapping[str, Account],
     displays: int,
 ) -> tuple[Step, ...]:
-    """Return the list for a session whose pages are at `path`."""
+    """Return the steps from the agenda to the displays, for a session whose pages are at `path`."""
     attending = [person for person in meeting.people.values() if ATTENDING & set(person.roles)]
     delegates = [person for person in meeting.people.values() if person.mandate]
     carded = sum(has_both(accounts, person.id) for person in attending)
@@ -103,7 +103,7 @@ def desk_step(
 
 
 def _groups(meeting: Meeting, path: str) -> tuple[Step, ...]:
-    """Return the sharing out of the delegates, where the programme has them discuss in groups."""
+    """Return the step of assigning delegates to groups, if the agenda has a group discussion."""
     discussed = ItemKind.GROUP_DISCUSSION
     if not any(meeting.items[key].kind is discussed for key in meeting.agenda):
         return ()
@@ -133,7 +133,7 @@ def has_both(accounts: Mapping[str, Account], person: str) -> bool:
 
 
 def by_year(sessions: Iterable[tuple[int, Outline]]) -> list[tuple[str, list[tuple[int, Outline]]]]:
-    """Return sessions under the years they began in, the latest first; without one under none."""
+    """Group sessions by the year in which they began, the latest first. Undated ones have ""."""
     years: dict[str, list[tuple[int, Outline]]] = {}
     for number, outline in sessions:
         years.setdefault(outline.session.starts[:4], []).append((number, outline))
@@ -148,6 +148,7 @@ def staff_steps(meeting: Meeting, path: str, clerk: str | None) -> tuple[Step, .
     unlisted = clerk is not None and clerk not in clerks
 
     def named(key: str, name: str, page: str) -> Step:
+        """Return a step that is done if `name` is not empty."""
         return Step(key, int(bool(name)), 1, f"{path}/{page}", "how" if name else "missing", name)
 
     return (
@@ -190,7 +191,7 @@ def is_preparing(meeting: Meeting) -> bool:
 
 
 def needed_by(meeting: Meeting) -> str:
-    """Return when the next sitting begins (ISO); nothing while one is under way."""
+    """Return when the next sitting begins (ISO). It is empty while one is under way."""
     ahead = [sitting for sitting in meeting.sittings.values() if sitting.stage is not Stage.CLOSED]
     if any(sitting.stage is not Stage.PLANNED for sitting in ahead):
         return ""

@@ -1,4 +1,4 @@
-"""Sessions and their agenda items as search finds them; no past session is opened for it."""
+"""Offers sessions, meetings and agenda items to search, without loading any past session."""
 
 from __future__ import annotations
 
@@ -49,7 +49,10 @@ def meetings(request: PageRequest) -> Iterator[Hit]:
 
 
 def items(request: PageRequest) -> Iterator[Hit]:
-    """Yield items to those who keep their session's agenda: no closed sitting shuts them out."""
+    """Yield the items of the sessions whose agenda the user may correct.
+
+    These users may see items of closed sittings too.
+    """
     outlines, t = request.site.sessions.outlines(), partial(text, request.user.language)
     for number, roles in roles_by_session(request, outlines).items():
         if roles & item_keepers(begun=outlines[number].begun):
@@ -68,6 +71,7 @@ def items(request: PageRequest) -> Iterator[Hit]:
 
 
 def _path_of(session: int, item: Item, roles: frozenset[Role]) -> str:
+    """Return where a found item leads: the overview for the office, or else its documents."""
     if roles & OFFICE:
         return f"/office/sessions/{session}?item={quote(item.id)}#sought"
     dossier = "" if item.stage is ItemStage.DROPPED else f"/items/{quote(item.id, safe='')}"
@@ -75,7 +79,7 @@ def _path_of(session: int, item: Item, roles: frozenset[Role]) -> str:
 
 
 def _numbers(request: PageRequest, session: int) -> dict[str, str]:
-    """Return what the chair calls each item; the order is known of the current session only."""
+    """Return each item's number as a label. Only the user's next session has any."""
     context = get_next_session(request)
     agenda = context.meeting.agenda if context and context.number == session else ()
     t = partial(text, request.user.language, "start.item_number")

@@ -22,11 +22,11 @@ if TYPE_CHECKING:
 
     from hub.web.requests import PageRequest
 
-LATEST = 12  # sessions that stand before the eyes; the others are folded by their years
+LATEST = 12  # sessions that are shown unfolded; the others are folded by year
 
 
 def index(request: PageRequest) -> Response:
-    """Show the sessions, the newest first, and the list of the one that is at hand."""
+    """Show the sessions, the newest first, and the checklist of the user's next one."""
     current, outlines = next_session(request), request.site.sessions.outlines()
     allowed = accessible_sessions(request, outlines)
     at_hand = get_session_by_number(request, current) if current in allowed and current else None
@@ -45,7 +45,7 @@ def index(request: PageRequest) -> Response:
 
 
 def session(request: PageRequest) -> Response:
-    """Show one session and its list."""
+    """Show a session's overview and checklist. A body's meeting redirects to its own page."""
     context = get_session(request)
     if context.meeting.host:
         return request.redirect(f"/office/meetings/{context.number}")

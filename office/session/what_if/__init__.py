@@ -1,1 +1,1 @@
-"""What would follow: an outcome worked out from figures that somebody types, for no vote at all."""
+"""A calculator that shows the outcome of a vote from typed figures."""

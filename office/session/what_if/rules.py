@@ -1,4 +1,4 @@
-"""Reads typed figures and works out what they would decide; says beside which field they can't."""
+"""Works out what typed figures would decide, or which field makes them impossible."""
 
 from __future__ import annotations
 
@@ -46,7 +46,7 @@ _NUMBER = re.compile(r"-?[0-9]{1,9}")
 
 
 class Mark(Struct, frozen=True):
-    """A line on a bar: from this number on something follows."""
+    """A threshold that is drawn on a bar, at the count from which a consequence follows."""
 
     name: str
     at: int
@@ -85,15 +85,15 @@ Given = dict[str, int | None]
 
 
 def simulate_vote(meeting: Meeting, typed: Mapping[str, str]) -> Trial | Wrong:
-    """Return what the figures would decide by this session's rules, or what is wrong with which."""
+    """Return what the figures would decide under this session's rules, or the errors by field."""
     kind = typed.get("kind", "")
     if kind not in COUNTED:
         return {"kind": Impossible("missing", "kind")}
-    reading = _Reading(typed)
-    figures = {name: reading.figure(name) for name in ("total", *COUNTED[kind])}
-    given = {name: reading.perhaps(name) for name in ("present", "remaining", *PAPERS)}
-    if reading.wrong:
-        return reading.wrong
+    parser = _FigureParser(typed)
+    figures = {name: parser.figure(name) for name in ("total", *COUNTED[kind])}
+    given = {name: parser.optional_figure(name) for name in ("present", "remaining", *PAPERS)}
+    if parser.wrong:
+        return parser.wrong
     try:
         if kind == VOTE:
             return _vote(_rule(meeting, typed), figures, given)
@@ -102,20 +102,22 @@ def simulate_vote(meeting: Meeting, typed: Mapping[str, str]) -> Trial | Wrong:
         return {_field(kind, problem.field): problem}
 
 
-class _Reading:
-    """Reads fields one after another and keeps what is wrong with each."""
+class _FigureParser:
+    """Parses the fields one by one, and collects their errors in `wrong`."""
 
     def __init__(self, typed: Mapping[str, str]) -> None:
         self._typed = typed
         self.wrong: Wrong = {}
 
     def figure(self, field: str) -> int:
-        result = self.perhaps(field)
+        """Return a required number. If it is missing or invalid, note the error and return 0."""
+        result = self.optional_figure(field)
         if result is None and field not in self.wrong:
             self.wrong[field] = Impossible("missing", field)
         return result or 0
 
-    def perhaps(self, field: str) -> int | None:
+    def optional_figure(self, field: str) -> int | None:
+        """Return an optional number. It is None if empty, or if invalid, which is noted."""
         given = self._typed.get(field, "").strip()
         if not given:
             return None
@@ -139,7 +141,7 @@ def _base(typed: Mapping[str, str]) -> PercentBase:
 
 
 def _field(kind: str, figure: str) -> str:
-    """Return the field of a figure: confidence is asked for by two kinds, in two fields."""
+    """Return the form's field for a figure. Two kinds of ballot each have one for confidence."""
     return "trust" if (kind, figure) == (CONFIDENCE_VOTE, "confidence") else figure
 
 
@@ -155,6 +157,7 @@ def _vote_figures(figures: Shares, given: Given) -> VoteFigures:
 
 
 def _vote(rule: Rule, figures: Shares, given: Given) -> Trial:
+    """Return the outcome of an ordinary vote under a rule."""
     counts = {name: figures[name] for name in COUNTED[VOTE]}
     result = vote_outcome(rule, _vote_figures(figures, given))
     mark = (Mark("required", result.required),)
@@ -174,6 +177,7 @@ def _vote(rule: Rule, figures: Shares, given: Given) -> Trial:
 
 
 def _person(meeting: Meeting, kind: str, base: PercentBase, figures: Shares, given: Given) -> Trial:
+    """Return the outcome of a confidence rating or a vote of confidence on one person."""
     counts = {name: figures[name] for name in COUNTED[kind]}
     papers = BallotFigures(
         total=figures["total"],
@@ -209,6 +213,7 @@ def _person_trial(
 
 
 def _limit_marks(limits: Limits, ballots: int) -> tuple[Mark, ...]:
+    """Return the counts from which a person may resign or faces dismissal."""
     named = {"may_resign": limits.may_resign, "dismissal": limits.dismissal}
     return tuple(Mark(name, needed(rule, ballots)) for name, rule in named.items() if rule)
 
@@ -216,6 +221,7 @@ def _limit_marks(limits: Limits, ballots: int) -> tuple[Mark, ...]:
 def _bars(
     counts: Shares, total: int, other: Shares | None, marks: Mapping[str, tuple[Mark, ...]]
 ) -> tuple[Bar, ...]:
+    """Return a bar for each count, with its share of the total and of any second base."""
     of_total = shares(counts, total)
     return tuple(
         Bar(name, count, of_total[name], other[name] if other else None, marks.get(name, ()))

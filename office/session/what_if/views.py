@@ -12,6 +12,7 @@ from office.session.settings.scopes import COUNCIL_PATH
 
 
 def for_next_session(request: PageRequest) -> Response:
+    """Redirect to the calculator of the user's next session, or else to the council's."""
     number = next_session(request)
     if (
         number is None

@@ -9,7 +9,7 @@ from office.session.importing.changes import changes
 from office.session.importing.defaults import with_item_ids
 from office.session.importing.differences import differences
 from office.session.importing.placement import is_same
-from office.session.importing.state import Work, read, with_doubts
+from office.session.importing.state import ImportState, read, with_doubts
 from office.session.matching.rules import Doubt
 from tests.hub.meeting.sentences import plan
 from tests.office.session.importing.test_rules import stored
@@ -64,6 +64,6 @@ def test_an_answer_follows_its_person_when_rows_shift() -> None:
         return tuple(Doubt(str(at), f"{name} {at}", (), name) for at, name in enumerate(names))
 
     files, placed = read((), (), Decisions(), {}, None)
-    work = Work(files=files, decisions=Decisions(), wanted=None, placed=placed)
+    work = ImportState(files=files, decisions=Decisions(), wanted=None, placed=placed)
     work = replace(work, doubts=doubts("An", "Bình"), who={"0": "", "1": "A7"})
     assert with_doubts(work, doubts("Bình", "Chi")).who == {"0": "A7"}
