@@ -9,7 +9,10 @@ from hub.web.users import OPEN_SECONDS, Site
 
 
 def record_excuses(site: Site, number: int, people: list[str]) -> None:
-    """`people` are all who are excused now, so that it can safely be sent again."""
+    """Mark people as excused on a meeting's roll.
+
+    `people` must be all who are excused now, so the call is safe to repeat.
+    """
     context = CommandContext(HUB_ACTOR, site.now())
     command = RecordExcuses(people=tuple(people))
     try:

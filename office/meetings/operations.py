@@ -44,7 +44,7 @@ def create_meeting(site: Site, organizer: str, draft: MeetingDraft, key: str = "
 def update_meeting(
     site: Site, actor: str, number: int, *, after: int = 0, **changes: object
 ) -> None:
-    """Change fields of an unopened meeting's draft, and take its day's members and rules.
+    """Change fields of an unopened meeting's draft, and reload its day's members and rules.
 
     With `after`, it is refused unless that is still the number of the meeting's last event.
     """
@@ -63,7 +63,7 @@ def update_meeting(
 
 
 def host_of(meeting: Meeting) -> Host:
-    """Return who holds a meeting. The council's session has none of the bodies' pages."""
+    """Return who holds a body's meeting. Raise NotFound for a session of the council."""
     if meeting.host is None:
         raise NotFound
     return meeting.host
@@ -171,6 +171,7 @@ def list_clerks(site: Site) -> list[str]:
 
 
 def _bodies(site: Site, draft: MeetingDraft) -> tuple[Body, ...]:
+    """Return the draft's bodies as they are on its day, and refuse an unknown one."""
     with site.office.connect() as connection:
         bodies = list_bodies(connection, draft.starts.date())
     if set(draft.bodies) - bodies.keys() or not (draft.bodies or draft.instant):
@@ -179,7 +180,11 @@ def _bodies(site: Site, draft: MeetingDraft) -> tuple[Body, ...]:
 
 
 def _questioners(site: Site, host: Host, day: date) -> tuple[str, ...]:
-    """Every delegate may question before the Standing Committee (Resolution 114/2025, Art. 33)."""
+    """Return the delegates who may put questions without being members of the body.
+
+    Every delegate may question before the Standing Committee (Resolution 114/2025, Art. 33). Any
+    other body is refused.
+    """
     if not host.bodies or host.bodies[0].kind is not BodyKind.STANDING:
         raise UserError("bodies.standing_questions")
     with site.office.connect() as connection:
@@ -187,7 +192,7 @@ def _questioners(site: Site, host: Host, day: date) -> tuple[str, ...]:
     if others is not None:
         return others
     listed = site.council_session().people.values()
-    return tuple(one.id for one in listed if one.mandate and one.id not in host.members)
+    return tuple(person.id for person in listed if person.mandate and person.id not in host.members)
 
 
 def _directory(site: Site, host: Host, day: date) -> dict[str, Person]:

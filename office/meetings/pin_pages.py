@@ -24,4 +24,5 @@ OF_ONE_ROW = frozenset(
 
 
 def opens_by_pin(route: str) -> bool:
+    """Return whether a meeting's leader may open this route after signing in with only a PIN."""
     return route == SESSION or route in OF_ONE_ROW or f"{route}/".startswith(OF_ONE_MEETING)

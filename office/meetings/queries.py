@@ -6,17 +6,18 @@ from datetime import date
 from typing import Any
 
 from msgspec.structs import replace
-from sqlalchemy import Connection, Row, Select, select
+from sqlalchemy import Connection, Select, select
 
 from hub.meeting.rules.settings import USUAL_SETTINGS
 from hub.meeting.state.host_state import Body, BodyKind, BodyRules, Host, Threshold
 from office.kit.council.cached_sql import cached_sql
+from office.kit.database.records import fetch_all
 from office.kit.registry import slices
 from office.kit.rights.actors import post_is_held, post_is_staffed, suspended_on
-from office.kit.rights.tables import post, unit
+from office.kit.rights.tables import HeldPost, post, unit
 from office.kit.tables.words import normalize_text
 from office.meetings.rules import DEFAULT_RULES, Guest, standing_invitees, without_suspended
-from office.meetings.tables import SWITCHES, body_rules
+from office.meetings.tables import SWITCHES, StoredBodyRules, body_rules
 from office.roster.bodies import proposed_heads
 from office.roster.queries import acting_delegates, bodies_on, members_on, seniority
 from office.session.settings.store import COUNCIL, saved_rules
@@ -25,11 +26,15 @@ UNIT_KINDS = [kind.value for kind in BodyKind if kind is not BodyKind.TEAM]
 _INVITED_KINDS = ("peoples_committee", "department")
 
 
+class _PostInUnit(HeldPost, frozen=True):
+    name: str  # the unit's
+
+
 def list_bodies(connection: Connection, day: date) -> dict[str, Body]:
     """Return the bodies of a day by key, the Standing Committee first."""
     posts = defaultdict(list)
-    for row in sorted(connection.execute(_posts_on(day)), key=seniority):
-        posts[row.unit].append(row)
+    for held in sorted(fetch_all(connection, HeldPost, _posts_on(day)), key=seniority):
+        posts[held.unit].append(held)
     units = bodies_on(connection, day, *UNIT_KINDS, *_INVITED_KINDS)
     outside = {row.name: row.kind for row in units if row.kind in _INVITED_KINDS}
     bodies = [
@@ -52,7 +57,9 @@ def list_bodies(connection: Connection, day: date) -> dict[str, Body]:
     council = saved_rules(connection, COUNCIL)
     in_total = (council.settings if council else USUAL_SETTINGS).suspended_in_total
     bodies = [without_suspended(body, suspended, in_total=in_total) for body in bodies]
-    saved = {row.body: row for row in connection.execute(select(body_rules))}
+    saved = {
+        rules.body: rules for rules in fetch_all(connection, StoredBodyRules, select(body_rules))
+    }
     return {
         body.key: replace(body, rules=_rules(body, saved.get(body.key), outside)) for body in bodies
     }
@@ -63,14 +70,18 @@ def _posts_on(day: date) -> Select[Any]:
     return select(post).join(unit).where(unit.c.kind.in_(UNIT_KINDS), post_is_held(day))
 
 
-def _rules(body: Body, row: Row[Any] | None, outside: dict[str, str]) -> BodyRules:
-    if row is not None:
+def _rules(body: Body, saved: StoredBodyRules | None, outside: dict[str, str]) -> BodyRules:
+    """Return a body's saved rules, or else the defaults of its kind.
+
+    `outside` has, by name, the kinds of the units that the Standing Committee may invite.
+    """
+    if saved is not None:
         return BodyRules(
-            quorum=Threshold(row.quorum),
-            majority=Threshold(row.majority),
-            secretary=row.secretary,
-            invited=tuple(row.invited.splitlines()),
-            **{name: bool(getattr(row, name)) for name in SWITCHES},
+            quorum=Threshold(saved.quorum),
+            majority=Threshold(saved.majority),
+            secretary=saved.secretary,
+            invited=tuple(saved.invited.splitlines()),
+            **{name: bool(getattr(saved, name)) for name in SWITCHES},
         )
     if body.kind is not BodyKind.STANDING:
         return DEFAULT_RULES[body.kind]
@@ -82,9 +93,10 @@ def representatives(connection: Connection, names: Sequence[str], day: date) -> 
     wanted = {normalize_text(name): name for name in names}
     query = select(post, unit.c.name).join_from(post, unit).where(post_is_staffed(day))
     guests: dict[str, Guest] = {}
-    for row in sorted(connection.execute(query) if names else (), key=seniority):
-        if name := wanted.get(normalize_text(row.name)):
-            guests.setdefault(name, Guest(person=row.person, title=f"{row.title}, {row.name}"))
+    posts = fetch_all(connection, _PostInUnit, query) if names else []
+    for held in sorted(posts, key=seniority):
+        if name := wanted.get(normalize_text(held.name)):
+            guests.setdefault(name, Guest(person=held.person, title=f"{held.title}, {held.name}"))
     for head in proposed_heads(connection, day) if names else ():
         if name := wanted.get(normalize_text(head.body)):
             guests[name] = Guest(person=head.person, title=f"{head.title}, {head.body}")

@@ -39,7 +39,10 @@ TRANSIENT = (
 
 
 class MemberRefresher:
-    """Compares only after a change, and loads only the meetings that differ."""
+    """Updates unopened meetings after the roster, the posts or the rules have changed.
+
+    It compares only after a change, and loads only the meetings that differ.
+    """
 
     def __init__(self, site: Site) -> None:
         self._site = site
@@ -48,6 +51,7 @@ class MemberRefresher:
         self._refused: set[int] = set()  # their rules wait for the next change
 
     def run_once(self) -> None:
+        """Look for outdated meetings if anything has changed, and update the next few."""
         schedule = self._site.sessions.schedule()
         self._follow_rules(schedule)
         clerks = list_clerks(self._site)
@@ -80,6 +84,7 @@ class MemberRefresher:
             self._waiting.remove(number)
 
     def _follow_rules(self, schedule: Schedule) -> None:
+        """Apply changed rules to the next few meetings that wait for them."""
         waiting = [number for number in waiting_meetings(self._site) if number not in self._refused]
         for number in waiting[:MAX_PER_ROUND]:
             try:
@@ -95,23 +100,27 @@ class MemberRefresher:
                     )
 
     def _update(self, number: int, schedule: Schedule) -> None:
+        """Reload the members of a body's meeting, or the delegates of a council's session."""
         if number in schedule.private:
-            _take_members(self._site, number)
+            _reload_members(self._site, number)
         else:
             follow_roster(self._site, number)
 
 
 def _replan(site: Site, number: int, rules: RuleSet) -> None:
-    _take_members(site, number, settings=asdict(rules.settings))
+    """Plan a body's meeting again with these rules' settings."""
+    _reload_members(site, number, settings=asdict(rules.settings))
 
 
-def _take_members(site: Site, number: int, **changes: Any) -> None:
+def _reload_members(site: Site, number: int, **changes: Any) -> None:
+    """Plan a body's meeting again with its day's members, and call the `members_changed` hooks."""
     update_meeting(site, HUB_ACTOR, number, **changes)
     for hook in filter(None, (entry.members_changed for entry in slices())):
         hook(site, number)
 
 
 def _outdated(connection: Connection, schedule: Schedule, clerks: list[str]) -> list[int]:
+    """Return the bodies' unopened meetings whose members, clerks or questioners have changed."""
     bodies_on = cache(partial(list_bodies, connection))
     outlines = ((number, schedule.outlines[number]) for number in schedule.unopened_private())
     return [

@@ -95,6 +95,7 @@ def possible_chairs(host: Host) -> tuple[str, ...]:
 
 
 def choose_chair(host: Host, wanted: str) -> str:
+    """Return the wanted chair, or the usual one if none is named. Refuse one who may not chair."""
     chairs = possible_chairs(host)
     if not chairs:
         raise UserError("bodies.no_members", body=host.bodies[0].name)
@@ -138,6 +139,7 @@ def list_people(
 
 
 def _guest(guest: Guest, directory: Mapping[str, Person]) -> Person:
+    """Return a guest as a person on the meeting's list: an invitee, or somebody's substitute."""
     known = directory.get(guest.person, Person(id=guest.person, name=guest.name))
     role = Role.BEHALF if guest.represents else Role.INVITEE
     title = guest.title or known.title
@@ -200,10 +202,14 @@ def is_outdated(outline: Outline, bodies: Mapping[str, Body], clerks: Iterable[s
 
 
 def without_leavers(draft: MeetingDraft, was: Host, now: Host) -> tuple[str, MeetingDraft]:
-    """Return the organizer and the draft, less the choices that the bodies no longer allow."""
+    """Return the organizer and the draft, less the choices that the bodies no longer allow.
+
+    The chair takes over from an organizer who has left the bodies.
+    """
     left = set(was.members) - set(now.members)
     chair = choose_chair(now, draft.chair if draft.chair in possible_chairs(now) else "")
-    return chair if was.organizer in left else was.organizer, replace(
+    organizer = chair if was.organizer in left else was.organizer
+    return organizer, replace(
         draft,
         chair=chair,
         secretary="" if draft.secretary in left else draft.secretary,

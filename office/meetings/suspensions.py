@@ -14,10 +14,16 @@ from office.roster.in_office import has_mandate
 
 
 def follow_suspensions(site: Site, meetings: Mapping[int, Meeting]) -> None:
-    """Suspend and reinstate in these meetings. It costs one query while nobody is suspended."""
+    """Suspend and reinstate delegates in these meetings, according to today's roster.
+
+    It costs one query while nobody is suspended.
+    """
     today = localtime(site.now()).date()
     listed = {
-        key for it in meetings.values() for key, person in it.people.items() if person.suspended
+        key
+        for meeting in meetings.values()
+        for key, person in meeting.people.items()
+        if person.suspended
     }
     with site.office.connect() as connection:
         people = tuple(connection.scalars(suspended_on(today)))
@@ -30,6 +36,7 @@ def follow_suspensions(site: Site, meetings: Mapping[int, Meeting]) -> None:
 
 
 def _record(site: Site, number: int, meeting: Meeting, command: RecordSuspensions) -> None:
+    """Send the command to a meeting, unless it would change nothing."""
     context = CommandContext(HUB_ACTOR, site.now())
     try:
         command.decide(meeting, context)  # without a change, it needs no turn at the journal's lock

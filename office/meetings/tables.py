@@ -3,6 +3,7 @@
 from sqlalchemy import Boolean, Column, Integer, Table, Text
 
 from db.tables import office
+from office.kit.database.records import Record
 from office.kit.derived_columns import text_columns
 
 SWITCHES = (
@@ -25,3 +26,22 @@ body_rules = Table(
     Column("casting_vote", Boolean),
     sqlite_autoincrement=True,
 )
+
+
+class StoredBodyRules(Record, frozen=True):
+    """The rules that one body has saved for its meetings."""
+
+    stored_in = body_rules
+
+    id: int
+    body: str
+    quorum: str
+    majority: str
+    secretary: str
+    invited: str
+    any_member_chairs: bool
+    guests_first: bool
+    always_votes: bool
+    substitutes: bool
+    office_serves: bool
+    casting_vote: bool | None

@@ -14,6 +14,7 @@ MAJORITIES = {share: key for share, key in SHARES.items() if share != Threshold.
 
 
 def _choice(name: str, choices: Mapping[str, str] | None = None) -> ChoiceField:
+    """Return the field for one rule. Without `choices`, it offers yes and no."""
     choices = choices or {value: f"bodies.choice_{name}_{value}" for value in ("yes", "no")}
     default = next(iter(choices))  # only hides the empty option
     return ChoiceField(f"bodies.field_{name}", choices, required=True, default=default, width=3)
@@ -39,6 +40,7 @@ class RulesForm(Form):
 
 
 def form_values(rules: BodyRules) -> dict[str, str]:
+    """Return the values with which `RulesForm` shows a body's rules."""
     values = {name: str(value) for name, value in asdict(rules).items()}
     switches = {name: "yes" if getattr(rules, name) else "no" for name in SWITCHES}
     return values | switches | {"invited": "\n".join(rules.invited)}

@@ -67,6 +67,7 @@ def edit(request: PageRequest) -> Response:
 def _load(
     request: PageRequest, connection: Connection, names: dict[str, str]
 ) -> tuple[Body, RulesForm]:
+    """Return the body in the path and its form. Raise NotFound unless the user organizes it."""
     bodies = list_bodies(connection, request.today)
     body = bodies.get(f"{request.path['kind']}:{request.path['id']}")
     if body is None or not may_organize(request, body):

@@ -11,6 +11,7 @@ from office.session.access import get_session
 
 
 def assignees(request: PageRequest) -> Response:
+    """Answer with the names of the units that have not been dissolved, as JSON."""
     get_session(request)
     exists = unit.c.last_day.is_(None) | (unit.c.last_day >= localtime(request.now).date())
     with request.site.office.connect() as connection:

@@ -20,6 +20,7 @@ from office.meetings.operations import SITTING
 from office.meetings.rules import Guest
 from office.outgoing.operations import amend, issue_scan, number_on_paper
 from office.outgoing.series import next_number
+from office.outgoing.store import list_papers
 from office.outgoing.tables import outgoing
 from office.tasks import store
 from office.tasks.kpi.sessions import COUNT
@@ -105,12 +106,12 @@ class Marked:
             head.open(path)
             assert head.fill_in(f"{path}/submit").status_code == 303, head.refusal()
         with self.papers.change() as tx:
-            for row in tx.connection.execute(select(outgoing)).all():
-                amend(tx, row, title=marked("paper"))
+            for paper in list_papers(tx.connection):
+                amend(tx, paper, title=marked("paper"))
             self.issue(tx, 1)
             late = self.today - timedelta(days=40)
             store.amend(tx, 1, given_on=late, first_due=late, due=late)
-            self.queries["/tasks/new"] = ["subject=" + store.read(tx.connection, 1)["subject"]]
+            self.queries["/tasks/new"] = ["subject=" + store.read(tx.connection, 1).subject]
 
     def issue(self, tx: Change, paper: int) -> None:
         row = tx.connection.execute(select(outgoing).filter_by(id=paper)).one()
