@@ -9,7 +9,8 @@ from sqlalchemy import or_, select
 from hub.meeting.agenda.programme import DropItem
 from hub.meeting.kinds import ItemStage
 from hub.meeting.sitting.schedule import Timing
-from office.agenda.tables import links
+from office.agenda.tables import AgendaLink, links
+from office.kit.database.records import fetch_all
 
 if TYPE_CHECKING:
     from collections.abc import Iterable
@@ -64,10 +65,10 @@ def linked_item(
 
 
 def linked_sessions(connection: Connection, subjects: Iterable[str]) -> dict[str, list[int]]:
-    """Return the meetings that each subject was put before, in the order in which it was."""
+    """Return for each subject the meetings that it is linked in, the oldest link first."""
     found: dict[str, list[int]] = {subject: [] for subject in subjects}
     query = select(links).where(links.c.subject.in_(found)).order_by(links.c.id)
-    for link in connection.execute(query):
+    for link in fetch_all(connection, AgendaLink, query):
         found[link.subject].append(link.session)
     return found
 
@@ -105,14 +106,17 @@ def removable_placements(request: PageRequest, *prefixes: str) -> list[Placement
 
 
 def _placements(site: Site, condition: ColumnElement[bool]) -> list[Placement]:
+    """Return the linked items that are on an agenda and whose links meet the condition."""
     with site.office.connect() as connection:
-        rows = connection.execute(select(links).where(condition).order_by(links.c.id)).all()
+        stored = fetch_all(
+            connection, AgendaLink, select(links).where(condition).order_by(links.c.id)
+        )
     schedule = site.sessions.schedule()
     found = [
-        Placement(row.subject, row.session, schedule.names[row.session], item, row.wording)
-        for row in rows
-        if row.session in schedule.outlines
-        for item in site.sessions.items(row.session)
-        if item.id == row.item and item.stage is not ItemStage.DROPPED
+        Placement(link.subject, link.session, schedule.names[link.session], item, link.wording)
+        for link in stored
+        if link.session in schedule.outlines
+        for item in site.sessions.items(link.session)
+        if item.id == link.item and item.stage is not ItemStage.DROPPED
     ]
     return sorted(found, key=lambda placed: -schedule.latest_first.index(placed.session))

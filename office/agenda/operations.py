@@ -59,15 +59,15 @@ def find_item(
         return item
     items = agenda_items(meeting)
     # The hub may have recorded our item without the office storing its link.
-    own = (item for item in items if item.id.startswith(_id_prefix(matter.subject)))
-    return next(own, None) or next(filter(matter.fits, items), None)
+    unlinked = (item for item in items if item.id.startswith(_id_prefix(matter.subject)))
+    return next(unlinked, None) or next(filter(matter.fits, items), None)
 
 
 def waiting_matters(site: Site, matters: Sequence[Matter]) -> list[Matter]:
-    """Leave out the matters that a coming meeting has on its agenda."""
+    """Return the matters that no coming meeting has on its agenda yet."""
     schedule = site.sessions.schedule()
     placed = placements(site, [matter.subject for matter in matters])
-    taken = {one.subject for one in placed if is_coming(schedule, one.session)}
+    taken = {placement.subject for placement in placed if is_coming(schedule, placement.session)}
     return [matter for matter in matters if matter.subject not in taken]
 
 
@@ -104,9 +104,14 @@ class Agenda:
         return item
 
     def start_with(self, matters: Sequence[Matter]) -> list[Item]:
-        """Place matters at the top in this order, and return their items. A placed one stays."""
-        own = [self._find(matter) for matter in matters]
-        following = next((item for item in agenda_items(self._meeting()) if item not in own), None)
+        """Place matters at the top of the agenda in this order, and return their items.
+
+        A matter that already has an item stays where it is.
+        """
+        placed = [self._find(matter) for matter in matters]
+        following = next(
+            (item for item in agenda_items(self._meeting()) if item not in placed), None
+        )
         items = []
         for matter in reversed(matters):
             following = self.place(matter, following)
@@ -146,6 +151,10 @@ class Agenda:
                 renumber(self._site, self._session, self._sender.actor, secret)
 
     def _insert(self, matter: Matter, following: Item | None) -> Item:
+        """Add an item for the matter, before `following` or else where the matter asks to stand.
+
+        Once the notice has been sent, it goes last before the closing.
+        """
         meeting = self._meeting()
         if has_begun(meeting) and not matter.reason:
             raise UserError("agenda.begun", title=matter.title)
@@ -191,6 +200,7 @@ class Agenda:
             return linked_item(connection, subject, self._session, meeting)
 
     def _is_announced(self) -> bool:
+        """Return whether the session's convening notice has been sent."""
         with self._site.office.connect() as connection:
             return issue_of(connection, self._session) is not None
 
@@ -202,4 +212,5 @@ class Agenda:
 
 
 def _id_prefix(subject: str) -> str:
+    """Return how the ids of all items made for this subject begin."""
     return f"m{sha256(subject.encode()).hexdigest()[:10]}-"

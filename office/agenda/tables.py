@@ -3,6 +3,7 @@
 from sqlalchemy import Column, Integer, Table, Text, UniqueConstraint
 
 from db.tables import office
+from office.kit.database.records import Record
 
 # A link outlasts its item, which the desk may drop and restore.
 links = Table(
@@ -16,6 +17,19 @@ links = Table(
     UniqueConstraint("subject", "session"),
     sqlite_autoincrement=True,
 )
+
+
+class AgendaLink(Record, frozen=True):
+    """The agenda item that stands for a subject in one meeting."""
+
+    stored_in = links
+
+    id: int
+    subject: str
+    session: int
+    item: str
+    wording: str
+
 
 # Has a row until `upgrade.py` has linked the items of an earlier release.
 pending_upgrade = Table(

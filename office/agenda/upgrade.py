@@ -45,7 +45,7 @@ def link_released_items(live: Engine, connection: Connection) -> None:
 
 
 class _Titles:
-    """Tells the subjects that a title stood for."""
+    """Finds the subjects that an item's title stood for."""
 
     def __init__(self, connection: Connection) -> None:
         self._findings = connection.execute(_FINDINGS).all()
@@ -70,6 +70,7 @@ class _Titles:
             yield from self._findings_in(title, is_council=is_council)
 
     def _findings_in(self, title: str, *, is_council: bool) -> Iterator[str]:
+        """Yield the subjects of the legal findings whose act a title cites."""
         for id, session, notation, issuer, day in self._findings:
             cited = (
                 notation and f" số {notation} ",
@@ -82,6 +83,7 @@ class _Titles:
 
 
 def _question_matter(title: str, *, is_council: bool) -> str:
+    """Return which step in a question's handling an item's title names."""
     if is_council:
         return "responsibility" if "trách nhiệm" in title.lower() else "session"
     return "meeting" if title.startswith("Chất vấn") else "objection"
