@@ -28,6 +28,7 @@ LENGTH = timedelta(hours=1)
 
 
 def form(request: PageRequest, refusal: UserError | None = None) -> Response:
+    """Show the form that starts a meeting, and today's calls."""
     return render(
         request,
         "calls/start.html",
@@ -39,6 +40,7 @@ def form(request: PageRequest, refusal: UserError | None = None) -> Response:
 
 
 def start(request: PageRequest) -> Response:
+    """Create an instant meeting, open its sitting, and redirect into the call."""
     person = request.session.person
     try:
         number = create_meeting(request.site, person, _draft(request), command_id(request))
@@ -50,7 +52,7 @@ def start(request: PageRequest) -> Response:
 
 
 def today(request: PageRequest) -> Iterator[Todo]:
-    """Offer the calls that are under way."""
+    """Yield a to-do for each call that is under way."""
     act = text(request.user.language, "words.call")
     for number, outline in _calls_today(request).items():
         if outline.begun:
@@ -58,6 +60,10 @@ def today(request: PageRequest) -> Iterator[Todo]:
 
 
 def _draft(request: PageRequest) -> MeetingDraft:
+    """Return the meeting that the form asks for.
+
+    Refuse if media are off, the user may not call the body, or they have too many calls.
+    """
     person = request.session.person
     if request.site.auth.settings.media == "off":
         raise UserError("calls.media_off")
@@ -83,6 +89,7 @@ def _draft(request: PageRequest) -> MeetingDraft:
 
 
 def _calls_today(request: PageRequest) -> dict[int, Outline]:
+    """Return the online meetings known to the user that are running or planned for today."""
     meetings = known_meetings(request)
     timing = request.site.sessions.schedule().timing
     today = (Timing.UPCOMING, str(request.today))
