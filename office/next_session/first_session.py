@@ -23,6 +23,7 @@ from office.roster.rules import Delegate, Roster, Term
 
 
 def first_session_due(connection: Connection, term: Term) -> date | None:
+    """Return the last day for a term's first session, or None without an election day."""
     if term.election_day is None:
         return None
     return Deadlines(connection).due("first_session", term.election_day).day
@@ -36,13 +37,17 @@ def outgoing_chair(connection: Connection, roster: Roster) -> Delegate | None:
 
 
 def today(request: PageRequest) -> Iterator[Todo]:
+    """Yield an organizer's to-dos about an outdated presidium and a term's first session."""
     if request.user.may(ORGANIZERS):
-        yield from _carried_over(request)
-        yield from _first_session_owed(request)
+        yield from _presidium_todos(request)
+        yield from _first_session_todos(request)
 
 
-def _carried_over(request: PageRequest) -> Iterator[Todo]:
-    """Name non-delegates in a presidium, except the one who presides over a first session."""
+def _presidium_todos(request: PageRequest) -> Iterator[Todo]:
+    """Yield a to-do for each member of a session's presidium who is not a delegate.
+
+    The person who presides over a term's first session need not be one.
+    """
     t = partial(text, request.user.language)
     schedule = request.site.sessions.schedule()
     for number in sorted(schedule.plenary):
@@ -62,7 +67,7 @@ def _carried_over(request: PageRequest) -> Iterator[Todo]:
                 )
 
 
-def _first_session_owed(request: PageRequest) -> Iterator[Todo]:
+def _first_session_todos(request: PageRequest) -> Iterator[Todo]:
     """Remind the office until the newest term has a session that is held, or planned in time."""
     with request.site.office.connect() as connection:
         term = next(iter(list_terms(connection)), None)

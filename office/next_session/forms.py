@@ -1,4 +1,7 @@
-"""The form of the next session. A field that was left as proposed follows the others."""
+"""The form of the next session.
+
+A field that the clerk left as proposed is proposed anew from the fields that they changed.
+"""
 
 from collections.abc import Iterable, Mapping
 from datetime import time
@@ -45,6 +48,7 @@ class PersonField(SelectField):
     unknown = "next_session.not_listed"
 
     def offer(self, people: Iterable[Person]) -> None:
+        """Offer these people in the order of their names. Namesakes are shown with their ids."""
         listed = sorted(people, key=lambda person: sort_key(person.name))
         names = [person.name for person in listed]
         self.choices = {
@@ -106,7 +110,8 @@ class NextSessionForm(DayForm):
         self.secretary.offer(proposal.secretaries)
         self._propose_details()
         self._propose(
-            self.chair, proposal.unused_id if self._has_typed else proposal.plan.presiding or ""
+            self.chair,
+            proposal.unused_id if self._has_typed_chair else proposal.plan.presiding or "",
         )
         self._propose(self.secretary, proposal.secretary)
         self._propose(self.signer, proposal.notice_signer or self.chair.data)
@@ -117,14 +122,16 @@ class NextSessionForm(DayForm):
 
     @property
     def _asks_outgoing(self) -> bool:
+        """Whether the form asks for the last term's chair, because none is stored."""
         return self.proposal.is_first and self.proposal.outgoing_chair is None
 
     @property
-    def _has_typed(self) -> bool:
+    def _has_typed_chair(self) -> bool:
         return self._asks_outgoing and bool(self.outgoing.data)
 
     def _typed_chair(self) -> Person | None:
-        if not self._has_typed:
+        """Return the last term's chair whose name the clerk typed, or None."""
+        if not self._has_typed_chair:
             return None
         chair = typed_chair(self.outgoing.data, self.proposal.unused_id)
         return outgoing_person(self.proposal.plan, chair)
@@ -134,10 +141,14 @@ class NextSessionForm(DayForm):
         return self.proposal.plan.session.council or str(self.council.data)
 
     def mark(self, field: Field) -> str:
-        """The page carries each proposal, to tell later whether the clerk changed it."""
+        """Return the value that was proposed for a field.
+
+        The page sends it back, which shows whether the clerk changed the field.
+        """
         return self._proposed.get(field.name, "")
 
     def _propose_details(self) -> None:
+        """Propose the hour, term, venue, number, kind, programme and name."""
         session = self.proposal.plan.session
         previous = self.proposal.previous.meeting if self.proposal.previous else None
         sittings = previous.sittings.values() if previous else ()
@@ -154,12 +165,14 @@ class NextSessionForm(DayForm):
         self._propose(self.name, name_like(style, number, self.council_name, self.term.data))
 
     def _propose(self, field: Field, value: object) -> None:
+        """Note a field's proposed value, and fill it in unless the clerk has changed the field."""
         self._proposed[field.name] = str(value)
         if not self._is_changed(field):
             field.process(None, value)
             field.raw_data = None
 
     def _is_changed(self, field: Field) -> bool:
+        """Return whether the clerk sent another value than the page had proposed."""
         typed, shown = self._sent.get(field.name), self._sent.get(f"was:{field.name}")
         # A browser may send the line breaks of a text area and of a hidden field differently.
         return typed is not None and (shown is None or typed.splitlines() != shown.splitlines())

@@ -16,6 +16,7 @@ PARTICULARS = re.compile(r"(?i)\s*(\(|khóa |khoá |(thời gian|chủ tọa|ch�
 
 
 def read_programme(pasted: str, first_day: str) -> Reading:
+    """Read pasted text, whether a table or plain lines, as sittings and items."""
     lines = list(filter(str.strip, pasted.splitlines()))
     is_table = any("\t" in split_marker(line)[1].strip() for line in lines)
     body = list(dropwhile(_is_heading, lines))
@@ -28,7 +29,7 @@ def read_programme(pasted: str, first_day: str) -> Reading:
 
 
 def _is_heading(line: str) -> bool:
-    """Whether a line above the items belongs to the programme's letterhead or title."""
+    """Return whether a line above the items belongs to the programme's letterhead or title."""
     is_name = line.isupper() and not (cells_of(line) or tells_time(line) or guess_item_kind(line))
     return is_name or bool(TITLE.match(line) or PARTICULARS.match(line))
 

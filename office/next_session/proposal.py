@@ -35,6 +35,8 @@ EARLY_DAYS = 180  # in which a term may still be waiting for its first session
 
 
 class Proposal(Struct, frozen=True, kw_only=True):
+    """The people and facts with which the form of the next session starts."""
+
     plan: Plan  # without name, days and programme
     previous: SessionContext | None
     roster: Roster | None
@@ -55,6 +57,10 @@ class Proposal(Struct, frozen=True, kw_only=True):
 
 
 def propose(request: PageRequest, day: date | None) -> Proposal:
+    """Return the proposal for a session on `day`.
+
+    Without a day, it is for today or the latest planned session's day, moved into a term.
+    """
     outlines = _council_outlines(request)
     with request.site.office.connect() as connection:
         if day is None:
@@ -80,7 +86,7 @@ def propose(request: PageRequest, day: date | None) -> Proposal:
         plan = replace(plan, presiding=former.id)
     secretaries = [person for person in plan.people if _may_be_secretary(request, person)]
     usual = [person.id for person in secretaries if Role.SECRETARY in person.roles]
-    own = [person.id for person in secretaries if person.id == request.session.person]
+    user = [person.id for person in secretaries if person.id == request.session.person]
     deputies = (
         person
         for person in plan.people
@@ -98,13 +104,17 @@ def propose(request: PageRequest, day: date | None) -> Proposal:
         latest_day=latest_day if is_first else None,
         is_mid_term=bool(is_first and roster and (day - roster.term.first_day).days > EARLY_DAYS),
         secretaries=secretaries,
-        secretary=next(iter(usual + own), ""),
+        secretary=next(iter(usual + user), ""),
         notice_signer=next((person.id for person in deputies if person.name == last_signer), ""),
     )
 
 
 def _council_outlines(request: PageRequest) -> dict[int, Outline]:
-    """While only committees have met, the schedule takes their meetings for the council's."""
+    """Return the outlines of the council's own sessions, by number.
+
+    The schedule alone will not do: while only committees have met, it takes their meetings for the
+    council's.
+    """
     outlines = request.site.sessions.outlines()
     plenary = request.site.sessions.schedule().plenary
     return {
@@ -116,6 +126,7 @@ def _council_outlines(request: PageRequest) -> dict[int, Outline]:
 
 
 def _plan(request: PageRequest, previous: SessionContext | None, roster: Roster | None) -> Plan:
+    """Return a plan without a programme, with the people of the last session and the roster."""
     profile = current_profile()
     last = previous.meeting.session if previous else Session()
     session = Session(
@@ -142,6 +153,7 @@ def _plan(request: PageRequest, previous: SessionContext | None, roster: Roster 
 
 
 def _may_be_secretary(request: PageRequest, person: Person) -> bool:
+    """Return whether the user may choose this person as the session's secretary."""
     if Role.SECRETARY in person.roles:
         return True
     if person.id == request.session.person and Role.ADMINISTRATOR not in request.user.roles:

@@ -27,21 +27,26 @@ def number_in(name: str) -> int:
 
 
 def number_of(session: Session) -> int:
+    """Return a session's number, from its number field or else its name. It is 0 if unknown."""
     stated = normalize_text(session.number).removeprefix("thu ")
     return parse_numeral(stated) or number_in(session.number) or number_in(session.name)
 
 
 def is_of_term(session: Session, term: str, since: str) -> bool:
-    """Compare the terms' numerals, else their years, else the day on which `term` began."""
+    """Return whether a session belongs to a term that began on the ISO day `since`.
+
+    The terms' numerals decide. If one is missing their years do, and else the session's day.
+    """
     titles = parse_titles([session.name])
-    own_name, own_years = parse_term(session.term or str(titles.get("term_no", "")))
+    session_term, session_years = parse_term(session.term or str(titles.get("term_no", "")))
     name, years = parse_term(term)
-    if name and own_name:
-        return parse_numeral(name) == parse_numeral(own_name)
-    return years == own_years if years and own_years else session.starts >= since
+    if name and session_term:
+        return parse_numeral(name) == parse_numeral(session_term)
+    return years == session_years if years and session_years else session.starts >= since
 
 
 def used_numbers(sessions: Iterable[Session], term: str, since: str = "") -> set[int]:
+    """Return the numbers of the sessions in a term."""
     return {number_of(session) for session in sessions if is_of_term(session, term, since)}
 
 
@@ -83,20 +88,21 @@ def outgoing_person(plan: Plan, chair: Delegate) -> Person:
 
 
 def typed_chair(typed: str, id: str) -> Delegate:
-    """Read a name. "Ông" or "bà" before it says how the minutes address the person."""
+    """Return the chair with a typed name. A leading "ông" or "bà" gives their sex."""
     first, _, rest = typed.partition(" ")
     sex = HONORIFICS.get(first.lower(), "") if " " in rest else ""
     return Delegate(person=id, name=rest if sex else typed, sex=sex)
 
 
 def with_signers(plan: Plan, chair: Person, secretary: str) -> Plan:
-    """Seat the chair, who may be new to the list, and the secretary.
+    """Return the plan with this chair, who may be new to the list, and this secretary.
 
-    Choosing one of the secretaries keeps the others; choosing somebody else replaces them.
+    Choosing one of the secretaries keeps the others. Choosing somebody else replaces them.
     """
     stays = any(person.id == secretary and Role.SECRETARY in person.roles for person in plan.people)
 
     def appointed(person: Person) -> Person:
+        """Return the person with the roles that they have after this choice."""
         if person.id == secretary:
             return with_role(person, Role.SECRETARY)
         if person.id == chair.id:
@@ -114,6 +120,9 @@ def with_signers(plan: Plan, chair: Person, secretary: str) -> Plan:
     signed = replace(plan, people=listed, presiding=chair.id)
     # The proposal seated whoever presided last, before the form said who presides now.
     on_stage = {seat.id for seat in plan.seats.seats if seat.section == PRESIDIUM}
-    seated = (with_role(it, Role.PRESIDIUM) if it.seat in on_stage else it for it in plan.people)
+    seated = (
+        with_role(person, Role.PRESIDIUM) if person.seat in on_stage else person
+        for person in plan.people
+    )
     before = replace(plan, people=tuple(seated), presiding=None)
     return with_seats(signed, before, is_new=False) if plan.seats.seats else signed

@@ -44,6 +44,7 @@ def index(request: PageRequest) -> Response:
 
 
 def create(request: PageRequest) -> Response:
+    """Store the session that the form describes, with the signer of its notice."""
     language = request.user.language
     proposal = propose(request, DayForm(language, request.form).starts.data)
     form = _form(request, request.form, proposal)
@@ -70,6 +71,7 @@ def create(request: PageRequest) -> Response:
 
 
 def _form(request: PageRequest, sent: dict[str, str] | None, proposal: Proposal) -> NextSessionForm:
+    """Return the form. For a term's first session, it proposes the usual programme."""
     programme = ""
     if proposal.roster and proposal.is_first and not proposal.is_mid_term:
         with request.site.office.connect() as connection:
@@ -82,6 +84,7 @@ def _page(request: PageRequest, form: NextSessionForm, error: UserError | None =
 
 
 def _plan(request: PageRequest, form: NextSessionForm) -> Plan:
+    """Return the whole plan of the session that a valid form describes."""
     language = request.site.auth.settings.language
     starts = form.starts.data
     plan = with_signers(form.proposal.plan, form.chairs[form.chair.data], form.secretary.data)
@@ -104,6 +107,10 @@ def _plan(request: PageRequest, form: NextSessionForm) -> Plan:
 
 
 def _read_programme(form: NextSessionForm) -> Plan:
+    """Return the pasted programme's sittings and items.
+
+    Refuse them if they miss the form's days.
+    """
     starts = form.starts.data
     try:
         reading = read_in_child(read_programme, form.programme.data, str(starts))
