@@ -23,15 +23,17 @@ MAX_REASON = 300
 
 
 def confirm(request: PageRequest) -> Response:
+    """Ask for the reason for cancelling, and whether it applies to the rest of the series."""
     context = get_unopened(request)
     later = following(request, context.number)
     return render(request, "invitations/cancel.html", edited=context, later=later, most=MAX_REASON)
 
 
 def cancel(request: PageRequest) -> Response:
+    """Notify the invitees, then delete the meeting and, if asked, its later repeats."""
     numbers = [get_unopened(request).number]
     if request.form.get("scope") == "following":
-        numbers += [row.session for row in following(request, numbers[0])]
+        numbers += [announcement.session for announcement in following(request, numbers[0])]
     reason = within(tidy(request.form.get("reason", "")), MAX_REASON)
     key = command_id(request)
     # This meeting's journal goes last, so that its page is still there after a failure.

@@ -11,6 +11,7 @@ from office.convening.tables import issues, replies
 from office.delegate_messages import operations as delegate_messages
 from office.documents.tables import documents
 from office.kit.changes import Change
+from office.outgoing.store import list_papers
 from office.outgoing.tables import outgoing
 from office.paperwork.store import withdraw_session_papers
 from office.petitions.tables import petitions
@@ -43,11 +44,11 @@ def related_to(connection: Connection, session: int) -> RelatedRows:
         for kind, table in TABLES.items()
     }
     counts["portal"] = len(editions.versions(connection, SESSIONS, str(session), END_OF_TIME))
-    own = (outgoing.c.session == session) | (outgoing.c.subject == f"{SUBJECT}{session}")
-    papers = connection.execute(select(outgoing).where(own).order_by(outgoing.c.id))
+    of_session = (outgoing.c.session == session) | (outgoing.c.subject == f"{SUBJECT}{session}")
+    papers = list_papers(connection, of_session)
     return RelatedRows(
         {kind: count for kind, count in counts.items() if count},
-        [row.notation or row.title for row in papers],
+        [paper.notation or paper.title for paper in papers],
     )
 
 

@@ -26,6 +26,7 @@ from office.session.access import (
 
 
 def confirm(request: PageRequest, error: UserError | None = None) -> Response:
+    """Show what depends on a session, and whether it can be deleted."""
     context = get_session(request)
     obstacle, after = _obstacle(request, context), _schedule_without(request, context)
     sets_rights = request.site.sessions.schedule().council == context.number
@@ -43,7 +44,8 @@ def confirm(request: PageRequest, error: UserError | None = None) -> Response:
 
 
 def delete(request: PageRequest) -> Response:
-    context, wish = get_session(request), command_id(request)
+    """Withdraw what the office has published of a session, then delete its journal."""
+    context, key = get_session(request), command_id(request)
     if obstacle := _obstacle(request, context):
         return confirm(request, obstacle)
     try:
@@ -54,7 +56,7 @@ def delete(request: PageRequest) -> Response:
             announce_cancellation(tx, request.site.auth.settings, [context.number])
         command = DeleteSession(person=request.session.person)
         request.site.sessions.ask(
-            context.number, CommandContext(HUB_ACTOR, request.now), [(wish, command)]
+            context.number, CommandContext(HUB_ACTOR, request.now), [(key, command)]
         )
     except UserError as error:
         return confirm(request, error)
@@ -70,16 +72,21 @@ def delete(request: PageRequest) -> Response:
 
 
 def _obstacle(request: PageRequest, context: SessionContext) -> UserError | None:
+    """Return why a session cannot be deleted, or None.
+
+    It cannot once it has begun, or if the user would be left without an organizer's role.
+    """
     if has_begun(context.meeting):
         return UserError("deleting.begun")
-    left = (
+    remaining_roles = (
         _schedule_without(request, context).council_roles(request.session.person)
         | command_context(request).standing
     )
-    return None if left & ORGANIZERS else UserError("deleting.own_rights")
+    return None if remaining_roles & ORGANIZERS else UserError("deleting.own_rights")
 
 
 def _schedule_without(request: PageRequest, context: SessionContext) -> Schedule:
+    """Return the schedule as it would be after deleting this session."""
     outlines = request.site.sessions.schedule().outlines.items()
     return Schedule(
         {key: outline for key, outline in outlines if key != context.number}, localtime(request.now)
