@@ -19,7 +19,7 @@ SOON = 180  # minutes within which the time that is left is said
 
 
 class When(NamedTuple):
-    """The two lines before something to be done."""
+    """When a to-do is due, as the two lines of text that stand before it."""
 
     main: str
     note: str = ""
@@ -46,23 +46,29 @@ class DayPlan(NamedTuple):
 
 
 def plan_day(todos: Iterable[Todo], today: date, area_of: Callable[[str], Area]) -> DayPlan:
-    """Take out today's appointments and the most urgent, and group the rest by their paths."""
+    """Sort to-dos into the parts of the page.
+
+    Today's appointments and the most urgent work stand alone. The rest is grouped by the menu area
+    of its path.
+    """
     grouped = by_heading(todos, today)
     running, waiting = grouped.pop("running"), grouped.pop("waiting")
-    own = [todo for some in grouped.values() for todo in some]
-    appointments = [todo for todo in own if todo.appointment and todo.due == today]
-    work = [todo for todo in own if todo not in appointments]
+    actionable = [todo for group in grouped.values() for todo in group]
+    appointments = [todo for todo in actionable if todo.appointment and todo.due == today]
+    work = [todo for todo in actionable if todo not in appointments]
     rest: dict[Area, list[Todo]] = {area: [] for area in sorted(Area, key=Area.TODAY.__eq__)}
     for todo in work[MOST_URGENT:]:
         spans = {area_of(part.path) for part in todo.parts or (todo,)}
         rest[spans.pop() if len(spans) == 1 else Area.TODAY].append(todo)
     areas = [
-        AreaLine(area, some, sum((todo.due or today) < today for todo in some))
-        for area, some in rest.items()
-        if some
+        AreaLine(area, group, sum((todo.due or today) < today for todo in group))
+        for area, group in rest.items()
+        if group
     ]
     appointments.sort(key=lambda todo: todo.hour or time.min)
-    return DayPlan(appointments, work[:MOST_URGENT], areas, running, waiting, next(iter(own), None))
+    return DayPlan(
+        appointments, work[:MOST_URGENT], areas, running, waiting, next(iter(actionable), None)
+    )
 
 
 def by_heading(todos: Iterable[Todo], today: date) -> dict[str, list[Todo]]:
@@ -90,6 +96,7 @@ def join_backlog(todos: Sequence[Todo], language: str) -> list[Todo]:
 
 
 def _heading(todo: Todo, today: date) -> str:
+    """Return the one of `HEADINGS` under which a to-do belongs."""
     if todo.running:
         return "running"
     if todo.waiting:
@@ -102,19 +109,22 @@ def _heading(todo: Todo, today: date) -> str:
 
 
 def _urgency(todo: Todo, today: date) -> tuple[bool, date, time]:
-    """What must be done by an hour of today comes before the arrears of earlier days."""
+    """Return the key that sorts the most urgent to-do first.
+
+    What must be done by an hour of today comes before the arrears of earlier days.
+    """
     is_now = _cannot_wait(todo, today) or (todo.due == today and todo.hour and not todo.urgent)
     due = date.min if is_now else todo.due or date.max
     return not todo.urgent, date.max if todo.parts else due, todo.hour or time.max
 
 
 def _cannot_wait(todo: Todo, today: date) -> bool:
-    """An emergency is for now, even if its legal deadline is days away."""
+    """Return whether a to-do is an emergency whose legal deadline, if any, is still days away."""
     return todo.urgent and not todo.waiting and (todo.due is None or todo.due > today)
 
 
 def when(language: str, now: datetime, todo: Todo) -> When:
-    """Return when something is due as it is said on this day at this hour."""
+    """Return the words for when a to-do is due, as seen from `now`."""
     if _cannot_wait(todo, now.date()):
         return When(text(language, "today.now"))
     if todo.due is None:
@@ -135,6 +145,7 @@ def when(language: str, now: datetime, todo: Todo) -> When:
 
 
 def _left(language: str, minutes: int) -> str:
+    """Return the words for the minutes or hours that are left, or for being late."""
     if minutes < 0:
         return text(language, "today.late_hour")
     if minutes < 60:

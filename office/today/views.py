@@ -41,7 +41,7 @@ log = logging.getLogger(__name__)
 
 
 class TodayItems(Struct):
-    """What the slices have brought; `failed` if one could not read its tables."""
+    """The to-dos and panels of all slices. `failed` is set if one could not read its tables."""
 
     todos: list[Todo] = []
     panels: list[Panel] = []
@@ -75,6 +75,7 @@ def count(request: PageRequest) -> int:
 
 
 def _gather(request: PageRequest) -> TodayItems:
+    """Collect the panels, and the to-dos whose pages the user may open, from every slice."""
     today_items = TodayItems()
     shared = [entry.today for entry in shared_slices()] if serves_delegation(request) else []
     for today in (entry.today for entry in active_slices() if entry.today):
@@ -95,20 +96,24 @@ def _gather(request: PageRequest) -> TodayItems:
 def _of_both_bodies(
     request: PageRequest, today: Callable[[PageRequest], Iterable[Todo | Panel]]
 ) -> list[Todo | Panel]:
-    """Ask a slice in each workspace. A to-do's link leads into the one that it counts."""
+    """Collect a slice's to-dos in each of the user's workspaces, each path only once.
+
+    Panels are taken only from the council's workspace.
+    """
     parts: list[Todo | Panel] = []
-    rows: set[str] = set()
+    seen_paths: set[str] = set()
     for workspace in each_workspace(request):
         for part in call_in_workspace(workspace, lambda: list(today(request))):
             if isinstance(part, Panel):
                 parts += [part] if workspace == COUNCIL_WORK else []
-            elif workspace in workspaces_at(request, part.path) and part.path not in rows:
-                parts.append(_linked(request, part, workspace))
-        rows = {part.path for part in parts if isinstance(part, Todo)}
+            elif workspace in workspaces_at(request, part.path) and part.path not in seen_paths:
+                parts.append(_in_workspace(request, part, workspace))
+        seen_paths = {part.path for part in parts if isinstance(part, Todo)}
     return parts
 
 
-def _linked(request: PageRequest, todo: Todo, workspace: str) -> Todo:
+def _in_workspace(request: PageRequest, todo: Todo, workspace: str) -> Todo:
+    """Return a to-do whose link opens this workspace. A delegation's to-do is labelled as such."""
     url = URL(todo.path)
     rule = request.site.pages.rule_for(url.path)
     if rule and "{id}" not in rule.path:  # the page of a row finds its workspace itself
