@@ -61,7 +61,7 @@ class Act(Struct, frozen=True, kw_only=True):
         return force_of(self.history, self.key, self.on, place, annex, without=without)
 
     def status_beside(self, place: Place, annex: int, *, without: Collection[str] = ()) -> str:
-        """Return the status to print beside a place; nothing if it is not known to be affected."""
+        """Return the status to print beside a place, or "" if nothing is known to affect it."""
         force = self.force(place, annex, without=without)
         is_named = place.article and force.places and force.status != "in_force"
         return force.status if is_named or force.status not in IN_FORCE else ""
@@ -69,7 +69,12 @@ class Act(Struct, frozen=True, kw_only=True):
     def fate_of(self, relation: Relation) -> list[Relation]:
         """Return what has been done to the act that one of its own relations names."""
         keys = () if relation.ambiguous else relation.meant
-        return [it for key in keys for it in force_of(self.history, key, self.on).changes]
+        return [change for key in keys for change in force_of(self.history, key, self.on).changes]
+
+
+def entered_id(key: str) -> int:
+    """Return the id in an entered act's key: 12 for `n12`."""
+    return int(key.removeprefix("n"))
 
 
 def status_key(status: str) -> str:
@@ -83,12 +88,16 @@ def grounds_key(place: Place, annex: int) -> str:
 
 
 def load_acts(connection: Connection, keys: Iterable[str], day: date) -> dict[str, Act]:
-    """Leave out the keys of drafts, of withheld resolutions and of nothing."""
+    """Return these acts as they stand on a day, by key.
+
+    Drafts, withheld resolutions and unknown keys are left out.
+    """
     effects = Effects(connection, keys)
     return {key: describe_act(effects, act, day) for key, act in effects.known.items()}
 
 
 def describe_act(effects: Effects, act: IssuedResolution, day: date) -> Act:
+    """Combine an act's entry in the register with its status and relations on a day."""
     issuer, (first, last) = effects.issuer_of(act), effects.days(act, day)
     return Act(
         key=act.key,
@@ -119,6 +128,7 @@ def resolve(connection: Connection, citation: Citation, issuer: str | None = "")
 
 
 def cited_reference(citation: Citation) -> Reference:
+    """Turn a citation into the reference by which the register looks an act up."""
     year = citation.year or (citation.day.year if citation.day else 0)
     return Reference(citation.number, year, citation.issuer, citation.day, citation.name)
 
@@ -126,5 +136,6 @@ def cited_reference(citation: Citation) -> Reference:
 def find_acts(
     connection: Connection, reference: Reference, citing: str | None
 ) -> list[IssuedResolution]:
+    """Return the acts that best fit a reference in a text of the issuer `citing`."""
     candidates = ActIndex.load(connection, [reference]).candidates(reference)
     return best_matches(reference, candidates, citing, read_profile(connection).name)

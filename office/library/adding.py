@@ -55,7 +55,7 @@ class Added(NamedTuple):
     outcome: Outcome
 
 
-class Source(NamedTuple):
+class TextSource(NamedTuple):
     """The columns that say where a text came from."""
 
     file_name: str
@@ -64,7 +64,7 @@ class Source(NamedTuple):
 
 
 class ActFacts(NamedTuple):
-    """What tells an act from others without reading its text."""
+    """The facts that tell an act from others without reading its text."""
 
     number: str
     issuer: str
@@ -81,7 +81,7 @@ def add_act(tx: Change, parsed: ParsedAct, file_name: str, digest: str | None) -
     text_digest = sha256(" ".join(identity).encode(errors="replace")).hexdigest()
     if known := find_stored(connection, digest, text_digest):
         return known
-    source = Source(file_name, digest, text_digest)
+    source = TextSource(file_name, digest, text_digest)
     facts = ActFacts(parsed.number, parsed.issuer, parsed.day, parsed.title, parsed.doubts)
     acts = find_same_number(connection, facts)
     for act in acts:
@@ -112,10 +112,10 @@ def find_stored(connection: Connection, file: str | None, text: str | None = Non
     row = connection.execute(
         select(*other_texts.c["act", "state"]).where(is_in(other_texts))
     ).first()
-    return _held(row.act, row.state) if row else None
+    return _repeat_of_other_text(row.act, row.state) if row else None
 
 
-def insert_act(tx: Change, parsed: ParsedAct, source: Source) -> str:
+def insert_act(tx: Change, parsed: ParsedAct, source: TextSource) -> str:
     """Add an unchecked act to the register, and return its key."""
     issuer = stored_issuer(tx.connection, parsed.issuer)
     facts = {
@@ -135,7 +135,10 @@ def insert_act(tx: Change, parsed: ParsedAct, source: Source) -> str:
 
 
 def store_reading(tx: Change, key: str, parsed: ParsedAct) -> None:
-    """Store an act's text and what is proposed from it, also in place of an earlier text."""
+    """Store an act's text, and the relations, dates and questions that were read from it.
+
+    They replace those of an earlier text.
+    """
     store_text(tx.connection, key, parsed.sections)
     propose_relations(tx, key, parsed)
     store_part_dates(tx, key, parsed.part_dates)
@@ -143,7 +146,8 @@ def store_reading(tx: Change, key: str, parsed: ParsedAct) -> None:
     compare_titles_citing(tx, parsed.number)
 
 
-def _held(key: str, state: str) -> Added:
+def _repeat_of_other_text(key: str, state: str) -> Added:
+    """Return the outcome for a text that repeats an act's other text in this state."""
     return Added(key, Outcome.DIFFERS if state == WAITING else Outcome.DUPLICATE)
 
 
@@ -173,7 +177,10 @@ def find_same_number(connection: Connection, facts: ActFacts) -> list[IssuedReso
 
 
 def _is_annex(connection: Connection, facts: ActFacts, act: IssuedResolution) -> bool:
-    """Whether one of two files has its number only from an annex. It is a doubtful act itself."""
+    """Return whether exactly one of the two files has its number only from an annex.
+
+    Such a file is not another text of the act, but a doubtful act itself.
+    """
     if not act.file_name:
         return False
     doubts = connection.scalar(select(entered.c.doubts).filter_by(id=act.id)) or ""
@@ -183,7 +190,7 @@ def _is_annex(connection: Connection, facts: ActFacts, act: IssuedResolution) ->
 def _find_repeated(
     connection: Connection, parsed: ParsedAct, acts: Sequence[IssuedResolution]
 ) -> Added | None:
-    """Find the same text in another format or spacing."""
+    """Find a stored text that differs from this one only in format or spacing."""
     for act in acts:
         has_heading = act.day == parsed.day and (
             normalize_text(act.title) == normalize_text(parsed.title)
@@ -201,11 +208,12 @@ def _find_repeated(
     held = select(*other_texts.c["act", "state", "paragraphs"]).where(other_texts.c.act.in_(keys))
     for key, state, paragraphs in connection.execute(held).all():
         if is_same_text(parsed.sections, split_sections(paragraphs)):
-            return _held(key, state)
+            return _repeat_of_other_text(key, state)
     return None
 
 
 def _namesakes(connection: Connection, parsed: ParsedAct) -> list[str]:
+    """Return the keys of the newest acts with the same title, day and issuer."""
     query = select(entered.c.id).filter_by(title=parsed.title, day=parsed.day)
     query = query.filter_by(issuer=stored_issuer(connection, parsed.issuer))
     ids = connection.scalars(query.order_by(entered.c.id.desc()).limit(MAX_NAMESAKES))

@@ -1,4 +1,4 @@
-"""Reads where a text gives first and last days, and what it puts into other acts instead.
+"""Reads which provisions of a text set first and last days, and which reword other acts.
 
 Each text is read by itself, so the order in which acts are imported makes no difference.
 """
@@ -55,10 +55,15 @@ def store_date_provisions(connection: Connection, act: str, sections: Sequence[S
 
 
 def sections_with_dates(sections: Sequence[Section]) -> list[Section]:
-    """Empty the sections that can give no date, since reading a whole law is slow."""
+    """Return the sections with those emptied that can give no date.
+
+    Reading a whole law would be slow.
+    """
     return [
-        it if _MAY_DATE.search("\n".join(it.paragraphs)) else replace(it, paragraphs=[])
-        for it in sections
+        section
+        if _MAY_DATE.search("\n".join(section.paragraphs))
+        else replace(section, paragraphs=[])
+        for section in sections
     ]
 
 
@@ -82,6 +87,7 @@ def find_date_provisions(sections: Sequence[Section]) -> Iterator[tuple[DateProv
 
 
 def _read_rewordings(sections: Sequence[Section]) -> Iterator[Rewording]:
+    """Yield what each of the act's amendments does to the dates of the act that it cites."""
     lines = [line for section in sections if not section.annex for line in section.paragraphs]
     for amendment in read_amendments(lines) if any(map(_MAY_AMEND.search, lines)) else ():
         if cited := amendment.citation:
@@ -91,7 +97,10 @@ def _read_rewordings(sections: Sequence[Section]) -> Iterator[Rewording]:
 
 
 def _read_rewording(amendment: Amendment, words: str) -> Rewording:
-    """`words` are the paragraphs that order the amendment."""
+    """Work out whether an amendment sets dates, leaves them alone or is unclear.
+
+    `words` are the paragraphs that order the amendment.
+    """
     place, order = amendment.place, amendment.order
     if order and order.verb in (Verb.REWRITE, Verb.ADD, Verb.REMOVE):
         dates, is_unclear = _read_wording(place, order.new)
@@ -119,14 +128,17 @@ def _read_wording(place: Place, wording: str) -> tuple[tuple[DateProvision, ...]
     if not above and mark_in(lines[0])[0] != 1:
         above = [f"Điều {article}."]
     # The reader doubts a date for an article that the text lacks.
-    named = {it.article for it in places_in(wording)} - {article}
-    sections = [Section(article, [*above, *lines]), *(Section(it, []) for it in sorted(named))]
+    named = {other.article for other in places_in(wording)} - {article}
+    sections = [
+        Section(article, [*above, *lines]),
+        *(Section(number, []) for number in sorted(named)),
+    ]
     force = read_force(sections, None)
     whole = PartDate("", [], force.effective, force.expires, "")
     dates = [
-        DateProvision(place, kind, it.part, tuple(it.places), day=day)
-        for it in (whole, *force.part_dates)
-        for kind, day in ((STARTS, it.starts), (ENDS, it.ends))
+        DateProvision(place, kind, part_date.part, tuple(part_date.places), day=day)
+        for part_date in (whole, *force.part_dates)
+        for kind, day in ((STARTS, part_date.starts), (ENDS, part_date.ends))
         if day
     ]
     return tuple(dates), bool(force.unclear)

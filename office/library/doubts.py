@@ -8,7 +8,7 @@ from msgspec import convert, to_builtins
 from msgspec.structs import replace
 from sqlalchemy import select
 
-from office.library.acts import cited_reference, find_acts
+from office.library.acts import cited_reference, entered_id, find_acts
 from office.library.proposals import reopen_relations
 from office.library.reading.questions import Question
 from office.library.tables import unclear_sentences
@@ -33,18 +33,20 @@ def store_questions(tx: Change, key: str, questions: Sequence[Question]) -> None
 
     The titles of cited acts are first compared with those in the library.
     """
-    connection, id = tx.connection, int(key.removeprefix("n"))
+    connection, id = tx.connection, entered_id(key)
     issuer = connection.scalar(select(entered.c.issuer).filter_by(id=id))
 
     def known_titles(citation: Citation) -> list[str]:
         return [act.title for act in find_acts(connection, cited_reference(citation), issuer)]
 
-    known = {it.sentence for it in _load(connection, key) if it.is_open}
+    known = {
+        question.sentence for question in _load_all_questions(connection, key) if question.is_open
+    }
     questions = [
-        replace(it, sentence=it.sentence[:LONGEST_SENTENCE].replace("\0", "")).with_titles(
-            known_titles
-        )
-        for it in questions
+        replace(
+            question, sentence=question.sentence[:LONGEST_SENTENCE].replace("\0", "")
+        ).with_titles(known_titles)
+        for question in questions
     ]
     connection.execute(unclear_sentences.delete().filter_by(act=key))
     if questions:
@@ -55,20 +57,25 @@ def store_questions(tx: Change, key: str, questions: Sequence[Question]) -> None
         add_doubts(tx, id, [UNCLEAR])
         reopen_relations(tx, key, {act for question in new for act in question.acts})
     elif not asked:
-        _drop_doubt(tx, id)
+        _drop_unclear_doubt(tx, id)
 
 
 def compare_titles_citing(tx: Change, number: str) -> None:
-    """Ask anew about the acts that change one with this number, now that its title is known."""
+    """Recompute the questions of the acts that change the act with this number.
+
+    Its title is known now, and may explain or contradict their words.
+    """
     citing = select(links.c.resolution).filter_by(notation=number)
     query = select(unclear_sentences.c.act).where(unclear_sentences.c.act.in_(citing))
     for key in tx.connection.scalars(query).all() if number else ():
-        store_questions(tx, key, _load(tx.connection, key))
+        store_questions(tx, key, _load_all_questions(tx.connection, key))
 
 
 def load_questions(connection: Connection, key: str) -> list[Question]:
-    """Return the first of an act's sentences about force that are not understood."""
-    return [question for question in _load(connection, key) if question.is_open][:MOST_SENTENCES]
+    """Return an act's open questions about force, at most `MOST_SENTENCES`."""
+    return [question for question in _load_all_questions(connection, key) if question.is_open][
+        :MOST_SENTENCES
+    ]
 
 
 def load_unclear(connection: Connection, key: str) -> list[str]:
@@ -77,28 +84,34 @@ def load_unclear(connection: Connection, key: str) -> list[str]:
 
 
 def load_questioned(connection: Connection, relations: Iterable[Relation]) -> dict[int, list[str]]:
-    """Return the leftover words, by id, of each relation whose sentence is not understood."""
+    """Return the leftover words of each relation whose sentence is not understood, by its id."""
     by_source: dict[str, list[Question]] = {}
     found = {}
     for relation in relations:
         if relation.source not in by_source:
-            by_source[relation.source] = _load(connection, relation.source)
-        asked = [it for it in by_source[relation.source] if relation.label in it.acts]
+            by_source[relation.source] = _load_all_questions(connection, relation.source)
+        asked = [
+            question for question in by_source[relation.source] if relation.label in question.acts
+        ]
         if any(question.is_open for question in asked):
-            found[relation.id] = list(dict.fromkeys(run for it in asked for run in it.leftover))
+            found[relation.id] = list(
+                dict.fromkeys(run for question in asked for run in question.leftover)
+            )
     return found
 
 
-def _load(connection: Connection, key: str) -> list[Question]:
+def _load_all_questions(connection: Connection, key: str) -> list[Question]:
     stored = connection.scalar(select(unclear_sentences.c.sentences).filter_by(act=key)) or []
     # Release 0.4.0 stored only the sentence.
     upgraded = [
-        {"sentence": it, "is_unclear": True} if isinstance(it, str) else it for it in stored
+        {"sentence": entry, "is_unclear": True} if isinstance(entry, str) else entry
+        for entry in stored
     ]
     return convert(upgraded, list[Question])
 
 
-def _drop_doubt(tx: Change, id: int) -> None:
+def _drop_unclear_doubt(tx: Change, id: int) -> None:
+    """Remove an act's doubt that a sentence about force is unclear."""
     codes = tx.connection.scalars(select(entered.c.doubts).filter_by(id=id)).one().split()
     if UNCLEAR in codes:
         rest = [code for code in codes if code != UNCLEAR]

@@ -22,6 +22,7 @@ from office.library.sections import Section, split_sections
 from office.library.tables import passages
 from office.library.texts import erase_act, index_text, load_text, store_text
 from office.official.document import Block, Official
+from office.outgoing.tables import OutgoingPaper
 from office.record.life.rules import entered_key
 from office.record.life.tables import date_provisions, entered
 from office.record.resolutions.effect import NUMBERED
@@ -46,6 +47,7 @@ LISTED = passages.c.act.startswith("n") | passages.c.act.in_(
 
 
 def index_entered(connection: Connection, id: object) -> None:
+    """Index an entered act again, or erase its text if the act was deleted."""
     key = entered_key(int(str(id)))
     if connection.scalar(select(entered.c.id).filter_by(id=id)):
         index_text(connection, key)
@@ -54,7 +56,7 @@ def index_entered(connection: Connection, id: object) -> None:
 
 
 def index_resolution(connection: Connection, id: object) -> None:
-    """Index a session's resolution if it is issued in the open, and otherwise erase it."""
+    """Index a session's resolution if it is issued and not withheld. Otherwise erase it."""
     row = connection.execute(_ISSUED.add_columns(texts.c.locked).where(texts.c.id == id)).first()
     if row is None:
         erase_act(connection, str(id))
@@ -63,8 +65,9 @@ def index_resolution(connection: Connection, id: object) -> None:
         store_text(connection, str(id), sections)
 
 
-def store_issued_dates(tx: Change, paper: Row[Any]) -> None:
+def store_issued_dates(tx: Change, row: Row[Any]) -> None:
     """Store the dates that a session's resolution sets for its parts, when it is issued."""
+    paper = OutgoingPaper.from_row(row)
     query = _ISSUED.add_columns(texts.c.locked).where(resolutions.c.paper == paper.id)
     id, locked = tx.connection.execute(query).first() or (0, None)
     if not locked:
@@ -76,6 +79,7 @@ def store_issued_dates(tx: Change, paper: Row[Any]) -> None:
 
 
 def official_sections(official: Official) -> list[Section]:
+    """Split an official document's body and annexes into sections."""
     parts = (official.blocks, *(annex.blocks for annex in official.annexes))
     return [
         Section(section.article, section.paragraphs, annex or section.annex)
@@ -116,6 +120,7 @@ def read_missing_dates(job: Job) -> None:
 
 
 def _catch_up(job: Job) -> None:
+    """Do what earlier releases left undone, then encode passages that lack a vector."""
     index_missing(job.office)
     read_missing_dates(job)
     reread_stored(job)

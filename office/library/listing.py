@@ -47,6 +47,7 @@ def list_acts(office: Engine, settings: Settings) -> list[dict[str, Any]]:
 
 
 def list_passages(office: Engine, settings: Settings, raw_query: str) -> list[dict[str, Any]]:
+    """Search the library, and return the passages in order of rank."""
     question = read_question(raw_query)
     with office.connect() as connection:
         found = search_passages(connection, question, LISTED, settings, patient=True)
@@ -66,6 +67,7 @@ def list_passages(office: Engine, settings: Settings, raw_query: str) -> list[di
 
 
 def _describe(act: Act, status: str) -> dict[str, Any]:
+    """Return the fields that both listings give of an act."""
     return {
         "key": act.key,
         "file": act.file_name,
@@ -78,6 +80,7 @@ def _describe(act: Act, status: str) -> dict[str, Any]:
 
 
 def _relation(relation: Relation) -> dict[str, Any]:
+    """Return the fields that the listing gives of a relation."""
     return {
         "kind": _NAMES.get(relation.kind, relation.kind),
         "kind_label": text(terminal_language(), f"resolutions.kind_{relation.kind}"),

@@ -12,7 +12,8 @@ from sqlalchemy import select
 
 from hub.errors import UserError
 from office.kit.shortcuts import or_404
-from office.library.adding import ActFacts, Source, find_same_number, insert_act, store_reading
+from office.library.acts import entered_id
+from office.library.adding import ActFacts, TextSource, find_same_number, insert_act, store_reading
 from office.library.reading.acts import ParsedAct, read_act
 from office.library.review import PROPOSED, remove_act
 from office.library.tables import SEPARATE, SET_ASIDE, WAITING, other_texts
@@ -30,7 +31,7 @@ if TYPE_CHECKING:
     from office.kit.changes import Change
 
 
-class Facts(Struct, frozen=True):
+class RegisterFacts(Struct, frozen=True):
     """What the register says of an act, besides its number and issuer."""
 
     title: str
@@ -42,7 +43,7 @@ class Facts(Struct, frozen=True):
 
 
 class OtherText(Struct, frozen=True):
-    """A row of `other_texts`."""
+    """A text under an act's number that the act does not use. It is a row of `other_texts`."""
 
     id: int
     act: str
@@ -53,19 +54,24 @@ class OtherText(Struct, frozen=True):
     text_digest: str
     paragraphs: list[str]
     doubts: str
-    facts: Facts | None
+    facts: RegisterFacts | None
 
     def read(self) -> ParsedAct:
+        """Parse the text again, keeping the doubts that were stored with it."""
         return replace(read_act(self.paragraphs, self.file_name), doubts=self.doubts.split())
 
 
 def load_other_text(connection: Connection, id: int) -> OtherText:
+    """Return the other text with this id, or raise NotFound."""
     row = or_404(connection.execute(select(other_texts).filter_by(id=id)).first())
     return convert(row, OtherText, from_attributes=True)
 
 
 def hold_if_known(tx: Change, id: int) -> bool:
-    """Ask for a choice if a clerk's correction has given an imported act another act's number."""
+    """Queue an imported act as another text if a correction gave it a known act's number.
+
+    Return whether it now waits for a clerk's choice.
+    """
     connection, key = tx.connection, entered_key(id)
     row = connection.execute(select(entered).filter_by(id=id)).one()
     effects = Effects(connection, [key])
@@ -75,7 +81,7 @@ def hold_if_known(tx: Change, id: int) -> bool:
     is_asked = (other_texts.c.act == key) | (other_texts.c.separate == key)
     if not known or connection.scalar(select(other_texts.c.id).where(is_asked)):
         return False
-    values = {name: row._mapping[name] for name in (*Source._fields, "doubts")}
+    values = {name: row._mapping[name] for name in (*TextSource._fields, "doubts")}
     waiting = other_texts.insert().values(act=known[0], state=WAITING, separate=key)
     connection.execute(waiting.values(**values, paragraphs=load_paragraphs(connection, key)))
     return True
@@ -94,7 +100,7 @@ def prepare_choice(
         return partial(keep_both, parsed=other.read())
     if other.act.isdecimal():
         raise UserError("act_import.other_recorded")
-    query = select(entered.c.file_name).filter_by(id=int(other.act.removeprefix("n")))
+    query = select(entered.c.file_name).filter_by(id=entered_id(other.act))
     current = read_act(load_paragraphs(connection, other.act), connection.scalars(query).one())
     return partial(take_text, parsed=other.read(), current=current)
 
@@ -104,7 +110,7 @@ def keep_current(tx: Change, other: OtherText) -> None:
     _update(tx, other, state=SET_ASIDE, separate="")
     if not other.separate:
         return
-    id = int(other.separate.removeprefix("n"))
+    id = entered_id(other.separate)
     if tx.connection.scalar(select(entered.c.checked).filter_by(id=id)):  # it may be public
         raise UserError("act_import.other_checked")
     remove_act(tx, id)
@@ -117,16 +123,16 @@ def keep_both(tx: Change, other: OtherText, parsed: ParsedAct) -> None:
     for relation in Effects(tx.connection, [other.act]).acting_on(other.act):
         if not (relation.recorded or relation.proposed or relation.target):
             tx.update(links, relation.id, target=other.act)
-    source = Source(other.file_name, other.file, other.text_digest)
+    source = TextSource(other.file_name, other.file, other.text_digest)
     _update(tx, other, state=SEPARATE, separate=other.separate or insert_act(tx, parsed, source))
 
 
 def take_text(tx: Change, other: OtherText, parsed: ParsedAct, current: ParsedAct) -> None:
     """Exchange the two texts, so that taking the other text again brings the former one back."""
     keep_current(tx, other)
-    key, id = other.act, int(other.act.removeprefix("n"))
+    key, id = other.act, entered_id(other.act)
     row = tx.connection.execute(select(entered).filter_by(id=id)).one()
-    former = {name: row._mapping[name] for name in (*Source._fields, "doubts")}
+    former = {name: row._mapping[name] for name in (*TextSource._fields, "doubts")}
     paragraphs, facts = load_paragraphs(tx.connection, key), _load_facts(tx.connection, key)
     _update(tx, other, **former, paragraphs=paragraphs, facts=to_builtins(facts))
 
@@ -147,24 +153,29 @@ def _update(tx: Change, other: OtherText, **values: Any) -> None:
     tx.connection.execute(other_texts.update().filter_by(id=other.id).values(values))
 
 
-def _load_facts(connection: Connection, key: str) -> Facts:
+def _load_facts(connection: Connection, key: str) -> RegisterFacts:
+    """Return what the register now says of an entered act."""
     query = select(*entered.c["title", "kind", "day", "period_end"])
-    row = connection.execute(query.filter_by(id=int(key.removeprefix("n")))).one()
+    row = connection.execute(query.filter_by(id=entered_id(key))).one()
     marked = select(*stages.c["stage", "day"]).filter_by(resolution=key)
     days = {found.stage: found.day for found in connection.execute(marked)}
     effective, ends = days.get(Stage.IN_FORCE), days.get(Stage.EXPIRED)
-    return Facts(row.title, row.kind, row.day, row.period_end, effective, ends)
+    return RegisterFacts(row.title, row.kind, row.day, row.period_end, effective, ends)
 
 
 def _facts_in(parsed: ParsedAct) -> dict[str, Any]:
+    """Return the fields of `RegisterFacts` as a text gives them."""
     last = parsed.expires
     ends = last + timedelta(days=1) if last and last < date.max else None
     days = parsed.day, parsed.period_end, parsed.effective, ends
-    return asdict(Facts(parsed.title, parsed.kind, *days))
+    return asdict(RegisterFacts(parsed.title, parsed.kind, *days))
 
 
-def _revised(facts: Facts, old: ParsedAct, new: ParsedAct) -> Facts:
-    """Take the facts in which the texts differ. A clerk's corrections of the others stay."""
+def _revised(facts: RegisterFacts, old: ParsedAct, new: ParsedAct) -> RegisterFacts:
+    """Return the facts, updated where the new text differs from the old one.
+
+    A clerk's corrections of the other facts stay.
+    """
     before = _facts_in(old)
     changed = {name: value for name, value in _facts_in(new).items() if value != before[name]}
     if new.day is None:
@@ -175,6 +186,7 @@ def _revised(facts: Facts, old: ParsedAct, new: ParsedAct) -> Facts:
 
 
 def _set_stage(tx: Change, key: str, stage: Stage, day: date | None) -> None:
+    """Set the day of an act's stage, or delete the stage if there is no day."""
     row = tx.connection.execute(select(stages).filter_by(resolution=key, stage=stage)).first()
     if day:
         mark(tx, key, stage, day, row.paper if row else "")

@@ -17,10 +17,10 @@ if TYPE_CHECKING:
 
 
 def store_part_dates(tx: Change, key: str, dates: Sequence[PartDate]) -> None:
-    """Store what was read, in place of what an earlier text said.
+    """Store the dates of an act's parts, in place of those from an earlier text.
 
-    What a clerk has decided about a sentence stays as long as the text has that sentence.
-    The dates count at once, since they are checked together with their act.
+    What a clerk has decided about a sentence stays as long as the text has that sentence. The dates
+    count at once, since they are checked together with their act.
     """
     query = select(links.c.id, link_passages.c.text).where(links.c.id == link_passages.c.id)
     query = query.where(links.c.resolution == key, links.c.kind.in_(OWN_DATES))
@@ -36,6 +36,7 @@ def store_part_dates(tx: Change, key: str, dates: Sequence[PartDate]) -> None:
 
 
 def _insert(tx: Change, key: str, part: PartDate, passage: str) -> None:
+    """Store a part's first and last day as relations, each with its passage."""
     values = {"resolution": key, "notation": "", "year": 0, "part": part.part}
     values["places"] = encode_places(part.places)
     for kind, column, day in ((STARTS, "day", part.starts), (ENDS, "until", part.ends)):

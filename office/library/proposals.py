@@ -23,7 +23,7 @@ if TYPE_CHECKING:
 _WAS_READ = links.c.id.in_(select(link_passages.c.id))
 
 
-class _Stored(NamedTuple):
+class _StoredRelation(NamedTuple):
     """A relation as it is, or as it was before a clerk corrected it."""
 
     kind: str
@@ -34,6 +34,7 @@ class _Stored(NamedTuple):
     is_overruled: bool  # a clerk has typed, corrected or rejected it
 
     def settles(self, relation: ProposedRelation) -> bool:
+        """Return whether this stored relation makes a new proposal unnecessary."""
         cited = relation.citation
         is_same_act = self.notation == cited.number and (cited.number or self.title == cited.name)
         if not is_same_act or self.kind != relation.kind:
@@ -45,7 +46,11 @@ class _Stored(NamedTuple):
 
 
 def propose_relations(tx: Change, key: str, parsed: ParsedAct) -> None:
-    """Skip what was typed about the same act, and what was decided about the same part of it."""
+    """Store the relations that were read from an act as proposals.
+
+    One is skipped if a clerk has typed the same about that act, or the same is already stored about
+    that part.
+    """
     query = select(*links.c["kind", "notation", "year"], case((_WAS_READ, links.c.part)))
     known = {tuple(row) for row in tx.connection.execute(query.where(links.c.resolution == key))}
     for relation in parsed.relations:
@@ -59,18 +64,25 @@ def propose_missed(tx: Change, key: str, parsed: ParsedAct) -> None:
     """Propose what an earlier reader missed in the same text, unless a clerk has overruled it."""
     stored = list(_load_stored(tx.connection, key))
     for relation in parsed.relations:
-        if not any(it.settles(relation) for it in stored):
+        if not any(known.settles(relation) for known in stored):
             _insert(tx, key, relation)
 
 
 def add_last_days(tx: Change, key: str, parsed: ParsedAct) -> None:
     """Give a suspension the end that an earlier reader missed, unless a clerk has corrected it."""
-    for it in (it for it in parsed.relations if it.kind == SUSPENDS and it.until):
-        same = {"kind": SUSPENDS, "notation": it.citation.number, "part": it.part, "day": it.day}
+    for relation in parsed.relations:
+        if relation.kind != SUSPENDS or not relation.until:
+            continue
+        same = {
+            "kind": SUSPENDS,
+            "notation": relation.citation.number,
+            "part": relation.part,
+            "day": relation.day,
+        }
         query = select(links.c.id).filter_by(resolution=key, until=None, **same)
         for id in tx.connection.scalars(query).all():
             if _is_as_read(tx.connection, id):
-                tx.update(links, id, until=it.until)
+                tx.update(links, id, until=relation.until)
 
 
 def reopen_relations(tx: Change, key: str, acts: Collection[str]) -> None:
@@ -83,10 +95,10 @@ def reopen_relations(tx: Change, key: str, acts: Collection[str]) -> None:
 
 
 def _is_as_read(connection: Connection, id: int) -> bool:
-    """Say whether a relation came from the reader, and people have at most decided on it."""
+    """Return whether a relation was read from the text and nobody has corrected it."""
     if not connection.scalar(select(_WAS_READ).select_from(links).where(links.c.id == id)):
         return False
-    edits = ((it.before, it.after) for it in history(connection, links, id))
+    edits = ((edit.before, edit.after) for edit in history(connection, links, id))
     return not any(
         after[name] != before.get(name)
         for before, after in edits
@@ -95,19 +107,21 @@ def _is_as_read(connection: Connection, id: int) -> bool:
     )
 
 
-def _load_stored(connection: Connection, key: str) -> Iterator[_Stored]:
-    columns = _Stored._fields[:-1]
+def _load_stored(connection: Connection, key: str) -> Iterator[_StoredRelation]:
+    """Yield each of an act's relations twice: as it was first stored, and as it is now."""
+    columns = _StoredRelation._fields[:-1]
     query = select(*links.c["id", "state"], _WAS_READ, *links.c[columns]).filter_by(resolution=key)
     for id, state, was_read, *values in connection.execute(
         query.where(~links.c.kind.in_(OWN_DATES))
     ).all():
-        first = next((it.after for it in history(connection, links, id) if it.after), {})
+        first = next((edit.after for edit in history(connection, links, id) if edit.after), {})
         read = [first.get(name, value) for name, value in zip(columns, values, strict=True)]
         is_overruled = state == LinkState.REJECTED or not was_read or read != values
-        yield from (_Stored._make([*it, is_overruled]) for it in (read, values))
+        yield from (_StoredRelation._make([*version, is_overruled]) for version in (read, values))
 
 
 def _insert(tx: Change, key: str, relation: ProposedRelation) -> None:
+    """Store a proposed relation with the passage from which it was read."""
     to = cited_reference(relation.citation)
     id = tx.insert(
         links,

@@ -27,6 +27,8 @@ _SHORTEST_PARAGRAPH = 20
 
 
 class Excerpt(NamedTuple):
+    """A paragraph of a stored text, with where it stands."""
+
     text: str
     section: int  # its position in the act
     place: Place
@@ -34,16 +36,23 @@ class Excerpt(NamedTuple):
 
 
 def find_words(sections: Sequence[Section], words: str, *, wording: bool = False) -> list[Excerpt]:
-    """Return the paragraphs that have these words. With `wording`, add what they go on to quote."""
+    """Return the paragraphs that have these words.
+
+    With `wording`, each also includes the new wording that it goes on to quote.
+    """
 
     def has_words(paragraph: str) -> bool:
         mark = mark_in(paragraph)[1]
-        own = paragraph[mark.end() :].strip() if mark else paragraph
+        unnumbered = paragraph[mark.end() :].strip() if mark else paragraph
         return words[:_MATCHED_LENGTH] in paragraph or (
-            len(own) >= _SHORTEST_PARAGRAPH and own in words
+            len(unnumbered) >= _SHORTEST_PARAGRAPH and unnumbered in words
         )
 
-    likely = (at for at, it in enumerate(sections) if words and any(map(has_words, it.paragraphs)))
+    likely = (
+        at
+        for at, section in enumerate(sections)
+        if words and any(map(has_words, section.paragraphs))
+    )
     return _excerpts(sections, list(likely), lambda text, _: has_words(text), wording=wording)
 
 
@@ -56,20 +65,26 @@ def find_relation(
     """
     wording, number = relation.kind == AMENDS, relation.cited.notation
     body = [at for at, section in enumerate(sections) if section.article and not section.annex]
-    acting = {own for place in changed for own in relation.acting_places(place) if own.article}
-    articles = [at for at in body if sections[at].article in {own.article for own in acting}]
+    acting = {
+        origin for place in changed for origin in relation.acting_places(place) if origin.article
+    }
+    articles = [at for at in body if sections[at].article in {origin.article for origin in acting}]
 
     def is_acting(paragraph: str, place: Place) -> bool:
         return place in acting and bool(mark_in(paragraph)[1])
 
     def names_other(paragraph: str, _: Place) -> bool:
-        return any(it.number == number for it in find_citations(paragraph))
+        return any(cited.number == number for cited in find_citations(paragraph))
 
     found = find_words(sections, passage, wording=wording)
     found += _excerpts(sections, articles, is_acting, wording=wording)
-    if number and not (found and any(names_other(it.text, it.place) for it in found)):
+    if number and not (
+        found and any(names_other(excerpt.text, excerpt.place) for excerpt in found)
+    ):
         found += _excerpts(sections, articles or body, names_other, wording=wording)
-    return sorted(dict.fromkeys(found), key=lambda it: (it.section, it.place))[:MAX_EXCERPTS]
+    return sorted(dict.fromkeys(found), key=lambda excerpt: (excerpt.section, excerpt.place))[
+        :MAX_EXCERPTS
+    ]
 
 
 def _excerpts(
@@ -79,13 +94,19 @@ def _excerpts(
     *,
     wording: bool,
 ) -> list[Excerpt]:
-    found = (it for at in positions for it in _in_section(sections[at], at, fits, wording=wording))
+    """Return the first paragraphs that fit, from the sections at these positions."""
+    found = (
+        excerpt
+        for at in positions
+        for excerpt in _in_section(sections[at], at, fits, wording=wording)
+    )
     return list(found)[:MAX_EXCERPTS]
 
 
 def _in_section(
     section: Section, position: int, fits: Callable[[str, Place], bool], *, wording: bool
 ) -> Iterator[Excerpt]:
+    """Yield a section's unquoted paragraphs that fit, shortened for display."""
     lines = section.paragraphs
     quoted = quoted_positions(lines)
     units = units_of([Piece(str(at), Paragraph(line)) for at, line in enumerate(lines)])
@@ -95,7 +116,8 @@ def _in_section(
             continue
         rest = range(at + 1, len(lines) if wording else 0)
         new = [
-            lines[it] for it in takewhile(lambda it: it in quoted or lines[it][:1] in '“"', rest)
+            lines[index]
+            for index in takewhile(lambda index: index in quoted or lines[index][:1] in '“"', rest)
         ]
         if sum(map(len, new)) > MAX_LENGTH:
             new = ["…", *filter(ABOUT_TIME.search, new)][:MAX_EXCERPTS]

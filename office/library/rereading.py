@@ -13,6 +13,7 @@ from hub.meeting.base import HUB_ACTOR
 from hub.vote_signal import should_wait_for_vote
 from office.documents.compare.clauses import Place
 from office.kit.changes import change, history
+from office.library.acts import entered_id
 from office.library.doubts import UNCLEAR, add_doubts, store_questions
 from office.library.own_dates import store_part_dates
 from office.library.proposals import add_last_days, propose_missed
@@ -62,8 +63,9 @@ def reread_stored(job: Job) -> None:
 
 
 def _read(connection: Connection, key: str) -> _Reading:
+    """Parse a stored text again, without writing anything."""
     paragraphs = load_paragraphs(connection, key)
-    query = select(*entered.c["file_name", "day"]).filter_by(id=int(key.removeprefix("n")))
+    query = select(*entered.c["file_name", "day"]).filter_by(id=entered_id(key))
     name, day = connection.execute(query).first() or ("", None)
     try:
         parsed = read_act(paragraphs, name, adopted=day)
@@ -75,7 +77,8 @@ def _read(connection: Connection, key: str) -> _Reading:
 
 
 def _store(tx: Change, key: str, reading: _Reading) -> None:
-    id, parsed = int(key.removeprefix("n")), reading.parsed
+    """Store what the new reading adds: sections, dates, relations, questions and doubts."""
+    id, parsed = entered_id(key), reading.parsed
     if not reading.paragraphs:
         return
     if parsed is None:
@@ -92,10 +95,13 @@ def _store(tx: Change, key: str, reading: _Reading) -> None:
     add_last_days(tx, key, parsed)
     store_questions(tx, key, parsed.questions)
     codes = [code for code in parsed.doubts if code in NUMBERING_DOUBTS]
-    add_doubts(tx, id, codes + ["other_dates"] * _has_other_dates(tx.connection, key, parsed))
+    if _has_other_dates(tx.connection, key, parsed):
+        codes.append("other_dates")
+    add_doubts(tx, id, codes)
 
 
 def _without_origins(connection: Connection, key: str) -> Sequence[Row[int, str, str]]:
+    """Return the id, cited number and places of each relation that has no origins yet."""
     query = select(*links.c["id", "notation", "places"]).filter_by(resolution=key, origins="")
     return connection.execute(query.where(~links.c.kind.in_(OWN_DATES))).all()
 
@@ -112,7 +118,7 @@ def _find_origins(
 
 
 def _has_other_dates(connection: Connection, key: str, parsed: ParsedAct) -> bool:
-    """Say whether the text gives a first or last day that nobody has stored or corrected."""
+    """Return whether the text gives a first or last day that nobody has stored or corrected."""
     last = parsed.expires
     read = {
         Stage.IN_FORCE: parsed.effective,
@@ -131,8 +137,8 @@ def _has_other_dates(connection: Connection, key: str, parsed: ParsedAct) -> boo
 
 
 def _is_typed(connection: Connection, key: str, stage: int) -> bool:
-    """Say whether a stage was written after the change that imported its act."""
-    imported = history(connection, entered, int(key.removeprefix("n")))[:1]
-    return [it.change for it in history(connection, stages, stage)] != [
-        it.change for it in imported
+    """Return whether a stage was written after the change that imported its act."""
+    imported = history(connection, entered, entered_id(key))[:1]
+    return [edit.change for edit in history(connection, stages, stage)] != [
+        edit.change for edit in imported
     ]

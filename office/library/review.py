@@ -32,7 +32,10 @@ PROPOSED = links.c.state == LinkState.PROPOSED
 
 
 def correct_act(tx: Change, id: int, **facts: Any) -> None:
-    """Take columns of `entered`, and `effective`. An empty `issuer` is an unknown one."""
+    """Save a clerk's corrections of an entered act.
+
+    `facts` are columns of `entered`, and `effective`. An empty `issuer` is an unknown one.
+    """
     key = entered_key(id)
     if "issuer" in facts:
         facts["issuer"] = operations.stored_issuer(tx.connection, facts["issuer"])
@@ -48,7 +51,10 @@ def correct_act(tx: Change, id: int, **facts: Any) -> None:
 
 
 def confirm_acts(tx: Change, ids: Collection[int]) -> int:
-    """Return how many were unchecked or newly doubted. Their relations stay proposals."""
+    """Mark acts as checked, and return how many were unchecked or newly doubted.
+
+    Their relations stay proposals.
+    """
     query = select(*entered.c["id", "doubts"]).where(UNCHECKED | DOUBTED, entered.c.id.in_(ids))
     found = tx.connection.execute(query).all()
     for id, doubts in found:
@@ -64,7 +70,10 @@ def remove_act(tx: Change, id: int) -> None:
 
 
 def refuse_if_text_waits(connection: Connection, key: str) -> None:
-    """Keep a person from removing, along with an act, another text that nobody has looked at."""
+    """Raise a `UserError` if another text of this act waits for a decision.
+
+    Removing the act would delete that text unseen.
+    """
     waiting = select(other_texts.c.file_name).filter_by(act=key, state=WAITING)
     if (name := connection.scalar(waiting)) is not None:
         raise UserError("act_import.other_waits", name=name)
@@ -85,7 +94,7 @@ def name_acts(connection: Connection, keys: Collection[str]) -> dict[str, str]:
 
 
 def load_relations(connection: Connection, ids: Collection[int]) -> list[Relation]:
-    """Return these rows of `links`, unless they were rejected."""
+    """Return the relations with these ids, except the rejected ones."""
     sources = connection.scalars(select(links.c.resolution).where(links.c.id.in_(ids))).all()
     effects, wanted = Effects(connection, sources), set(ids)
     made = (relation for key in set(sources) for relation in effects.made_by(key, proposed=True))
@@ -94,13 +103,16 @@ def load_relations(connection: Connection, ids: Collection[int]) -> list[Relatio
 
 
 def load_passages(connection: Connection, ids: Collection[int]) -> dict[int, str]:
-    """Return the words from which these rows of `links` were proposed."""
+    """Return the words from which these relations were proposed, by id."""
     rows = connection.execute(select(link_passages).where(link_passages.c.id.in_(ids)))
     return {row.id: row.text for row in rows}
 
 
 def confirm_relation(tx: Change, id: int, target: str = "") -> None:
-    """`target` is the key of one of the relation's candidates."""
+    """Confirm a relation, or refuse if it still needs a target or a date.
+
+    `target` is the key of one of the relation's candidates.
+    """
     relation = or_404(next(iter(load_relations(tx.connection, [id])), None))
     chosen = next((act for act in relation.candidates if act.key == target), None)
     if not chosen and (target or relation.ambiguous):
@@ -111,13 +123,15 @@ def confirm_relation(tx: Change, id: int, target: str = "") -> None:
 
 
 def confirm_relations(tx: Change, ids: Collection[int]) -> int:
-    """Confirm those that need no choice, date or answer, and return how many they are."""
+    """Confirm the relations that need no choice, date or answer. Return their count."""
     relations = load_relations(tx.connection, ids)
     questioned = load_questioned(tx.connection, relations)
     clear = [
-        it
-        for it in relations
-        if it.proposed and it.dated and not (it.ambiguous or it.id in questioned)
+        relation
+        for relation in relations
+        if relation.proposed
+        and relation.dated
+        and not (relation.ambiguous or relation.id in questioned)
     ]
     for relation in clear:
         _confirm(tx, relation.id, relation.to)
@@ -125,7 +139,7 @@ def confirm_relations(tx: Change, ids: Collection[int]) -> int:
 
 
 def unconfirm_relation(tx: Change, id: int) -> None:
-    """Make it a proposal again, with its target open."""
+    """Turn a relation back into a proposal, and forget its target."""
     tx.update(links, id, state=LinkState.PROPOSED, target="")
 
 
@@ -135,5 +149,5 @@ def reject_relations(tx: Change, ids: Collection[int]) -> None:
 
 
 def _confirm(tx: Change, id: int, target: IssuedResolution | None) -> None:
-    """Store the target, so that importing an equal number later cannot change it."""
+    """Confirm a relation and store its target, so that a later import cannot change that."""
     tx.update(links, id, state=LinkState.CONFIRMED, target=target.key if target else "")

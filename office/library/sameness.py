@@ -13,12 +13,19 @@ _RECITALS = "Căn cứ", "Xét ", "Theo đề nghị"
 
 
 def is_same_text(first: Sequence[Section], second: Sequence[Section]) -> bool:
-    """Compare two files' texts. Formats read a letterhead's two columns in different orders."""
+    """Return whether two files have the same text.
+
+    The order of the letterhead's words is ignored, since formats read its two columns in different
+    orders.
+    """
     return _split_frame(first) == _split_frame(second)
 
 
 def repeats_record(file: Sequence[Section], record: Sequence[Section]) -> bool:
-    """Compare a file with a session's resolution, of which only the body and annexes are kept."""
+    """Return whether a file has the text of a session's resolution.
+
+    Only the body and annexes are compared, since the record keeps no more.
+    """
     if not record or {part.annex for part in file} != {part.annex for part in record}:
         return False
     articles = [_tokens(_lines(part for part in text if part.article)) for text in (file, record)]
@@ -51,6 +58,7 @@ def _lines(sections: Iterable[Section]) -> list[str]:
 
 
 def _tokens(lines: Iterable[str]) -> list[str]:
+    """Return the words and punctuation of lines, without layout and typographic variants."""
     text = " ".join(line for line in lines if not RULE.fullmatch(line.replace("|", "")))
     text = unicodedata.normalize("NFC", text).translate(_TYPOGRAPHY)
     return _TOKEN.findall(text.replace("./.", "."))

@@ -37,7 +37,10 @@ _ANNOUNCEMENT = re.compile(r"ban hành kèm theo (?:nghị quyết|quyết đị
 
 
 class Section(Struct, frozen=True):
-    """`annex` is 0 in the act itself. An attached regulation numbers its articles from 1 again."""
+    """An article, or a stretch of text outside the articles.
+
+    `annex` is 0 in the act itself. An attached regulation numbers its articles from 1 again.
+    """
 
     article: str  # empty outside the articles
     paragraphs: list[str]  # each without line breaks; a table's row begins with a bar
@@ -67,7 +70,7 @@ def split_sections(paragraphs: Sequence[str]) -> list[Section]:
 
 
 class _Splitter:
-    """Opens sections as it reads an act's own lines. The other lines are blank."""
+    """Opens sections while it reads an act's lines. Quoted lines and contents are given blank."""
 
     def __init__(self, lines: Sequence[str]) -> None:
         self.sections = [Section("", [])]
@@ -84,6 +87,7 @@ class _Splitter:
         self._announced = False  # it has said that it issues a regulation
 
     def read(self, position: int) -> None:
+        """Open a new section if the line at this position begins one."""
         text = self._lines[position]
         if article := self._articles.get(position):
             if self._begins_regulation(position):
@@ -104,6 +108,7 @@ class _Splitter:
         self._announced |= not self._annex and bool(self._last and _ANNOUNCEMENT.search(text))
 
     def leave_article(self) -> None:
+        """End the current article, if there is one, with a section outside the articles."""
         if self.sections[-1].article:
             self.sections.append(Section("", [], self._annex))
 
@@ -113,18 +118,21 @@ class _Splitter:
         self.sections.append(Section("", [], self._annex))
 
     def _next_start(self, position: int) -> int:
+        """Return the position of the next article's heading, or the end of the text."""
         at = bisect_left(self._starts, position)
         return self._starts[at] if at < len(self._starts) else len(self._lines)
 
     def _restarts(self, position: int) -> bool:
+        """Return whether the next article is numbered 1 again."""
         return bool(self._last) and self._articles.get(self._next_start(position)) == "1"
 
     def _begins_regulation(self, position: int) -> bool:
-        """Say whether a new Điều 1 follows the act's end or an attachment's announcement."""
+        """Return whether a new Điều 1 follows the act's end or an attachment's announcement."""
         announced = self._announced and self._last != "1"
         return (self._ended or announced) and self._restarts(position)
 
     def _begins_annex(self, position: int) -> bool:
+        """Return whether the line at this position is the title of an annex."""
         text = self._lines[position]
         if self._restarts(position) and _OWN_TITLE.match(text):
             return True
@@ -136,7 +144,7 @@ class _Splitter:
         return text.startswith("PHỤ LỤC") or (self._annex > 0 and text.startswith("Phụ lục"))
 
     def _is_division(self, position: int) -> bool:
-        """Say whether a heading divides the act itself, and not one long article."""
+        """Return whether a heading divides the act itself, and not one long article."""
         if not _DIVISION.match(text := self._lines[position]):
             return False
         start = self._next_start(position)
@@ -147,5 +155,6 @@ class _Splitter:
 
 
 def _is_title(text: str) -> bool:
+    """Return whether a line looks like a title rather than a sentence."""
     is_sentence = text.endswith((".", ";", ":")) or text.startswith("|") or mark_in(text)[0]
     return text.isupper() or bool(_DIVISION.match(text)) or not is_sentence

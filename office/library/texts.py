@@ -66,6 +66,7 @@ def load_text(connection: Connection, act: str) -> list[Section]:
 
 
 def paragraphs_in(sections: Sequence[Section]) -> list[str]:
+    """Return the paragraphs of all sections, without NUL characters."""
     return [line.replace("\0", "") for section in sections for line in section.paragraphs]
 
 
@@ -84,6 +85,7 @@ def erase_act(connection: Connection, act: str) -> None:
 
 
 def delete_text(connection: Connection, act: str) -> None:
+    """Delete an act's passages with their index, and what they say about dates."""
     _delete_index(connection, act)
     connection.execute(passages.delete().filter_by(act=act))
     connection.execute(date_provisions.delete().filter_by(act=act))
@@ -111,7 +113,7 @@ def index_text(connection: Connection, act: str) -> None:
 
 
 def index_rest(office: Engine, act: str) -> None:
-    """Index what `index_text` has left of an act, in short transactions."""
+    """Index the passages of a long act that `index_text` has left, in short transactions."""
     with office.connect() as connection:
         name, rows = load_title(connection, act), _load_passages(connection, act)
     for batch in _batches(rows)[1:]:
@@ -119,12 +121,15 @@ def index_rest(office: Engine, act: str) -> None:
         query = select(passages.c.text).filter_by(act=act).where(passages.c.id.in_(terms))
         with write(office) as connection:
             present = connection.scalars(query.order_by(passages.c.id)).all()
-            if load_title(connection, act) != name or present != [it.text for it in batch]:
+            if load_title(connection, act) != name or present != [
+                passage.text for passage in batch
+            ]:
                 return  # it is erased, or its change has queued another job
             _store_terms(connection, terms)
 
 
 def _load_passages(connection: Connection, act: str) -> list[_Passage]:
+    """Return an act's passages in order, each with its article's heading."""
     query = select(*passages.c["id", "section", "article", "text"]).filter_by(act=act)
     result = []
     headings: dict[int, str] = {}
@@ -148,6 +153,7 @@ def _batches(rows: Sequence[_Passage]) -> list[list[_Passage]]:
 
 
 def _terms(name: tuple[str, str], batch: Sequence[_Passage]) -> dict[int, str]:
+    """Return the search terms of each passage by id. `name` is the act's number and title."""
     number, title = name
     own_number = "".join(f"{term} " for term in number_terms(number))
     return {
@@ -177,7 +183,10 @@ def load_title(connection: Connection, act: str) -> tuple[str, str]:
 
 
 def number_terms(number: str) -> list[str]:
-    """Return terms for ever more of a number, which tell an act from those that only cite it."""
+    """Return a search term for each prefix of an act's number.
+
+    They tell the act itself from those that only cite it.
+    """
     words = folded_words(number)
     return ["№" + JOINT.join(words[: end + 1]) for end in range(len(words))]
 
@@ -189,6 +198,7 @@ def _delete_index(connection: Connection, act: str) -> None:
 
 
 def _split_passages(paragraphs: Sequence[str]) -> Iterator[str]:
+    """Group paragraphs into passages of about `PASSAGE_LENGTH`, yielding at least one."""
     lines: list[str] = []
     length = 0
     for paragraph in paragraphs:

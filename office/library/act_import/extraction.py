@@ -37,6 +37,8 @@ _BROKEN_NUMBER = re.compile(r"(/[A-ZĐ]{2,4}-) (?=[A-ZĐ]{2})")
 
 
 class Extracted(NamedTuple):
+    """A file's paragraphs, and whether any of its pages is a scan."""
+
     paragraphs: list[str]
     scanned: bool = False
 
@@ -51,9 +53,9 @@ def extract(
         return _from_docx(settings, file, on_page)
     if type in _PAGED_TYPES:
         return _from_pages(settings, file, type, on_page)
-    if (type in ("txt", "") and suffix in _TEXT_SUFFIXES) or (
-        type == "txt" and not suffix.isalpha()
-    ):
+    is_named_as_text = type in ("txt", "") and suffix in _TEXT_SUFFIXES
+    is_text_without_suffix = type == "txt" and not suffix.isalpha()
+    if is_named_as_text or is_text_without_suffix:
         return _from_text(file)
     if suffix not in (*_PAGED_TYPES, *_TEXT_SUFFIXES, "jpeg", "tiff", "zip"):
         raise UserError(OTHER_TYPE)
@@ -62,6 +64,7 @@ def extract(
 
 
 def _from_text(file: IO[bytes]) -> Extracted:
+    """Read a plain text or Markdown file, converting old Vietnamese fonts to Unicode."""
     content = file.read(MAX_TEXT_MB << 20)
     if file.read(1):
         raise UserError("files.too_large", limit=MAX_TEXT_MB)
@@ -81,6 +84,7 @@ def _from_text(file: IO[bytes]) -> Extracted:
 def _from_docx(
     settings: Settings, file: IO[bytes], on_page: Callable[[int, int], None]
 ) -> Extracted:
+    """Read a Word file directly, or by its rendered pages if that fails or it holds a scan."""
     word = apart(WordText | None, read_word, file.read(FILE_LIMIT + 1))
     if word is None:
         return _from_pages(settings, file, "docx", on_page)
@@ -96,7 +100,10 @@ def _from_docx(
 def _from_pages(
     settings: Settings, file: IO[bytes], type: str, on_page: Callable[[int, int], None]
 ) -> Extracted:
-    """Use the sandboxed reader of session papers, but keep none of its pictures."""
+    """Read a file page by page, with text recognition for scans.
+
+    This uses the sandboxed reader of session papers, but keeps none of its pictures.
+    """
     with_ocr = not parts.lacking(parts.OCR)
     pages = []
     scanned = False

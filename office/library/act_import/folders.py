@@ -42,7 +42,10 @@ class Result(Struct, frozen=True):
 def import_files(
     office: Engine, settings: Settings, files: Sequence[tuple[Path, str]]
 ) -> Iterator[Result]:
-    """Import what `files_under` has listed."""
+    """Import each path under its name, and yield a result for every file in it.
+
+    The import pauses while a vote is open.
+    """
     with progress.step("progress.reading", len(files)) as step:
         for path, name in files:
             for index, piece in enumerate(_open(settings, path, name)):
@@ -53,6 +56,7 @@ def import_files(
 
 
 def _open(settings: Settings, path: Path, name: str) -> Iterator[Piece]:
+    """Yield a file, or each file of an archive. One that cannot be read carries its error."""
     try:
         size = path.stat().st_size
         file = path.open("rb")
@@ -66,6 +70,7 @@ def _open(settings: Settings, path: Path, name: str) -> Iterator[Piece]:
 
 
 def _import(office: Engine, settings: Settings, piece: Piece) -> Result:
+    """Import one file and describe the outcome. Only an error of the server is raised."""
     if isinstance(piece.content, UserError):
         return _refused(piece, piece.content)
     user = ActingUser(HUB_ACTOR, "")
@@ -86,6 +91,7 @@ def _import(office: Engine, settings: Settings, piece: Piece) -> Result:
 
 
 def _refused(piece: Piece, error: UserError) -> Result:
+    """Return the result of a file that was not imported. One of another type is only skipped."""
     message = text(terminal_language(), error.reason, **error.values)
     is_other = error.reason == OTHER_TYPE
     return Result(piece.name, piece.path, "skipped" if is_other else "failed", message=message)

@@ -1,4 +1,7 @@
-"""A job for each upload unpacks it into the queue. A single job reads the queue, file by file."""
+"""The jobs of an import.
+
+One for each upload unpacks it into the queue. A single job reads the queue, file by file.
+"""
 
 from __future__ import annotations
 
@@ -6,7 +9,7 @@ from contextlib import suppress
 from functools import partial
 from tempfile import TemporaryFile
 from time import monotonic
-from typing import TYPE_CHECKING, Any, NoReturn
+from typing import TYPE_CHECKING, NoReturn
 
 from sqlalchemy import func, select
 
@@ -21,6 +24,7 @@ from office.documents.intake.archives import Piece
 from office.documents.intake.jobs import receive_upload
 from office.documents.pipeline.erasure import discard
 from office.documents.pipeline.traces import overwrite_deleted
+from office.kit.database.records import fetch_first
 from office.kit.files.content import save_file, storage_key
 from office.kit.files.store import open_store, store_errors
 from office.kit.files.tables import uploads
@@ -35,12 +39,14 @@ from office.library.act_import.tables import (
     HAS_FAILED,
     IMPORTED,
     WAITING,
+    QueuedFile,
     queued_files,
 )
 
 if TYPE_CHECKING:
-    from sqlalchemy import Connection, Row
+    from sqlalchemy import Connection
 
+    from office.kit.database.rows import Values
     from office.kit.files.uploads import UploadRow
     from office.library.adding import Added
 
@@ -83,11 +89,13 @@ def _is_queued(connection: Connection, piece: Piece) -> bool:
     return bool(connection.scalar(select(queued_files.c.id).filter_by(origin=piece.place)))
 
 
-def _failure(error: UserError) -> dict[str, object]:
+def _failure(error: UserError) -> Values:
+    """Return the column values of a queued file that failed with this error."""
     return {"state": FAILED, "error": {"key": error.reason, "values": error.values}}
 
 
 def _unpack(job: Job, upload: UploadRow, whole: Piece) -> None:
+    """Store each file of an upload and queue it, skipping those that an earlier run queued."""
     user = ActingUser(upload.owner, upload.address)
     began = monotonic()
     for number, piece in enumerate(unpack(job.settings, whole)):
@@ -111,6 +119,7 @@ def _unpack(job: Job, upload: UploadRow, whole: Piece) -> None:
 
 
 def _unpacking_stopped(connection: Connection, args: UploadArgs, reason: Outcome | None) -> None:
+    """List an upload among the failed files, because its job has stopped."""
     upload = connection.execute(select(uploads).filter_by(id=args.upload)).first()
     if upload and upload.name:
         error = UserError(reason.key, **reason.values) if reason else UserError("intake.stopped")
@@ -119,11 +128,12 @@ def _unpacking_stopped(connection: Connection, args: UploadArgs, reason: Outcome
 
 
 def _read_queue(job: Job) -> None:
+    """Import the waiting files in order, letting other jobs run between turns."""
     began = monotonic()
-    while row := _take_next(job):
+    while queued := _take_next(job):
         try:
-            key, outcome = _import(job, row)
-            values: dict[str, object] = {"state": outcome.value, "act": key}
+            key, outcome = _import(job, queued)
+            values: Values = {"state": outcome.value, "act": key}
         except UserError as error:
             if error.reason == "pipeline.interrupted":
                 continue
@@ -131,57 +141,62 @@ def _read_queue(job: Job) -> None:
                 _retry_later(job, error)
             # As with session papers, the name of a secret file is erased too.
             values = _failure(error) | ({"path": ""} if error.reason == SECRET else {})
-        _finish(job, row, values)
+        _finish(job, queued, values)
         if monotonic() - began > TURN_SECONDS:
             give_way(job, job_kinds())
 
 
 def _retry_later(job: Job, error: UserError) -> NoReturn:
-    """The server's trouble does not count against the file."""
+    """Postpone the job after an error of the server, which does not count against the file."""
     with write(job.office) as connection:
         _reset_attempts(connection)
     raise Retry(error.reason, **error.values) from error
 
 
 def _yield_to_vote(job: Job) -> None:
+    """End this run and schedule another if a vote is open."""
     if should_wait_for_vote(job.settings.data_dir):
         run_again(job, POLL_SECONDS * SECOND)
 
 
-def _take_next(job: Job) -> Row[Any] | None:
+def _take_next(job: Job) -> QueuedFile | None:
+    """Return the next waiting file and count the attempt. Delete the job if none is left."""
     _yield_to_vote(job)
     job.progress(0, 0)
     with write(job.office) as connection:
         job.require_lease(connection)
-        if row := connection.execute(_NEXT).first():
-            statement = queued_files.update().filter_by(id=row.id)
-            connection.execute(statement.values(attempts=row.attempts + 1))
+        if queued := fetch_first(connection, QueuedFile, _NEXT):
+            statement = queued_files.update().filter_by(id=queued.id)
+            connection.execute(statement.values(attempts=queued.attempts + 1))
         else:  # in this transaction, so that the next file to arrive starts a new job
             connection.execute(jobs.delete().filter_by(id=job.id))
-    return row
+    return queued
 
 
-def _import(job: Job, row: Row[Any]) -> Added:
+def _import(job: Job, queued: QueuedFile) -> Added:
+    """Import a queued file, or refuse it if it has been tried too often."""
     from office.library.act_import.operations import import_file  # a hub need not load the readers
 
-    if row.attempts >= MAX_ATTEMPTS:
+    if queued.attempts >= MAX_ATTEMPTS:
         raise UserError("pipeline.crashed")
-    user = ActingUser(row.owner, row.address)
-    name = row.path.rpartition("/")[2]
+    assert queued.file is not None  # only a file that was read or refused has none
+    user = ActingUser(queued.owner, queued.address)
+    name = queued.path.rpartition("/")[2]
     with TemporaryFile(dir=job.settings.data_dir) as file:
         with store_errors():
-            file.writelines(open_store(job.settings).read(storage_key(row.file)))
+            file.writelines(open_store(job.settings).read(storage_key(queued.file)))
         return import_file(job.office, job.settings, user, file, name, job.progress)
 
 
-def _finish(job: Job, row: Row[Any], values: dict[str, object]) -> None:
+def _finish(job: Job, queued: QueuedFile, values: Values) -> None:
+    """Store a file's outcome, and discard its content unless it was imported."""
     with write(job.office) as connection:
-        statement = queued_files.update().filter_by(id=row.id, state=WAITING)
+        statement = queued_files.update().filter_by(id=queued.id, state=WAITING)
         connection.execute(statement.values(file=None, **values))
         # After progress, earlier failures no longer count towards giving the job up.
         connection.execute(jobs.update().filter_by(id=job.id).values(attempts=1, outcome=None))
-    if values["state"] != IMPORTED:
-        discard(job.office, job.settings, [row.file])
+    if values["state"] != IMPORTED and queued.file:
+        discard(job.office, job.settings, [queued.file])
     if "path" in values:
         with suppress(Retry):  # a reader holds SQLite's log, which later writes overwrite
             overwrite_deleted(job.office)

@@ -39,7 +39,10 @@ def import_file(
     name: str,
     on_page: Callable[[int, int], None] = lambda done, total: None,
 ) -> Added:
-    """Return what became of the file. A known file is not read again."""
+    """Check a file, read it and add its act to the library.
+
+    Return what became of it. A known file is not read again.
+    """
     info = inspect_file(file, machine_time())
     with office.connect() as connection:
         if known := find_stored(connection, info.digest):
@@ -59,6 +62,7 @@ def import_file(
 
 
 def _parse(extracted: Extracted, name: str) -> ParsedAct:
+    """Read an act from the extracted paragraphs, or raise a `UserError`. A scan gets a doubt."""
     if not any(letter.isalpha() for paragraph in extracted.paragraphs for letter in paragraph):
         raise UserError("act_import.no_text")
     try:

@@ -18,6 +18,7 @@ from office.kit.formats import parse_id
 from office.kit.paging import Paginator
 from office.kit.rendering import render
 from office.kit.shortcuts import or_404, truthy_or_404
+from office.kit.subjects import Subject
 from office.library.act_import.queue_views import PATH
 from office.library.acts import load_acts
 from office.library.other_texts import OtherText, load_other_text, prepare_choice
@@ -37,10 +38,12 @@ CHOICES = ("keep", "take", "both")
 
 
 def index(request: PageRequest) -> Response:
+    """Show the differences between an act's text and the other text."""
     return _render(request)
 
 
 def choose(request: PageRequest) -> Response:
+    """Carry out the clerk's choice: keep the current text, take the other, or keep both."""
     choice = request.form.get("act", "")
     truthy_or_404(choice in CHOICES)
     try:
@@ -56,14 +59,19 @@ def choose(request: PageRequest) -> Response:
 
 
 def original(request: PageRequest) -> Response:
+    """Send the file from which the other text was imported."""
     with request.site.office.connect() as connection:
         other = load_other_text(connection, parse_id(request.path["id"]))
     return send_file(request, or_404(other.file), other.file_name)
 
 
 def section(request: PageRequest, subject: str) -> dict[str, object] | None:
-    """Tell every reader of an act that another text waits. Only keepers see the decided ones."""
-    key, may_keep = subject.partition(":")[2], request.user.may(KEEP.allowed)
+    """Load the notes about other texts for an act's page.
+
+    Every reader learns of a text that waits. Only those who may edit the library see the decided
+    ones.
+    """
+    key, may_keep = Subject.parse(subject).key, request.user.may(KEEP.allowed)
     query = select(*other_texts.c["id", "state", "file_name"]).order_by(other_texts.c.id)
     query = query.where((other_texts.c.act == key) | (other_texts.c.separate == key))
     with request.site.office.connect() as connection:
@@ -72,7 +80,7 @@ def section(request: PageRequest, subject: str) -> dict[str, object] | None:
 
 
 def _load_as_seen(connection: Connection, request: PageRequest) -> OtherText:
-    """Return the other text, unless one of the two has changed since the page showed them."""
+    """Return the other text, or refuse if either text has changed since the page showed it."""
     other = load_other_text(connection, parse_id(request.path["id"]))
     if request.form.get("seen") != _version(other, load_paragraphs(connection, other.act)):
         raise UserError("act_import.other_changed")
@@ -80,7 +88,7 @@ def _load_as_seen(connection: Connection, request: PageRequest) -> OtherText:
 
 
 def _version(other: OtherText, current: Sequence[str]) -> str:
-    """Identify what the page showed, so that a form sent twice does not undo itself."""
+    """Return a fingerprint of both texts, so that a form sent twice does not undo itself."""
     return fingerprint_of([other.state, other.text_digest, list(current)])
 
 
@@ -89,6 +97,7 @@ def _clauses(paragraphs: Sequence[str]) -> list[Clause]:
 
 
 def _render(request: PageRequest, refusal: UserError | None = None) -> Response:
+    """Render the comparison, with one page of the clauses that differ."""
     with request.site.office.connect() as connection:
         other = load_other_text(connection, parse_id(request.path["id"]))
         act = or_404(load_acts(connection, [other.act], request.today).get(other.act))

@@ -12,11 +12,12 @@ from sqlalchemy import func, select
 from db.engine import write
 from hub.errors import UserError
 from office.documents.intake.archives import Piece, size_refusal
+from office.kit.database.records import fetch_all
 from office.kit.files.uploads import error_response, start_upload
 from office.kit.formats import parse_id
 from office.kit.jobs import enqueue, queue
 from office.kit.jobs.args import FilesArgs
-from office.kit.jobs.tables import ACTIVE, jobs
+from office.kit.jobs.tables import ACTIVE, StoredJob, jobs
 from office.library.act_import.jobs import DISCARD, READ, RECEIVE, add_to_queue, start_reading
 from office.library.act_import.review import CONFIRM
 from office.library.act_import.tables import (
@@ -27,6 +28,7 @@ from office.library.act_import.tables import (
     HAS_FAILED,
     IMPORTED,
     WAITING,
+    QueuedFile,
     queued_files,
 )
 from office.library.review import name_acts
@@ -51,6 +53,7 @@ _DUPLICATES = (
 
 
 def begin_upload(request: PageRequest) -> Response:
+    """Start the upload of one file. One of a wrong size is refused and listed as failed."""
     if request.form.get("declared") != "yes":
         return error_response(request, UserError("intake.undeclared"))
     if not parse_id(request.form.get("position", "")):  # the first file of a drop
@@ -67,7 +70,7 @@ def begin_upload(request: PageRequest) -> Response:
 
 
 def _restart_count(connection: Connection) -> None:
-    """Count from zero, unless an import is still under way."""
+    """Reset the page's counts of read files, unless an import is still under way."""
     receiving = connection.execute(_ACTIVE_JOBS.filter_by(kind=RECEIVE.name).limit(1)).first()
     if not (receiving or count_files(connection)[WAITING]):
         connection.execute(
@@ -78,18 +81,20 @@ def _restart_count(connection: Connection) -> None:
 
 
 def count_files(connection: Connection) -> Counter[str]:
+    """Count the files in the queue by state."""
     query = select(queued_files.c.state, func.count()).group_by(queued_files.c.state)
     return Counter(dict(connection.execute(query).all()))
 
 
 def load_progress(connection: Connection) -> dict[str, Any]:
+    """Load what the progress panel shows: counts, active jobs, failures and duplicates."""
     # The jobs first: one that ends in between must not leave old counts on a page at rest.
     active = set(connection.scalars(_ACTIVE_JOBS.with_only_columns(jobs.c.kind).distinct()))
     job = queue.latest_job(connection, READ)
     counts = count_files(connection)
     failed = counts[FAILED] + counts.pop(FAILED_EARLIER, 0)
     current = select(queued_files.c.path).filter_by(state=WAITING).order_by(queued_files.c.id)
-    duplicates = connection.execute(_DUPLICATES).all()
+    duplicates = fetch_all(connection, QueuedFile, _DUPLICATES)
     return {
         "counts": counts,
         "failed": failed,
@@ -98,13 +103,14 @@ def load_progress(connection: Connection) -> dict[str, Any]:
         "receiving": RECEIVE.name in active,
         "reading": READ.name in active,
         "confirming": CONFIRM.name in active,
-        "failures": connection.execute(_FAILURES).all(),
+        "failures": fetch_all(connection, QueuedFile, _FAILURES),
         "duplicates": duplicates,
-        "names": name_acts(connection, {row.act for row in duplicates}),
+        "names": name_acts(connection, {file.act for file in duplicates}),
     }
 
 
 def control(request: PageRequest) -> Response:
+    """Pause, resume or cancel the import, or dismiss the listed failures or duplicates."""
     with write(request.site.office) as connection:
         job = queue.latest_job(connection, READ)
         match request.form.get("act"):
@@ -124,7 +130,8 @@ def control(request: PageRequest) -> Response:
 
 
 def _cancel(connection: Connection) -> None:
-    for job in connection.execute(_ACTIVE_JOBS.filter_by(kind=RECEIVE.name)).all():
+    """Stop the import's jobs, and discard the files that have not been read."""
+    for job in fetch_all(connection, StoredJob, _ACTIVE_JOBS.filter_by(kind=RECEIVE.name)):
         queue.cancel(connection, RECEIVE, job)
     connection.execute(jobs.delete().filter_by(kind=READ.name))
     unread = queued_files.delete().filter_by(state=WAITING).returning(queued_files.c.file)

@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any, NamedTuple
+from datetime import date
+from typing import TYPE_CHECKING, NamedTuple
 
 from msgspec import Struct
 from sqlalchemy import Text, cast, func, literal, select
@@ -13,6 +14,7 @@ from hub.clock import machine_time
 from hub.errors import UserError
 from office.kit.changes import change
 from office.kit.council.profile import COUNCIL, current_profile
+from office.kit.database.records import Record, fetch_all
 from office.kit.formats import parse_id
 from office.kit.jobs import Job, JobKind, enqueue
 from office.kit.jobs.queue import give_way
@@ -29,7 +31,7 @@ from office.record.life.rules import Stage, entered_key
 from office.record.life.tables import entered, links, stages
 
 if TYPE_CHECKING:
-    from sqlalchemy import Connection, Row
+    from sqlalchemy import Connection
 
     from hub.web.requests import PageRequest
     from office.kit.changes import Change
@@ -50,7 +52,10 @@ class ConfirmArgs(Struct, frozen=True):
 
 
 class Pending(NamedTuple):
-    """How much awaits a person."""
+    """The counts of what a clerk has yet to review.
+
+    `clear` acts are unchecked but raise no doubt.
+    """
 
     doubtful: int
     clear: int
@@ -59,14 +64,31 @@ class Pending(NamedTuple):
 
 
 class WaitingText(NamedTuple):
+    """Another text under a known act's number, about which a clerk has yet to decide."""
+
     id: int
     file_name: str
     act_name: str
 
 
+class ActUnderReview(Record, frozen=True):
+    """The columns of `entered` that the review list shows or lets a clerk correct."""
+
+    id: int
+    title: str
+    notation: str
+    day: date | None
+    kind: str
+    issuer: str | None  # empty: this council; None: unknown
+    doubts: str
+    file_name: str
+
+
 class DoubtfulAct(NamedTuple):
+    """An act in the review list, with its form and the reasons for doubt."""
+
     key: str
-    row: Row[Any]
+    stored: ActUnderReview
     first_lines: str
     form: ReviewForm
     numbering: list[NumberingFault]
@@ -87,6 +109,7 @@ def count_pending(connection: Connection) -> Pending:
 
 
 def load_waiting(connection: Connection, page: Paginator) -> list[WaitingText]:
+    """Return the waiting texts that fall on this page of the review list."""
     query = (
         select(*other_texts.c["id", "file_name", "act"]).where(_WAITS).order_by(other_texts.c.id)
     )
@@ -111,16 +134,25 @@ def page_ids(
 def load_doubtful(
     connection: Connection, request: PageRequest, ids: list[int]
 ) -> list[DoubtfulAct]:
-    """Leave out what a colleague has checked meanwhile. The forms hold what the request sent."""
+    """Return those of these acts that are still doubtful, each with its form.
+
+    An act that a colleague has checked meanwhile is left out. The forms hold what the request sent.
+    """
     query = select(entered).where(DOUBTFUL, entered.c.id.in_(ids)).order_by(entered.c.id)
-    return [_doubtful(connection, request, row) for row in connection.execute(query).all()]
+    return [
+        _prepare_review(connection, request, act)
+        for act in fetch_all(connection, ActUnderReview, query)
+    ]
 
 
-def _doubtful(connection: Connection, request: PageRequest, row: Row[Any]) -> DoubtfulAct:
-    key = entered_key(row.id)
+def _prepare_review(
+    connection: Connection, request: PageRequest, act: ActUnderReview
+) -> DoubtfulAct:
+    """Build an act's entry in the review list: its form, first lines and questions."""
+    key = entered_key(act.id)
     effective = select(stages.c.day).filter_by(resolution=key, stage=Stage.IN_FORCE)
-    issuer = (current_profile().name or COUNCIL) if row.issuer == "" else row.issuer
-    stored = {**row._mapping, "effective": connection.scalar(effective), "issuer": issuer}
+    issuer = (current_profile().name or COUNCIL) if act.issuer == "" else act.issuer
+    stored = {**act.as_dict(), "effective": connection.scalar(effective), "issuer": issuer}
     sent = {
         name.removeprefix(f"{key}-"): value
         for name, value in request.form.items()
@@ -129,17 +161,21 @@ def _doubtful(connection: Connection, request: PageRequest, row: Row[Any]) -> Do
     start = select(passages.c.text).filter_by(act=key).order_by(passages.c.id).limit(3)
     first_lines = "\n".join(connection.scalars(start))[:FIRST_LINES_LENGTH]
     form = ReviewForm(request.user.language, sent or None, stored)
-    sections = load_text(connection, key) if "article_" in row.doubts else []
+    sections = load_text(connection, key) if "article_" in act.doubts else []
     faults = numbering_faults(sections)[:MOST_FAULTS]
-    return DoubtfulAct(key, row, first_lines, form, faults, load_questions(connection, key))
+    return DoubtfulAct(key, act, first_lines, form, faults, load_questions(connection, key))
 
 
 def sent_ids(request: PageRequest, name: str) -> list[int]:
+    """Return the ids that the form sent under one name."""
     return [parse_id(value) for value in request.form_lists.get(name, ())]
 
 
 def save_acts(tx: Change, request: PageRequest, *, confirm: bool) -> tuple[int, list[DoubtfulAct]]:
-    """Save all corrections and confirm the ticked acts. Return their count, and the wrong rows."""
+    """Save all corrections, and with `confirm` also confirm the ticked acts.
+
+    Return how many were confirmed, and the acts whose forms have errors.
+    """
     ticked = set(sent_ids(request, "acts"))
     confirmed, invalid = [], []
     for act in load_doubtful(tx.connection, request, sent_ids(request, "shown")):
@@ -151,22 +187,22 @@ def save_acts(tx: Change, request: PageRequest, *, confirm: bool) -> tuple[int, 
             for name, field in act.form.fields.items()
             if field.format(field.data) != field.format(field.object_data)
         }
-        review.correct_act(tx, act.row.id, **changed)
-        if {"notation", "issuer", "day"} & changed.keys() and hold_if_known(tx, act.row.id):
+        review.correct_act(tx, act.stored.id, **changed)
+        if {"notation", "issuer", "day"} & changed.keys() and hold_if_known(tx, act.stored.id):
             continue
-        if not (confirm and act.row.id in ticked):
+        if not (confirm and act.stored.id in ticked):
             continue
-        if not changed and _is_unidentified(act.row):
+        if not changed and _is_unidentified(act.stored):
             act.form.title.errors = [text(request.user.language, "act_import.not_an_act")]
             invalid.append(act)
         else:
-            confirmed.append(act.row.id)
+            confirmed.append(act.stored.id)
     return review.confirm_acts(tx, confirmed), invalid
 
 
-def _is_unidentified(row: Row[Any]) -> bool:
-    """Whether nothing shows that the file is an act, as with a README among the resolutions."""
-    return "no_articles" in row.doubts and not (row.notation or row.day) and row.issuer is None
+def _is_unidentified(act: ActUnderReview) -> bool:
+    """Return whether nothing shows that the file is an act, as with a stray README."""
+    return "no_articles" in act.doubts and not (act.notation or act.day) and act.issuer is None
 
 
 def save_relations(tx: Change, request: PageRequest) -> tuple[int, dict[int, UserError]]:
@@ -202,6 +238,7 @@ def remove_ticked(tx: Change, request: PageRequest) -> int:
 
 
 def _ticked_proposals(connection: Connection, request: PageRequest) -> list[int]:
+    """Return the ids of the ticked relations that are still only proposed."""
     ticked = links.c.id.in_(sent_ids(request, "relations"))
     return list(connection.scalars(select(links.c.id).where(PROPOSED, ticked)))
 
@@ -217,11 +254,13 @@ def confirm_clear(tx: Change, request: PageRequest) -> int:
 
 
 def _confirm_batch(tx: Change, newest: int) -> int:
+    """Confirm one batch of the acts without doubts, up to the id `newest`. Return its size."""
     query = select(entered.c.id).where(_CLEAR, entered.c.id <= newest).limit(BATCH_SIZE)
     return review.confirm_acts(tx, tx.connection.scalars(query).all())
 
 
 def _confirm_rest(job: Job[ConfirmArgs]) -> None:
+    """Confirm the remaining acts without doubts, batch by batch."""
     user = ActingUser(str(job.owner), job.args.address)
     while True:
         job.progress(0, 0)

@@ -20,4 +20,5 @@ SERVER_ERRORS = (
 
 
 def unpack(settings: Settings, whole: Piece) -> Iterator[Piece]:
+    """Yield the files of an archive, or the file itself if it is no archive."""
     return Unpacking(settings, whole.size, MAX_FILES).pieces(whole)

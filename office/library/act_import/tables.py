@@ -1,8 +1,11 @@
 """The queue of files that came through the browser. It is not logged, so a name can be erased."""
 
+from typing import Any
+
 from sqlalchemy import JSON, BigInteger, Column, ForeignKey, Integer, Table, Text
 
 from db.tables import office
+from office.kit.database.records import Record
 from office.kit.files.tables import files
 
 WAITING, IMPORTED, DUPLICATE, FAILED = "waiting", "imported", "duplicate", "failed"
@@ -25,4 +28,24 @@ queued_files = Table(
     Column("added_at", BigInteger, nullable=False),
     sqlite_autoincrement=True,
 )
+
+
+class QueuedFile(Record, frozen=True):
+    """An uploaded file that waits to be read, or what became of it."""
+
+    stored_in = queued_files
+
+    id: int
+    origin: str
+    path: str
+    owner: str
+    address: str
+    state: str
+    file: str | None
+    attempts: int
+    error: dict[str, Any] | None  # the fields of a `Remark`
+    act: str
+    added_at: int
+
+
 HAS_FAILED = queued_files.c.state.in_((FAILED, FAILED_EARLIER))

@@ -32,12 +32,18 @@ if TYPE_CHECKING:
 
 
 def index(request: PageRequest) -> Response:
-    """With `?since`, only the progress is wanted, by a page whose list has that version."""
+    """Show the import's progress and the review list.
+
+    With `?since`, only the progress is wanted, by a page whose list has that version.
+    """
     return _render(request, parse_id(request.query.get("saved", "")))
 
 
 def decide(request: PageRequest) -> Response:
-    """A wrong row is shown again with its error, and holds up no other."""
+    """Save the review list, and confirm or remove what is ticked.
+
+    A wrong row is shown again with its error, and holds up no other.
+    """
     action = request.form.get("act")
     try:
         with change(request.site.office, request.acting_user, request.now) as tx:
@@ -46,9 +52,9 @@ def decide(request: PageRequest) -> Response:
             relations, errors = (
                 review.save_relations(tx, request) if action == "confirm" else (0, {})
             )
-            count += (
-                acts + relations + (review.confirm_clear(tx, request) if action == "clear" else 0)
-            )
+            count += acts + relations
+            if action == "clear":
+                count += review.confirm_clear(tx, request)
     except UserError as error:
         return _render(request, 0, error)
     if invalid or errors:
@@ -65,6 +71,7 @@ def _render(
     acts: Sequence[review.DoubtfulAct] = (),
     errors: Mapping[int, UserError] | None = None,
 ) -> Response:
+    """Render the import page. If `acts` or `errors` are given, it lists only those."""
     with request.site.office.connect() as connection:
         progress = load_progress(connection)
         progress["voting"] = should_wait_for_vote(request.site.auth.settings.data_dir)
@@ -105,6 +112,7 @@ def _render(
 
 
 def today(request: PageRequest) -> Iterator[Todo]:
+    """Yield the office's to-do while files wait or have failed, or anything needs review."""
     if not request.user.roles & OFFICE:
         return
     with request.site.office.connect() as connection:

@@ -21,13 +21,18 @@ _LAYOUT = re.compile(r"^(CỘNG H|Số ?:|Nơi nhận|Điều 1\.)", re.MULTILIN
 
 
 class WordText(Struct, frozen=True):
+    """A Word file's paragraphs, and whether it bears a secrecy stamp or has pictures."""
+
     paragraphs: list[str]
     stamped: bool
     has_pictures: bool
 
 
 def read_word(docx: bytes) -> WordText | None:
-    """Return None for a file without text, or one that only LibreOffice can open."""
+    """Read a Word file's text.
+
+    Return None for a file without text, or one that only LibreOffice can open.
+    """
     from office.documents.compare.docx_text import read_docx_text
     from office.documents.rendering.stamps import has_stamp_in_text
     from office.documents.rendering.word_stamps import has_secret_watermark, has_stamp_in_capitals
@@ -47,6 +52,7 @@ def read_word(docx: bytes) -> WordText | None:
 
 
 def _lines(block: Block) -> Iterator[str]:
+    """Yield a block's lines. A table's rows get bars, unless the table only lays out text."""
     if isinstance(block, Paragraph):
         yield from block.text.splitlines()
     elif isinstance(block, Table):

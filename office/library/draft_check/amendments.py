@@ -54,26 +54,31 @@ class _Statement(Struct):
 
 
 def place_name(place: Place) -> str:
+    """Write a place as acts do: "điểm a khoản 2 Điều 3"."""
     units = zip(("điểm", "khoản", "Điều"), reversed(place), strict=True)
     return " ".join(f"{unit} {number}" for unit, number in units if number)
 
 
 def read_amendments(paragraphs: Sequence[str]) -> list[Amendment]:
-    """An instruction inherits the act and the article that the headings above it name."""
+    """Return the changes that an act's paragraphs order in other acts.
+
+    An instruction inherits the act and the article that the headings above it name.
+    """
     amendments: list[Amendment] = []
     targets: dict[int, Amendment] = {}
     for statement in _statements(paragraphs):
         inherited = targets[statement.parent.positions.start] if statement.parent else Amendment()
-        own = list(_read_statement(statement, inherited))
-        target = replace(own[0], place=Place()) if own[1:] else own[0]
+        ordered = list(_read_statement(statement, inherited))
+        target = replace(ordered[0], place=Place()) if ordered[1:] else ordered[0]
         targets[statement.positions.start] = target
-        in_appendix = not own[0].place.level and _APPENDIX.search(statement.instruction)
+        in_appendix = not ordered[0].place.level and _APPENDIX.search(statement.instruction)
         if not (statement.is_heading or in_appendix):
-            amendments += own
+            amendments += ordered
     return amendments
 
 
 def _statements(paragraphs: Sequence[str]) -> list[_Statement]:
+    """Split the paragraphs into instructions, each with its wording and the heading above it."""
     quoted = quoted_positions(paragraphs)
     statements: list[_Statement] = []
     current: _Statement | None = None
@@ -111,7 +116,7 @@ def as_instruction(words: str) -> str:
 
 
 def _read_statement(statement: _Statement, inherited: Amendment) -> Iterator[Amendment]:
-    """Yield at least one amendment."""
+    """Yield an amendment for each place that an instruction names, and at least one."""
     instruction = statement.instruction
     after = _AFTER.search(blank_quotations(instruction))
     if instruction == blank_quotations(instruction):
@@ -142,6 +147,7 @@ def _read_statement(statement: _Statement, inherited: Amendment) -> Iterator[Ame
 
 
 def _complete(run: str, above: Place) -> list[Place]:
+    """Return the places in `run`. A missing article or clause is taken from the place `above`."""
     if "khoản" in run.lower():
         above = Place(above.article)
     return places_in(run) or places_in(f"{run} {place_name(above._replace(point=''))}")
@@ -170,7 +176,11 @@ def _split_wording(paragraphs: list[str], places: list[Place]) -> dict[Place, st
 
 
 def _order(instruction: str, run: re.Match[str], place: Place, wording: str) -> Order | None:
-    """Reduce an instruction to one place and no act, as a delegate's amendment is worded."""
+    """Return the order that an instruction gives for one place, or None if it is not understood.
+
+    The instruction is first cut down to that place, without the act's name, because the parser
+    expects the wording of a delegate's amendment.
+    """
     rest = instruction[run.end() :]
     if rest.startswith(": "):  # "Sửa đổi Điều 1: Thay cụm từ …"
         return order_of(place_name(place), rest[2:])

@@ -34,7 +34,10 @@ class AbolishedBody(NamedTuple):
 
 
 class BodyFinder:
-    """Matches the longest name, so that a present body hides a former one within its name."""
+    """Finds the names of abolished bodies in a text.
+
+    It matches the longest name, so that a present body hides a former one within its name.
+    """
 
     def __init__(self, abolished: Iterable[AbolishedBody], present: Iterable[str]) -> None:
         self._bodies: dict[Name, AbolishedBody | None] = {
@@ -64,7 +67,10 @@ class BodyFinder:
 
 
 def load_bodies(connection: Connection, day: date) -> BodyFinder:
-    """Combine the national reform with the council's own lists of bodies and communes."""
+    """Return a finder of the bodies and places that no longer exist on a day.
+
+    It combines the national reform with the council's own lists of bodies and communes.
+    """
     abolished = [body for body in _national_bodies() if body.since <= day]
     national = {_name(body.name) for body in abolished}
     present = []
@@ -93,6 +99,7 @@ def load_bodies(connection: Connection, day: date) -> BodyFinder:
 
 
 def _national_bodies() -> Iterator[AbolishedBody]:
+    """Yield the ministries, departments, provinces and district bodies that ended in 2025."""
     for successor, names in reform.PORTFOLIOS.items():
         for name in names:
             for kind in ("Bộ", "Sở"):
@@ -107,6 +114,11 @@ def _national_bodies() -> Iterator[AbolishedBody]:
 
 
 def _is_meant(body: AbolishedBody, text: str, start: int, end: int) -> bool:
+    """Return whether the words from `start` to `end` name the body as if it still existed.
+
+    They do not if the text calls it a former one, or if they are ordinary words or part of a longer
+    name.
+    """
     former = _FORMER.match(text, end)
     if former and not any(word.islower() for word in former["name"].split()):
         return False
@@ -119,9 +131,11 @@ def _is_meant(body: AbolishedBody, text: str, start: int, end: int) -> bool:
 
 
 def _name(text: str) -> Name:
+    """Split a name into the normalised words by which names are compared."""
     return tuple(word for written in _WORD.findall(text) for word in _words(written))
 
 
 @lru_cache(maxsize=8192)
 def _words(written: str) -> Name:
+    """Normalise one written word. An abbreviation gives several words, and "và" gives none."""
     return tuple(toned(_SPELLED_OUT.get(written.lower(), written)).split())

@@ -37,6 +37,7 @@ class CitedPlace(Struct, kw_only=True):
 
     @property
     def is_warning(self) -> bool:
+        """Whether the drafter should be warned: the place does not exist or is not in force."""
         if self.status in _NO_WARNING:
             return self.exists is False
         # Naming an act that is partly in force, for example to amend the rest, is in order.
@@ -59,6 +60,8 @@ class Comparison(Struct, kw_only=True):
 
 
 class Findings(Struct, frozen=True, kw_only=True):
+    """Everything that the check of one text has found."""
+
     citations: list[CitedPlace]
     missing_own: dict[Place, list[Quote]]
     abolished: dict[AbolishedBody, list[Quote]]
@@ -109,6 +112,7 @@ def check_text(
 def _check_references(
     library: Library, references: list[Reference], issuer: str
 ) -> list[CitedPlace]:
+    """Look up each cited act or place, and collect the quotes that cite the same one."""
     found: dict[tuple[object, ...], CitedPlace] = {}
     for citation, place, attached, quote in references:
         acts, name = library.find(citation, issuer), _name(citation)
@@ -127,6 +131,7 @@ def _check_references(
 
 
 def _check_place(library: Library, act: Act, name: str, place: Place, attached: bool) -> CitedPlace:
+    """Return the status of a cited place in a known act, and whether the text has that place."""
     cited = CitedPlace(name=name, place=place, status=act.status, act=act)
     if place.level:
         text = library.text(act)
@@ -139,6 +144,7 @@ def _check_place(library: Library, act: Act, name: str, place: Place, attached: 
 
 
 def _name(citation: Citation) -> str:
+    """Return the name by which the report shows a cited act, such as "Nghị quyết số …"."""
     if citation.name and not citation.number:
         return f"{citation.name} {citation.year or ''}".strip()
     kinds = (words for words, kind in KINDS.items() if kind == citation.kind != "other")
@@ -147,6 +153,7 @@ def _name(citation: Citation) -> str:
 
 
 def _compare(library: Library, mentions: Mentions, issuer: str) -> Iterator[Comparison]:
+    """Yield the wording before and after for each place that the draft amends in other acts."""
     by_act: dict[tuple[str, str], list[Amendment]] = {}
     for change in mentions.amendments[:MAX_REFERENCES]:
         if change.citation:
@@ -173,9 +180,11 @@ def _compare_act(
     for annex, place in places:
         if any((annex, Place(*place[:level])) in places for level in range(1, place.level)):
             continue
-        own = [change for at, change in located if at == annex and overlaps(place, change.place)]
-        positions = sorted({position for change in own for position in change.positions})
-        is_new = any(change.adds and contains(change.place, place) for change in own)
+        relevant = [
+            change for at, change in located if at == annex and overlaps(place, change.place)
+        ]
+        positions = sorted({position for change in relevant for position in change.positions})
+        is_new = any(change.adds and contains(change.place, place) for change in relevant)
         is_known = before.has(annex, place) or (is_new and not before.lacks_regulation)
         yield Comparison(
             name=name,

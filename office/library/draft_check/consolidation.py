@@ -13,21 +13,28 @@ from office.record.resolutions.text.pieces import Piece, mark_in, paragraph, uni
 
 
 class _Unapplied(NamedTuple):
+    """A change that could not be worked in. `source` is the number of the amending act."""
+
     annex: int
     place: Place
     source: str
 
 
 def contains(outer: Place, inner: Place) -> bool:
+    """Return whether `inner` is the place `outer` or lies within it."""
     return inner[: outer.level] == outer[: outer.level]
 
 
 def overlaps(first: Place, second: Place) -> bool:
+    """Return whether one of two places contains the other."""
     return contains(first, second) or contains(second, first)
 
 
 class ActText:
-    """Only the articles that are asked for are parsed, because a law has hundreds."""
+    """An act's articles, to which amendments can be applied.
+
+    Only the articles that are asked for are parsed, because a law has hundreds.
+    """
 
     def __init__(self, sections: Sequence[Section]) -> None:
         self._articles: dict[tuple[int, str], list[str]] = {}
@@ -55,7 +62,11 @@ class ActText:
         return text
 
     def annex_of(self, place: Place, attached: bool) -> int:
-        """Drafts often cite a regulation's article as the act's, so take the part that has it."""
+        """Return the annex in which a cited place lies, or 0 for the act itself.
+
+        Drafts often cite a regulation's article as the act's, so this takes the part that has the
+        place.
+        """
         annexes = [annex for annex in self._annexes if annex or not attached]
         if not annexes:
             return int(self.lacks_regulation)
@@ -70,9 +81,11 @@ class ActText:
         return sum((annex, article) in self._articles for annex in self._annexes) > 1
 
     def anchor(self, annex: int, place: Place) -> str:
+        """Return the anchor of a place's article on the act's page, or "" if it has none."""
         return self._anchors.get((annex, place.article), "")
 
     def wording(self, annex: int, place: Place) -> str:
+        """Return the text of a place with all below it, or "" if it is not found."""
         pieces = self._pieces(annex, place.article)
         units = units_of(pieces)
         return "\n".join(piece.text for piece in pieces if contains(place, units[piece.key].place))
@@ -87,7 +100,7 @@ class ActText:
         return list(dict.fromkeys(sources))
 
     def has(self, annex: int, place: Place) -> bool | None:
-        """Return None if the text does not tell."""
+        """Return whether the act has a place, or None if its text does not tell."""
         if self.wording(annex, place):
             return True
         if not self or self.lacks_regulation or self.unapplied(annex, place):
@@ -105,6 +118,7 @@ class ActText:
         return [Piece(str(index), paragraph(text)) for index, text in enumerate(paragraphs)]
 
     def _apply(self, amendment: Amendment, source: str) -> None:
+        """Work an amendment into the text, or record it as unapplied."""
         place, order = amendment.place, amendment.order
         annex = self.annex_of(place, amendment.attached)
         paragraphs = self._carry_out(annex, order) if order else None
@@ -120,6 +134,7 @@ class ActText:
             ]
 
     def _carry_out(self, annex: int, order: Order) -> list[str] | None:
+        """Return an article's paragraphs after an order, or None if the result is in doubt."""
         place = order.place
         if order.verb is Verb.ADD and self.wording(annex, place):
             return None  # the units after it may be renumbered

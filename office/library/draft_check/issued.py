@@ -14,7 +14,10 @@ from office.record.life.rules import BASED_ON
 
 
 def check_act(connection: Connection, act: Act, language: str) -> Report | None:
-    """Return None if the library lacks the act's text. An undated act is checked as of `act.on`."""
+    """Check an act's citations as of its issue.
+
+    Return None if the library lacks its text. An undated act is checked as of `act.on`.
+    """
     paragraphs = [line for part in load_text(connection, act.key) for line in part.paragraphs]
     if not paragraphs:
         return None
@@ -29,7 +32,10 @@ def check_act(connection: Connection, act: Act, language: str) -> Report | None:
 
 
 def _day_of_check(act: Act) -> date:
-    """An act that repeals another at once must not be warned of its own repeal."""
+    """Return the day of issue, or the day before if the act changes another at once.
+
+    Otherwise it would be warned of its own repeal.
+    """
     if act.day is None:
         return act.on
     acts_at_once = any(made.kind != BASED_ON and made.since <= act.day for made in act.made)

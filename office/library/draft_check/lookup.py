@@ -26,9 +26,10 @@ from office.similarity.questions import read_question
 
 
 class Library:
-    """Lives for one request, so that drafts with the same bases share their queries.
+    """Looks up and caches acts and their texts for one reader and day.
 
-    `visible` is a condition on `passages`. An act that fails it is treated as unknown.
+    It lives for one request, so that drafts with the same bases share their queries. `visible` is a
+    condition on `passages`. An act that fails it is treated as unknown.
     """
 
     def __init__(self, connection: Connection, day: date, visible: ColumnElement[bool]) -> None:
@@ -41,6 +42,7 @@ class Library:
         self._absent: dict[Reference, Effects] = {}
 
     def acts(self, keys: Iterable[str]) -> list[Act]:
+        """Return those of these acts that the reader may see."""
         keys = list(dict.fromkeys(keys))
         if missing := [key for key in keys if key not in self._acts]:
             query = select(passages.c.act).where(passages.c.act.in_(missing), self._visible)
@@ -71,7 +73,7 @@ class Library:
         return force if force.changes or force.doubts else None
 
     def source_of(self, relation: Relation) -> str:
-        """Name the act that makes a change, unless it is hidden from the reader."""
+        """Return the name of the act that makes a change, or "…" if the reader may not see it."""
         return next((act.number or act.title for act in self.acts([relation.source])), "…")
 
     def text(self, act: Act) -> ActText:
@@ -101,7 +103,10 @@ class Library:
         return sorted(current, key=lambda act: not act.checked)
 
     def _amendments(self, act: Act, relations: list[Relation]) -> list[Amendment]:
-        """Return what one other act changes. Whatever is in doubt has no order."""
+        """Return the amendments that one other act makes through these relations.
+
+        An amendment that is in doubt has no order, so it is not worked in.
+        """
         amendments: list[Amendment] = []
         for source in self.acts([relations[0].source]):
             sections = load_text(self._connection, source.key)
@@ -136,8 +141,10 @@ class Library:
 def _changes(act: Act) -> list[Relation]:
     """Return what other acts have done to an act, or may have done, the oldest first."""
     force = act.force()
-    own = (it for it in (*force.changes, *force.doubts) if act.key in it.meant)
-    return sorted(own, key=lambda it: (it.since, it.kind != "amends", it.id))
+    direct = (relation for relation in (*force.changes, *force.doubts) if act.key in relation.meant)
+    return sorted(
+        direct, key=lambda relation: (relation.since, relation.kind != "amends", relation.id)
+    )
 
 
 def _is_partly_pending(act: Act, relation: Relation) -> bool:
@@ -146,6 +153,7 @@ def _is_partly_pending(act: Act, relation: Relation) -> bool:
 
 
 def _cites(citation: Citation | None, act: Act) -> bool:
+    """Return whether a citation names this act, by its number or else by a law's name."""
     if citation is None:
         return False
     if citation.number and act.number:

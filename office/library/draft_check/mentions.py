@@ -58,6 +58,8 @@ class Reference(NamedTuple):
 
 
 class Mentions:
+    """Finds the citations, references to itself and abolished bodies in one text."""
+
     def __init__(self, paragraphs: Sequence[str]) -> None:
         self.paragraphs = paragraphs
         self.amendments = [change for change in read_amendments(paragraphs) if change.citation]
@@ -82,13 +84,20 @@ class Mentions:
                     self._in_full.setdefault(citation.name.lower(), citation)
 
     def in_full(self, citation: Citation) -> Citation:
-        """An act is cited with its date and issuer once, and after that by its number or name."""
+        """Return the text's fuller citation of the same act, if it has one.
+
+        An act is cited with its date and issuer once, and after that by its number or name.
+        """
         full = self._in_full.get(citation.number or citation.name.lower())
         fits = full and citation.year in (None, full.year) and citation.issuer in ("", full.issuer)
         return replace(full, places=[]) if full and fits and not citation.day else citation
 
     def references(self) -> Iterator[Reference]:
-        """Leave out the places of an instruction, which may be the ones that it adds."""
+        """Yield each act and place that the text cites or amends.
+
+        An instruction's own places count as its amendment reads them, since they may be ones that
+        it adds.
+        """
         for position in range(self._body_start, len(self.paragraphs)):
             text = self.paragraphs[position]
             previous_end, is_instruction = 0, _is_instruction(text)
@@ -112,15 +121,19 @@ class Mentions:
                 yield Reference(self.in_full(change.citation), place, change.attached, quote)
 
     def missing_own_places(self) -> Iterator[tuple[Place, Quote]]:
-        """In a new wording, "this resolution" is the amended one, so that is left alone."""
+        """Yield each place that the text cites in itself but does not have.
+
+        New wordings are skipped, because there "this resolution" means the amended one.
+        """
         sections = split_sections(self.paragraphs)
-        own = ActText(sections)
+        act_text = ActText(sections)
         located = ((section, text) for section in sections for text in section.paragraphs)
         for position, (section, text) in enumerate(located):
             if position not in self._amending:
-                yield from _missing_places(own, section, text)
+                yield from _missing_places(act_text, section, text)
 
     def abolished_bodies(self, bodies: BodyFinder) -> Iterator[tuple[AbolishedBody, Quote]]:
+        """Yield each mention of an abolished body, except in the history of a cited act."""
         # An amending act's title repeats the issuer and title of the amended one.
         first = self._body_start if any(self._citations[: self._body_start]) else 0
         for position in range(first, len(self.paragraphs)):
@@ -130,33 +143,39 @@ class Mentions:
                     yield body, Quote(text, start, end)
 
     def _instruction_of(self, change: Amendment) -> Quote:
+        """Return the paragraph that orders an amendment, with its places marked."""
         text = self.paragraphs[change.positions.start]
         run = PLACES.search(text, len(text) - len(_without_number(text)))
         return Quote(text, *run.span()) if run else Quote(text)
 
 
-def _missing_places(own: ActText, section: Section, text: str) -> Iterator[tuple[Place, Quote]]:
+def _missing_places(
+    act_text: ActText, section: Section, text: str
+) -> Iterator[tuple[Place, Quote]]:
+    """Yield the places that a paragraph cites as "… này" and that the act lacks."""
     for run in PLACES.finditer(text):
         if not (this := _THIS.match(text, run.end())):
             continue
         within = f" Điều {section.article}" if this["article"] else ""
         for place in places_in(run[0] + within):
-            annex = section.annex if within else own.annex_of(place, bool(this["regulation"]))
-            if own.has(annex, place) is False:
+            annex = section.annex if within else act_text.annex_of(place, bool(this["regulation"]))
+            if act_text.has(annex, place) is False:
                 yield place, Quote(text, run.start(), this.end())
 
 
 def _without_number(text: str) -> str:
+    """Return a paragraph without its leading number or dash."""
     mark = mark_in(text)[1]
     return text[mark.end() :] if mark else text.lstrip("-–+ ")
 
 
 def _is_instruction(text: str) -> bool:
+    """Return whether a paragraph orders a change to another text."""
     return bool(as_instruction(_without_number(text)))
 
 
 def _is_historical(text: str, start: int, citations: list[Citation]) -> bool:
-    """Whether a name is in a cited act's issuer or title, or in words that are struck out."""
+    """Return whether a name is in a cited act's issuer or title, or in struck-out words."""
     before = text[max(0, start - CONTEXT) : start]
     if _ISSUER.search(before) or _TITLE.search(before):
         return True

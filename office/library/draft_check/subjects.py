@@ -19,7 +19,10 @@ _COMMON = re.compile(
 
 
 def subject_of(title: str) -> str:
-    """Drop numbers and the words that all titles share, which would outrank the subject."""
+    """Return a title without numbers and without the words that all titles share.
+
+    In a search, those would outrank the subject.
+    """
     for citation in reversed(find_citations(title)):
         if citation.number:
             title = title[: citation.start] + title[citation.end :]
@@ -27,10 +30,14 @@ def subject_of(title: str) -> str:
 
 
 def is_on_subject(act: Act, subject: str, *, has_close_passage: bool) -> bool:
-    """A passage alone is not enough, because a long act mentions many subjects."""
-    own, wanted = (
+    """Return whether an act's title shares enough pairs of words with a subject.
+
+    A close passage lowers the bar, but is not enough alone, because a long act mentions many
+    subjects.
+    """
+    in_title, wanted = (
         set(pairwise(re.findall(r"\w+", words))) for words in (subject_of(act.title), subject)
     )
     if has_close_passage:
-        return bool(own & wanted) or act.kind == "law"  # a law's title is too short to compare
-    return len(own & wanted) > MIN_SHARED * min(len(own), len(wanted))
+        return bool(in_title & wanted) or act.kind == "law"  # a law's title is too short to compare
+    return len(in_title & wanted) > MIN_SHARED * min(len(in_title), len(wanted))

@@ -3,14 +3,13 @@
 from __future__ import annotations
 
 from datetime import date, timedelta
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from sqlalchemy import select
 
-from office.documents.access import (
-    select_versions,
-)
-from office.documents.tables import pages, versions
+from office.documents.access import select_versions
+from office.documents.tables import VersionDetails, pages, versions
+from office.kit.database.records import fetch_all
 from office.library.draft_check.check import check_text
 from office.library.draft_check.lookup import Library
 from office.library.draft_check.report import Entry, Report, Reporter
@@ -23,7 +22,9 @@ from office.record.resolutions.text.extraction import read_pages
 from office.record.resolutions.text.pieces import Piece
 
 if TYPE_CHECKING:
-    from sqlalchemy import ColumnElement, Connection, Row
+    from collections.abc import Sequence
+
+    from sqlalchemy import ColumnElement, Connection
 
     from hub.web.requests import PageRequest
 
@@ -31,11 +32,12 @@ MAX_PAGES = 100
 
 
 def check_versions(
-    request: PageRequest, connection: Connection, rows: list[Row[Any]], language: str
+    request: PageRequest, connection: Connection, drafts: Sequence[VersionDetails], language: str
 ) -> list[Report]:
+    """Return a report for each version, as of today or the day before its issue."""
     libraries: dict[date, Library] = {}
     reports = []
-    for version in rows:
+    for version in drafts:
         # An adopted draft would otherwise be warned of its own repeals.
         siblings = select(versions.c.id).filter_by(document=version.document)
         issued = issued_on(connection, texts.c.version.in_(siblings))
@@ -47,8 +49,9 @@ def check_versions(
 
 
 def _check_version(
-    connection: Connection, library: Library, version: Row[Any], language: str
+    connection: Connection, library: Library, version: VersionDetails, language: str
 ) -> Report:
+    """Check the text of a version's first `MAX_PAGES` pages."""
     query = select(pages.c.paragraphs).filter_by(rendition=version.rendition)
     query = query.where(pages.c.text.is_not(None)).order_by(pages.c.number).limit(MAX_PAGES)
     stored = connection.scalars(query).all()
@@ -61,6 +64,7 @@ def _check_version(
 
 
 def issued_on(connection: Connection, condition: ColumnElement[bool]) -> date | None:
+    """Return the day of issue of the numbered resolution that meets a condition, if any."""
     return connection.scalar(select(outgoing.c.day).select_from(KEPT).where(NUMBERED, condition))
 
 
@@ -70,6 +74,6 @@ def warnings_on(
     """Return the library's warnings about a draft. The caller checks that it may be read."""
     if not may_search(request):
         return []
-    rows = list(connection.execute(select_versions(versions.c.id == version)))
-    (report,) = check_versions(request, connection, rows, language)
+    drafts = fetch_all(connection, VersionDetails, select_versions(versions.c.id == version))
+    (report,) = check_versions(request, connection, drafts, language)
     return next((group.entries for group in report.groups if group.name == "warnings"), [])

@@ -14,9 +14,10 @@ from office.documents.access import (
 )
 from office.documents.appraised import appraised_items, listed_in
 from office.documents.rules import Kind
-from office.documents.tables import documents, versions
-from office.kit.formats import parse_id
+from office.documents.tables import VersionDetails, documents, versions
+from office.kit.database.records import fetch_all
 from office.kit.responses import json_errors, json_response
+from office.kit.subjects import Subject
 from office.library.draft_check.check import check_text
 from office.library.draft_check.lookup import Library
 from office.library.draft_check.report import Report, Reporter
@@ -38,6 +39,7 @@ TitledReports = list[tuple[str, Report]]
 
 @json_errors
 def for_tablet(request: PageRequest) -> Response:
+    """Return the report on one version of a draft as JSON."""
     wanted = request.query.get("language", "")
     language = wanted if wanted in LANGUAGES else request.user.language
     allowed = findable(reader_of(request)) & IS_DRAFT
@@ -49,14 +51,15 @@ def for_tablet(request: PageRequest) -> Response:
 
 
 def for_version(request: PageRequest, subject: str) -> TitledReports | None:
-    wanted = versions.c.id == parse_id(subject.partition(":")[2])
+    """Check the version that a document's page shows, if it is a draft resolution."""
+    wanted = versions.c.id == Subject.parse(subject).id
     reports = _check_newest(request, findable(reader_of(request)) & wanted)
     return [("", report) for _, report in reports] or None
 
 
 def for_meeting(request: PageRequest, subject: str) -> TitledReports | None:
     """Check a body's own drafts, and the council's drafts that it appraises."""
-    session = parse_id(subject.partition(":")[2])
+    session = Subject.parse(subject).id
     with request.site.office.connect() as connection:
         listed = listed_in(session, appraised_items(connection, session))
     return _check_newest(request, readable_in_meeting(reader_of(request)) & listed) or None
@@ -67,7 +70,7 @@ def for_resolution(request: PageRequest, subject: str) -> TitledReports | None:
     is_in_session = "item" in request.path  # the library's page has the same slot
     if not (is_in_session and may_search(request)):
         return None
-    resolution = visit(request).one(request)
+    resolution = visit(request).requested(request)
     with request.site.office.connect() as connection:
         if not (resolution.row and resolution.draft):
             return None
@@ -80,10 +83,12 @@ def for_resolution(request: PageRequest, subject: str) -> TitledReports | None:
 
 
 def _check_newest(request: PageRequest, condition: ColumnElement[bool]) -> TitledReports:
+    """Check the newest version of each draft that meets a condition."""
     if not may_search(request):
         return []
     query = select_versions(condition & IS_DRAFT).order_by(versions.c.id)
     with request.site.office.connect() as connection:
-        newest = list({row.document: row for row in connection.execute(query)}.values())
+        found = fetch_all(connection, VersionDetails, query)
+        newest = list({version.document: version for version in found}.values())
         reports = check_versions(request, connection, newest, request.user.language)
-    return [(row.title, report) for row, report in zip(newest, reports, strict=True)]
+    return [(version.title, report) for version, report in zip(newest, reports, strict=True)]

@@ -50,7 +50,10 @@ _ACTS_ON_OTHERS = re.compile(
 
 
 class ParsedAct(Struct, frozen=True):
-    """What the text does not say is empty. `doubts` are codes of `DOUBTS`."""
+    """Everything that was read from an act's text.
+
+    What the text does not say is empty. `doubts` are codes of `DOUBTS`.
+    """
 
     kind: str  # resolution, decision, law, decree, circular or other
     issuer: str
@@ -139,7 +142,7 @@ def read_act(paragraphs: Sequence[str], file_name: str, adopted: date | None = N
 def _with_guesses(
     questions: Sequence[Question], guesses: Sequence[ProposedRelation]
 ) -> list[Question]:
-    """Ask about the sentence of each guessed relation."""
+    """Return the questions, with one for the sentence of each guessed relation."""
     asked = {question.sentence: question for question in questions}
     for guess in guesses:
         sentence = next((text for text in asked if guess.passage in text), guess.passage)
@@ -152,36 +155,47 @@ def _with_guesses(
 def _with_origins(
     relations: Sequence[ProposedRelation], sections: Sequence[Section]
 ) -> list[ProposedRelation]:
+    """Add to each relation the provisions of this act that make it."""
     origins = Origins(sections)
-    return [replace(it, origins=origins.find(it.citation.number, it.places)) for it in relations]
+    return [
+        replace(relation, origins=origins.find(relation.citation.number, relation.places))
+        for relation in relations
+    ]
 
 
 def _annex_label(sections: Sequence[Section], body: Sequence[str], day: date | None) -> Citation:
-    """An annex names its own act, unless it is the annex of an act that the text cites."""
+    """Return the citation by which an annex names its own act, or an empty one.
+
+    A label from another year, or of an act that the text cites, belongs to another act's annex.
+    """
     annexes = (text for section in sections if section.annex for text in section.paragraphs)
     label = next(filter(None, map(_ATTACHED.search, annexes)), None)
-    for own in find_citations(label[0])[:1] if label else ():
-        if (not day or own.year in (None, day.year)) and not _cites(body, own.number):
-            return own
+    for cited in find_citations(label[0])[:1] if label else ():
+        if (not day or cited.year in (None, day.year)) and not _cites(body, cited.number):
+            return cited
     return Citation(0, 0, "")
 
 
 def _cites(paragraphs: Sequence[str], number: str) -> bool:
+    """Return whether the paragraphs cite this number, apart from the label of an annex."""
     serial = number.partition("/")[0].lstrip("0")
     texts = (text for text in paragraphs if f"{serial}/" in text and not _ATTACHED.search(text))
     return any(cited.number == number for text in texts for cited in find_citations(text))
 
 
 def _enacting_body(statements: Sequence[str]) -> str:
+    """Return the body that "Nghị quyết này được … thông qua" names, or ""."""
     subjects = (re.split(r"Nghị quyết này (?:đã )?được ", text)[1:] for text in statements)
     return next(filter(None, (issuer_at(words[0]) for words in subjects if words)), "")
 
 
 def _is_national(citation: Citation) -> bool:
+    """Return whether a citation names an act of a national body."""
     return citation.kind in ("law", "decree", "circular") or bool(issuer_of_number(citation.number))
 
 
 def _disagrees(number: str, in_name: str, day: date | None) -> bool:
+    """Return whether a number disagrees with the file's name or the year of adoption."""
     if in_name and in_name.partition("/")[0] != number.partition("/")[0]:
         return True
     return day is not None and year_of_number(number) not in (None, day.year)

@@ -65,7 +65,10 @@ _PLACES_END = re.compile(
 
 
 class Citation(Struct, frozen=True):
-    """`start` and `end` enclose the kind with the number or name, as a link would."""
+    """A mention of an act in a paragraph.
+
+    `start` and `end` enclose the kind with the number or name, as a link would.
+    """
 
     start: int
     end: int
@@ -98,6 +101,7 @@ def find_citations(paragraph: str) -> list[Citation]:
 
 
 def kind_of_number(number: str) -> str:
+    """Return the kind of act that a number's code stands for, or "" if it is unknown."""
     code = re.search(r"[A-ZĐ]{2,}r?", number)
     return _CODES.get(code[0], "") if code else ""
 
@@ -108,11 +112,13 @@ def year_of_number(number: str) -> int | None:
 
 
 def _numbers_law(paragraph: str, law: Citation, citation: Citation) -> bool:
+    """Return whether a citation is only the number of the law that is named just before it."""
     adjacent = citation.start <= law.end + 2  # they overlap in "… pháp luật số 64/2025/QH15"
     return adjacent and "QH" in citation.number and not paragraph[citation.start].isupper()
 
 
 def _numbered(paragraph: str) -> Iterator[Citation]:
+    """Yield the acts that a paragraph cites by number."""
     for match in _NUMBERED.finditer(paragraph) if _MAY_CITE.search(paragraph) else ():
         number = normalize_number(match["number"])
         kind = KINDS.get((match["kind"] or "").lower()) or kind_of_number(number)
@@ -121,6 +127,7 @@ def _numbered(paragraph: str) -> Iterator[Citation]:
 
 
 def _named(paragraph: str) -> Iterator[Citation]:
+    """Yield the laws and ordinances that a paragraph cites by name."""
     for match in _LAW.finditer(paragraph):
         rest = paragraph[match.end() : match.end() + CONTEXT]
         name = (_AMENDING_NAME_END if _AMENDING_LAW.match(rest) else _NAME_END).split(rest, 1)[0]
@@ -133,6 +140,10 @@ def _named(paragraph: str) -> Iterator[Citation]:
 
 
 def _with_details(paragraph: str, citation: Citation, earliest: int) -> Citation:
+    """Add the year, day and issuer that follow a citation, and the places before it.
+
+    Places are sought only from the position `earliest`.
+    """
     before = paragraph[max(earliest, citation.start - CONTEXT) : citation.start]
     after = paragraph[citation.end : citation.end + CONTEXT]
     dated, year, issued = _DAY.match(after), _YEAR.match(after), _ISSUER.match(after)

@@ -47,7 +47,7 @@ class CitedTitle(Struct, frozen=True):
 
     @property
     def _whole_territory(self) -> re.Pattern[str]:
-        """Naming all of the issuer's territory limits nothing."""
+        """A pattern for words that name all of the issuer's territory, and so limit nothing."""
         level = re.match(r"thành phố|thị \w+|đặc khu|\w*", self.territory)
         names = [self.territory, level[0]] if level and self.territory else ["tỉnh"]
         return re.compile(
@@ -57,6 +57,7 @@ class CitedTitle(Struct, frozen=True):
         )
 
     def _beyond(self, title: str) -> list[str]:
+        """Return the runs of words that the act's real title does not account for."""
         coverage = WordCoverage(self.words)
         coverage.take(self._whole_territory)
         start = len(coverage.text) - len(_OPENING.sub("", coverage.text, count=1))
@@ -83,7 +84,10 @@ class CitedTitle(Struct, frozen=True):
         return coverage.leftover
 
     def _has_usual_form(self) -> bool:
-        """Say whether it is a subject that ends in the whole territory or the act's own period."""
+        """Return whether the words look like a whole title, although the real one is unknown.
+
+        That is a subject that ends in the whole territory or in the act's own period.
+        """
         subject, has_territory = self._whole_territory.subn("", self.words)
         if not subject:
             return True
@@ -102,12 +106,15 @@ class CitedTitle(Struct, frozen=True):
 
 
 def is_amending_title(words: str) -> bool:
+    """Return whether the words begin as the title of an amending act does."""
     return bool(_AMENDING.match(_OPENING.sub("", words, count=1)))
 
 
 def opens_like_title(words: str) -> bool:
+    """Return whether the words begin as a title does, for example with "về việc"."""
     return _OPENING.sub("", words, count=1) != words or is_amending_title(words)
 
 
 def _plain(words: Sequence[re.Match[str]]) -> list[str]:
+    """Return the matched words without diacritics and leading zeros."""
     return [normalize_text(word[0]).lstrip("0") for word in words]

@@ -54,7 +54,7 @@ def contents_positions(paragraphs: Sequence[str]) -> set[int]:
 
 
 def without_contents(paragraphs: Sequence[str]) -> list[str]:
-    """Return the paragraphs in which an act itself speaks."""
+    """Return the paragraphs that are not in a table of contents."""
     contents = contents_positions(paragraphs)
     return [text for at, text in enumerate(paragraphs) if at not in contents]
 
@@ -70,7 +70,7 @@ class _Headings:
         self._lengths = {at: sum(map(len, paragraphs[at:end])) for at, end in pairwise(starts)}
 
     def trimmed(self, run: list[_Entry]) -> list[_Entry]:
-        """Leave out the headings with which the text goes on below its contents."""
+        """Drop from the end of a run the real headings that follow the table of contents."""
         paged = _most([entry.paged for entry in run[:3]])
         while run and not run[-1].paged and (paged or not self._others(run[-1])):
             if run[-1].name[0] == "dieu" and self._others(run[-1]):
@@ -79,35 +79,48 @@ class _Headings:
         return run
 
     def are_listed_by(self, run: Sequence[_Entry], *, labelled: bool) -> bool:
+        """Return whether a run of entries is a table of contents.
+
+        It is if most have dotted leaders or recur with more text. Otherwise it needs two of three
+        signs: a label above it, page numbers, and headings that recur.
+        """
         paged = _most([entry.paged for entry in run])
-        elsewhere = _most([self._returns(entry, by_number=labelled) for entry in run])
+        elsewhere = _most([self._recurs(entry, by_number=labelled) for entry in run])
         dotted = _most([entry.dotted for entry in run])
         repeated = _most([self._is_longer_elsewhere(entry) for entry in run[:-1]])
         return dotted or repeated or labelled + paged + elsewhere >= 2
 
     def _others(self, entry: _Entry) -> list[_Entry]:
+        """Return the other entries with the same unit and number."""
         # A bound, so that a text which repeats one heading is still read quickly.
         return [other for other in self._named[entry.name][:20] if other is not entry]
 
-    def _returns(self, entry: _Entry, *, by_number: bool) -> bool:
-        """Say whether an entry recurs. Its first words tell it from an attachment's article."""
+    def _recurs(self, entry: _Entry, *, by_number: bool) -> bool:
+        """Return whether an entry occurs again.
+
+        Unless `by_number`, its first words must agree too, which tells it from an attachment's
+        article.
+        """
         start = [] if by_number else entry.words.split()[:2]
         return any(other.words.split()[: len(start)] == start for other in self._others(entry))
 
     def _is_longer_elsewhere(self, entry: _Entry) -> bool:
-        own = self._lengths[entry.position]
+        """Return whether the same heading stands elsewhere with more text below it."""
+        length = self._lengths[entry.position]
         return any(
-            other.words.startswith(entry.words) and self._lengths[other.position] > own
+            other.words.startswith(entry.words) and self._lengths[other.position] > length
             for other in self._others(entry)
             if not other.paged and (entry.words or entry.name[0] != "dieu" or not other.words)
         )
 
 
 def _most(answers: Sequence[bool]) -> bool:
+    """Return whether more than half of the answers are true."""
     return 2 * sum(answers) > len(answers)
 
 
 def _entry_at(paragraphs: Sequence[str], position: int) -> _Entry | None:
+    """Read the paragraph at a position as an entry, if it begins like a heading."""
     if not (match := _ENTRY.match(text := paragraphs[position])):
         return None
     rest = text[match.end() :]
@@ -135,13 +148,14 @@ def _runs(paragraphs: Sequence[str], entries: Sequence[_Entry]) -> Iterator[list
 
 
 def _is_padding(lines: Sequence[str]) -> bool:
-    """Whether lines can stand between two entries: titles, cells and listed clauses."""
+    """Return whether lines can stand between two entries, as titles and cells do."""
     if any(len(text) > LONGEST_ENTRY or _PROSE.match(text) for text in lines):
         return False
     return sum(not _PAGE.search(text) for text in lines) <= MOST_LINES_BETWEEN
 
 
 def _label_above(paragraphs: Sequence[str], position: int) -> int | None:
+    """Return the position of the label "Mục lục" shortly above an entry, if there is one."""
     above = range(position - 1, max(-1, position - 3 * MOST_LINES_BETWEEN), -1)
     label = next((at for at in above if _LABEL.fullmatch(paragraphs[at])), None)
     between = [] if label is None else paragraphs[label + 1 : position]
@@ -157,6 +171,7 @@ def _start(paragraphs: Sequence[str], first: _Entry) -> int:
 
 
 def _is_dotted(text: str) -> bool:
+    """Return whether a line ends in a dotted leader and a page number."""
     page = _PAGE.search(text[-LONGEST_ENTRY:])
     return bool(page and page["leader"])
 

@@ -28,12 +28,16 @@ _NO_PERIOD = re.compile(
 
 
 def own_statements(paragraphs: Sequence[str]) -> list[str]:
-    """Return the paragraphs in which an act speaks of itself, worded as a resolution's."""
+    """Return the paragraphs in which an act speaks of itself.
+
+    Whatever it calls itself is replaced with "Nghị quyết này".
+    """
     replaced = (_THIS_ACT.subn("Nghị quyết này", text) for text in paragraphs)
     return [text for text, count in replaced if count]
 
 
 def adoption_day(statements: Sequence[str]) -> date | None:
+    """Return the day on which the act says that it was adopted."""
     for text in reversed(statements):
         enacted = re.search(
             r"Nghị quyết này[^.]{0,80}?được (?:Hội|HĐND|Quốc hội|.. ban|thông qua|.ỳ họp)", text
@@ -44,6 +48,7 @@ def adoption_day(statements: Sequence[str]) -> date | None:
 
 
 def effective_day(statements: Sequence[str], adopted: date | None) -> date | None:
+    """Return the day on which the act says that it takes effect."""
     # A date that was filled in by hand keeps the dots of its blank.
     texts = (re.sub(r"(ngày|tháng) [.…]*(\d+)[.…]* ", r"\1 \2 ", text) for text in statements)
     pieces = [Piece("", Paragraph(text)) for text in texts]
@@ -52,6 +57,7 @@ def effective_day(statements: Sequence[str], adopted: date | None) -> date | Non
 
 
 def plausible(day: date | None) -> date | None:
+    """Return the day if it lies between 1945 and 2100, and otherwise None."""
     return day if day and 1945 <= day.year <= 2100 else None
 
 

@@ -17,11 +17,15 @@ _CITING = re.compile(r"sua ?doi|\bsd|bo sung|bai ?bo|thay the|thuc hien|trien kh
 
 
 def stem_of(file_name: str) -> str:
+    """Return a file's name without folders and suffix, with spaces for underscores."""
     return re.sub(r"\.[A-Za-z]{2,4}$", "", re.split(r"[/\\]", file_name)[-1]).replace("_", " ")
 
 
 def number_in_name(file_name: str, kind: str, issuer: str) -> str:
-    """Serial and year are enough where the text says whose act it is. A bare figure is not."""
+    """Return the act's number that a file's name gives, or "".
+
+    Serial and year are enough where the text says whose act it is. A bare figure is not.
+    """
     words = _CITING.split(normalize_text(stem_of(file_name)))[0]
     if match := _FULL.search(words):
         code = match["code"].replace(" ", "-")
@@ -34,4 +38,5 @@ def number_in_name(file_name: str, kind: str, issuer: str) -> str:
 
 
 def is_named_draft(file_name: str) -> bool:
+    """Return whether a file's name calls it a draft."""
     return bool(re.search(r"\b(?:du ?thao|dt ?nq)", normalize_text(stem_of(file_name))))

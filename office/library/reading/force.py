@@ -47,7 +47,9 @@ _RULES = re.compile(r"(?:riêng )?(?:các )?quy định")
 _ANNEXED = re.compile(r"phụ lục|danh mục|danh sách", re.IGNORECASE)
 
 
-class Force(NamedTuple):
+class ForceReading(NamedTuple):
+    """What an act says about its own force and about that of other acts."""
+
     effective: date | None
     expires: date | None  # the last day in force
     part_dates: list[PartDate]
@@ -68,12 +70,14 @@ def statements_on_itself(sections: Sequence[Section]) -> list[str]:
     return dates.own_statements([text for at, text in enumerate(body) if at not in quoted])
 
 
-def read_force(sections: Sequence[Section], adopted: date | None, issuer: str = "") -> Force:
+def read_force(sections: Sequence[Section], adopted: date | None, issuer: str = "") -> ForceReading:
     """Read an act's dates and relations, and account for every word about force."""
     return _ForceReader(sections, adopted, issuer).read()
 
 
 class _ForceReader:
+    """Reads the dates and relations of one act, and then looks for words that are left over."""
+
     def __init__(self, sections: Sequence[Section], adopted: date | None, issuer: str) -> None:
         self._sentences = own_sentences(sections)
         self._articles = {section.article for section in sections}
@@ -82,34 +86,50 @@ class _ForceReader:
             sentence: list(read_statements(sentence, sections, self._days))
             for sentence in self._sentences
         }
-        stated = [one for group in self._statements.values() for one in group]
-        self._whole = [one for one in stated if one.subject.kind == "whole"]
-        starts = (one.timing.starts for one in self._whole if one.timing.binding)
+        stated = [statement for group in self._statements.values() for statement in group]
+        self._whole = [statement for statement in stated if statement.subject.kind == "whole"]
+        starts = (statement.timing.starts for statement in self._whole if statement.timing.binding)
         self._days = Days(adopted, next(filter(None, starts), self._days.effective))
         self._relations = relations_by_sentence(sections, self._days.effective)
         bases = titles_in_bases(sections[0].paragraphs if sections else ())
         self._context = Context(self._days, issuer, bases)
-        self._expires = next(filter(None, (one.timing.ends for one in self._whole)), None)
+        self._expires = next(
+            filter(None, (statement.timing.ends for statement in self._whole)), None
+        )
         headed = (sentence for sentence in self._sentences if _CLOSING.match(sentence.text))
-        closing = [*headed, *(one.sentence for one in self._whole if one.timing.binding)]
+        closing = [
+            *headed,
+            *(statement.sentence for statement in self._whole if statement.timing.binding),
+        ]
         self._closing = {(sentence.annex, sentence.place.article) for sentence in closing}
-        self._parts = [one for one in stated if self._is_part(one)]
+        self._parts = [statement for statement in stated if self._is_part(statement)]
         self._lead_ins = {sentence.lead_in for sentence in self._sentences}
 
-    def read(self) -> Force:
-        days = (one.as_part_date() for one in self._parts if self._differs(one))
-        asked = [self._question(*it) for it in self._with_findings()]
-        readings = [self._reading(*it) for it in zip(self._sentences, asked, strict=True)]
-        widened = (self._with_acts_at_stake(*it) for it in zip(self._sentences, asked, strict=True))
-        questions = {it.sentence: it for it in widened if it.is_open or it.titles}
-        unread = {act for it in asked if it.has_words_beside_titles for act in it.acts}
+    def read(self) -> ForceReading:
+        days = (statement.as_part_date() for statement in self._parts if self._differs(statement))
+        asked = [self._question(sentence, found) for sentence, found in self._with_findings()]
+        readings = [self._reading(*pair) for pair in zip(self._sentences, asked, strict=True)]
+        widened = (
+            self._with_acts_at_stake(*pair) for pair in zip(self._sentences, asked, strict=True)
+        )
+        questions = {
+            question.sentence: question
+            for question in widened
+            if question.is_open or question.titles
+        }
+        unread = {
+            act for question in asked if question.has_words_beside_titles for act in question.acts
+        }
         relations = (relation for group in self._relations.values() for relation in group)
-        return Force(
+        return ForceReading(
             self._days.effective,
             self._expires,
             [part for part in days if part.part and (part.starts or part.ends)],
             # Unread words may prolong a pause, so its doubt must not end on the day that was read.
-            [replace(it, until=None) if it.citation.label in unread else it for it in relations],
+            [
+                replace(relation, until=None) if relation.citation.label in unread else relation
+                for relation in relations
+            ],
             list(questions.values()),
             readings,
         )
@@ -126,31 +146,47 @@ class _ForceReader:
         items: dict[Sentence | None, list[Statement]] = defaultdict(list)
         for statement in self._parts:
             items[statement.sentence.lead_in].append(statement)
-        for _, group in groupby(self._sentences, lambda it: (it.annex, it.place.article)):
+        for _, group in groupby(
+            self._sentences, lambda sentence: (sentence.annex, sentence.place.article)
+        ):
             article = list(group)
-            made = [it for sentence in article for it in self._relations.get(sentence.text, ())]
+            made = [
+                relation
+                for sentence in article
+                for relation in self._relations.get(sentence.text, ())
+            ]
             # In an article that does nothing but end other acts, any sentence may limit that.
             only_ends = _ending(made) == made and order_in(article[0].bare)[0] not in ("", "amends")
             before: list[ProposedRelation] = []
             for sentence in article:
-                words, own = sentence.bare, self._own_statements(sentence) or items[sentence]
-                if _SIGNATURE.match(words) or any(it in self._whole for it in own):
+                words, statements = sentence.bare, self._own_statements(sentence) or items[sentence]
+                if _SIGNATURE.match(words) or any(
+                    statement in self._whole for statement in statements
+                ):
                     only_ends = False
                 relations = self._relations.get(sentence.text) or led.get(sentence.text, [])
-                if own or relations or _TASK_OR_REASON.match(words):
+                if statements or relations or _TASK_OR_REASON.match(words):
                     pass
                 elif only_ends:
                     relations = made
                 elif sentence.lead_in and (listed := _ending(led.get(sentence.lead_in.text, []))):
                     relations = listed  # an item that names no act, in a list of acts that end
                 elif refers_to_change(words):
-                    relations = [it for it in made or every if it.kind == kind_of(words[:40])]
+                    relations = [
+                        relation
+                        for relation in made or every
+                        if relation.kind == kind_of(words[:40])
+                    ]
                 elif not sentence.opens_paragraph or _BUT.match(words):
                     relations = _ending(before)
                 before = relations
-                yield sentence, Findings(own, relations)
+                yield sentence, Findings(statements, relations)
 
     def _question(self, sentence: Sentence, findings: Findings) -> Question:
+        """Return what a clerk must be asked about a sentence.
+
+        It is not open if all is understood.
+        """
         is_unclear = not self._is_clear_sentence(sentence)
         if not (any(findings) or _ENACTING.match(prepare(sentence.bare))):
             return Question(sentence.with_lead_in, is_unclear)
@@ -166,7 +202,10 @@ class _ForceReader:
         """
         if question.acts or not question.is_open:
             return question
-        is_start = any(it.sentence == sentence and it.timing.has_start for it in self._whole)
+        is_start = any(
+            statement.sentence == sentence and statement.timing.has_start
+            for statement in self._whole
+        )
         article = sentence.annex, sentence.place.article
         acts = [
             relation.citation.label
@@ -182,19 +221,26 @@ class _ForceReader:
         )
 
     def _reading(self, sentence: Sentence, question: Question) -> Reading:
+        """Summarise how a sentence was understood, for guessing further relations."""
         relations = self._relations.get(sentence.text, [])
         # The acts and places in the title of an amending act are those that it amended.
-        unread = question.words + [it for it in question.beyond_titles if not is_amending_title(it)]
+        unread = question.words + [
+            run for run in question.beyond_titles if not is_amending_title(run)
+        ]
         if any(map(PLACES.search, unread)):
-            relations = [replace(it, is_vague=bool(it.part)) for it in relations]
+            relations = [replace(relation, is_vague=bool(relation.part)) for relation in relations]
         is_closing = self._is_closing(sentence)
         return Reading(sentence, relations, not question.is_unclear, is_closing, " ".join(unread))
 
     def _is_closing(self, sentence: Sentence) -> bool:
+        """Return whether a sentence is in an article about the act's own entry into force."""
         return (sentence.annex, sentence.place.article) in self._closing
 
     def _is_part(self, statement: Statement) -> bool:
-        """In the body of an act, "a permit is valid from its issue" is no date of a part."""
+        """Return whether a statement dates a part of this act.
+
+        In the body of an act, "a permit is valid from its issue" is no date of a part.
+        """
         sentence, subject, timing = statement
         if sentence.text in self._relations and not statement.is_singled_out:
             return False
@@ -211,22 +257,31 @@ class _ForceReader:
         )
 
     def _is_later(self, day: date | None) -> bool:
+        """Return whether a day is after the act's first day, or that is unknown."""
         first = self._days.effective or self._days.adopted
         return bool(day and (not first or day > first))
 
     def _differs(self, statement: Statement) -> bool:
+        """Return whether a statement gives an end, or a start other than the act's own."""
         return statement.timing.has_end or statement.timing.starts != self._days.effective
 
     def _own_statements(self, sentence: Sentence) -> list[Statement]:
-        return [it for it in self._statements[sentence] if it in self._whole or it in self._parts]
+        """Return a sentence's statements that date this act or one of its parts."""
+        return [
+            statement
+            for statement in self._statements[sentence]
+            if statement in self._whole or statement in self._parts
+        ]
 
     def _is_clear_sentence(self, sentence: Sentence) -> bool:
-        """Say whether what was read makes sense, or the sentence is not about force at all."""
-        own = self._own_statements(sentence)
-        if not all(map(self._is_clear, own)) or has_day_in_brackets(sentence, self._days):
+        """Return whether what was read makes sense, or the sentence is not about force."""
+        statements = self._own_statements(sentence)
+        if not all(map(self._is_clear, statements)) or has_day_in_brackets(sentence, self._days):
             return False
         if relations := self._relations.get(sentence.text):
-            return not any(it.is_vague or has_two_readings(it) for it in relations)
+            return not any(
+                relation.is_vague or has_two_readings(relation) for relation in relations
+            )
         if kind := self._detail_of_relation(sentence):
             # An item that repeals must give a relation, unless its own items do.
             is_repeal = kind in ("annuls", "suspends") and not changes_wording(sentence.text)
@@ -234,14 +289,15 @@ class _ForceReader:
         if sentence in self._lead_ins or self._lists_in_annex(sentence):
             return True  # its items are judged
         words = subject_first(prepare(sentence.bare))
-        if own:
-            return self._has_exceptions(own, words)
+        if statements:
+            return self._are_exceptions_dated(statements, words)
         closing = self._is_closing(sentence)
         if not self._statements[sentence] and has_stray_day(words, self._days, closing=closing):
             return False
         return not is_unread(sentence, words, closing=closing)
 
     def _is_clear(self, statement: Statement) -> bool:
+        """Return whether a statement's days are definite and agree with the rest of the act."""
         _, subject, timing = statement
         effective = self._days.effective
         if subject.kind == "whole":
@@ -258,15 +314,19 @@ class _ForceReader:
             return False
         return timing.clear and not any(_conflict(statement, other) for other in self._parts)
 
-    def _has_exceptions(self, own: Sequence[Statement], words: str) -> bool:
-        """Say whether what "trừ …" excepts from the act's own date has a date somewhere."""
-        sentence = own[0].sentence
-        if any(one in self._parts for one in own) or not (excepted := _EXCEPT.search(words)):
+    def _are_exceptions_dated(self, statements: Sequence[Statement], words: str) -> bool:
+        """Return whether all that "trừ …" excepts from the act's date has a date elsewhere."""
+        sentence = statements[0].sentence
+        if any(statement in self._parts for statement in statements) or not (
+            excepted := _EXCEPT.search(words)
+        ):
             return True
         dated = [
-            place for one in self._parts for place in (one.sentence.place, *one.subject.places)
+            place
+            for statement in self._parts
+            for place in (statement.sentence.place, *statement.subject.places)
         ]
-        dated += [one.place for one in self._sentences if one.text in self._relations]
+        dated += [other.place for other in self._sentences if other.text in self._relations]
         places = places_in(spell_out(excepted[1], sentence.place))
         return bool(places) and all(any(_within(at, place) for at in dated) for place in places)
 
@@ -278,6 +338,7 @@ class _ForceReader:
         return "" if find_citations(sentence.bare) else order_in(sentence.bare)[0]
 
     def _lists_in_annex(self, sentence: Sentence) -> bool:
+        """Return whether a sentence refers to an annex whose list of acts was read."""
         listed = (relation for group in self._relations.values() for relation in group)
         return bool(_ANNEXED.search(sentence.text)) and any(
             relation.passage.startswith(sentence.text[:100]) for relation in listed
@@ -285,27 +346,35 @@ class _ForceReader:
 
 
 def _ending(relations: Sequence[ProposedRelation]) -> list[ProposedRelation]:
+    """Return the relations that end or suspend an act, leaving out amendments."""
     return [relation for relation in relations if relation.kind != "amends"]
 
 
 def _names_only_part(words: str) -> bool:
-    """Tell "Quy định tại Điều 2 áp dụng từ" from "Giấy phép quy định tại Điều 2 có hiệu lực từ"."""
+    """Return whether the words name a provision itself, not a thing that it governs.
+
+    This tells "Quy định tại Điều 2 áp dụng từ" from "Giấy phép quy định tại Điều 2 có hiệu lực từ".
+    """
     opening = r"\W*(?:(?:riêng|các|những|quy định|nội dung|chính sách|tại) )*"
     return bool(re.match(rf"{opening}(?:điều|khoản|điểm|chương|phụ lục|này|quy chế)", words, re.I))
 
 
 def _within(place: Place, outer: Place) -> bool:
+    """Return whether a place is `outer` or lies within it."""
     return place[: outer.level] == outer[: outer.level]
 
 
-def _conflict(one: Statement, other: Statement) -> bool:
-    """Say whether two statements give one part different first or last days."""
-    shared = set(one.subject.places) & set(other.subject.places)
+def _conflict(statement: Statement, other: Statement) -> bool:
+    """Return whether two statements give one part different first or last days."""
+    shared = set(statement.subject.places) & set(other.subject.places)
     if (
         not shared
-        or one.subject.part.partition(" của ")[2] != other.subject.part.partition(" của ")[2]
+        or statement.subject.part.partition(" của ")[2] != other.subject.part.partition(" của ")[2]
     ):
         return False
-    pairs = (one.timing.starts, other.timing.starts), (one.timing.ends, other.timing.ends)
-    same_verb = one.timing.binding == other.timing.binding
+    pairs = (
+        (statement.timing.starts, other.timing.starts),
+        (statement.timing.ends, other.timing.ends),
+    )
+    same_verb = statement.timing.binding == other.timing.binding
     return same_verb and any(first and second and first != second for first, second in pairs)

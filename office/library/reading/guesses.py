@@ -53,7 +53,7 @@ _SERIALS = re.compile(
 
 
 class Reading(NamedTuple):
-    """What the reader made of a sentence."""
+    """How one sentence was understood, with the words that were left over."""
 
     sentence: Sentence
     relations: Sequence[ProposedRelation]
@@ -66,11 +66,17 @@ def guess_relations(
     readings: Sequence[Reading], known: Sequence[ProposedRelation], own_number: str
 ) -> list[ProposedRelation]:
     """Return what an act may do to others beside the `known` relations, each with its sentence."""
-    ended = {it.citation.number for it in known if it.kind != "amends" and not it.part}
-    related = {own_number, *(it.citation.number for it in known)}
-    seen = {(it.kind, it.citation.number, it.part) for it in known}
+    ended = {
+        relation.citation.number
+        for relation in known
+        if relation.kind != "amends" and not relation.part
+    }
+    related = {own_number, *(relation.citation.number for relation in known)}
+    seen = {(relation.kind, relation.citation.number, relation.part) for relation in known}
     guesses = []
-    for _, article in groupby(readings, lambda it: (it.sentence.annex, it.sentence.place.article)):
+    for _, article in groupby(
+        readings, lambda reading: (reading.sentence.annex, reading.sentence.place.article)
+    ):
         for guess in _guesses_in(list(article), related, own_number):
             name = guess.kind, guess.citation.number, guess.part
             if name not in seen and guess.citation.number not in {"", own_number, *ended}:
@@ -82,7 +88,8 @@ def guess_relations(
 def _guesses_in(
     article: Sequence[Reading], related: set[str], own_number: str
 ) -> Iterator[ProposedRelation]:
-    is_about_force = any(it.is_closing or it.relations for it in article)
+    """Yield a guess for each act that an article may change beyond what was read."""
+    is_about_force = any(reading.is_closing or reading.relations for reading in article)
     changed: Citation | None = None  # the act whose changes the article is listing
     for reading in article:
         sentence, relations = reading.sentence, reading.relations
@@ -95,7 +102,9 @@ def _guesses_in(
         if changed and not (relations or named) and _may_change(reading):
             yield ProposedRelation(_kind(words), changed, _passage(sentence), SOME_PART)
         read = {relation.citation.number for relation in relations}
-        for citation in (it for it in named if it.number not in read and not _stays(words, it)):
+        for citation in (
+            cited for cited in named if cited.number not in read and not _stays(words, cited)
+        ):
             is_left = words[citation.start : citation.end] in reading.leftover and words[-1] != "|"
             if (is_left or not reading.is_understood) or _is_unexplained(
                 reading, citation, related, strict=is_about_force
@@ -104,13 +113,13 @@ def _guesses_in(
 
 
 def _stays(words: str, citation: Citation) -> bool:
-    """Say whether words are no more than "X tiếp tục có hiệu lực"."""
+    """Return whether the words only affirm the cited act: "X tiếp tục có hiệu lực"."""
     opens_clause = not words[: citation.start].rpartition("; ")[2]
     return opens_clause and bool(_AFFIRMED.fullmatch(words[citation.end :].strip(" .")))
 
 
 def _may_change(reading: Reading) -> bool:
-    """Say whether an item of an amending list, which gave no relation, may change a provision."""
+    """Return whether an amending list's item that gave no relation may change a provision."""
     words = reading.sentence.bare
     if reading.is_closing or re.search(r"\bnày\b", words) or _KEPT.search(words):
         return False
@@ -123,7 +132,7 @@ def _may_change(reading: Reading) -> bool:
 def _is_unexplained(
     reading: Reading, citation: Citation, related: set[str], *, strict: bool
 ) -> bool:
-    """Say whether a sentence that seemed clear does more than cite an act.
+    """Return whether a sentence that seemed clear does more than cite an act.
 
     `strict` is for an article that ends or amends acts. Elsewhere only "Không …" and the like
     at the start of a sentence count against a citation.
@@ -149,6 +158,7 @@ def _is_unexplained(
 
 
 def _guess(sentence: Sentence, words: str, citation: Citation) -> ProposedRelation:
+    """Propose the relation that a sentence most likely makes with a cited act."""
     citation = replace(citation, kind=citation.kind or kind_of_number(citation.number))
     before = words[: citation.start].rpartition(";")[2]
     kind = _kind(f"{sentence.lead_in.bare} {words}" if sentence.lead_in else words)
@@ -161,11 +171,15 @@ def _guess(sentence: Sentence, words: str, citation: Citation) -> ProposedRelati
 
 
 def _anywhere(relation: ProposedRelation) -> ProposedRelation:
+    """Return the relation with its part left open, so that every place is in doubt."""
     return replace(relation, part=SOME_PART, places=[])
 
 
 def _kind(words: str) -> str:
-    """Return "amends", which takes least away, unless the words suggest more."""
+    """Guess the kind of relation from the words.
+
+    It is "amends", which takes least away, unless they suggest more.
+    """
     if _KEPT.search(words):
         return "amends"
     return "suspends" if _PAUSING.search(words) else "annuls" if _ENDING.search(words) else "amends"
@@ -177,25 +191,28 @@ def _passage(sentence: Sentence) -> str:
 
 def _named_acts(text: str, own_number: str) -> list[Citation]:
     """Return the acts that words name by number. One whose number is shortened has no kind."""
-    whole = [it for it in find_citations(text) if it.number]
+    whole = [cited for cited in find_citations(text) if cited.number]
     cited = [*whole, *_short_citations(text, own_number)]
-    return [*cited, *(it for last in cited for it in _listed_before(text, last))]
+    return [*cited, *(listed for last in cited for listed in _listed_before(text, last))]
 
 
 def _short_citations(text: str, own_number: str) -> Iterator[Citation]:
-    """Read "Nghị quyết 17/2019" in a resolution as a resolution with the same code."""
-    own, kind = read_number(own_number), kind_of_number(own_number)
+    """Yield the citations that lack a code, completed with the citing act's own.
+
+    In a resolution, "Nghị quyết 17/2019" is a resolution with the same code.
+    """
+    own_parts, kind = read_number(own_number), kind_of_number(own_number)
     for span, number in find_numbers(text):
-        if not own or number.code or not number.year:
+        if not own_parts or number.code or not number.year:
             continue
         called = _CALLED.search(text, max(0, span.start - 200), span.start)
         if called and kind == KINDS.get((called["kind"] or "").lower(), kind_of_number(called[0])):
-            whole = str(number._replace(code=own.code))
+            whole = str(number._replace(code=own_parts.code))
             yield Citation(span.start, span.stop, "", whole, int(number.year))
 
 
 def _listed_before(text: str, last: Citation) -> Iterator[Citation]:
-    """Read the 12 of "số 12, 13/2015/NQ-HĐND"."""
+    """Yield the acts that share the year and code of `last`: 12 in "số 12, 13/2015/NQ-HĐND"."""
     digit = re.compile(r"\d").search(text, last.start)
     listed = digit and _SERIALS.search(text, max(0, last.start - 200), digit.start())
     number = read_number(last.number)

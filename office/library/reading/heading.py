@@ -49,16 +49,16 @@ class ActHeading(NamedTuple):
 
 
 def read_act_heading(paragraphs: Sequence[str]) -> ActHeading:
-    """Each field is empty if the heading does not give it."""
+    """Read an act's heading. Each field is empty if the heading does not give it."""
     cells = (cell.strip() for text in paragraphs[:HEAD_LINES] for cell in text[:2000].split("|"))
     lines = list(takewhile(_is_heading, islice(filter(None, cells), 2 * HEAD_LINES)))
     at = next((at for at, line in enumerate(lines) if _names_kind(line)), len(lines))
     letterhead, (word, below) = lines[:at], _split_kind(lines[at:])
     # A reprint has no letterhead: "NGHỊ QUYẾT số 12/2017/NQ-HĐND ngày …".
-    own = [*letterhead, *(line[:70] for line in below[:1] if _OWN_NUMBER.match(line))]
-    own += [line for line in below if line.startswith("Số:")]
-    own = [line for line in own if not _CITING.search(line)]
-    number = next(filter(None, map(_OWN_NUMBER.search, own)), None)
+    own_lines = [*letterhead, *(line[:70] for line in below[:1] if _OWN_NUMBER.match(line))]
+    own_lines += [line for line in below if line.startswith("Số:")]
+    own_lines = [line for line in own_lines if not _CITING.search(line)]
+    number = next(filter(None, map(_OWN_NUMBER.search, own_lines)), None)
     title, authority = _title(below)
     if KINDS.get(word) == "law" or word == "pháp lệnh":
         title = f"{word.upper() if title.isupper() else word.capitalize()} {title}".strip()
@@ -68,11 +68,11 @@ def read_act_heading(paragraphs: Sequence[str]) -> ActHeading:
     return ActHeading(
         kind,
         issuer,
-        normalize_number(number[1]) if number else _completed(own, local_code(kind, issuer)),
-        _day(own),
+        normalize_number(number[1]) if number else _completed(own_lines, local_code(kind, issuer)),
+        _day(own_lines),
         title,
         draft,
-        not _day(own) and any(map(_BLANK_NUMBER.search, letterhead)),
+        not _day(own_lines) and any(map(_BLANK_NUMBER.search, letterhead)),
     )
 
 
@@ -84,14 +84,17 @@ def _completed(lines: Sequence[str], code: str) -> str:
 
 
 def _is_heading(line: str) -> bool:
+    """Return whether a line can still be part of the heading, not of the preamble or body."""
     return not (_BODY.match(normalize_text(line[:30])) or _PREAMBLE.match(line))
 
 
 def _names_kind(line: str) -> bool:
+    """Return whether a line begins with the kind of paper, such as "NGHỊ QUYẾT"."""
     return bool(_KIND.match(normalize_text(line[:40]))) and "số:" not in line[:16]
 
 
 def _split_kind(lines: Sequence[str]) -> tuple[str, list[str]]:
+    """Split lines into the kind of paper that they begin with, and the lines after it."""
     if not lines or not (match := _KIND.match(normalize_text(lines[0]))):
         return "", []
     rest = " ".join(lines[0].split()[len(match[0].split()) :])
@@ -115,7 +118,10 @@ def _title(lines: Sequence[str]) -> tuple[str, str]:
 
 
 def _letterhead_issuer(letterhead: Sequence[str]) -> str:
-    """The motto stands beside the issuer, so a scan has it between the issuer's two lines."""
+    """Return the issuer that the letterhead names, or "".
+
+    The motto stands beside the issuer, so a scan has it between the issuer's two lines.
+    """
     text = _MOTTO.sub("", "\n".join(letterhead))
     lines = [line for line in map(str.strip, re.split(r"\n|\bS[ốo]\b", text)) if line.isupper()]
     for at, line in enumerate(lines):
@@ -127,5 +133,6 @@ def _letterhead_issuer(letterhead: Sequence[str]) -> str:
 
 
 def _day(lines: Sequence[str]) -> date | None:
+    """Return the first date in these lines."""
     match = DAY.search(normalize_text(" ".join(lines)))
     return date_at("/".join(match.groups())) if match else None

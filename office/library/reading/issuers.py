@@ -62,6 +62,7 @@ def sole_issuer(text: str) -> str:
 
 
 def _place(level: str, text: str) -> str:
+    """Return the name of the province or commune that a text begins with, or ""."""
     words = _AFTER_PLACE.split(text)[0].split()
     name = list(takewhile(lambda word: not word[0].islower(), words))
     if level in ("tỉnh", "thành phố"):
@@ -79,5 +80,8 @@ def local_code(kind: str, issuer: str) -> str:
 
 
 def issuer_of_number(number: str) -> str:
-    """Only the numbers of national bodies say whose they are."""
+    """Return the body that a number's code names, or "".
+
+    Only the numbers of national bodies say whose they are.
+    """
     return _NATIONAL.get(re.split("[/-]", number)[-1].rstrip("0123456789"), "")

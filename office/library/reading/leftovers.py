@@ -16,7 +16,7 @@ from office.library.reading.cited_titles import CitedTitle
 from office.library.reading.dates import THIS_ACT
 from office.library.reading.issuers import PROVINCES
 from office.library.reading.part_dates import Statement
-from office.library.reading.parts import Subject, spell_out
+from office.library.reading.parts import DatedSubject, spell_out
 from office.library.reading.places import DIVISIONS, PLACES, places_in
 from office.library.reading.relations import ProposedRelation
 from office.library.reading.sentences import Sentence
@@ -156,42 +156,53 @@ def find_leftover(
 
 
 class _Parser:
+    """Marks the words of one sentence that its dates and relations account for."""
+
     def __init__(self, sentence: Sentence, findings: Findings, context: Context) -> None:
         self._sentence, self._context = sentence, context
         self._statements, self._relations = findings
         self._coverage = WordCoverage(sentence.text)
         self._text = blank_quotations(self._coverage.text)
-        cited = {it.start: it for it in find_citations(sentence.bare)}
-        own = {it.citation.start: it for it in self._relations if _is_cited(it.citation, cited)}
-        self._targets = [own[start] for start in sorted(own)]  # those that it cites itself
+        cited = {citation.start: citation for citation in find_citations(sentence.bare)}
+        by_start = {
+            relation.citation.start: relation
+            for relation in self._relations
+            if _is_cited(relation.citation, cited)
+        }
+        # The relations to acts that the sentence cites itself.
+        self._targets = [by_start[start] for start in sorted(by_start)]
         self._kinds = {relation.kind for relation in self._relations}
 
     def parse(self) -> tuple[list[str], list[CitedTitle]]:
+        """Return the runs of words that stay unmarked, and the possible titles of cited acts."""
         self._coverage.take_quotations()
         predicates = [*self._times(), *self._verbs(provisions.PASSIVE)]
         for match in (*predicates, *self._verbs(provisions.VERB_RUN), *self._places()):
             self._coverage.mark(*match.span())
         titles = self._read_citations([match.start() for match in predicates])
-        self._take(_ENACTED, _LISTING)
+        self._mark_matches(_ENACTED, _LISTING)
         if self._statements:
             self._read_own_subjects()
         if "amends" in self._kinds:
-            self._take(_REWORDING)
-        if any(it.part or it.kind == "amends" for it in self._relations):
-            self._take(_SOME)
+            self._mark_matches(_REWORDING)
+        if any(relation.part or relation.kind == "amends" for relation in self._relations):
+            self._mark_matches(_SOME)
         return [run for run in self._coverage.leftover if _JOINING.sub("", run)], titles
 
-    def _take(self, *patterns: re.Pattern[str]) -> None:
+    def _mark_matches(self, *patterns: re.Pattern[str]) -> None:
         for pattern in patterns:
             for match in pattern.finditer(self._text):
                 self._coverage.mark(*match.span())
 
     def _times(self) -> list[re.Match[str]]:
+        """Return the phrases of time whose days agree with what was read."""
         days = self._context.days
-        said = [statement.timing for statement in self._statements]
-        ends = {it.ends for it in said} | {relation.until for relation in self._relations}
-        starts = {it.starts for it in said} | {it.day or days.effective for it in self._relations}
-        for timing in said:  # "hết hiệu lực từ" names the day after the last
+        stated = [statement.timing for statement in self._statements]
+        ends = {timing.ends for timing in stated} | {relation.until for relation in self._relations}
+        starts = {timing.starts for timing in stated} | {
+            relation.day or days.effective for relation in self._relations
+        }
+        for timing in stated:  # "hết hiệu lực từ" names the day after the last
             if timing.ends and not timing.has_start and timing.ends < date.max:
                 starts |= {timing.ends, timing.ends + date.resolution}
 
@@ -201,36 +212,46 @@ class _Parser:
                 return last_day(words) in ends - {None}
             if time[0] == time["day"] and words.lower().startswith(("tháng", "quý", "năm")):
                 return False  # "trong năm 2025" is no first day
-            if words == timings.OWN_START and any(not it.day for it in self._relations):
+            if words == timings.OWN_START and any(not relation.day for relation in self._relations):
                 return True
             return first_day(words, days)[0] in starts - {None}
 
         times = list(filter(is_read, _TIME.finditer(self._text)))
-        pauses = {(it.day or days.effective, it.until) for it in self._relations if it.until}
+        pauses = {
+            (relation.day or days.effective, relation.until)
+            for relation in self._relations
+            if relation.until
+        }
         times += [
             length
             for length in timings.LENGTH.finditer(self._text)
             if any(first and timings.end_of(length, first) == last for first, last in pauses)
         ]
-        if not any(it.day or it.until for it in self._targets):
+        if not any(target.day or target.until for target in self._targets):
             return times
         return list(filter(self._is_for_all, times))
 
     def _is_for_all(self, time: re.Match[str]) -> bool:
-        """A sentence gives all its acts one time, which "A từ …; bãi bỏ B" does not mean."""
+        """Return whether a time stands where it applies to all acts of the sentence.
+
+        The reader gives all acts of a sentence one time, which "A từ …; bãi bỏ B" does not mean.
+        """
         first, last = self._targets[0].citation, self._targets[-1].citation
         if time.start() < first.start:
             return True
         return time.start() > last.start and ";" not in self._text[first.end : last.start]
 
     def _verbs(self, pattern: re.Pattern[str]) -> list[re.Match[str]]:
+        """Return the verbs whose kind of relation was read."""
+
         def is_read(verb: re.Match[str]) -> bool:
             return provisions.kind_of(verb["verbs"] or verb[0]) in self._kinds
 
         return list(filter(is_read, pattern.finditer(self._text)))
 
     def _places(self) -> list[re.Match[str]]:
-        parts: list[ProposedRelation | Subject] = [*self._relations]
+        """Return the mentions of places that the dates and relations cover."""
+        parts: list[ProposedRelation | DatedSubject] = [*self._relations]
         parts += [statement.subject for statement in self._statements]
         read = {place for part in parts for place in part.places}
         names = " ".join(part.part for part in parts).lower()
@@ -251,15 +272,16 @@ class _Parser:
         return list(filter(is_read, _PLACE.finditer(self._text)))
 
     def _read_own_subjects(self) -> None:
-        self._take(_OWN_SUBJECT)
+        """Mark the subjects and verbs of the statements about the act's own dates."""
+        self._mark_matches(_OWN_SUBJECT)
         for _, subject, timing in self._statements:
-            self._take(_compile(re.escape(timing.verb)))
+            self._mark_matches(_compile(re.escape(timing.verb)))
             # A rule that was applied before the act began is in force with it, whatever it is.
             if subject.kind == "topic" and not timing.binding and _TOPIC.match(subject.part):
-                self._take(_compile(re.escape(subject.part)))
+                self._mark_matches(_compile(re.escape(subject.part)))
 
     def _read_citations(self, predicates: Sequence[int]) -> list[CitedTitle]:
-        """Read each act that a relation is about, with its part, and return what may be titles."""
+        """Mark each act that a relation is about, with its part, and return possible titles."""
         titles: list[CitedTitle] = []
         starts, position = [], 0
         for relation in self._targets:
@@ -273,7 +295,10 @@ class _Parser:
         return titles
 
     def _read_part(self, relation: ProposedRelation, start: int) -> list[CitedTitle]:
-        """Read what names a part before a citation. An attached regulation has the act's title."""
+        """Mark the words before a citation that name a part, and return a title among them.
+
+        An attached regulation has the title of its act.
+        """
         end = relation.citation.start
         at = self._coverage.text.find(relation.part, start, end)
         # A part that is named by its subject is stored and shown in these very words.
@@ -287,6 +312,7 @@ class _Parser:
         return [self._title(relation.citation, words, is_enclosed=True)] if has_title else []
 
     def _read_title(self, cited: Citation, end: int, predicates: Sequence[int]) -> list[CitedTitle]:
+        """Mark a citation with its date and issuer, and return the title that may follow."""
         text = self._text
         start = _after_issue(text, cited)
         self._coverage.mark(cited.start, start)
@@ -310,7 +336,7 @@ class _Parser:
         return CitedTitle(cited, words, territory, following, is_enclosed, in_bases)
 
     def _read_history(self, history: re.Match[str]) -> None:
-        """Read "đã được sửa đổi theo A và B", which only says which text is meant."""
+        """Mark "đã được sửa đổi theo A và B", which only says which text is meant."""
         position = history.end()
         for cited in find_citations(self._text):
             if cited.start >= position and self._text[position : cited.start] in ("", "và "):
@@ -319,11 +345,15 @@ class _Parser:
 
 
 def _is_cited(citation: Citation, cited: Mapping[int, Citation]) -> bool:
-    """An item of an amending list has the citation of the sentence above it."""
-    own = cited.get(citation.start)
-    return own is not None and (own.end, own.number) == (citation.end, citation.number)
+    """Return whether a citation stands in this sentence itself.
+
+    An item of an amending list has the citation of the sentence above it.
+    """
+    found = cited.get(citation.start)
+    return found is not None and (found.end, found.number) == (citation.end, citation.number)
 
 
 def _after_issue(text: str, citation: Citation) -> int:
+    """Return the position after the date, issuer and session that follow a citation."""
     issue = _ISSUE.match(text, citation.end)
     return issue.end() if issue else citation.end

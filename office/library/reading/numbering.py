@@ -18,7 +18,10 @@ class NumberingFault(NamedTuple):
 
 
 def numbering_faults(sections: Sequence[Section]) -> list[NumberingFault]:
-    """Check the act and each annex apart. Điều 5a and 5b may stand between 5 and 6."""
+    """Return each article whose number does not follow the one before.
+
+    The act and each annex are checked separately. Điều 5a and 5b may stand between 5 and 6.
+    """
     faults = []
     last: dict[int, str] = {}
     for section in filter(lambda section: section.article, sections):
@@ -30,6 +33,7 @@ def numbering_faults(sections: Sequence[Section]) -> list[NumberingFault]:
 
 
 def _doubt(article: str, after: str) -> str:
+    """Return the code for a wrong number: it repeats, restarts or skips."""
     if article == after:
         return "article_repeats"
     number, before = (int(re.sub(r"\D", "", label) or 0) for label in (article, after))

@@ -24,7 +24,10 @@ class _Paragraph(NamedTuple):
 
 
 class Origins:
-    """Finds origins in one text. It reads an article once, however many acts that names."""
+    """Finds which of an act's provisions make a relation.
+
+    It reads an article once, however many acts that names.
+    """
 
     def __init__(self, sections: Sequence[Section]) -> None:
         articles = (section for section in sections if section.article and not section.annex)
@@ -37,21 +40,22 @@ class Origins:
         Without `places`, they are the provisions that name the act.
         """
         found = [
-            (own, changed)
-            for own, words, cited in self._paragraphs_about(number)
+            (origin, changed)
+            for origin, words, cited in self._paragraphs_about(number)
             for changed in (places_in(words) if places else [WHOLE] * bool(cited))
             if not places or changed in places
         ]
         # A heading lists the places that the clauses below it change.
         return [
-            (own, changed)
-            for own, changed in dict.fromkeys(found)
+            (origin, changed)
+            for origin, changed in dict.fromkeys(found)
             if not any(
-                other != own and to == changed and contains(own, other) for other, to in found
+                other != origin and to == changed and contains(origin, other) for other, to in found
             )
         ]
 
     def _paragraphs_about(self, number: str) -> Iterator[_Paragraph]:
+        """Yield the paragraphs of amending articles that concern the act with this number."""
         serial = number.partition("/")[0].lstrip("0")
         for at, (section, text) in enumerate(self._articles if number else ()):
             if serial not in text:
@@ -62,6 +66,7 @@ class Origins:
 
 
 def _read_article(section: Section) -> Iterator[_Paragraph]:
+    """Yield an article's unquoted paragraphs, each with its place and the acts it cites."""
     lines = section.paragraphs
     quoted = quoted_positions(lines)
     units = units_of([Piece(str(at), Paragraph(line)) for at, line in enumerate(lines)])

@@ -57,7 +57,10 @@ _SENTENCE_END = re.compile(r"[.;:!?][”\")]?$")
 
 
 def paragraphs_of(text: str) -> list[str]:
-    """A table's row is one paragraph that begins with a bar. Articles begin with `Điều 1.`."""
+    """Split a text into paragraphs, removing markup and joining wrapped lines.
+
+    A table's row is one paragraph that begins with a bar. Articles begin with `Điều 1.`.
+    """
     text = _SPACE_TAG.sub(" ", _BLOCK_TAG.sub("\n\n", text))
     text = re.sub(r"&#?\w{2,7};", lambda entity: html.unescape(entity[0]), text)
     text = "\n".join(_clean_lines(re.sub(r"\xad\r?\n", "", text).translate(_CHARACTERS)))
@@ -91,6 +94,7 @@ def standard_heading(text: str) -> str:
 
 
 def _clean_lines(text: str) -> Iterator[str]:
+    """Yield a text's lines without markup, rules and page numbers."""
     pages = [page.strip().splitlines() for page in text.split("\f")]
     for raw in chain.from_iterable(map(_without_page_number, pages) if pages[1:] else pages):
         line = " ".join(_INLINE_MARKUP.sub("", _LINK.sub(r"\1", tidy(raw))).split())
@@ -107,7 +111,10 @@ def _without_page_number(lines: list[str]) -> list[str]:
 
 
 def _join_rows(lines: Sequence[str]) -> Iterator[str]:
-    """Converters write a row on one line, or each bar on a line of its own, two between rows."""
+    """Yield the lines, with each row of a table joined into one.
+
+    Converters write a row on one line, or each bar on a line of its own, two between rows.
+    """
     last_bar = max((at for at, line in enumerate(lines) if line == "|"), default=-1)
     row: list[str] = []
     for position, (line, following) in enumerate(pairwise([*lines, ""])):
@@ -124,7 +131,10 @@ def _join_rows(lines: Sequence[str]) -> Iterator[str]:
 
 
 def _row(lines: Sequence[str]) -> Iterator[str]:
-    """A table that only lays out a letterhead, a signature or the articles is read as text."""
+    """Yield a table's row as one line.
+
+    A table that only lays out a letterhead, a signature or the articles is read as text.
+    """
     text = " ".join(filter(None, lines))
     if re.search(r"CỘNG H[ÒO]|^\| ?(?:Luật s|S)ố ?:|Nơi nhận", text) or any(
         mark_in(line)[0] == 1 for line in lines
@@ -135,7 +145,7 @@ def _row(lines: Sequence[str]) -> Iterator[str]:
 
 
 def _is_wrapped(lines: Sequence[str]) -> bool:
-    """Whether lines end where the page does, rather than with their paragraphs."""
+    """Return whether lines end at the page's margin, rather than with their paragraphs."""
     cut = sum(
         bool(above) and line[:1].islower() and not _ITEM.match(line)
         for above, line in pairwise(lines)
@@ -144,7 +154,10 @@ def _is_wrapped(lines: Sequence[str]) -> bool:
 
 
 def _continues(paragraph: Sequence[str], line: str, wrapped: bool) -> bool:
-    """Unless lines are `wrapped`, only the evident rest of a sentence joins the line above."""
+    """Return whether a line continues the paragraph above it.
+
+    Unless lines are `wrapped`, only the evident rest of a sentence joins the line above.
+    """
     above = paragraph[-1]
     if "|" in (above[0], line[0]):
         return False
@@ -167,7 +180,10 @@ def _continues(paragraph: Sequence[str], line: str, wrapped: bool) -> bool:
 
 
 def _cites_article(above: str, line: str) -> bool:
-    """Whether a line that looks like a heading ends a citation: "… tại khoản 2" / "Điều 3."."""
+    """Return whether a line that looks like a heading only ends a citation.
+
+    An example is "… tại khoản 2" followed by "Điều 3.".
+    """
     if re.search(r"\b(?:tại|của|và|[Kk]hoản \d+,?)$", above[-12:]):
         return True
     return not mark_in(line)[0] and bool(_UNFINISHED.search(above[-12:]))

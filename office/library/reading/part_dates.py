@@ -8,7 +8,7 @@ from typing import NamedTuple
 from msgspec import Struct
 
 from office.documents.compare.clauses import Place
-from office.library.reading.parts import APPLICATION, Subject, read_subject
+from office.library.reading.parts import APPLICATION, DatedSubject, read_subject
 from office.library.reading.relations import LONGEST_PASSAGE
 from office.library.reading.sentences import Sentence
 from office.library.reading.timings import Days, Timing, prepare, subject_first, timings_in
@@ -25,7 +25,10 @@ _SINGLED_OUT = re.compile(r"\briêng\b|^\W*(?:ngoại )?trừ ", re.IGNORECASE)
 
 
 class PartDate(Struct, frozen=True):
-    """`part` and `places` are as in `ProposedRelation`. A part named by subject has no places."""
+    """The first or last day of a part of an act.
+
+    `part` and `places` are as in `ProposedRelation`. A part named by subject has no places.
+    """
 
     part: str
     places: list[Place]
@@ -38,11 +41,12 @@ class Statement(NamedTuple):
     """What a sentence says about when its subject starts or ends."""
 
     sentence: Sentence
-    subject: Subject
+    subject: DatedSubject
     timing: Timing
 
     @property
     def is_singled_out(self) -> bool:
+        """Whether the subject is set apart from the rest by "riêng" or "trừ"."""
         return bool(_SINGLED_OUT.search(self.timing.subject))
 
     def as_part_date(self) -> PartDate:
@@ -68,18 +72,22 @@ def read_statements(
             words = text[listed.end() :] if _has_list(words, listed[0]) else words
         elif text[timing.end :].endswith(":") and _ANNOUNCES.search(words):
             continue  # its items are the subjects
-        subject = read_subject(words, sentence, sections) or subject or Subject("topic")
+        subject = read_subject(words, sentence, sections) or subject or DatedSubject("topic")
         yield Statement(sentence, subject, timing)
         if subject.kind == "whole" and timing.has_start and not timing.binding:
             yield Statement(sentence, APPLICATION, timing._replace(ends=None, has_end=False))
 
 
 def _has_list(subject: str, joint: str) -> bool:
+    """Return whether the words after `joint` list the real subjects of the sentence."""
     return "đối với" in joint or bool(_ANNOUNCES.search(subject))
 
 
 def _listed(item: str, lead_in: str, days: Days) -> list[Timing]:
-    """Give an item the days of its lead-in, or the lead-in's verb if it has days of its own."""
+    """Return the timings of a list's item.
+
+    It takes the days of its lead-in, or only the lead-in's verb if it has days of its own.
+    """
     verbs = _LEAD_VERB.findall(lead_in)
     if verbs and _ITEM_TIME.search(item) and "hiệu lực" in lead_in.lower():
         return list(timings_in(_ITEM_TIME.sub(f" {verbs[-1]} ", item, count=1), days))

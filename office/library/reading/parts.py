@@ -48,7 +48,7 @@ _OTHER_ACT = re.compile(rf"{OTHER_ACT.pattern}|\d/(?:\d{{4}}/)?(?:NQ|QĐ)", re.I
 _THIS_ACT = re.compile(THIS_ACT, re.IGNORECASE)
 
 
-class Subject(NamedTuple):
+class DatedSubject(NamedTuple):
     """What starts or ends.
 
     A "topic" is named by what it is about, so it may be a part of the act or not. "Application"
@@ -60,11 +60,16 @@ class Subject(NamedTuple):
     places: Sequence[Place] = ()
 
 
-APPLICATION = Subject("application", "việc áp dụng")
+APPLICATION = DatedSubject("application", "việc áp dụng")
 
 
-def read_subject(words: str, sentence: Sentence, sections: Sequence[Section]) -> Subject | None:
-    """Return None if the words only join a verb to the one before it."""
+def read_subject(
+    words: str, sentence: Sentence, sections: Sequence[Section]
+) -> DatedSubject | None:
+    """Classify the words before a verb of force: the act, a part, a topic or another thing.
+
+    Return None if they only join the verb to the one before it.
+    """
     if _JOINT.fullmatch(words):
         return None
     words = _TRAILING.sub("", re.sub(r"^[ ,;.(]*(?:và )?", "", words))
@@ -72,12 +77,12 @@ def read_subject(words: str, sentence: Sentence, sections: Sequence[Section]) ->
         return APPLICATION
     whole = _WHOLE.fullmatch(words)
     if whole and _BESIDE_WHOLE.fullmatch(whole["rest"] or ""):
-        return Subject("whole")
+        return DatedSubject("whole")
     if _EXCEPTED.match(words):
-        return Subject("topic", words[:LONGEST_PART])
+        return DatedSubject("topic", words[:LONGEST_PART])
     words = spell_out(_CLAUSE_START.split(words)[-1], sentence.place)
     if _OTHER_ACT.search(_THIS_ACT.sub("", words)) or words.endswith(" phải"):  # or a duty
-        return Subject("other")
+        return DatedSubject("other")
     attached = bool(_ATTACHED.search(words)) or (sentence.annex > 0 and not _THIS_ACT.search(words))
     places, names = places_in(words), PLACES.findall(words)
     if not places and (chapters := list(_CHAPTERS.finditer(words))):
@@ -87,12 +92,12 @@ def read_subject(words: str, sentence: Sentence, sections: Sequence[Section]) ->
     is_regulation = _ATTACHED.search(words) and sections[-1].annex > 0
     is_vague = _NARROWED.search(words) or _MIXED.search(words)
     if is_vague or not (places or annexes or is_regulation):
-        return Subject("topic", words[:1].lower() + words[1:LONGEST_PART])
+        return DatedSubject("topic", words[:1].lower() + words[1:LONGEST_PART])
     if places and annexes and not re.search(r"\d,? (?:của |tại )?phụ", words, re.IGNORECASE):
-        return Subject("topic", words[:1].lower() + words[1:LONGEST_PART])
+        return DatedSubject("topic", words[:1].lower() + words[1:LONGEST_PART])
     within = annexes or (ANNEX if attached else "")
     part = " của ".join(filter(None, ("; ".join(names)[:LONGEST_PART] if places else "", within)))
-    return Subject("part", part, places)
+    return DatedSubject("part", part, places)
 
 
 def spell_out(words: str, place: Place) -> str:
@@ -109,6 +114,7 @@ def spell_out(words: str, place: Place) -> str:
 
 
 def _articles_of(chapters: set[str], sections: Sequence[Section], attached: bool) -> list[Place]:
+    """Return the articles of these chapters, in the act or in its attached regulation."""
     places, chapter = [], ""
     for section in (section for section in sections if bool(section.annex) == attached):
         if section.article and chapter in chapters:

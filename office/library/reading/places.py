@@ -38,7 +38,7 @@ _JOINING = re.compile(
 
 
 def has_unread_places(words: str, *, repealed: bool) -> bool:
-    """Say whether words that name places may name others too, as "Điều 2 và điều cuối" does.
+    """Return whether words that name places may name others too, as "Điều 2 và điều cuối" does.
 
     In a list of `repealed` places, any unknown word after the first place counts.
     """
@@ -64,6 +64,7 @@ def places_in(text: str) -> list[Place]:
 
 
 def _expand(run: str) -> list[Place]:
+    """Turn one match of `PLACES`, in lower case, into the single places that it lists."""
     places: list[Place] = []
     clauses: list[tuple[str, str]] = []
     points: list[str] = []
@@ -81,6 +82,7 @@ def _expand(run: str) -> list[Place]:
 
 
 def _units(run: str) -> list[tuple[str, str]]:
+    """Return the unit and number of each item in a list of places, with ranges filled in."""
     units: list[tuple[str, str]] = []
     unit = first = ""
     for token in _TOKEN.findall(re.sub(_THROUGH, " đến ", run)):

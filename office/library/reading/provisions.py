@@ -72,7 +72,10 @@ SHORTEST_TITLE = 110  # letters after a number, with the date and the issuer
 
 
 class Target(NamedTuple):
-    """`words` stand between the verb and the citation, and may name a part of the act."""
+    """An act that a sentence changes, and the kind of change.
+
+    `words` stand between the verb and the citation, and may name a part of the act.
+    """
 
     kind: str
     words: str
@@ -80,7 +83,10 @@ class Target(NamedTuple):
 
 
 def independent_clauses(sentence: str) -> Iterator[str]:
-    """Part "A tiếp tục có hiệu lực; B hết hiệu lực", but not "A; B hết hiệu lực"."""
+    """Split a sentence at the semicolons between clauses that each have their own verb.
+
+    It splits "A tiếp tục có hiệu lực; B hết hiệu lực", but not "A; B hết hiệu lực".
+    """
     start = 0
     for semicolon in re.finditer("; ", sentence) if PASSIVE.search(sentence) else ():
         if not PASSIVE.search(sentence[semicolon.end() :].partition(";")[0]):
@@ -93,7 +99,10 @@ def independent_clauses(sentence: str) -> Iterator[str]:
 
 
 def order_in(words: str) -> tuple[str, str]:
-    """Return what the words before a citation order, and those that follow the verb."""
+    """Return the kind of relation that the words order, and the words after its verb.
+
+    If they order none, return "" and all the words.
+    """
     verb = _OPENING_VERB.match(words)
     if not verb and not _CONDITION.match(words) and (subject := _OWN_SUBJECT.search(words)):
         verb = _JOINED_VERB.search(words, subject.start())
@@ -103,7 +112,7 @@ def order_in(words: str) -> tuple[str, str]:
 
 
 def passive_kind(sentence: str) -> str:
-    """Return what becomes of a sentence's subject, as in "… hết hiệu lực"."""
+    """Return the kind of relation that a passive like "… hết hiệu lực" makes, or ""."""
     match = PASSIVE.search(sentence)
     if not match or _CONDITION.match(sentence) or _TIME_CLAUSE.search(sentence, 0, match.start()):
         return ""
@@ -111,13 +120,16 @@ def passive_kind(sentence: str) -> str:
 
 
 def targets_in(sentence: str, listed: str) -> list[Target]:
-    """`listed` is what a lead-in above orders for the items of its list."""
+    """Return the acts that a sentence changes.
+
+    `listed` is what a lead-in above orders for the items of its list.
+    """
     citations = find_citations(sentence)
-    if not citations or not (first := _first(sentence, citations[0], listed)):
+    if not citations or not (first := _first_target(sentence, citations[0], listed)):
         return []
     targets = [first]
     for previous, citation in pairwise(citations):
-        target = _next(sentence, previous, citation, targets)
+        target = _next_target(sentence, previous, citation, targets)
         rest = sentence[citation.end : citation.end + CONTEXT].partition(";")[0]
         if target and not _KEPT.search(EXCEPTION.split(PASSIVE.split(rest)[0])[0]):
             targets.append(target)
@@ -129,7 +141,8 @@ def kind_of(verbs: str) -> str:
     return next((kind for kind, verb in _VERBS.items() if re.search(verb, verbs.lower())), "annuls")
 
 
-def _first(sentence: str, citation: Citation, listed: str) -> Target | None:
+def _first_target(sentence: str, citation: Citation, listed: str) -> Target | None:
+    """Return a sentence's first citation as a target, if the sentence changes that act."""
     kind, words = order_in(sentence[: citation.start])
     if not kind:
         passive = passive_kind(sentence)
@@ -149,10 +162,13 @@ def _first(sentence: str, citation: Citation, listed: str) -> Target | None:
     return Target(kind or listed, words, citation) if kind or listed else None
 
 
-def _next(
+def _next_target(
     sentence: str, previous: Citation, citation: Citation, targets: Sequence[Target]
 ) -> Target | None:
-    """Tell the next act of a list from one that the title or history of the last one names."""
+    """Return a further citation as a target, if it is the next act of the list.
+
+    It is none if it only stands in the title or history of the last target.
+    """
     last = targets[-1]
     since = re.sub(r"\([^()]*\)", "", sentence[last.citation.end : citation.start])
     _, semicolon, clause = sentence[previous.end : citation.start].rpartition("; ")
@@ -179,7 +195,7 @@ def _next(
 
 
 def _ends_title(since: str, named: Citation, citation: Citation, targets: Sequence[Target]) -> bool:
-    """In "A sửa đổi B và C", say whether C is listed beside A rather than beside B."""
+    """Return whether, in "A sửa đổi B và C", C is listed beside A rather than beside B."""
     last = targets[-1].citation
     apart = citation.start - named.end > SHORTEST_TITLE
     if _HISTORY.search(since):
@@ -192,7 +208,7 @@ def _ends_title(since: str, named: Citation, citation: Citation, targets: Sequen
 
 
 def _is_later(citation: Citation, other: Citation) -> bool:
-    """A title cannot name an act that came after it."""
+    """Return whether a cited act is no older than another, whose title then cannot name it."""
     if citation.day and other.day:
         return citation.day >= other.day
     return (citation.year or 0) >= (other.year or 1)

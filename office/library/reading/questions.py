@@ -21,6 +21,7 @@ class Question(Struct, frozen=True, omit_defaults=True):
 
     @property
     def leftover(self) -> list[str]:
+        """All the runs of words that were not understood."""
         return [*self.beyond_titles, *self.words]
 
     @property
@@ -30,9 +31,10 @@ class Question(Struct, frozen=True, omit_defaults=True):
 
     @property
     def is_open(self) -> bool:
+        """Whether a clerk has to read the sentence."""
         return self.is_unclear or bool(self.leftover)
 
     def with_titles(self, known: Callable[[Citation], Sequence[str]]) -> "Question":
-        """Compare its titles with those that are `known` of the cited acts."""
+        """Return the question with its titles compared to the `known` titles of the cited acts."""
         beyond = [run for title in self.titles for run in title.leftover(known(title.citation))]
         return replace(self, beyond_titles=beyond)

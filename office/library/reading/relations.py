@@ -59,7 +59,10 @@ _UNTIL = re.compile(r"\bđến (?:hết (?=năm|tháng)|(?:hết )?(?=ngày|\d))
 
 
 class ProposedRelation(Struct, frozen=True):
-    """`kind` is amends, replaces, annuls or suspends. With a `part`, the rest is untouched."""
+    """A change that a text seems to make to another act.
+
+    `kind` is amends, replaces, annuls or suspends. With a `part`, the rest is untouched.
+    """
 
     kind: str
     citation: Citation
@@ -99,7 +102,10 @@ def merge_relations(found: Sequence[ProposedRelation], title: str) -> list[Propo
 
 
 class _SectionReader:
-    """Remembers a lead-in for its list, and an amended act for the changes listed below it."""
+    """Reads the relations of one section, sentence by sentence.
+
+    It remembers a lead-in for its list, and an amended act for the changes listed below it.
+    """
 
     def __init__(self, lead_in: str) -> None:
         self.annexed = ""
@@ -107,6 +113,7 @@ class _SectionReader:
         self._subject: ProposedRelation | None = None
 
     def read(self, paragraphs: Sequence[str]) -> Iterator[tuple[str, ProposedRelation]]:
+        """Yield each relation with the sentence that makes it."""
         quoted = quoted_positions(paragraphs)
         for position, text in enumerate(paragraphs):
             if position in quoted or (text.isupper() and text[0] != "|"):
@@ -118,6 +125,7 @@ class _SectionReader:
                 yield from ((sentence, found) for found in self._read_sentence(sentence, level))
 
     def _read_sentence(self, sentence: str, level: int) -> Iterator[ProposedRelation]:
+        """Yield a sentence's relations, and remember it if it leads in to a list."""
         bare = blank_asides(sentence)
         has_verb = order_in(bare)[0] or passive_kind(bare)
         if not (has_verb or self._listed or self._subject):
@@ -142,17 +150,21 @@ class _SectionReader:
 
 
 def changes_wording(words: str) -> bool:
-    """Say whether words remove or replace a phrase, which only amends a provision."""
+    """Return whether words remove or replace a phrase, which only amends a provision."""
     return bool(_WORDING.search(words))
 
 
 def _list_kind(sentence: str) -> str:
+    """Return the kind of relation that a lead-in orders for its list, or "" if it is none."""
     kind, words = order_in(sentence)
     return (kind or passive_kind(sentence)) if _LIST.search(words) else ""
 
 
 def _relation(target: Target, sentence: str, bare: str, lead_in: str) -> ProposedRelation:
-    """`bare` is the sentence with filler in place of quotations and brackets."""
+    """Build the relation for a target, with its part, places, day and passage.
+
+    `bare` is the sentence with filler in place of quotations and brackets.
+    """
     kind, words, citation = target
     if changes_wording(words) or (kind == "replaces" and words.startswith(" một số")):
         kind = "amends"
@@ -167,20 +179,21 @@ def _relation(target: Target, sentence: str, bare: str, lead_in: str) -> Propose
     # The day on which this act takes effect is the default, and an exception has its own day.
     timing = _OWN_DAY.sub("", f"{lead_in[:LONGEST_PART]} {EXCEPTION.split(bare)[0]}")
     passage = sentence if citation.end < LONGEST_PASSAGE else f"… {sentence[start:]}"
-    above = f"{lead_in[:LONGEST_PART]} {bare[: citation.start]}".partition("/")[
-        0
-    ]  # before the first number
+    before_citation = f"{lead_in[:LONGEST_PART]} {bare[: citation.start]}"
+    before_first_number = before_citation.partition("/")[0]
+    from_day = _SUSPENDED_FROM if kind == "suspends" else _FROM
+    ends_force = kind != "amends"
+    is_vague = has_unread_places(words.rpartition(": ")[2], repealed=ends_force) or bool(
+        ends_force and DIVISIONS.search(words) and _exception(bare[citation.end :])
+    )
     return ProposedRelation(
         kind,
-        replace(citation, issuer=citation.issuer or sole_issuer(above)),
+        replace(citation, issuer=citation.issuer or sole_issuer(before_first_number)),
         f"{lead_in[:LONGEST_PART]} {passage[:LONGEST_PASSAGE]}".strip(),
         part,
         places_in(words) if part else [],
-        None
-        if kind == "amends"
-        else _day_after(_SUSPENDED_FROM if kind == "suspends" else _FROM, timing),
-        is_vague=has_unread_places(words.rpartition(": ")[2], repealed=kind != "amends")
-        or bool(kind != "amends" and DIVISIONS.search(words) and _exception(bare[citation.end :])),
+        _day_after(from_day, timing) if ends_force else None,
+        is_vague=is_vague,
         part_length=len(target.words),
         lead_in=lead_in,
     )
@@ -208,22 +221,30 @@ def guessed_repeal(sentence: str, words: str, citation: Citation) -> ProposedRel
 
 
 def _with_shared_part(before: ProposedRelation, relation: ProposedRelation) -> ProposedRelation:
-    """Repealing "các quy định về phí tại A và B" leaves the rest of B in force too."""
+    """Give a relation the part of the one before it, if that is named by its topic.
+
+    Repealing "các quy định về phí tại A và B" leaves the rest of B in force too.
+    """
     shared = _TOPIC.match(before.part) and not before.places and before.kind == relation.kind
     return replace(relation, part=before.part) if shared and not relation.part else relation
 
 
 def _without_position(words: str) -> str:
-    """Adding "Điều 2a vào sau Điều 2" leaves Điều 2 as it is."""
+    """Remove the words that say where something is inserted.
+
+    Adding "Điều 2a vào sau Điều 2" leaves Điều 2 as it is.
+    """
     return _POSITION.sub("", words)
 
 
 def _named_places(words: str, *, in_annex: bool) -> str:
+    """Return the places that the words name, written as a relation's `part`."""
     places = "; ".join(PLACES.findall(words))
     return " của ".join(filter(None, (places, ANNEX if in_annex else "")))
 
 
 def _part(words: str) -> str:
+    """Return the part of an act that the words before its citation name, or "" for all of it."""
     words = words.rpartition(": ")[2].strip(" ,:|")
     if _WHOLE.fullmatch(words) and not PLACES.search(words):
         return ""
@@ -235,7 +256,10 @@ def _part(words: str) -> str:
 
 
 def _exception(rest: str) -> str:
-    """Return the words that keep a part of the act. A transitional rule of this act keeps none."""
+    """Return "toàn bộ, trừ …" if the words after a citation exempt a part of that act.
+
+    An exception for a transitional rule of the citing act exempts nothing.
+    """
     clause = re.split(r"; (?!trừ|riêng)", rest)[0]
     words = clause[match.start() :].strip(",;(). ") if (match := EXCEPTION.search(clause)) else ""
     own_rule = re.search(r"(?:Điều|Điều \d+[^,;]{1,20}) này", words)
@@ -243,12 +267,16 @@ def _exception(rest: str) -> str:
 
 
 def _day_after(pattern: re.Pattern[str], text: str) -> date | None:
+    """Return the date after the pattern's last match."""
     days = [date_at(text, match.end()) for match in pattern.finditer(text)]
     return plausible(days[-1]) if days else None
 
 
 def _change(subject: ProposedRelation, sentence: str, bare: str) -> ProposedRelation | None:
-    """Read "Bãi bỏ Điều 12." below a sentence that has named the act."""
+    """Return the change that a sentence makes to the act that an earlier one has named.
+
+    An example is "Bãi bỏ Điều 12." in a list of amendments.
+    """
     kind, words = order_in(_without_position(bare.partition(" như sau")[0]))
     kind = (
         kind or passive_kind(bare) or (subject.kind if PLACES.fullmatch(bare.rstrip(".;:")) else "")
@@ -278,6 +306,7 @@ def _whole_divisions(words: str) -> list[str]:
 
 
 def _merge(relations: Iterable[ProposedRelation]) -> list[ProposedRelation]:
+    """Combine the relations that have the same kind, act and day."""
     groups: dict[tuple[object, ...], list[list[ProposedRelation]]] = {}
     for relation in relations:
         cited = relation.citation
@@ -289,20 +318,27 @@ def _merge(relations: Iterable[ProposedRelation]) -> list[ProposedRelation]:
     return [_combine(act) for acts in groups.values() for act in acts]
 
 
-def _is_same(one: Citation, other: Citation) -> bool:
-    """Provinces that were merged have equal numbers."""
-    pairs = (one.issuer, other.issuer), (one.year, other.year)
+def _is_same(citation: Citation, other: Citation) -> bool:
+    """Return whether two citations of one number agree on issuer and year, where given.
+
+    Provinces that were merged have equal numbers.
+    """
+    pairs = (citation.issuer, other.issuer), (citation.year, other.year)
     return all(not (first and second) or first == second for first, second in pairs)
 
 
 def _combine(relations: Sequence[ProposedRelation]) -> ProposedRelation:
+    """Combine relations to one act into one. Ending the whole act overrides ending parts."""
     whole = [relation for relation in relations if not relation.part and relation.kind != "amends"]
     relations = whole or relations
     # A heading says "một số điều", and the clauses below it say which.
-    exact = [r for r in relations if not _PARTLY.match(r.part)]
+    exact = [mention for mention in relations if not _PARTLY.match(mention.part)]
     parts = dict.fromkeys(relation.part for relation in exact or relations if relation.part)
     places = dict.fromkeys(place for relation in exact for place in relation.places)
-    citation = max((r.citation for r in relations), key=lambda c: bool(c.issuer) + bool(c.day))
+    citation = max(
+        (mention.citation for mention in relations),
+        key=lambda cited: bool(cited.issuer) + bool(cited.day),
+    )
     part = "; ".join(part.removesuffix(f" của {ANNEX}") for part in parts if part != ANNEX)
     if len(part) > LONGEST_PART:
         part = f"{part[:LONGEST_PART].rpartition(' ')[0]}…"

@@ -27,7 +27,10 @@ _ITEM = re.compile(
 
 
 class Sentence(NamedTuple):
-    """`bare` is the text with filler in place of quotations and brackets."""
+    """A sentence of an act, with its place.
+
+    `bare` is the text with filler in place of quotations and brackets.
+    """
 
     text: str
     bare: str
@@ -61,6 +64,7 @@ def own_sentences(sections: Sequence[Section]) -> list[Sentence]:
 
 
 def _sentences_of(section: Section) -> Iterator[Sentence]:
+    """Yield a section's unquoted sentences, each with the lead-in of its list."""
     quoted = quoted_positions(section.paragraphs)
     place = Place(section.article)
     lead_in: Sentence | None = None

@@ -100,7 +100,7 @@ class Days(NamedTuple):
 
 
 def prepare(sentence: str) -> str:
-    """Write days in digits, and put filler where the words only refer to the act's first day."""
+    """Normalise a sentence: write days in digits, and the act's first day as `OWN_START`."""
     return _OWN_START.sub(OWN_START, with_digits(_FILLED_BLANK.sub(r"\1 \2 ", sentence)))
 
 
@@ -119,12 +119,17 @@ def timings_in(sentence: str, days: Days) -> Iterator[Timing]:
 
 
 def _unread(timing: Timing) -> Timing:
+    """Return the timing without its days and marked as unclear, as after a negation."""
     return timing._replace(starts=None, ends=None, has_start=True, clear=False)
 
 
 def _timing(sentence: str, verb: re.Match[str], start: int, days: Days) -> Timing | None:
+    """Read the days that belong to one verb, or return None if it has none.
+
+    Its subject begins at the position `start`.
+    """
     subject, position = sentence[start : verb.start()], verb.end()
-    said = verb[0].lower()
+    verb_words = verb[0].lower()
     first: date | None = None
     exact = True
     if since := _FROM.match(sentence, position):
@@ -137,15 +142,15 @@ def _timing(sentence: str, verb: re.Match[str], start: int, days: Days) -> Timin
         if not since:
             return None
         last = first - date.resolution if first and "vào" not in since[0] else first
-        return Timing(subject, said, None, last, False, True, exact, position)
+        return Timing(subject, verb_words, None, last, False, True, exact, position)
     if until := _UNTIL.match(sentence, position):
         last = last_day(sentence[until.end() :])
         clear = exact and last is not None and (not first or first <= last)
         end = _after_time(sentence, until.end())
-        return Timing(subject, said, first, last, bool(since), True, clear, end)
+        return Timing(subject, verb_words, first, last, bool(since), True, clear, end)
     if duration := _DURATION.match(sentence, position):
-        return Timing(subject, said, first, None, bool(since), True, False, duration.end())
-    return Timing(subject, said, first, None, True, False, exact, position) if since else None
+        return Timing(subject, verb_words, first, None, bool(since), True, False, duration.end())
+    return Timing(subject, verb_words, first, None, True, False, exact, position) if since else None
 
 
 def first_day(words: str, days: Days) -> tuple[date | None, bool]:
@@ -166,6 +171,7 @@ def first_day(words: str, days: Days) -> tuple[date | None, bool]:
 
 
 def _later(day: date, count: int, unit: str) -> date:
+    """Return the day that is `count` days, months or years later."""
     if unit == "ngày":
         return day + timedelta(count)
     year, month = divmod(day.year * 12 + day.month - 1 + count * (12 if unit == "năm" else 1), 12)
@@ -189,6 +195,7 @@ def last_day(words: str) -> date | None:
 
 
 def _after_time(text: str, position: int) -> int:
+    """Return the position after the phrase of time that begins at `position`."""
     if delay := _DELAY.match(text, position):
         position = delay.end()
     time = _DOTTED_DATE.match(text, position) or _TIME_END.match(text, position)

@@ -22,7 +22,10 @@ Spellings = dict[tuple[str, str, str], Counter[str]]  # by a word between its ne
 
 
 def sentence_case(title: str, paragraphs: Sequence[str], issuer: str) -> str:
-    """Spell each word as the act's text does beside the same neighbours."""
+    """Return a title in sentence case, if it is printed in capitals.
+
+    Each word is spelt as the act's text spells it beside the same neighbours.
+    """
     if sum(map(str.islower, title)) > sum(map(str.isupper, title)):
         return capfirst(title)
     words = [word.lower() for word in _WORD.findall(title)]
@@ -39,6 +42,7 @@ def sentence_case(title: str, paragraphs: Sequence[str], issuer: str) -> str:
 
 
 def _spellings(paragraphs: Sequence[str], wanted: set[str]) -> Spellings:
+    """Count how the text capitalises the wanted words, by their neighbours."""
     text = "\n".join(paragraph for paragraph in paragraphs if not paragraph[:40].isupper())
     tokens = _TOKEN.findall(f"{text[:SAMPLE]}\n")
     spellings: Spellings = defaultdict(Counter)
@@ -52,6 +56,7 @@ def _spellings(paragraphs: Sequence[str], wanted: set[str]) -> Spellings:
 
 
 def _spell(spellings: Spellings, before: str, word: str, after: str) -> str:
+    """Return a word's most frequent spelling between these neighbours."""
     seen = (
         spellings[before, word, after] or spellings[before, word, ""] + spellings["", word, after]
     )

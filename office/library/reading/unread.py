@@ -107,12 +107,15 @@ _UNIDENTIFIED = re.compile(
 
 
 def speaks_of_force(words: str) -> bool:
-    """Say whether prepared words give, take, suspend or extend force, in whatever wording."""
+    """Return whether prepared words give, take, suspend or extend force, in whatever wording."""
     return bool(_FORCE.search(words) and _FORCE.search(_DESCRIPTION.sub("", words)))
 
 
 def is_unread(sentence: Sentence, words: str, *, closing: bool) -> bool:
-    """Judge prepared words that gave no date or relation. A `closing` article is about force."""
+    """Return whether words that gave no date or relation still say something about force.
+
+    The words have been through `prepare`. A `closing` article is the one about the act's own force.
+    """
     lead_in = prepare(sentence.lead_in.bare) if sentence.lead_in else ""
     if speaks_of_force(lead_in) and _lists_acts(lead_in) and not _HARMLESS.search(lead_in):
         return bool(_NAMES_ACT.match(words) or _UNIDENTIFIED.match(words)) or _cites_act(words)
@@ -131,12 +134,12 @@ def is_unread(sentence: Sentence, words: str, *, closing: bool) -> bool:
 
 
 def refers_to_change(words: str) -> bool:
-    """Say whether words speak of a repeal or a pause that another sentence orders."""
+    """Return whether words speak of a repeal or a pause that another sentence orders."""
     return bool(_CHANGE.search(words)) and not _HARMLESS.search(words)
 
 
 def has_stray_day(words: str, days: Days, *, closing: bool) -> bool:
-    """Say whether words that gave no date still set a coming day for a part, with whatever verb."""
+    """Return whether words that gave no date still set a coming day for a part."""
     if not (closing or _OWN_PART.match(words)) or _HARMLESS.search(words):
         return False
     is_own = _OWN_PART.match(words) or PLACES.search(words) or re.match(THIS_ACT, words, re.I)
@@ -145,28 +148,34 @@ def has_stray_day(words: str, days: Days, *, closing: bool) -> bool:
 
 
 def has_day_in_brackets(sentence: Sentence, days: Days) -> bool:
-    """Say whether brackets, which the reader skips, give their provision a coming day."""
+    """Return whether brackets, which the reader skips, give their provision a coming day."""
     asides = _DATING_ASIDE.finditer(sentence.text)
-    texts = (prepare(it[0]) for it in asides if sentence.bare.startswith("(_", it.start()))
+    texts = (prepare(aside[0]) for aside in asides if sentence.bare.startswith("(_", aside.start()))
     return any(_is_coming(text, time, days) for text in texts for time in _TIME.finditer(text))
 
 
 def _is_coming(words: str, time: re.Match[str], days: Days) -> bool:
+    """Return whether a time in the words may lie after the act's first day."""
     first = days.effective or days.adopted
     day, _ = first_day(words[time.start() :].partition(" ")[2], days)
     return not first or (day > first if day else int(time["year"]) >= first.year)
 
 
 def _cites_act(words: str) -> bool:
+    """Return whether the words cite an act by its number or year."""
     return any(citation.number or citation.year for citation in find_citations(words))
 
 
 def _lists_acts(lead_in: str) -> bool:
+    """Return whether a lead-in announces a list of acts."""
     return bool(re.search(rf"{_ACT}(?! này| số)|văn bản|^[\w ]{{0,25}}:$", lead_in, re.IGNORECASE))
 
 
 def _is_about_act(words: str) -> bool:
-    """Laws say of permits, contracts and judgments too that they take or lose effect."""
+    """Return whether words about force have an act as their subject.
+
+    Laws say of permits, contracts and judgments too that they take or lose effect.
+    """
     kind, rest = order_in(words)
     subject = re.sub(r"^(?: ?(?:các|những|toàn bộ|một phần|\d+)\b)* ?", "", rest, flags=re.I)
     near_verb = (
@@ -178,5 +187,5 @@ def _is_about_act(words: str) -> bool:
 
 
 def has_two_readings(relation: ProposedRelation) -> bool:
-    """Say whether a part, as in "Điều 2, Phụ lục I", may be one provision or a list of two."""
+    """Return whether a part, as in "Điều 2, Phụ lục I", may be one provision or a list of two."""
     return bool(re.search(r"Điều \w+, Phụ lục", relation.part, re.IGNORECASE))

@@ -12,17 +12,24 @@ from office.record.resolutions.tables import resolutions, texts
 
 
 def may_search(request: PageRequest) -> bool:
+    """Return whether the user may search the library at all."""
     return request.user.may(READ.allowed | MEMBERS)
 
 
 def findable_passages(request: PageRequest) -> ColumnElement[bool]:
+    """Return the condition on `passages` for those that the user may find."""
     if request.user.may(READ.allowed):
         return LISTED
-    return LISTED & ~_for_others(request.session.person) if may_search(request) else false()
+    if not may_search(request):
+        return false()
+    return LISTED & ~_addressed_to_others(request.session.person)
 
 
-def _for_others(person: str) -> ColumnElement[bool]:
-    """A signed resolution goes to those who had its draft, so the library must not give it away."""
+def _addressed_to_others(person: str) -> ColumnElement[bool]:
+    """Match the passages of resolutions whose document was sent only to other people.
+
+    A signed resolution goes to those who had its draft, so the library must not give it away.
+    """
     addressed = exists().where(
         recipients.c.document == documents.c.id, recipients.c.person == person
     )

@@ -32,6 +32,7 @@ MY_ACTS = "/my/acts"
 
 
 def own_act(request: PageRequest) -> Response:
+    """Show an act on a delegate's own page, with the grounds of a status if they are asked for."""
     language = request.user.language
     grounds = _grounds(request, language) if "grounds" in request.query else None
     return render(
@@ -41,6 +42,7 @@ def own_act(request: PageRequest) -> Response:
 
 @json_errors
 def tablet_act(request: PageRequest) -> Response:
+    """Return an act, one of its sections or the grounds of a status as JSON."""
     if "grounds" in request.query:
         return json_response(to_builtins(_grounds(request, screen_language(request))))
     only = request.query.get("section", "")
@@ -48,7 +50,7 @@ def tablet_act(request: PageRequest) -> Response:
 
 
 def screen_language(request: PageRequest) -> str:
-    """A tablet keeps its language on the device."""
+    """Return the language that the request names, since a tablet keeps its own."""
     language = request.query.get("language", "")
     return language if language in LANGUAGES else request.user.language
 
@@ -59,6 +61,7 @@ def _may_read(connection: Connection, request: PageRequest, key: str) -> bool:
 
 
 def _get_act(connection: Connection, request: PageRequest) -> Act:
+    """Return the act in the path, or raise NotFound if the user may not read it."""
     key = request.path["key"].replace("\0", "")
     acts = (
         load_acts(connection, [key], request.today) if _may_read(connection, request, key) else {}
@@ -67,10 +70,11 @@ def _get_act(connection: Connection, request: PageRequest) -> Act:
 
 
 def _grounds(request: PageRequest, language: str) -> Grounds:
+    """Load the grounds that the query asks for, quoting only acts that the user may read."""
     with request.site.office.connect() as connection:
         audience = Audience(
             language,
-            lambda key, it: f"{MY_ACTS}/{key}#{section_anchor(it.section)}",
+            lambda key, excerpt: f"{MY_ACTS}/{key}#{section_anchor(excerpt.section)}",
             may_read=partial(_may_read, connection, request),
         )
         act = _get_act(connection, request)

@@ -18,14 +18,17 @@ MAX_REPEALED = 5  # one passage may list a hundred acts
 
 
 def act_name(language: str, act: Act) -> str:
+    """Return an act's kind and number."""
     return f"{text(language, f'life.kind_{act.kind}')} {act.number}".strip()
 
 
 def act_origin(act: Act) -> str:
+    """Return an act's issuer and date."""
     return joined(act.issuer, f"{act.day:%d/%m/%Y}" if act.day else "")
 
 
 def place_label(language: str, article: str, annex: int) -> str:
+    """Return the label of an article, which also says if it is in an annex."""
     return joined(
         text(language, "library.in_annex") if annex else "",
         article and text(language, "life.article", number=article),
@@ -39,7 +42,10 @@ def status_label(language: str, act: Act) -> str:
 
 
 def _badge(language: str, act: Act, place: str, force: Force) -> str:
-    """Say whose status it is: it may stand beside words about another act."""
+    """Return a status after the name of its act and place.
+
+    The name is needed because the badge may stand beside words about another act.
+    """
     name = ", ".join(filter(None, (act.number or act_name(language, act), place)))
     is_proposed = any(doubt.proposed for doubt in force.doubts) and force.status not in ENDED
     return joined(
@@ -49,6 +55,7 @@ def _badge(language: str, act: Act, place: str, force: Force) -> str:
 
 
 def _status(language: str, force: Force) -> str:
+    """Return the words for a status, with its limits or the day on which the act starts."""
     status = text(language, status_key(force.status))
     if force.status != "not_yet" or not force.starts:
         return ", ".join((status, *limit_labels(language, force.limits)))
@@ -60,6 +67,7 @@ def limit_labels(language: str, limits: Iterable[Limit]) -> list[str]:
 
 
 def _lapses(language: str, force: Force) -> list[str]:
+    """Return a label for each related act that has lost its force."""
     return [
         f"{lapse.number}: {_changed_by(language, lapse.cause)}"
         if lapse.cause
@@ -69,7 +77,7 @@ def _lapses(language: str, force: Force) -> list[str]:
 
 
 def change_label(language: str, relation: Relation) -> str:
-    """Say what another act does to this one."""
+    """Return the label for what another act does to this one."""
     return joined(
         relation.part,
         _changed_by(language, relation),
@@ -79,6 +87,7 @@ def change_label(language: str, relation: Relation) -> str:
 
 
 def _changed_by(language: str, relation: Relation) -> str:
+    """Return words such as "repealed by", with the number of the acting act."""
     by = (relation.by.notation or relation.by.title) if relation.by else ""
     return f"{text(language, f'resolutions.by_{relation.kind}')} {by}"
 
@@ -93,11 +102,11 @@ def provision_label(language: str, provision: Provision) -> str:
     repealed = (
         ", ".join(
             (
-                f"{f'{it.part} {it.label}'.strip()}: {_changed_by(language, it)}",
-                *limit_labels(language, it.limits),
+                f"{f'{repeal.part} {repeal.label}'.strip()}: {_changed_by(language, repeal)}",
+                *limit_labels(language, repeal.limits),
             )
         )
-        for it in provision.repeals
+        for repeal in provision.repeals
     )
     changes = (_changed_by(language, change) for change in force.changes)
     reasons = dict.fromkeys((*changes, *_lapses(language, force), *islice(repealed, MAX_REPEALED)))

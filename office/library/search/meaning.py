@@ -1,4 +1,4 @@
-"""What the library asks of the similarity model."""
+"""Encodes passages with the similarity model, and compares questions with them."""
 
 from __future__ import annotations
 
@@ -32,6 +32,7 @@ class Comparison(NamedTuple):
 
 
 def model_key(model: Path) -> str:
+    """Return the key under which vectors are stored. It changes whenever they would differ."""
     return f"{model.name}/{VERSION}/{TOPICS_DIGEST}"
 
 
@@ -50,7 +51,10 @@ class Similarities:
             )
 
     def result(self, also: list[int]) -> dict[int, float]:
-        """Wait once for the similarity of the nearest passages and of `also`, if there is any."""
+        """Wait for the similarities of the nearest passages and of `also`, and return them by id.
+
+        Call it only once. Without a working model, the result is empty.
+        """
         try:
             nearest, packed = self._wait() if self._wait else ([], b"")
         except ModelUnavailable:
@@ -101,6 +105,7 @@ def encode_batch(office: Engine, settings: Settings) -> int:
 
 
 def _unencoded(model: Path) -> ColumnElement[bool]:
+    """Match the passages that have no vector from this model."""
     return ~exists().where(vectors.c.passage == passages.c.id, vectors.c.model == model_key(model))
 
 

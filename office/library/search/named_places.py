@@ -25,14 +25,14 @@ def named_places(question: str) -> list[Place]:
 
 
 def find_own(place: Place, article: str, paragraphs: Sequence[str]) -> int | None:
-    """Return the paragraph of an article's passage with which a place begins."""
+    """Return the index of the paragraph with which a place begins in an article's passage."""
     if article != place.article:
         return None
     return _find(place, Place(article), paragraphs)
 
 
 def find_quoted(place: Place, paragraphs: Sequence[str]) -> int | None:
-    """Return the paragraph with which an amending passage begins its wording of a place."""
+    """Return the index of the paragraph where an amending passage quotes a place's wording."""
     for at, paragraph in enumerate(paragraphs):
         if paragraph[:1] not in _OPENING_MARKS and mark_in(paragraph)[0] != 1:
             continue
@@ -47,6 +47,7 @@ def find_quoted(place: Place, paragraphs: Sequence[str]) -> int | None:
 
 
 def _find(place: Place, above: Place, paragraphs: Sequence[str]) -> int | None:
+    """Return the index of the paragraph that opens a place, counting on from `above`."""
     for at, paragraph in enumerate(paragraphs):
         level, mark = mark_in(paragraph)
         if not mark:

@@ -143,6 +143,7 @@ def _named_numbers(question: Question) -> list[str]:
 def _score(
     scorer: Scorer, rows: list[_Candidate], numbers: list[str], similar: dict[int, float]
 ) -> list[_Match]:
+    """Score the candidates by words, meaning and named places, and drop those that fit badly."""
     asked = set(scorer.question.words)
     places = named_places(scorer.question.text)
     articles = {place.article for place in places}
@@ -177,6 +178,7 @@ def _score(
 
 
 def _is_named(row: _Candidate, numbers: list[str]) -> bool:
+    """Return whether a passage belongs to an act that the question names by number."""
     return any(f" {number} " in row.terms for number in numbers)
 
 
@@ -187,8 +189,8 @@ def _find_place(
 
     A place that the named act lacks is sought in the acts that cite it, which may insert it.
     """
-    own = (row for row in rows if _is_named(row, numbers) or not numbers)
-    starts = {row.id: find_own(place, row.article, row.text.split("\n")) for row in own}
+    in_named_act = (row for row in rows if _is_named(row, numbers) or not numbers)
+    starts = {row.id: find_own(place, row.article, row.text.split("\n")) for row in in_named_act}
     if numbers and all(start is None for start in starts.values()):
         citing = (row for row in rows if scorer.exact_matches(row.terms) or _cites(row, numbers))
         starts = {row.id: find_quoted(place, row.text.split("\n")) for row in citing}
@@ -196,7 +198,7 @@ def _find_place(
 
 
 def _cites(row: _Candidate, numbers: list[str]) -> bool:
-    """Say whether a passage cites an act that the question names by its serial number alone."""
+    """Return whether a passage cites an act that the question names by its serial number alone."""
     serials = (number[1:] for number in numbers if number[1:].isdecimal())
     return any(
         re.search(rf"(?<![\d/])0*{serial}/(?:\d{{4}}/)?[A-Z]", row.text) for serial in serials
@@ -204,7 +206,10 @@ def _cites(row: _Candidate, numbers: list[str]) -> bool:
 
 
 def _heading_share(asked: set[str], row: _Candidate) -> float:
-    """Return how much of its article's heading the question has. A short one may be chance."""
+    """Return the share of the article's heading that the question has.
+
+    Short headings count less, since they may agree by chance.
+    """
     heading = row.terms.partition(GAP)[0].partition(f" dieu {row.article} ")[2].split()
     return sum(map(asked.__contains__, heading)) / (len(heading) + 1)
 
@@ -223,6 +228,7 @@ def _diversify(matches: list[_Match]) -> list[_Match]:
 
 
 def _passage(scorer: Scorer, match: _Match) -> Passage:
+    """Turn a match into a result that quotes from its best paragraph."""
     row = match.row
     is_similar = match.meaning >= GOOD_SIMILARITY and not scorer.question.exact
     paragraphs = row.text.split("\n")

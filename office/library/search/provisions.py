@@ -45,6 +45,7 @@ class Provision(Struct, frozen=True, dict=True):
 
     @property
     def grounds(self) -> str:
+        """The `grounds_key` of the place."""
         return grounds_key(self.place, self.passage.annex)
 
     @property
@@ -62,6 +63,7 @@ class Provision(Struct, frozen=True, dict=True):
         ]
 
     def _cites(self, relation: Relation) -> bool:
+        """Return whether the passage has the number of the act that a relation changes."""
         serial = "/".join(relation.label.lstrip("0").split("/")[:2])
         return bool(re.search(rf"(?<!\d)0*{re.escape(serial)}", self.passage.text))
 
@@ -69,6 +71,7 @@ class Provision(Struct, frozen=True, dict=True):
 def load_provisions(
     connection: Connection, found: Sequence[Passage], day: date
 ) -> dict[Passage, Provision]:
+    """Return each passage's provision as of a day. Those of unknown acts are left out."""
     acts = load_acts(connection, {passage.act for passage in found}, day) if found else {}
     return {
         passage: _locate(connection, acts[passage.act], passage)
@@ -115,6 +118,7 @@ def amendments_first(results: Sequence[Provision | None]) -> list[int]:
 
 
 def _locate(connection: Connection, act: Act, passage: Passage) -> Provision:
+    """Return the provision that a passage quotes, narrowed to the level at which it was changed."""
     article = Place(passage.article)
     changed = act.force(article, passage.annex).places
     depth = max((place.level for place in changed if place.article == passage.article), default=0)
@@ -131,7 +135,10 @@ def _locate(connection: Connection, act: Act, passage: Passage) -> Provision:
 
 
 def _earlier_paragraphs(connection: Connection, passage: Passage) -> list[str]:
-    """A long article is stored in several passages, and a clause may begin in an earlier one."""
+    """Return the paragraphs of the same article that come before a passage.
+
+    A long article is stored in several passages, and a clause may begin in an earlier one.
+    """
     query = select(passages.c.text).where(passages.c.id < passage.id).order_by(passages.c.id)
     query = query.filter_by(act=passage.act, annex=passage.annex, article=passage.article)
     return [line for text in connection.scalars(query) for line in text.split("\n")]

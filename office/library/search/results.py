@@ -32,6 +32,8 @@ GROUP_SIZE = 3  # the two indexes' scores cannot be compared, so their results t
 
 
 class ActMatch(Provision, frozen=True):
+    """A provision as a search result."""
+
     duplicates: tuple[str, ...]  # the paths of its signed copy and of its entry in the register
 
     @property
@@ -47,6 +49,7 @@ class ActMatch(Provision, frozen=True):
         return f"{urlencode({'grounds': self.grounds})}#grounds"
 
     def hit(self, language: str) -> Hit:
+        """Return the result in the form that the search pages show."""
         act, passage = self.act, self.passage
         return Hit(
             joined(labels.act_name(language, act), act.title),
@@ -63,6 +66,7 @@ class ActMatch(Provision, frozen=True):
 
 
 def find_acts(request: PageRequest, question: Question) -> list[ActMatch]:
+    """Search the passages that the user may find, and return them in order of rank."""
     if not (question.words and may_search(request)):
         return []
     visible = findable_passages(request)
@@ -71,13 +75,19 @@ def find_acts(request: PageRequest, question: Question) -> list[ActMatch]:
         ranked = rank_provisions(connection, found, request.today)
         duplicates = _duplicates(connection, {provision.act.key for provision in ranked})
     return [
-        ActMatch(it.act, it.passage, it.place, it.quote, duplicates.get(it.act.key, ()))
-        for it in _without_repeats(question, ranked)
+        ActMatch(
+            result.act,
+            result.passage,
+            result.place,
+            result.quote,
+            duplicates.get(result.act.key, ()),
+        )
+        for result in _without_repeats(question, ranked)
     ]
 
 
 def find_hits(request: PageRequest, query: Query) -> tuple[list[Hit], bool]:
-    """The library's part of the top bar's search."""
+    """Return the library's hits for the top bar's search, and False: they are never capped."""
     matches = find_acts(request, read_question(query.text))
     return [match.hit(request.user.language) for match in matches], False
 
@@ -85,7 +95,10 @@ def find_hits(request: PageRequest, query: Query) -> tuple[list[Hit], bool]:
 def merge(
     question: Question, matches: Sequence[ActMatch], places: Sequence[Place]
 ) -> list[ActMatch | Place]:
-    """Begin with the acts for a sentence or an act's number, and with the pages for keywords."""
+    """Interleave the results from acts and from documents' pages, leaving out duplicates.
+
+    Acts come first for a sentence or an act's number, and pages for keywords.
+    """
 
     def is_named(results: Sequence[ActMatch | Place]) -> bool:
         number = " ".join(folded_words(results[0].number)) if results else ""
@@ -108,7 +121,10 @@ def merge(
 
 
 def _without_repeats(question: Question, found: Iterable[Provision]) -> Iterator[Provision]:
-    """A number or keywords in an act's title match all its articles. List it once for those."""
+    """Yield the results, without further articles of an act that match only by its title.
+
+    A number or keywords in an act's title match all its articles.
+    """
     query, seen = parse(question.text), set()
     is_sentence = question.is_sentence and not question.is_exact
     for result in found:
@@ -122,6 +138,7 @@ def _without_repeats(question: Question, found: Iterable[Provision]) -> Iterator
 
 
 def _duplicates(connection: Connection, keys: Iterable[str]) -> dict[str, tuple[str, ...]]:
+    """Return the paths of each session's resolution in the register and as a signed copy."""
     ids = [int(key) for key in keys if key.isdecimal()]
     if not ids:
         return {}

@@ -79,6 +79,7 @@ class VectorIndex:
         return self._ids[nearest].tolist(), by_id.tobytes()
 
     def _refresh(self, connection: Connection) -> None:
+        """Load the vectors that were stored since the last call."""
         last = connection.scalar(select(func.max(vectors.c.id))) or 0
         if last == self._last:
             return
@@ -96,6 +97,7 @@ class VectorIndex:
 
     @cached_property
     def _diacritics(self) -> Diacritics:
+        """A restorer of missing diacritics, learnt from a sample of the passages."""
         ids = self._ids[:: len(self._ids) // EXAMPLES + 1].tolist()
         with self._office.connect() as connection:
             query = select(passages.c.text).where(passages.c.id.in_(ids)).order_by(passages.c.id)

@@ -36,6 +36,7 @@ PARAGRAPH_START = 120  # characters by which the tablet finds the quoted paragra
 
 
 def office_search(request: PageRequest) -> Response:
+    """Show the office's search of acts and documents, with its filters."""
     question, allowed = read_question(request.query.get("q", "")), findable(reader_of(request))
     try:
         (found, capped), error = _search(request, question, allowed), None
@@ -59,7 +60,7 @@ def office_search(request: PageRequest) -> Response:
 
 
 def own_search(request: PageRequest) -> Response:
-    """A delegate's page. Its links lead only to pages that a PIN opens."""
+    """Show a delegate's search page. Its links lead only to pages that a PIN opens."""
     question = read_question(request.query.get("q", ""))
     found, _ = _search(request, question, readable(reader_of(request)))
     rows = []
@@ -76,7 +77,10 @@ def own_search(request: PageRequest) -> Response:
 
 @json_errors
 def tablet_search(request: PageRequest) -> Response:
-    """Only what is issued, whoever asks. Released tablets expect nothing but pages in `hits`."""
+    """Return the tablet's search results as JSON.
+
+    It finds only what is issued, whoever asks. Released tablets expect nothing but pages in `hits`.
+    """
     question = read_question(request.query.get("q", ""))
     found, capped = _search(request, question, readable(reader_of(request)))
     hits, passages = [], []
@@ -96,7 +100,10 @@ def tablet_search(request: PageRequest) -> Response:
 def _search(
     request: PageRequest, question: Question, allowed: ColumnElement[bool]
 ) -> tuple[list[ActMatch | Place], bool]:
-    """Any filter but the sessions asks for documents alone."""
+    """Return the matching acts and pages, and whether the pages were capped.
+
+    With any filter but that on sessions, only documents are searched.
+    """
     filters = filters_of(request)
     with request.site.office.connect() as connection:
         pages = find(connection, parse(question.text), allowed, filters)
@@ -110,6 +117,7 @@ def _result(
     match: ActMatch | Place,
     outlines: Mapping[int, Outline],
 ) -> Result:
+    """Turn a matching act or page into a row of the results."""
     if isinstance(match, ActMatch):
         return Result("library.act", match.hit(request.user.language))
     hit = hit_of(request.user.language, question.text, match)
