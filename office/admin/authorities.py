@@ -14,6 +14,8 @@ from office.signing.pdf.certificates import certificates_in, file_name, is_test,
 
 
 class Authority(Struct, frozen=True, kw_only=True):
+    """A certificate authority, as the page of trusted authorities shows it."""
+
     name: str
     issuer: str  # empty for a root
     until: date
@@ -24,6 +26,7 @@ class Authority(Struct, frozen=True, kw_only=True):
 
 
 def list_trusted(folder: Path) -> list[Authority]:
+    """Return the authorities in the folder of trusted roots, except those for tests."""
     found = (entry for file in folder.glob("*") for entry in certificates_in(file))
     return _describe_all(entry for entry in found if not is_test(entry))
 
@@ -47,11 +50,12 @@ def parse(files: Iterable[tuple[str, bytes]]) -> list[Authority]:
 
 
 def add(folder: Path, authority: Authority) -> None:
+    """Trust an authority by writing its certificate into the folder."""
     write_private(folder / authority.file_name, authority.pem.encode())
 
 
 def remove(folder: Path, authority: Authority) -> None:
-    """Remove it from every file. An operator's file may hold other authorities too."""
+    """Remove an authority from every file. Other authorities in the same file stay."""
     for file in sorted(folder.glob("*")):
         listed = _describe_all(certificates_in(file))
         if authority not in listed:
@@ -63,6 +67,7 @@ def remove(folder: Path, authority: Authority) -> None:
 
 
 def _is_authority(certificate: x509.Certificate) -> bool:
+    """Return whether a certificate may issue others. A version 1 root has no flag for that."""
     is_old_root = (
         certificate.self_issued and certificate["tbs_certificate"]["version"].native == "v1"
     )
@@ -70,6 +75,7 @@ def _is_authority(certificate: x509.Certificate) -> bool:
 
 
 def _describe_all(certificates: Iterable[x509.Certificate]) -> list[Authority]:
+    """Describe each distinct certificate, the roots first."""
     unique = set(map(_describe, certificates))
     return sorted(unique, key=lambda entry: (bool(entry.issuer), entry.file_name))
 

@@ -40,6 +40,7 @@ def change(request: PageRequest) -> Response:
 
 
 def _add(request: PageRequest) -> Response:
+    """Show the uploaded authorities for confirmation, or trust them once confirmed."""
     from office.admin import authorities
 
     folder = request.site.auth.settings.signing_roots_dir
@@ -64,6 +65,7 @@ def _add(request: PageRequest) -> Response:
 
 
 def _remove(request: PageRequest) -> Response:
+    """Ask whether to remove an authority, or remove it once confirmed."""
     from office.admin import authorities
 
     folder = request.site.auth.settings.signing_roots_dir

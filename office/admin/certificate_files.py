@@ -26,13 +26,14 @@ def read_certificates(content: bytes) -> list[bytes]:
 
 
 def without_bom(content: bytes) -> bytes:
-    """Undo what Windows' Notepad does to a text file."""
+    """Remove the byte order mark that Windows' Notepad adds, and turn UTF-16 into UTF-8."""
     if content.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)):
         return content.decode("utf-16", "replace").encode()
     return content.removeprefix(codecs.BOM_UTF8)
 
 
 def _from_der(content: bytes) -> list[bytes]:
+    """Return the certificates in one DER certificate or PKCS #7 bundle, or none."""
     with suppress(*_MALFORMED):
         return [_checked(content)]
     with suppress(*_MALFORMED):
@@ -42,6 +43,7 @@ def _from_der(content: bytes) -> list[bytes]:
 
 
 def _checked(content: bytes) -> bytes:
+    """Parse a certificate fully and return its DER. Raise if it is malformed."""
     certificate = x509.Certificate.load(content)
     der: bytes = certificate.dump()
     if not certificate.native:  # parsing is lazy

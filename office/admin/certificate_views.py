@@ -59,6 +59,7 @@ def show(request: PageRequest, error: UserError | None = None) -> Response:
 
 
 def change(request: PageRequest) -> Response:
+    """Renew the server's own certificate, install an uploaded one, or remove that."""
     refuse_on_province_server(request, "admin.province_certificate")
     actions = {"renew": _renew, "install": _install, "remove": _remove}
     action = or_404(actions.get(request.form.get("action", "")))
@@ -89,6 +90,7 @@ def _renew(request: PageRequest) -> None:
 
 
 def _install(request: PageRequest) -> None:
+    """Check the uploaded certificate and key, and put them into use."""
     from hub.auth.installed_certificate import FILE, load_installed
     from office.admin.server_certificate import Addresses, build_file, summarize
 
@@ -117,7 +119,10 @@ def _install(request: PageRequest) -> None:
 
 
 def _refuse_during_sitting(request: PageRequest) -> None:
-    """A tablet that does not trust the new issuer could not reconnect."""
+    """Raise a `UserError` during a sitting.
+
+    A tablet that does not trust the new issuer could not reconnect.
+    """
     if is_sitting(request):
         raise UserError("admin.certificate_in_sitting")
 

@@ -15,6 +15,7 @@ from office.kit.rendering import render
 
 
 def edit(request: PageRequest) -> Response:
+    """Show or save a connection's settings, and test it if that was asked for."""
     service = get_service_or_404(request.path["group"])
     form = SettingsForm(request, service.name)
     try:
@@ -35,6 +36,7 @@ def render_connection(
     template: str = "admin/connection.html",
     **context: object,
 ) -> Response:
+    """Render a connection's page with its form and the result of its last use."""
     service = get_service_or_404(form.group)
     return render(
         request,
@@ -55,7 +57,7 @@ def get_service_or_404(name: str) -> ServiceConnection:
 
 
 def check_service(request: PageRequest, service: ServiceConnection, settings: Settings) -> None:
-    """Raise `UserError` only if the test can't start."""
+    """Test a connection and log the result. Raise `UserError` only if it can't start."""
     if not (service.test and service.is_set_up(settings)):
         raise UserError("admin.connection_incomplete")
     require_testable(request)

@@ -5,7 +5,7 @@ from collections.abc import Callable
 from typing import Any
 
 from msgspec import Struct
-from sqlalchemy import Row, select
+from sqlalchemy import select
 
 from hub.catalogue import catalogue, fill
 from hub.errors import UserError
@@ -14,7 +14,18 @@ from hub.web.requests import PageRequest
 from office.admin.pages import is_open_demonstration
 from office.kit.connections import ServiceConnection, record_error, record_success
 from office.kit.connections.tables import connection_status
+from office.kit.database.records import Record, fetch_first
 from office.kit.registry import active_slices
+
+
+class ConnectionStatus(Record, frozen=True):
+    """A connection's last success and last error, from `connection_status`."""
+
+    name: str
+    success_at: int | None
+    error_at: int | None
+    error: dict[str, Any] | None  # `reason` and `values`
+    failing_since: int | None
 
 
 class ConnectionSummary(Struct, frozen=True):
@@ -33,28 +44,36 @@ def declared_connections() -> dict[str, ServiceConnection]:
 def summarize(
     request: PageRequest, service: ServiceConnection, settings: Settings
 ) -> ConnectionSummary:
+    """Return whether a connection is set up and working, with its last error."""
     if not service.is_set_up(settings):
         return ConnectionSummary(service, "off")
     with request.site.office.connect() as connection:
-        row = connection.execute(select(connection_status).filter_by(name=service.name)).first()
-    if row is None:
+        query = select(connection_status).filter_by(name=service.name)
+        status = fetch_first(connection, ConnectionStatus, query)
+    if status is None:
         return ConnectionSummary(service, "untested")
-    state = "working" if row.failing_since is None else "failing"
-    error = last_error(request.user.language, row) if row.error else ""
-    return ConnectionSummary(service, state, row.success_at, row.error_at, error)
+    state = "working" if status.failing_since is None else "failing"
+    error = format_error(request.user.language, status.error) if status.error else ""
+    return ConnectionSummary(service, state, status.success_at, status.error_at, error)
 
 
-def last_error(language: str, row: Row[*tuple[Any, ...]]) -> str:
-    """Return our words and the service's. Another version may have stored the error."""
-    reason = row.error["reason"]
-    values = defaultdict(str, row.error["values"])
+def format_error(language: str, error: dict[str, Any]) -> str:
+    """Return the message for a stored error, with the service's own answer.
+
+    Unknown keys and missing values are tolerated, since another version may have stored it.
+    """
+    reason = error["reason"]
+    values = defaultdict(str, error["values"])
     message = fill(catalogue(language).get(reason, reason), values).strip()
     answer = str(values["answer"])
     return message if answer in message else f"{message} ({answer})"
 
 
 def require_testable(request: PageRequest) -> None:
-    """Limit tests, because a service may lock an account after many wrong sign-ins."""
+    """Raise a `UserError` in an open demonstration, or if the user has tested too often.
+
+    A service may lock an account after many wrong sign-ins.
+    """
     if is_open_demonstration(request):
         raise UserError("admin.open_demonstration")
     if not request.site.auth.codes.take(f"Test connection:{request.session.person}", request.now):

@@ -45,6 +45,7 @@ CURES = {
 
 
 def menu_entries() -> Iterator[Entry]:
+    """Yield the menu entry of each page. Health comes first, and is the others' parent."""
     for path, label in LABELS.items():
         first = path == HEALTH_PATH
         yield Entry(
@@ -81,16 +82,18 @@ def admin_page(
 
 
 def first_tab(request: PageRequest) -> Response:
+    """Redirect to the first of the administrator's tabs that this site has."""
     return request.redirect(next(path for path in TABS if path in request.site.pages.rules))
 
 
 def refuse_on_province_server(request: PageRequest, reason: str) -> None:
-    """Close a page that would reach the machine, where other councils share it."""
+    """Raise a `UserError` on a province's server, whose machine other councils share."""
     if request.site.auth.settings.on_province_server:
         raise UserError(reason)
 
 
 def is_sitting(request: PageRequest) -> bool:
+    """Return whether any sitting is open or in a break."""
     meetings = request.site.sessions.meetings().values()
     stages = {sitting.stage for meeting in meetings for sitting in meeting.sittings.values()}
     return bool(stages & {Stage.OPEN, Stage.SUSPENDED})

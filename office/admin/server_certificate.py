@@ -79,6 +79,7 @@ def build_file(files: list[tuple[str, bytes]], password: str, addresses: Address
 def _read(
     files: Iterable[tuple[str, bytes]], password: bytes | None
 ) -> tuple[PrivateKeyTypes, list[x509.Certificate]]:
+    """Return the first private key and all certificates in the uploaded files."""
     key = None
     certificates = []
     for name, content in files:
@@ -112,6 +113,7 @@ def _read_secret(
 
 
 def _check(leaf: x509.Certificate, key: PrivateKeyTypes) -> None:
+    """Raise a `UserError` unless the certificate is current, strong enough and for servers."""
     begins = leaf.not_valid_before_utc
     ends = leaf.not_valid_after_utc
     if not begins <= datetime.now(UTC) < ends:
@@ -134,6 +136,7 @@ def _is_strong(key: PrivateKeyTypes) -> bool:
 
 
 def _names(certificate: x509.Certificate) -> list[str]:
+    """Return the host names and IP addresses that a certificate is for."""
     try:
         names = certificate.extensions.get_extension_for_class(x509.SubjectAlternativeName).value
     except x509.ExtensionNotFound:
@@ -161,7 +164,7 @@ def _hosts(names: Sequence[str], addresses: Addresses) -> list[str]:
 
 
 def _chain(leaf: x509.Certificate, others: Sequence[x509.Certificate]) -> list[x509.Certificate]:
-    """Order the issuers, and leave out unrelated certificates."""
+    """Return a certificate followed by its issuers in order, without unrelated ones."""
     chain = [leaf]
     while issuers := [
         entry for entry in others if entry not in chain and _issued(entry, chain[-1])
@@ -171,6 +174,7 @@ def _chain(leaf: x509.Certificate, others: Sequence[x509.Certificate]) -> list[x
 
 
 def _issued(issuer: x509.Certificate, certificate: x509.Certificate) -> bool:
+    """Return whether `issuer` has signed the certificate."""
     try:
         certificate.verify_directly_issued_by(issuer)
     except (ValueError, TypeError, InvalidSignature, UnsupportedAlgorithm):

@@ -42,6 +42,8 @@ REQUIRES = {
 
 
 class SettingField(Struct, frozen=True, kw_only=True):
+    """One field of the form, as its template shows it."""
+
     name: str
     value: str  # always empty for a secret
     choices: dict[str, str]  # each value's catalogue key
@@ -55,7 +57,10 @@ class SettingField(Struct, frozen=True, kw_only=True):
 
 
 class SettingsForm:
-    """A field that was not submitted, or not edited, keeps the value that is stored now."""
+    """Shows, checks and saves one group of settings.
+
+    A field that was not submitted, or not edited, keeps the value that is stored now.
+    """
 
     def __init__(self, request: PageRequest, group: str) -> None:
         self.group = group
@@ -104,11 +109,13 @@ class SettingsForm:
         return True
 
     def _load(self) -> None:
+        """Read the stored settings again."""
         with self._request.site.office.connect() as connection:
             self._rows = store.read_rows(connection)
         self.settings = store.with_stored(self._request.site.auth.settings, self._rows)
 
     def _changes(self) -> dict[str, Any]:
+        """Return the parsed values that were changed, and add an error for each invalid one."""
         changes = {}
         for name in GROUPS[self.group]:
             raw_value = self._edited_text(name)
@@ -124,6 +131,7 @@ class SettingsForm:
         return changes
 
     def _edited_text(self, name: str) -> str | None:
+        """Return what was typed into a field, or None if it is fixed or was not edited."""
         form = self._request.form
         raw_value = form.get(name)
         if name in self._fixed:
@@ -160,6 +168,7 @@ class SettingsForm:
                 self._add_error(name, "admin.exchange_plain_http")
 
     def _add_invalid(self, name: str) -> None:
+        """Add the error that says what kind of value a setting takes."""
         if name in NETWORK_LISTS:
             self._add_error(name, "admin.bad_networks")
             return
@@ -226,6 +235,7 @@ def _without_credentials(name: str, value: object) -> str:
 
 
 def _for_log(name: str, value: object) -> str:
+    """Return a setting's value as the audit log shows it, without secrets."""
     if name in SECRETS:
         return "–" if value == DEFAULTS[name] else "••••"
     if choices(name):

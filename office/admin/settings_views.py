@@ -12,14 +12,7 @@ from office.kit.connections import current_settings
 from office.kit.council.profile import current_profile
 from office.kit.rendering import render
 
-LISTED = (
-    "general",
-    "security",
-    "sign_in",
-    "portal",
-    "signing",
-    "sms",
-)  # the other groups are connections
+LISTED = ("general", "security", "sign_in", "portal", "signing", "sms")  # others are connections
 MODULES = {"sms": "feedback"}  # the module that a group is for
 
 
@@ -47,6 +40,7 @@ def index(request: PageRequest) -> Response:
 
 
 def edit(request: PageRequest) -> Response:
+    """Show or save a group of settings, or hand over to the connection of that name."""
     if request.path["group"] not in LISTED:
         return connection_views.edit(request)
     form = SettingsForm(request, request.path["group"])

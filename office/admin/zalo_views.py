@@ -26,7 +26,10 @@ STATE_LIFETIME = 30 * MINUTE
 
 
 def callback(request: PageRequest) -> Response:
-    """Take Zalo's code. The state shows that this session has lately given its second factor."""
+    """Exchange the code with which Zalo sends the administrator back for tokens.
+
+    The signed `state` shows that this session has lately given its second factor.
+    """
     from office.kit.zalo import tokens
 
     office = request.site.office
@@ -50,6 +53,7 @@ def callback(request: PageRequest) -> Response:
 
 
 def disconnect(request: PageRequest) -> Response:
+    """Forget the Official Account's tokens and the connection's status."""
     with write(request.site.office) as connection:
         connection.execute(account.delete())
         connection.execute(connection_status.delete().filter_by(name="zalo"))
@@ -58,6 +62,7 @@ def disconnect(request: PageRequest) -> Response:
 
 
 def resend(request: PageRequest) -> Response:
+    """Queue again the messages whose delivery Zalo has not confirmed."""
     with write(request.site.office) as connection:
         now = queue_time(connection)
         unconfirmed = messages.update().filter_by(state=State.UNCONFIRMED)
@@ -69,7 +74,7 @@ def resend(request: PageRequest) -> Response:
 
 
 def _sign(request: PageRequest, purpose: str, nonce: str) -> str:
-    """Return 43 characters, the length of a PKCE verifier."""
+    """Return a signature of the nonce for this session, as long as a PKCE verifier must be."""
     content = f"{request.session.id} {nonce}".encode(errors="replace")
     return request.site.auth.key.digest(purpose, content).hex()[:43]
 
@@ -79,7 +84,7 @@ def _is_set_up(settings: Settings) -> bool:
 
 
 def _test(office: Engine, settings: Settings) -> None:
-    """Read the template, which sends nothing. Then let the waiting messages go."""
+    """Test the connection by reading the template, and schedule the waiting messages."""
     from office.kit.zalo import client, tokens
 
     token = tokens.access_token(office, settings)
@@ -95,6 +100,7 @@ def _test(office: Engine, settings: Settings) -> None:
 
 
 def _load(request: PageRequest, settings: Settings) -> dict[str, object]:
+    """Load what the Zalo page shows: the link that grants access, and the counts."""
     from office.kit.zalo import client, tokens
 
     callback_url = settings.public_origins[0] + CALLBACK

@@ -6,12 +6,13 @@ from enum import IntEnum
 from typing import NamedTuple
 
 from msgspec import Struct
-from sqlalchemy import RowMapping, or_, select
+from sqlalchemy import or_, select
 
 from db.audit import audit
 from hub.auth.audit import AuditAction
 from office.admin.audit.tracked import TRACKED, Category
-from office.kit.database.tables import changed_rows, changes
+from office.kit.database.records import Record
+from office.kit.database.tables import ChangedRow, changed_rows, changes
 
 Value = str | int | bool | None
 AUDIT_ROW = -1  # the `position` of an entry that comes from the audit table
@@ -63,7 +64,7 @@ _CATEGORIES = {
         AuditAction.RECORD_RESTORED,
     ),
 }
-_CHANGED_FIELDS = {
+_CHANGED_FIELDS: dict[str, str] = {
     AuditAction.ACCOUNT_RENAMED: "name",
     AuditAction.ROLES_CHANGED: "roles",
     AuditAction.DEVICE_BOUND: "person",
@@ -77,8 +78,28 @@ ACTIONS: dict[str, Category] = (
 )
 
 
+class AuditRow(Record, frozen=True):
+    """A row of the hub's audit table, as `AUDIT_ROWS` selects it."""
+
+    number: int
+    at: int
+    actor: str
+    act: str
+    subject: str
+    address: str
+    detail: str  # JSON
+
+
+class AttributedRow(ChangedRow, frozen=True):
+    """A changed row with who changed it and when, as `CHANGED_ROWS` selects it."""
+
+    at: int
+    actor: str
+    address: str
+
+
 class Severity(IntEnum):
-    """As in RFC 5424."""
+    """The severity of an entry, numbered as in RFC 5424."""
 
     ERROR = 3
     WARNING = 4
@@ -105,7 +126,7 @@ class FieldChange(Struct, frozen=True):
 
 
 class LogEntry(Struct, frozen=True, kw_only=True):
-    """Somebody did `action` to `subject`."""
+    """One entry of the log: `actor` did `action` to `subject`."""
 
     place: Position
     actor: str
@@ -129,9 +150,9 @@ class LogEntry(Struct, frozen=True, kw_only=True):
         return Severity.INFO if self.category is Category.ACCESS else Severity.NOTICE
 
 
-def from_audit_row(row: RowMapping) -> LogEntry:
-    """Convert a row of `AUDIT_ROWS`."""
-    action, details = row["act"], json.loads(row["detail"])
+def from_audit_row(row: AuditRow) -> LogEntry:
+    """Turn a row of the audit table into an entry of the log."""
+    action, details = row.act, json.loads(row.detail)
     if action == AuditAction.ADMINISTERED and details.get("what") == "admin.setting_changed":
         action = AuditAction.SETTINGS_CHANGED
         details = {
@@ -142,11 +163,11 @@ def from_audit_row(row: RowMapping) -> LogEntry:
         field = _CHANGED_FIELDS.get(action, "value")
         changed.append(FieldChange(field, details.pop("before", None), details.pop("after")))
     return LogEntry(
-        place=Position(row["at"], row["number"], AUDIT_ROW),
-        actor=row["actor"],
-        address=row["address"],
+        place=Position(row.at, row.number, AUDIT_ROW),
+        actor=row.actor,
+        address=row.address,
         action=action,
-        subject=row["subject"],
+        subject=row.subject,
         details=details,
         changes=changed,
     )
@@ -157,10 +178,10 @@ def _without_prefix(value: Value) -> Value:
     return re.sub(r"^admin\.(name|level|choice)_", "", value) if isinstance(value, str) else value
 
 
-def from_changed_row(row: RowMapping) -> LogEntry | None:
-    """Convert a tracked row of `CHANGED_ROWS`. Return None if no tracked column changed."""
-    table = TRACKED[row["table_name"]]
-    old, new = (json.loads(row[side] or "{}") for side in ("before", "after"))
+def from_changed_row(row: AttributedRow) -> LogEntry | None:
+    """Turn a change of a tracked table into an entry, or None if no tracked column changed."""
+    table = TRACKED[row.table_name]
+    old, new = (json.loads(side or "{}") for side in (row.before, row.after))
     before, after = (
         {name: _plain(value) for name, value in table.values(side).items()} for side in (old, new)
     )
@@ -173,10 +194,10 @@ def from_changed_row(row: RowMapping) -> LogEntry | None:
         return None
     unchanged = [name for name in table.context if before[name] == after[name] is not None]
     return LogEntry(
-        place=Position(row["at"], row["change"], row["position"]),
-        actor=row["actor"],
-        address=row["address"],
-        action=row["table_name"],
+        place=Position(row.at, row.change, row.position),
+        actor=row.actor,
+        address=row.address,
+        action=row.table_name,
         operation="changed" if old and new else "added" if new else "removed",
         subject=str((new or old).get(table.subject) or ""),
         details={name: after[name] for name in unchanged},
@@ -185,6 +206,7 @@ def from_changed_row(row: RowMapping) -> LogEntry | None:
 
 
 def _plain(value: object) -> Value:
+    """Return a column's value as the log keeps it: None if empty, JSON if it is no scalar."""
     if value is None or value == "":
         return None
     return value if isinstance(value, str | int) else json.dumps(value, ensure_ascii=False)

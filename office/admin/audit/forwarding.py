@@ -14,6 +14,8 @@ from office.admin.audit import syslog
 from office.admin.audit.entries import (
     AUDIT_ROWS,
     CHANGED_ROWS,
+    AttributedRow,
+    AuditRow,
     LogEntry,
     from_audit_row,
     from_changed_row,
@@ -23,6 +25,7 @@ from office.admin.audit.tables import syslog_cursor
 from office.admin.audit.tracked import TRACKED
 from office.kit.connections import ServiceConnection, ServiceError, recording
 from office.kit.connections.tables import connection_status
+from office.kit.database.records import fetch_all
 from office.kit.database.tables import changed_rows, changes
 from office.kit.jobs import Job, JobKind
 
@@ -62,6 +65,7 @@ def forwarding_state(live: Engine, office: Engine, settings: Settings, now: int)
 
 
 def _forward(job: Job) -> None:
+    """Send the new entries to the collector, if one is set up."""
     settings = job.settings
     if not settings.syslog_host:
         return
@@ -74,6 +78,7 @@ def _forward(job: Job) -> None:
 
 
 def _send_batches(job: Job, live: Engine) -> None:
+    """Send up to `MAX_BATCHES` batches, and save the cursor after each."""
     settings = job.settings
     cursor = _load_cursor(live, job.office, settings)
     for done in range(MAX_BATCHES):
@@ -103,7 +108,7 @@ def audit_entries_after(live: Engine, number: int, now: int) -> list[LogEntry]:
     """Return the next batch of the audit table that is ready to be sent."""
     query = AUDIT_ROWS.where(audit.c.number > number).order_by(audit.c.number)
     with live.connect() as connection:
-        rows = connection.execute(query.limit(BATCH_SIZE)).mappings()
+        rows = fetch_all(connection, AuditRow, query.limit(BATCH_SIZE))
         return _until_fresh_gap([from_audit_row(row) for row in rows], number, now)
 
 
@@ -121,7 +126,9 @@ def _next_batch(
         tracked = CHANGED_ROWS.where(
             changes.c.id.between(cursor.change + 1, end), changed_rows.c.table_name.in_(TRACKED)
         )
-        entries += filter(None, map(from_changed_row, connection.execute(tracked).mappings()))
+        entries += filter(
+            None, map(from_changed_row, fetch_all(connection, AttributedRow, tracked))
+        )
     return sorted(entries, key=lambda entry: entry.place), structs.replace(cursor, change=end)
 
 
@@ -139,6 +146,7 @@ def _until_fresh_gap(entries: list[LogEntry], last_sent: int, now: int) -> list[
 
 
 def _load_cursor(live: Engine, office: Engine, settings: Settings) -> Cursor:
+    """Return how far the collector has the log. A new collector starts at the beginning."""
     query = select(*syslog_cursor.c[Cursor.__struct_fields__])
     with office.connect() as connection:
         row = connection.execute(query.filter_by(collector=syslog.collector_name(settings))).first()
@@ -159,13 +167,14 @@ def _save_cursor(job: Job, cursor: Cursor) -> None:
 
 
 def _last_failure(connection: Connection) -> int | None:
+    """Return the time of the last error if the collector is failing, and otherwise None."""
     query = select(connection_status.c.error_at).filter_by(name=NAME)
     at: int | None = connection.scalar(query.where(connection_status.c.failing_since.is_not(None)))
     return at
 
 
 def _next_run(connection: Connection, settings: Settings, _now: int) -> int | None:
-    """Wake a sleeping council while its collector is down."""
+    """Return when to wake a sleeping council to retry, if its collector is down."""
     failed_at = _last_failure(connection) if settings.syslog_host else None
     return None if failed_at is None else failed_at + RETRY_WHEN_ASLEEP
 

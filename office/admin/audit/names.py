@@ -77,14 +77,18 @@ class ColumnHistory:
                 values.append((row.change, json.loads(row.before)[column]))
 
     def at(self, id: int, place: Position) -> str:
-        """Return a row's value as of an office change. One that the change deleted has its last."""
+        """Return a row's value as of an office change. A deleted row has its last value."""
         former = self._former.get(id, [])
         last = self._today.get(id, former[-1][1] if former else f"#{id}")
         return next((value for change, value in former if change > place.number), last)
 
 
 def _is_later(renaming: Renaming, place: Position) -> bool:
-    """Compare numbers, which no wrong clock disturbs. The office's changes share only the time."""
+    """Return whether a renaming came after a place in the log.
+
+    Audit rows are compared by number, which no wrong clock disturbs. The office's changes share
+    only the time with them.
+    """
     if place.position == AUDIT_ROW:
         return renaming.number > place.number
     return renaming.at >= place.at

@@ -12,12 +12,15 @@ from office.admin.audit.entries import (
     AUDIT_ROW,
     AUDIT_ROWS,
     CHANGED_ROWS,
+    AttributedRow,
+    AuditRow,
     LogEntry,
     Position,
     from_audit_row,
     from_changed_row,
 )
 from office.admin.audit.tracked import TRACKED
+from office.kit.database.records import fetch_all
 from office.kit.database.tables import changed_rows, changes
 from office.kit.formats import parse_id
 from office.kit.periods import Period
@@ -56,6 +59,7 @@ def find_position(live: Engine, office: Engine | None, entry_id: str) -> Positio
 
 
 def _audit_entries(live: Engine, wanted: LogFilter) -> Iterator[LogEntry]:
+    """Yield the matching entries of the audit table, newest first, reading them in batches."""
     query = AUDIT_ROWS.where(*wanted.period.conditions(audit.c.at))
     if wanted.person:
         named = audit.c.detail.contains(f':"{wanted.person}"', autoescape=True)
@@ -75,15 +79,20 @@ def _audit_entries(live: Engine, wanted: LogFilter) -> Iterator[LogEntry]:
             place = tuple_(audit.c.at, audit.c.number, literal(AUDIT_ROW))
             batch = query.where(audit.c.at <= before.at, place < tuple(before))
         with live.connect() as connection:
-            entries = [from_audit_row(row) for row in connection.execute(batch).mappings()]
-        yield from (it for it in entries if wanted.actions is None or it.action in wanted.actions)
+            entries = [from_audit_row(row) for row in fetch_all(connection, AuditRow, batch)]
+        yield from (
+            entry for entry in entries if wanted.actions is None or entry.action in wanted.actions
+        )
         if len(entries) < BATCH_SIZE:
             return
         before = entries[-1].place
 
 
 def _office_entries(office: Engine, wanted: LogFilter) -> Iterator[LogEntry]:
-    """Read them at once: they are few, and the change log has no index by time."""
+    """Yield the matching changes of tracked office tables, newest first.
+
+    They are read at once, since they are few and the change log has no index by time.
+    """
     tables = [name for name in TRACKED if wanted.actions is None or name in wanted.actions]
     place = changes.c.at, changed_rows.c.change, changed_rows.c.position
     query = CHANGED_ROWS.where(
@@ -92,7 +101,7 @@ def _office_entries(office: Engine, wanted: LogFilter) -> Iterator[LogEntry]:
     if wanted.before:
         query = query.where(tuple_(*place) < tuple(wanted.before))
     with office.connect() as connection:
-        rows = connection.execute(query).mappings().all()
+        rows = fetch_all(connection, AttributedRow, query)
     for entry in filter(None, map(from_changed_row, rows)):
         values = (value for change in entry.changes for value in (change.before, change.after))
         if not wanted.person or wanted.person in (entry.actor, entry.subject, *values):

@@ -77,6 +77,7 @@ class LogReport:
         )
 
     def _lines(self) -> Iterator[Line]:
+        """Return the lines that match the filters, newest first."""
         filters = self._filters
         wanted = LogFilter(
             person=filters.get("person", ""),
@@ -94,6 +95,7 @@ class LogReport:
         )
 
     def _actions(self, choice: str) -> list[str]:
+        """Return the actions that a choice in the filter stands for: one, or a whole category."""
         if choice not in GROUPS:
             return [choice]
         return [

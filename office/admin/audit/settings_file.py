@@ -57,6 +57,7 @@ def log_settings(
 def _changes(
     auth: AuthService, values: Mapping[str, object], defaults: Mapping[str, object], subject: str
 ) -> list[dict[str, str]]:
+    """Return the details to log for each setting that differs from its last logged value."""
     earlier = entries_about(auth, AuditAction.SETTINGS_FILE_CHANGED, subject)
     logged = {entry.detail["setting"]: entry.detail for entry in earlier}
     changes = []

@@ -74,6 +74,7 @@ def deliver(settings: Settings, messages: Iterable[bytes]) -> None:
 
 
 def _context(settings: Settings) -> ssl.SSLContext:
+    """Return the TLS context, with the client certificate if one is set."""
     context = tls_context()
     if settings.syslog_client_certificate:
         try:  # without a password, OpenSSL would ask the terminal for one
@@ -117,6 +118,7 @@ def _unacknowledged_bytes(connection: socket.socket) -> int:
 def _message(
     entry: LogEntry, host: str, names: Mapping[str, str], changes: list[FieldChange]
 ) -> bytes:
+    """Build one syslog message: a header, and the entry with these changes as JSON."""
     action = f"{entry.action}.{entry.operation}" if entry.operation else entry.action
     time = localtime(entry.place.at).replace(microsecond=entry.place.at % SECOND).isoformat()
     header = f"<{FACILITY * 8 + entry.severity}>1 {time} {host} {APP_NAME} - {action[:32]} - "
@@ -138,6 +140,7 @@ def _message(
 
 
 def _shorten(value: Value) -> Value:
+    """Cut a long text so that it fits into a message, ending it with an ellipsis."""
     if not isinstance(value, str):
         return value
     kept = value[:MAX_VALUE_LENGTH]

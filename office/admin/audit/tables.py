@@ -1,4 +1,4 @@
-"""How far each collector has got the audit log. The table is not logged."""
+"""How much of the audit log each collector has received. The table is not logged."""
 
 from sqlalchemy import BigInteger, Column, Table, Text
 

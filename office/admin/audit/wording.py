@@ -36,7 +36,10 @@ class Line(Struct, frozen=True, kw_only=True):
 
 
 class Wording:
-    """Names people and units as they were called when each entry was made."""
+    """Turns entries into lines in one language.
+
+    It names people and units as they were called when each entry was made.
+    """
 
     def __init__(self, live: Engine, office: Engine | None, language: str) -> None:
         self._names = AccountNames(live)
@@ -47,6 +50,7 @@ class Wording:
         self._holders = ColumnHistory(office, post, "person")
 
     def action(self, name: str) -> str:
+        """Return the label of an action or of a tracked table."""
         key = f"audit.table_{name}" if name in TRACKED else f"doors.act_{name}"
         return self._texts.get(key, name)
 
@@ -73,6 +77,7 @@ class Wording:
         )
 
     def _name(self, place: Position, person: str) -> str:
+        """Return an actor's or subject's name as it was at a place in the log."""
         if person == HUB_ACTOR:
             return self._texts["audit.hub"]
         return sheet_holder_name(person, self._language) or self._names.at(place).get(
@@ -93,6 +98,7 @@ class Wording:
         return next((self._texts[key] for key in keys if key in self._texts), name)
 
     def _detail(self, entry: LogEntry, name: str, value: Value) -> str:
+        """Format one of an entry's details with its label."""
         if entry.operation:
             return f"{self._label(name)}: {self._value(entry.place, name, value)}"
         if name == "reason":  # a refusal's values are not logged
@@ -100,16 +106,18 @@ class Wording:
         return format_audit_detail(self._language, name, value)
 
     def _change(self, place: Position, setting: str, change: FieldChange) -> str:
+        """Format a changed field with its values before and after."""
         before, after = (
             self._value(place, change.field, value) for value in (change.before, change.after)
         )
         if f"admin.name_{setting}" in self._texts:
             kind = "level" if setting == "security_level" else "choice"
-            before, after = (self._texts.get(f"admin.{kind}_{it}", it) for it in (before, after))
+            before, after = (self._texts.get(f"admin.{kind}_{raw}", raw) for raw in (before, after))
         field = self._label(change.field)
         return text(self._language, "audit.change", field=field, before=before, after=after)
 
     def _value(self, place: Position, field: str, value: Value) -> str:
+        """Format a field's value: a choice by its label, a person by name, a date as d/m/y."""
         if value is None or value == "":
             return "–"
         if isinstance(value, bool) or value in ("true", "false"):
@@ -119,7 +127,9 @@ class Wording:
         if field == "roles":
             return ", ".join(self._texts.get(f"doors.role_{role}", role) for role in value.split())
         if field == "modules_off":
-            return ", ".join(self._texts.get(f"profile.module_{it}", it) for it in value.split())
+            return ", ".join(
+                self._texts.get(f"profile.module_{module}", module) for module in value.split()
+            )
         if field in _PEOPLE:
             return self._name(place, value)
         choices = {
@@ -135,6 +145,7 @@ class Wording:
         return day.expand(r"\3/\2/\1") if day else value
 
     def _number(self, place: Position, field: str, value: int) -> str:
+        """Format a number, which may be the id of a unit or post, or a time."""
         if field in _UNITS:
             return self._units.at(value, place)
         if field == "post":

@@ -29,7 +29,7 @@ _NAMING_COLUMNS = ("title", "subject", "name")
 
 
 class Damage(NamedTuple):
-    """The names of what a backup has lost."""
+    """The names of the files and parts that are damaged in a backup."""
 
     all: list[str]
     new: list[str]  # the office had it intact when the backup was made

@@ -30,7 +30,10 @@ _RENDITIONS = table("rendition", column("id"), column("state"), column("name"))
 def undone_erasures(
     backup: Path, staged: Path, key: Key | None, replaced: Iterable[Path] = ()
 ) -> list[str]:
-    """Name what the newest backup, or a `replaced` data folder, has erased and `staged` has not."""
+    """Return the names of the erased subjects and documents that `staged` would bring back.
+
+    They are those that the newest backup, or a `replaced` data folder, has erased.
+    """
     subjects: set[str] = set()
     renditions: set[int] = set()
     with TemporaryDirectory(prefix="nghitruong-") as scratch:
@@ -45,13 +48,15 @@ def undone_erasures(
 
 
 def _newer_backup(backup: Path) -> Path | None:
+    """Return the same installation's newest backup, unless that is this one."""
     found = owners(backup.parent)
     owner = next((found[known] for known in found if known.path == backup), None)
-    own = backups_of(owner, found) if owner else []
-    return own[-1].path if own and own[-1].path != backup else None
+    siblings = backups_of(owner, found) if owner else []
+    return siblings[-1].path if siblings and siblings[-1].path != backup else None
 
 
 def _erased_subjects(folder: Path) -> set[str]:
+    """Return the subjects of a folder's completed erasure requests, if it can be read."""
     query = select(_REQUESTS.c.subject).filter_by(state="erased")
     with suppress(DBAPIError), read_only_engine(folder, name=OFFICE_FILE).connect() as connection:
         return set(connection.scalars(query))

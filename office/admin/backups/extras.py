@@ -1,4 +1,4 @@
-"""What only a backup for a move holds: above all, the recordings and their clips.
+"""Backs up and restores the extras: files outside the record, above all recordings and clips.
 
 The backups of a folder share these files, named by digest. Each has its own list of them.
 """
@@ -39,6 +39,8 @@ RESERVED_BYTES = 1 << 20  # for the sidecar files written after a backup is veri
 
 
 class Extra(Struct, frozen=True):
+    """An entry in a backup's list of extras."""
+
     name: str  # begins with one of the `_places`
     digest: Annotated[str, Meta(pattern=r"^[0-9a-f]{64}\Z")]
     size: Annotated[int, Meta(ge=0)]
@@ -46,6 +48,8 @@ class Extra(Struct, frozen=True):
 
 
 class Staged(NamedTuple):
+    """How many extras a restore has, and which are damaged."""
+
     files: int = 0
     damaged: Sequence[str] = ()
     is_complete: bool = True  # no file is missing altogether, as from a folder copied in part
@@ -115,6 +119,7 @@ def back_up_encrypted(
 
 
 def finished_recordings(settings: Settings) -> dict[str, Path]:
+    """Return the recordings that are no longer growing, by name, without their clips."""
     found = {}
     for name, file in _files_below(settings.recordings_dir).items():
         with suppress(FileNotFoundError):
@@ -133,6 +138,7 @@ def last_included(settings: Settings) -> list[Extra]:
 def _encrypt(
     name: str, source: Path, store: EncryptedFiles, known: Extra | None, *, move: bool
 ) -> Extra:
+    """Store a file encrypted and verify it, unless it is `known`, unchanged and stored."""
     status = source.stat()
     is_unchanged = known and (known.size, known.modified_ns) == (status.st_size, status.st_mtime_ns)
     if known and is_unchanged and store.has(known.digest, known.size):
@@ -213,9 +219,9 @@ def find_missing(backup: Path, original: Path) -> list[str]:
 
 def find_list(backup: Path) -> Path | None:
     """Return the list of the files that `stage` would bring."""
-    own = backups.sibling_path(backup.resolve(), backups.RECORDINGS)
-    if own.is_file():
-        return own
+    recordings = backups.sibling_path(backup.resolve(), backups.RECORDINGS)
+    if recordings.is_file():
+        return recordings
     move = latest_move(backup)
     return move and _list_path(move)
 
@@ -233,20 +239,29 @@ def install(folder: Path, settings: Settings) -> None:
 
 
 def _places(settings: Settings) -> dict[str, Path]:
-    """The rest of a data folder is in every backup, is made again, or belongs to the machine."""
+    """Return the folders and files that count as extras, by the name under which they are listed.
+
+    The rest of a data folder is in every backup, is made again, or belongs to the machine.
+    """
     return {"recordings": settings.recordings_dir, PENDING_FILE: settings.data_dir / PENDING_FILE}
 
 
 def _target(settings: Settings, name: str) -> Path | None:
-    """Return where a file belongs. A list on somebody's disk must lead nowhere else."""
+    """Return where a listed file belongs, or None if its name leads outside `_places`.
+
+    The list comes from a removable disk, so it is not trusted.
+    """
     first, *rest = name.split("/")
     place = _places(settings).get(first)
     if place is None or "\0" in name or {"", ".", ".."} & set(rest):
         return None
-    return place.joinpath(*rest) if bool(rest) != (first == PENDING_FILE) else None
+    if first == PENDING_FILE:  # a single file, with nothing below it
+        return None if rest else place
+    return place.joinpath(*rest) if rest else None
 
 
 def _find_files(settings: Settings) -> dict[str, Path]:
+    """Return this installation's extras by name."""
     found = {}
     for name, place in _places(settings).items():
         if place.is_file():
@@ -276,6 +291,7 @@ def _list_path(backup: Path) -> Path:
 
 
 def _is_move(backup: Path) -> bool:
+    """Return whether a backup was made for a move, which its list of extras shows."""
     return _list_path(backup).is_file()
 
 
@@ -288,7 +304,10 @@ def _decode_list(file: Path) -> list[Extra]:
 
 
 def _track(sizes: dict[str, int]) -> Iterator[str]:
-    """Count megabytes. Each file is a step, so that a cancelled job ends at the next one."""
+    """Yield each file's name, and report progress in megabytes.
+
+    Each file is a step, so that a cancelled job ends at the next one.
+    """
     done = 0
     total = sum(sizes.values())
     for name, size in sizes.items():
@@ -335,6 +354,7 @@ def _store(name: str, source: Path, store: Path) -> Extra | None:
 
 
 def _describe(name: str, file: Path) -> Extra:
+    """Hash a file as far as it is written, and return its entry for the list."""
     with file.open("rb") as stream:
         digest = hashlib.file_digest(stream, "sha256").hexdigest()
         return Extra(name, digest, stream.tell(), max(os.fstat(stream.fileno()).st_mtime_ns, 0))
@@ -351,6 +371,7 @@ def _has_size(file: Path, size: int) -> bool:
 
 
 def _is_stored(extra: Extra, store: Path | EncryptedFiles) -> bool:
+    """Return whether the store has a file of this digest and size, without reading it."""
     if isinstance(store, Path):
         return _has_size(store / extra.digest, extra.size)
     return store.has(extra.digest, extra.size)
@@ -382,6 +403,7 @@ def _copy_out(extra: Extra, store: Path | EncryptedFiles, target: Path) -> None:
 
 
 def _move(file: Path, target: Path) -> None:
+    """Move a file into place, also across disks, so that it never appears half written."""
     try:
         file.rename(target)
     except OSError as error:

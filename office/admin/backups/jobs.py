@@ -9,6 +9,7 @@ TIMEOUT = timedelta(hours=1)
 
 
 def back_up(job: Job) -> Outcome | None:
+    """Back up to the chosen disk. Without one, do nothing."""
     if disks.chosen_disk(job.settings) is None:
         return None
     from office.admin.backups import work  # slow to load
@@ -17,12 +18,14 @@ def back_up(job: Job) -> Outcome | None:
 
 
 def move(job: Job) -> Outcome:
+    """Make a backup for moving to another machine, which also holds the recordings."""
     from office.admin.backups import work
 
     return work.back_up(job, move=True)
 
 
 def remove_unencrypted(job: Job) -> Outcome:
+    """Make an encrypted backup, and then delete the unencrypted ones."""
     from office.admin.backups import work
 
     return work.back_up(job, remove_unencrypted=True)

@@ -43,7 +43,7 @@ RESTORE_ALL: Stages = {
 
 
 class Meter:
-    """Listens to the working thread, and is read by another."""
+    """Tracks a percentage. The working thread reports its steps, and another thread reads it."""
 
     def __init__(self, stages: Stages) -> None:
         self._stages = stages
@@ -52,6 +52,7 @@ class Meter:
         self.cancelled = False
 
     def follow(self, step: progress.Step | None) -> None:
+        """Note the current step, or raise `Interrupted` if the job was cancelled."""
         if step is None or step.key not in self._stages:
             return
         if self.cancelled:

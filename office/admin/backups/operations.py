@@ -53,7 +53,7 @@ if TYPE_CHECKING:
 
 
 class Tidied(NamedTuple):
-    """What the operator should know about the earlier backups."""
+    """The result of tidying a folder: what the operator should know about earlier backups."""
 
     spared: list[Path]  # they hold office work that the record lacks
     damaged: list[Path]
@@ -90,7 +90,10 @@ def _encryption_key(settings: Settings) -> keys.Key:
 
 
 def _is_clusters_key(settings: Settings, key: keys.Key) -> bool:
-    """Return False for a key that no hub has, as when a script lacks the hubs' variable."""
+    """Return whether the cluster's hubs use this key, or have used none yet.
+
+    A script that lacks the hubs' environment variable would have another.
+    """
     engine = read_only_engine(settings.data_dir, settings.database_url)
     try:
         with engine.connect() as connection:
@@ -198,13 +201,14 @@ class Copy:
             return Tidied(spared, [], error)
 
     def _folder_key(self) -> keys.Key | None:
-        """Return a key that also has the spares which this PC has lost and the folder still has."""
+        """Return the key, joined with spare keys that only the backup folder still has."""
         if self._key is None:
             return None
         in_folder = recovery.key_in(recovery.own_keys_in(self.path.parent, self._recovery))
         return self._key.joined(in_folder) if in_folder else self._key
 
     def _has_more_changes(self, backup: Path, key: keys.Key | None) -> bool:
+        """Return whether an earlier backup holds office work that this one lacks."""
         if not backups.is_encrypted(backup):
             return backup_has_more_changes(backup, self.office)
         source = encrypted_backups.folder_of(backup, key)
@@ -217,6 +221,7 @@ class Copy:
                 backups.remove_backup(backup.path)
 
     def _take_encrypted(self, take_plain: Callable[[], Heads]) -> Heads:
+        """Write and verify a plain backup in a temporary folder, then encrypt it onto the disk."""
         folder = self.path.parent
         part = backups.sibling_path(self.path, backups.PART)
         with write_errors(folder):
@@ -238,6 +243,7 @@ class Copy:
             backups.remove(part)
 
     def _encrypt(self, plain: Path, part: Path, target: Path) -> None:
+        """Encrypt a plain backup into `part`, and rename that to `target` when it is whole."""
         assert self._key is not None
         folder = target.parent
         with write_errors(folder), lock_backups(folder):
@@ -255,6 +261,10 @@ class Copy:
     def _prune_and_pack(
         self, keep: int | None, spared: list[Path], key: keys.Key | None
     ) -> list[Path]:
+        """Delete all but `keep` backups and pack the earlier ones.
+
+        Return those that are damaged.
+        """
         if not self.path.exists():  # pruned by a simultaneous run, whose backup must stay
             return []
         foreign = {other.path for other in backups.list_backups(self.path.parent)}
@@ -270,6 +280,7 @@ class Copy:
         return [*packed.damaged, *(path for store in stores for path in store.drop_unused())]
 
     def _write(self, part: Path) -> None:
+        """Write the backup into `part`, starting over if the office deletes a file meanwhile."""
         while True:  # the file copier limits the attempts
             try:
                 return self._attempt(part)
@@ -277,6 +288,7 @@ class Copy:
                 backups.remove(part)
 
     def _attempt(self, part: Path) -> None:
+        """Copy the record, the trusted certificates, the keys, the office and the extras."""
         settings = self._settings
         with progress.step("cli.backup_step_tables"):
             if settings.database_url:
@@ -305,6 +317,7 @@ class Copy:
             raise BackupMismatch(folder)
 
     def _add_extras(self) -> None:
+        """Add the extras for a move, or the recordings if encrypted backups are to hold them."""
         settings, folder = self._settings, self.path.parent
         chosen = disks.chosen_disk(settings)
         includes = chosen and chosen.folder == folder and extras.are_included(settings)
@@ -320,6 +333,7 @@ class Copy:
             extras.back_up(settings, self.path)
 
     def _add_office(self, part: Path) -> None:
+        """Add the office's tables and files. A failure is kept in `office_misfit`, not raised."""
         self.office = VerifiedOffice()
         self.office_misfit = None
         try:

@@ -31,7 +31,10 @@ PORTABLE_SWITCHES = ("portal", "media", "broadcast")
 
 
 def stage_settings(settings: Settings, backup: Path, folder: Path) -> list[str]:
-    """Write the backup's portable settings and this machine's, which win. Return the others."""
+    """Stage a settings file with the backup's portable settings and this machine's own.
+
+    This machine's win. Return the names of the backup's settings that were not taken.
+    """
     here = read_settings_file(settings.data_dir / FILE, default_values())
     try:
         saved = read_settings_file(backup / FILE, default_values())
@@ -51,6 +54,7 @@ def stage_settings(settings: Settings, backup: Path, folder: Path) -> list[str]:
 
 
 def _is_portable(settings: Settings, name: str, value: object) -> bool:
+    """Return whether a setting may be taken over from a backup."""
     if not (name.startswith(PORTABLE_SETTINGS) or name in PORTABLE_SWITCHES):
         return False
     if not (settings.on_province_server and name in DEFAULTS):

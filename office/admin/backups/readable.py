@@ -1,4 +1,4 @@
-"""Find what a finder could read in a folder of backups."""
+"""Finds the backups that anybody who got hold of the disk could read."""
 
 from pathlib import Path
 

@@ -23,6 +23,7 @@ def show(request: PageRequest, error: UserError | None = None) -> Response:
 
 
 def submit(request: PageRequest) -> Response:
+    """Check the sheet's code, and redirect to a link that sets a new password."""
     try:
         person, code = _authenticate(request)
     except UserError as error:
@@ -33,7 +34,10 @@ def submit(request: PageRequest) -> Response:
 
 
 def _authenticate(request: PageRequest) -> tuple[str, str]:
-    """Return the administrator and the code. With 120 random bits, attempts need no limit."""
+    """Check the form, and return the administrator's id and the sheet's code.
+
+    The code has 120 random bits, so attempts need no limit.
+    """
     auth = request.site.auth
     if not _is_at_server(request):
         raise UserError("backups.reset_elsewhere")
@@ -48,7 +52,11 @@ def _authenticate(request: PageRequest) -> tuple[str, str]:
 
 
 def _is_at_server(request: PageRequest) -> bool:
-    """Whoever is there also has the backup disk. A proxy can make every visitor look local."""
+    """Return whether the request comes from the server's own machine.
+
+    Whoever is there also has the backup disk. Behind a proxy the answer is always no, since every
+    visitor may look local.
+    """
     if request.site.auth.settings.behind_proxy:
         return False
     return request.user.address in (*LOOPBACK, *lan_addresses())

@@ -20,6 +20,7 @@ _finishing = Lock()
 
 
 def show(request: PageRequest) -> Response:
+    """Show the form for choosing a backup, or the progress of the one being prepared."""
     _authorize(request)
     preparation = restoring.current(request.site.auth.settings)
     if preparation is None or "again" in request.query:
@@ -32,6 +33,7 @@ def show(request: PageRequest) -> Response:
 
 
 def submit(request: PageRequest) -> Response:
+    """Start preparing the backup that the code opens, or confirm the prepared one."""
     _authorize(request)
     if "confirm" in request.form:
         return _finish(request)
@@ -51,7 +53,10 @@ def submit(request: PageRequest) -> Response:
 
 
 def _finish(request: PageRequest) -> Response:
-    """Stop the hub after the response. `serve` then starts again with the restored record."""
+    """Confirm the prepared backup.
+
+    The hub stops after the response. `serve` then starts again with the restored record.
+    """
     preparation = restoring.current(request.site.auth.settings)
     if not (
         preparation and preparation.counts and preparation.source.id == request.form["confirm"]
@@ -65,6 +70,11 @@ def _finish(request: PageRequest) -> Response:
 
 
 def _authorize(request: PageRequest) -> None:
+    """Raise a `UserError` unless this request may restore a backup.
+
+    An administrator may while the installation has no sessions or office work. The holder of the
+    first set-up link may while it has no passwords either.
+    """
     refuse_on_province_server(request, "backups.province_no_restore")
     auth = request.site.auth
     if "token" not in request.path:  # this route admits administrators only

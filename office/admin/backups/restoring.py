@@ -72,9 +72,9 @@ def is_empty(settings: Settings, *, ignore_accounts: bool = False) -> bool:
             has_password = connection.scalar(
                 select(account.c.person).where(account.c.password.is_not(None))
             )
-        if (has_password and not replaceable) or sessions(
-            RecordLocation(engine, settings.keys_dir)
-        ):
+        if has_password and not replaceable:
+            return False
+        if sessions(RecordLocation(engine, settings.keys_dir)):
             return False
     finally:
         engine.dispose()
@@ -99,6 +99,7 @@ def unreadable_folders(settings: Settings) -> list[Path]:
 
 
 def _sources_in(mount: Path, folder: Path) -> list[Source]:
+    """Return a folder's complete backups that hold no links, the newest first."""
     with suppress(OSError):
         known = reversed(backups.complete_backups(folder))
         return [
@@ -125,6 +126,7 @@ def unlock(sources: list[Source], code: str) -> tuple[Source, dict[str, bytes]]:
 
 
 def _administrators(connection: Connection) -> dict[str, str]:
+    """Return the name and login of each open administrator's account, by person."""
     query = select(account).where(
         account.c.standing.contains(Role.ADMINISTRATOR), ~account.c.closed
     )
@@ -226,6 +228,7 @@ class Preparation(Thread):
         return {"sessions": session_count, "files": len(office.needed)}
 
     def _bring_files(self, backup: Path) -> None:
+        """Copy the stored files, stage the extras, and find the erasures that would be undone."""
         key = recovery.key_in(self._key_files)
         self.unerased = undone_erasures(self.source.path, self._folder, key)
         copy_files(backup_store(backup), self._settings, self._folder)
@@ -261,11 +264,12 @@ _starting = Lock()
 
 
 def current(settings: Settings) -> Preparation | None:
+    """Return the installation's latest preparation, running or ended."""
     return _preparations.get(settings.data_dir)
 
 
 def start(settings: Settings, preparation: Preparation) -> None:
-    """Start it, unless another is running."""
+    """Start a preparation, unless another is running."""
     with _starting:
         earlier = current(settings)
         if earlier is None or not earlier.is_alive():

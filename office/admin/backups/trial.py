@@ -17,7 +17,7 @@ from office.kit.jobs import Job, Outcome
 
 
 def try_restore(job: Job) -> Outcome:
-    """Run the restore page's own steps in a temporary folder, up to the copying of files."""
+    """Run a restore's steps in a temporary folder, stopping before files are copied."""
     settings = job.settings
     folder = plugged_folder(settings)
     own = [backup.path for backup in installations.own_backups(settings, folder)]
@@ -55,7 +55,10 @@ def _unlock(
 
 
 def _verify(preparation: restoring.Preparation) -> dict[str, int]:
-    """Return the backup's counts. Damage is an error here, even where a restore could go on."""
+    """Verify a backup and return its counts.
+
+    Any damage is an error here, even where a real restore could go on.
+    """
     with preparation.unpacked() as backup:
         counts = preparation.verify(backup)
         missing = extras.find_missing(backup, preparation.source.path)

@@ -18,7 +18,10 @@ OPEN_FILE, OPEN_FOLDER = 0o644, 0o755  # they are public, and root may restore t
 
 
 def back_up_trusted(settings: Settings, copy: Path) -> None:
-    """Write the certificates beside a copy, but no other file: a key may lie among them."""
+    """Write the trusted certificates into one file beside a backup.
+
+    Nothing else is taken from their folder, since a key may lie among them.
+    """
     if result := _read(settings.signing_roots_dir.glob("*")):
         file = backups.sibling_path(copy, backups.TRUSTED)
         try:
@@ -29,16 +32,16 @@ def back_up_trusted(settings: Settings, copy: Path) -> None:
 
 
 def restore_trusted(settings: Settings, copy: Path, original: Path | None = None) -> str:
-    """Fill a folder that has no certificate, and return what is to be told.
+    """Restore a backup's certificates into a folder that has none, and return a message.
 
-    From one that has any, the others may have been removed on purpose. `original` is the
-    backup that `copy` was unpacked from.
+    A folder that has any is left alone, since the others may have been removed on purpose. The
+    message is empty if none is missing. `original` is the backup that `copy` was unpacked from.
     """
     folder, file = settings.signing_roots_dir, backups.sibling_path(copy.resolve(), backups.TRUSTED)
-    kept, there = _read([file, *copy.glob("trusted/*")]), _read(folder.glob("*"))
-    if not (lacking := kept.keys() - there.keys()):
+    saved, present = _read([file, *copy.glob("trusted/*")]), _read(folder.glob("*"))
+    if not (lacking := saved.keys() - present.keys()):
         return ""
-    message = "cli.trusted_differ" if there else _write(folder, kept)
+    message = "cli.trusted_differ" if present else _write(folder, saved)
     facts = {"count": len(lacking), "folder": folder, "source": file if file.exists() else copy}
     if original not in (None, copy):
         facts["source"] = original
@@ -46,6 +49,7 @@ def restore_trusted(settings: Settings, copy: Path, original: Path | None = None
 
 
 def _write(folder: Path, certificates: dict[str, bytes]) -> str:
+    """Write the certificates into the folder, and return the catalogue key of the result."""
     try:
         if not folder.is_dir():
             folder.mkdir(parents=True)
@@ -59,8 +63,9 @@ def _write(folder: Path, certificates: dict[str, bytes]) -> str:
 
 
 def _read(files: Iterable[Path]) -> dict[str, bytes]:
-    if not (there := sorted(file for file in files if file.is_file())):
+    """Return the certificates in these files, each by the name of its own file."""
+    if not (existing := sorted(file for file in files if file.is_file())):
         return {}
     from office.signing.pdf.certificates import as_files
 
-    return as_files(there)
+    return as_files(existing)

@@ -15,9 +15,10 @@ from office.admin.backups.jobs import BACK_UP, HOURLY, MOVE, REMOVE_UNENCRYPTED,
 from office.admin.backups.status import BACKUPS_PATH, RECOVERY_PATH, backup_status
 from office.admin.log import log_action
 from office.admin.pages import is_open_demonstration, is_sitting, refuse_on_province_server
+from office.kit.database.records import fetch_all
 from office.kit.jobs import JobKind, enqueue
 from office.kit.jobs.display import JobSummary, describe
-from office.kit.jobs.tables import State, jobs
+from office.kit.jobs.tables import State, StoredJob, jobs
 from office.kit.rendering import render
 
 SHEET_PATH = f"{RECOVERY_PATH}/sheet"
@@ -43,7 +44,10 @@ def show_backups(request: PageRequest, error: UserError | None = None) -> Respon
 
 
 def show_progress(request: PageRequest) -> Response:
-    """Return the live part alone. A backup may outlast the second factor's few minutes."""
+    """Render only the backup's progress, without asking for the second factor.
+
+    A backup may outlast the few minutes for which that counts.
+    """
     auth = request.site.auth
     if auth.settings.on_province_server:
         return request.redirect(BACKUPS_PATH)
@@ -52,6 +56,7 @@ def show_progress(request: PageRequest) -> Response:
 
 
 def update_backups(request: PageRequest) -> Response:
+    """Carry out the action of the pressed button. Without one, choose a disk."""
     _refuse_in_open_demonstration(request)
     refuse_on_province_server(request, "backups.province_no_disks")
     match request.form.get("act"):
@@ -77,6 +82,7 @@ def update_backups(request: PageRequest) -> Response:
 
 
 def _choose_disk(request: PageRequest) -> Response:
+    """Make the selected disk the backup disk, and start its first backup."""
     auth = request.site.auth
     detected = {disk.id: disk for disk in disks.detect_disks(auth.settings)}
     disk = detected.get(request.form.get("disk", ""))
@@ -93,6 +99,7 @@ def _choose_disk(request: PageRequest) -> Response:
 
 
 def _start_encrypting(request: PageRequest) -> Response:
+    """Switch encryption on, once a recovery sheet is printed, and back up."""
     settings = request.site.auth.settings
     if not _recovery_state(request).is_printed:
         return show_backups(request, UserError("backups.encrypt_no_sheet"))
@@ -121,6 +128,7 @@ def _includes_recordings(request: PageRequest) -> bool:
 
 
 def _choose_recordings(request: PageRequest, *, include: bool) -> None:
+    """Set whether encrypted backups hold the recordings."""
     from office.admin.backups import extras
 
     file = request.site.auth.settings.data_dir / extras.INCLUDED_FILE
@@ -133,6 +141,7 @@ def _choose_recordings(request: PageRequest, *, include: bool) -> None:
 
 
 def _start_move(request: PageRequest) -> Response:
+    """Start a backup for a move, unless the sheet is unprinted or a sitting is open."""
     if not _recovery_state(request).is_printed:
         return show_backups(request, UserError("backups.move_no_sheet"))
     if is_sitting(request):  # its recordings are growing, and a secret vote would be lost
@@ -142,6 +151,7 @@ def _start_move(request: PageRequest) -> Response:
 
 
 def _start(request: PageRequest, kind: JobKind) -> None:
+    """Queue a backup job, unless one of its kind is waiting, and log that."""
     if disks.chosen_disk(request.site.auth.settings) is None:
         raise UserError("backups.no_disk")
     waiting = select(jobs.c.id).filter_by(kind=kind.name, state=State.WAITING)
@@ -152,21 +162,23 @@ def _start(request: PageRequest, kind: JobKind) -> None:
 
 
 def _latest_jobs(request: PageRequest) -> list[JobSummary]:
-    own = jobs.c.kind.in_((BACK_UP.name, MOVE.name, REMOVE_UNENCRYPTED.name, TRY_RESTORE.name)) & (
-        jobs.c.owner == request.session.person
-    )
+    """Return the user's latest job of each kind, and the hourly job unless it succeeded."""
+    kinds = BACK_UP.name, MOVE.name, REMOVE_UNENCRYPTED.name, TRY_RESTORE.name
+    own = jobs.c.kind.in_(kinds) & (jobs.c.owner == request.session.person)
     # Until a disk was chosen, the hourly job ended well without backing up.
     hourly = (jobs.c.periodic == HOURLY.name) & (jobs.c.state != State.DONE)
     latest = select(func.max(jobs.c.id)).where(own | hourly)
     query = select(jobs).where(jobs.c.id.in_(latest.group_by(jobs.c.kind)))
     with request.site.office.connect() as connection:
-        return [
-            describe(request, row) for row in connection.execute(query.order_by(jobs.c.id.desc()))
-        ]
+        found = fetch_all(connection, StoredJob, query.order_by(jobs.c.id.desc()))
+        return [describe(request, job) for job in found]
 
 
 def make_sheet(request: PageRequest) -> Response:
-    """Create the first code, or replace the named one. A form sent twice replaces it once."""
+    """Create the first recovery code, or replace the one that the form names.
+
+    A form sent twice therefore replaces it only once.
+    """
     _refuse_in_open_demonstration(request)
     code = _recovery_state(request).code
     if not code or request.form.get("replace") == recovery.sheet_number(code):
@@ -181,14 +193,15 @@ def _save_keys(request: PageRequest) -> None:
     """Seal the keys with the current code on the chosen disk, and wherever an old code has them."""
     auth, state = request.site.auth, _recovery_state(request)
     chosen = disks.chosen_disk(auth.settings)
-    own = chosen.folder if chosen and disks.find_plugged(auth.settings, chosen) else None
-    for folder in {*backed_up_folders(auth.engine), *([own] if own else [])}:
+    plugged = chosen.folder if chosen and disks.find_plugged(auth.settings, chosen) else None
+    for folder in {*backed_up_folders(auth.engine), *([plugged] if plugged else [])}:
         with suppress(OSError):  # Health says so, and the next backup tries again
-            if folder == own or recovery.own_keys_in(folder, state):
+            if folder == plugged or recovery.own_keys_in(folder, state):
                 recovery.save_keys(auth.settings.keys_dir, folder, state=state)
 
 
 def show_sheet(request: PageRequest) -> Response:
+    """Show the recovery sheet for printing, and log that it was seen."""
     auth = request.site.auth
     code = _recovery_state(request).code
     if not code or is_open_demonstration(request):
@@ -200,6 +213,7 @@ def show_sheet(request: PageRequest) -> Response:
 
 
 def confirm_sheet(request: PageRequest) -> Response:
+    """Record that the current sheet is printed, and save the keys under its code."""
     auth = request.site.auth
     with shared_recovery.changing(auth) as keys_dir:
         code = recovery.read_code(keys_dir)

@@ -48,6 +48,7 @@ _backing_up = Lock()  # the worker's two threads would choose the same name
 
 
 def back_up(job: Job, *, move: bool = False, remove_unencrypted: bool = False) -> Outcome:
+    """Back up to the chosen disk, one job at a time, and log a failure in the audit log."""
     folder = plugged_folder(job.settings)
     if not _backing_up.acquire(timeout=WAIT_SECONDS):
         raise Retry("backups.disk_failed")
@@ -65,6 +66,7 @@ def back_up(job: Job, *, move: bool = False, remove_unencrypted: bool = False) -
 
 
 def _back_up(job: Job, folder: Path, *, move: bool, remove_unencrypted: bool) -> Outcome:
+    """Take the backup, tidy its folder and log the success."""
     copy = Copy(job.settings, folder, math.inf if job.owner else RECHECK_SECONDS, move=move)
     copy.take(_format_heads)
     tidied = copy.tidy(KEEP, remove_unencrypted=remove_unencrypted)
@@ -122,11 +124,13 @@ def plugged_folder(settings: Settings) -> Path:
 
 
 def _format_heads(sessions: Heads, office: VerifiedOffice) -> str:
+    """Return the last digest of each session and of the office, one on each line."""
     lines = [f"{number} {session.head.digest.hex()}\n" for number, session in sessions.items()]
     return "".join(lines + [f"office {digest}\n" for digest in office.digests[-1:]])
 
 
 def _record(job: Job, folder: Path, *, proven: bool, facts: BackupFacts | None = None) -> None:
+    """Write a backup's success or failure into the audit log."""
     settings, actor = job.settings, job.owner or HUB_ACTOR
     engine = live_engine(settings.data_dir, settings.database_url)
     try:

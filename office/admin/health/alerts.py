@@ -14,7 +14,8 @@ from hub.meeting.people import Role
 from hub.web.requests import PageRequest
 from hub.web.users import Site
 from office.admin.health.findings import PATH, SKIPPED, Finding, Report, Status, with_status
-from office.admin.health.tables import health_problem
+from office.admin.health.tables import HealthProblem, health_problem
+from office.kit.database.records import fetch_all
 from office.kit.notices import notify
 from office.kit.today import Todo
 
@@ -22,11 +23,15 @@ ABANDONED = 90 * MINUTE  # a hub that still had the problem would have reported 
 
 
 def problem_id(name: str, finding: Finding) -> str:
+    """Return the id under which a problem is stored: its check, code and any connection."""
     return f"{name}:{finding.code}:{finding.values.get('connection', '')}".removesuffix(":")
 
 
 def raise_alerts(site: Site, problems: Sequence[tuple[str, Finding]]) -> None:
-    """Store problems and announce the new ones. They wait until an administrator exists."""
+    """Store problems, and notify the administrators of the new ones.
+
+    Nothing is stored until an administrator exists.
+    """
     settings = site.auth.settings
     now = site.now()
     administrators = [
@@ -59,7 +64,10 @@ def raise_alerts(site: Site, problems: Sequence[tuple[str, Finding]]) -> None:
 
 
 def clear_alerts(site: Site, report: Report) -> None:
-    """Forget the problems that have ended. Another hub's are left to it while it reports."""
+    """Delete the stored problems that have ended.
+
+    In a cluster, another hub's problems stay as long as it keeps reporting them.
+    """
     settings = site.auth.settings
     current = [problem_id(*entry) for entry in with_status(report, Status.PROBLEM)]
     unknown = [name for name, findings in report.items() if findings == [SKIPPED]]
@@ -75,16 +83,19 @@ def clear_alerts(site: Site, report: Report) -> None:
 
 
 def today(request: PageRequest) -> Iterator[Todo]:
+    """Yield an urgent to-do for each stored problem, if the user is an administrator."""
     if Role.ADMINISTRATOR not in request.user.roles:
         return
     language = request.user.language
     with request.site.office.connect() as connection:
-        rows = connection.execute(select(health_problem).order_by(health_problem.c.id)).all()
-    for row in rows:
-        name = catalogue(language).get(f"health.check_{row.name}", row.name)
+        problems = fetch_all(
+            connection, HealthProblem, select(health_problem).order_by(health_problem.c.id)
+        )
+    for problem in problems:
+        name = catalogue(language).get(f"health.check_{problem.name}", problem.name)
         yield Todo(
             title=text(language, "health.notice", name=name),
-            detail=convert(row.finding, Finding).message(language),
+            detail=convert(problem.finding, Finding).message(language),
             path=PATH,
             act=text(language, "health.see_cure"),
             urgent=True,
@@ -97,5 +108,7 @@ def on_other_hubs(site: Site) -> list[tuple[str, str, Finding]]:
         return []
     query = select(health_problem).where(health_problem.c.hub != site.auth.settings.hub)
     with site.office.connect() as connection:
-        rows = connection.execute(query.order_by(health_problem.c.id))
-        return [(row.hub, row.name, convert(row.finding, Finding)) for row in rows]
+        problems = fetch_all(connection, HealthProblem, query.order_by(health_problem.c.id))
+        return [
+            (problem.hub, problem.name, convert(problem.finding, Finding)) for problem in problems
+        ]

@@ -21,6 +21,7 @@ POLICY = Path("/etc/chromium/policies/managed/nghitruong.json")
 
 
 def check_autoplay(settings: Settings) -> Iterator[Finding]:
+    """Warn if the browsers' policy allows an address that is gone, but not the current one."""
     current = settings.allowed_origins.direct
     try:
         allowed = json.loads(POLICY.read_bytes())["AutoplayAllowlist"]
@@ -37,5 +38,6 @@ def check_autoplay(settings: Settings) -> Iterator[Finding]:
 
 
 def _is_lost(origin: str, port: int) -> bool:
+    """Return whether an origin has the hub's port but an address that this PC lacks."""
     url = urlsplit(origin)
     return url.port == port and is_missing_address(url.hostname or "")

@@ -50,7 +50,7 @@ class Run(NamedTuple):
 
 
 def check_schedule(installation: Installation) -> Iterator[Finding]:
-    """Find a folder that something still backs up to by itself, and a recent backup in it."""
+    """Check that some folder is backed up to automatically, and has a recent backup."""
     if installation.is_trial():
         yield TRIAL
         return
@@ -69,7 +69,10 @@ def check_schedule(installation: Installation) -> Iterator[Finding]:
 
 
 def check_encryption(installation: Installation) -> Iterator[Finding]:
-    """Look into every folder that was backed up to. One that is away may leave a question."""
+    """Check that no folder that was backed up to holds a readable backup.
+
+    If one is unplugged and may hold any, the check is reported as skipped.
+    """
     if installation.is_trial():
         yield TRIAL
         return
@@ -109,10 +112,14 @@ def check_sheet(installation: Installation) -> Iterator[Finding]:
     state = shared_recovery.read_state(settings, installation.live)
     folders = sorted(run.folder for run in _last_runs(installation))
     away = [folder for folder in folders if not _is_present(folder)]
-    used = [it for it in folders if it not in away and installations.own_backups(settings, it)]
+    used = [
+        folder
+        for folder in folders
+        if folder not in away and installations.own_backups(settings, folder)
+    ]
     if not state.paper_code or not (used or away):
         yield Finding(Status.UNUSED, "backup_sheet_unused", link=BACKUPS_PATH)
-    elif shut := [it for it in used if not recovery.opens_keys(it, state.paper_code)]:
+    elif shut := [folder for folder in used if not recovery.opens_keys(folder, state.paper_code)]:
         yield warning("backup_sheet_fails", BACKUPS_PATH, folders=_names(shut))
     elif away and (not used or len(state.sheets) > 1):
         yield Finding(Status.SKIPPED, "backup_sheet_away", {"folders": _names(away)})
@@ -121,7 +128,7 @@ def check_sheet(installation: Installation) -> Iterator[Finding]:
 
 
 def _is_scheduled(installation: Installation, last: Run) -> bool:
-    """Return whether another backup to a folder is due without anybody's doing."""
+    """Return whether a folder is backed up to automatically: by the hub, a timer or cron."""
     settings = installation.settings
     chosen = disks.chosen_disk(settings)
     if settings.on_province_server or (chosen and chosen.folder == last.folder):
@@ -144,16 +151,19 @@ def _is_scheduled(installation: Installation, last: Run) -> bool:
 
 
 def _is_on_time(waited: int, interval: int) -> bool:
+    """Return whether the next run is not yet overdue, allowing half an hour."""
     return -JITTER <= waited <= interval + HOUR // 2
 
 
 def _was_stopped(installation: Installation, last: Run) -> bool:
+    """Return whether an administrator has given up the backup disk since this run."""
     stopped = audit.c.detail.contains('"what":"backups.forget"')
     query = select(audit.c.number).where(audit.c.number > last.number, stopped)
     return bool(installation.audit_rows(query.limit(1)))
 
 
 def _has_recent_backup(installation: Installation, folder: Path) -> bool:
+    """Return whether a folder holds a recent backup of this installation, with its files."""
     settings = installation.settings
     own = installations.own_backups(settings, folder) if _is_present(folder) else []
     if not own:
@@ -170,6 +180,7 @@ def _is_present(folder: Path) -> bool:
 
 
 def _last_runs(installation: Installation) -> list[Run]:
+    """Return the last logged backup to each folder."""
     newest = select(func.max(audit.c.number)).where(_BACKED_UP).group_by(audit.c.subject)
     return _runs(installation, audit.c.number.in_(newest))
 
@@ -177,6 +188,7 @@ def _last_runs(installation: Installation) -> list[Run]:
 def _runs(
     installation: Installation, wanted: ColumnElement[bool], limit: int | None = None
 ) -> list[Run]:
+    """Return the logged backups that meet a condition, the newest first."""
     query = select(audit).where(_BACKED_UP, wanted).order_by(audit.c.number.desc()).limit(limit)
     return [
         Run(row.number, row.at, Path(row.subject), json.decode(row.detail, type=BackupFacts))

@@ -26,6 +26,7 @@ def check_own_certificates(installation: Installation) -> Iterator[Finding]:
 
 
 def _own_certificate(installation: Installation) -> Finding:
+    """Check that the hub's own certificate is valid and covers its public host."""
     folder = installation.settings.keys_dir
     if not certificates.authority_file(folder).exists():
         if certificates.valid_period(folder, certificates.SERVER):
@@ -44,6 +45,7 @@ def _own_certificate(installation: Installation) -> Finding:
 
 
 def _uploaded_certificate(installation: Installation) -> Finding:
+    """Check that the uploaded certificate is valid and not about to expire."""
     installed = installed_certificate.load_installed(installation.settings.keys_dir)
     now = localtime(installation.now)
     if installed is None or not installed.is_valid(now):

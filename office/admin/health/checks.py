@@ -6,7 +6,7 @@ import os
 import shlex
 import sqlite3
 from time import monotonic
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from sqlalchemy import ColumnElement, select
 from sqlalchemy.exc import SQLAlchemyError
@@ -30,7 +30,7 @@ from hub.record.integrity import NotReadable, check_version
 from hub.record.replay import VerificationError
 from hub.settings import BadSettings, load
 from office.admin.backups.status import BACKUPS_PATH, RECOVERY_PATH, backup_status
-from office.admin.connections import declared_connections, last_error
+from office.admin.connections import ConnectionStatus, declared_connections, format_error
 from office.admin.health.autoplay import check_autoplay
 from office.admin.health.backup_evidence import (
     HOUR,
@@ -69,7 +69,7 @@ if TYPE_CHECKING:
     from collections.abc import Callable, Iterator
     from pathlib import Path
 
-    from sqlalchemy import Engine, Row
+    from sqlalchemy import Engine
 
     from hub.auth.backups import Backups
     from hub.settings import Settings
@@ -83,7 +83,7 @@ PROVINCE = Finding(Status.UNUSED, "province")
 
 
 def check_settings(installation: Installation) -> Iterator[Finding]:
-    """Read the file again: a running hub would not start with it."""
+    """Check that the settings file is still valid, so that the hub could start again."""
     try:
         load(installation.settings.data_dir)
     except BadSettings as error:
@@ -92,6 +92,7 @@ def check_settings(installation: Installation) -> Iterator[Finding]:
 
 
 def check_database(installation: Installation) -> Iterator[Finding]:
+    """Check that the databases exist, answer, have a known version and are undamaged."""
     settings = installation.settings
     if not installation.has_database():
         yield problem("database_none", place=str(settings.data_dir))
@@ -111,12 +112,14 @@ def check_database(installation: Installation) -> Iterator[Finding]:
 
 
 def damaged_database(settings: Settings) -> Finding:
+    """Return the finding for a damaged database, with the command that restores it."""
     data = shlex.quote(str(settings.data_dir))
     command = f"nghitruong restore --data {data} --replace BACKUP_FOLDER"
     return Finding(Status.PROBLEM, "database_damaged", command=command)
 
 
 def _is_sound(installation: Installation) -> bool:
+    """Return whether SQLite finds no damaged page. Raise if a database has a wrong version."""
     engines = [installation.live]
     with installation.live.connect() as connection:
         if installation.settings.database_url:
@@ -133,7 +136,10 @@ def _is_sound(installation: Installation) -> bool:
 
 
 def _has_bad_page(engine: Engine, seconds: float) -> bool:
-    """Read as much of a large file as the time allows. Backups and `verify` read all of it."""
+    """Return whether a damaged page is found within the time allowed.
+
+    Only backups and `verify` read all of a large file.
+    """
     deadline = monotonic() + seconds
     try:
         return bool(check_pages(engine, lambda: monotonic() > deadline))
@@ -144,6 +150,7 @@ def _has_bad_page(engine: Engine, seconds: float) -> bool:
 
 
 def check_disk(installation: Installation) -> Iterator[Finding]:
+    """Check that each disk in use is writable and has room, and that the quota is not used up."""
     settings = installation.settings
     folders = [(settings.data_dir, settings.files_spare_mb)]
     if not settings.s3_bucket:
@@ -174,6 +181,7 @@ def _quota(used: int, quota: int) -> Finding:
 
 
 def _free_space(folder: Path, spare_mb: int) -> Finding:
+    """Check that a folder's disk has inodes left, and `spare_mb` plus a margin free."""
     stats = os.statvfs(nearest_existing(folder))
     megabytes = stats.f_bavail * stats.f_frsize >> 20
     needed = spare_mb + MARGIN_MB
@@ -186,7 +194,10 @@ def _free_space(folder: Path, spare_mb: int) -> Finding:
 
 
 def check_clock(installation: Installation) -> Iterator[Finding]:
-    """A PC without the Internet has no time server, so only a contradiction counts."""
+    """Check the clock against the earliest possible day, the audit log and the database.
+
+    A PC without the Internet has no time server, so only a contradiction counts.
+    """
     shown = format_timestamp(installation.now)
     if installation.now < FIRST_DAY:
         yield clock_problem("clock_unset", time=shown)
@@ -208,6 +219,7 @@ def clock_problem(code: str, **values: str | int) -> Finding:
 
 
 def check_backup(installation: Installation) -> Iterator[Finding]:
+    """Check that the last backup succeeded, is recent and went to another disk with room."""
     if installation.is_trial():
         yield TRIAL
         return
@@ -236,6 +248,7 @@ def check_backup(installation: Installation) -> Iterator[Finding]:
 
 
 def _province_backup(installation: Installation, last: Backups) -> Finding:
+    """Check the last backup of a council on a province's server, which chooses no disk."""
     if last.failed:
         return problem("backup_failed")
     if last.at is None:
@@ -248,6 +261,7 @@ def _province_backup(installation: Installation, last: Backups) -> Finding:
 
 
 def _backs_up_to_own_disk(installation: Installation) -> bool:
+    """Return whether all recent backups went to the disk that holds the data."""
     recent = audit.c.at >= installation.now - MAX_BACKUP_AGE
     query = select(audit.c.subject).filter_by(act=AuditAction.BACKED_UP).where(recent).distinct()
     own = installation.settings.data_dir.stat().st_dev
@@ -258,6 +272,7 @@ def _backs_up_to_own_disk(installation: Installation) -> bool:
 
 
 def check_keys(installation: Installation) -> Iterator[Finding]:
+    """Check that every key that the record has used is present, and that they are saved."""
     settings = installation.settings
     data = shlex.quote(str(settings.data_dir))
     command = f"nghitruong restore --data {data} --keys-only BACKUP_DISK"
@@ -284,6 +299,7 @@ def check_keys(installation: Installation) -> Iterator[Finding]:
 
 
 def _saved_keys(installation: Installation) -> Finding:
+    """Check that a recovery sheet is printed and opens the keys on the backup disk."""
     status = backup_status(installation.settings, installation.live)
     if installation.settings.on_province_server:  # the province's own code opens its backups
         return ok("keys_printed") if status.printed else warning("keys_no_sheet", RECOVERY_PATH)
@@ -295,7 +311,10 @@ def _saved_keys(installation: Installation) -> Finding:
 
 
 def check_converters(installation: Installation) -> Iterator[Finding]:
-    """A council may do without converters. If it has them, their sandbox must work."""
+    """Check for the programs that convert documents, and for their sandbox.
+
+    A council may do without converters. If it has them, their sandbox must work.
+    """
     missing = parts.missing_parts()
     sandbox = [part for part in missing if part.key in (parts.JAIL.key, parts.NAMESPACES.key)]
     programs = [part for part in missing if part not in (*sandbox, parts.CONTAINER)]
@@ -317,6 +336,7 @@ def _missing_parts(status: Status, code: str, missing: list[parts.Part], languag
 
 
 def check_models(installation: Installation) -> Iterator[Finding]:
+    """Check that the installed models are intact and can run on this machine."""
     statuses = [model_status(installation.settings, purpose) for purpose in PURPOSES]
     if any(status.old_processor for status in statuses):
         is_wanted = any(status.name or status.overridden for status in statuses)
@@ -334,6 +354,7 @@ def check_models(installation: Installation) -> Iterator[Finding]:
 
 
 def check_mail(installation: Installation) -> Iterator[Finding]:
+    """Check that the mail server answers, and that no mail is stuck or refused."""
     settings = installation.effective_settings()
     if not settings.sends_mail:
         is_partial = settings.smtp_host or settings.smtp_from
@@ -347,9 +368,11 @@ def check_mail(installation: Installation) -> Iterator[Finding]:
         yield problem("mail_failed", CONNECTIONS_PATH, reason=reason, error=error.reason)
         return
     query = select(connection_status).filter_by(name="mail")
-    for row in installation.office_rows(connection_status, query):
-        if row.failing_since is not None:
-            yield _failed_connection(installation.language, "admin.tab_mail", row)
+    for status in map(
+        ConnectionStatus.from_row, installation.office_rows(connection_status, query)
+    ):
+        if status.failing_since is not None:
+            yield _failed_connection(installation.language, "admin.tab_mail", status)
     if count := _count_failing_mail_jobs(installation):
         yield problem("sending_failed", SERVER_JOBS_PATH, count=count)
     if answers := _mail_refusals(installation):
@@ -383,6 +406,7 @@ def _count_failing_mail_jobs(installation: Installation) -> int:
 
 
 def _count_stopped_mail_jobs(installation: Installation) -> int:
+    """Count the server's own mail jobs that were cancelled."""
     query = select(jobs.c.id).filter_by(state=State.CANCELLED, owner=None).where(_is_mail_job())
     return len(installation.office_rows(jobs, query))
 
@@ -392,38 +416,46 @@ def _is_mail_job() -> ColumnElement[bool]:
 
 
 def check_connections(installation: Installation) -> Iterator[Finding]:
-    """Report what real use and tests have recorded. No service is asked."""
+    """Report the connections whose last use or test failed. No service is asked."""
     name = connection_status.c.name
     query = select(connection_status).where(name != "mail").order_by(name)
-    rows = installation.office_rows(connection_status, query)
-    titles = _connections_in_use(installation) if rows else {}
-    used = [row for row in rows if row.name in titles]
-    for row in used:
-        if row.failing_since is not None:
-            yield _failed_connection(installation.language, titles[row.name], row)
+    statuses = [*map(ConnectionStatus.from_row, installation.office_rows(connection_status, query))]
+    titles = _connections_in_use(installation) if statuses else {}
+    used = [status for status in statuses if status.name in titles]
+    for status in used:
+        if status.failing_since is not None:
+            yield _failed_connection(installation.language, titles[status.name], status)
     unused = Finding(Status.UNUSED, "connections_unused", link=CONNECTIONS_PATH)
     yield ok("connections_ok") if used else unused
 
 
 def _connections_in_use(installation: Installation) -> dict[str, str]:
+    """Return the catalogue key of the title of each connection that is set up, by name."""
     settings = installation.effective_settings()
     services = call_with_profile(load_profile(installation.office), declared_connections)
     return {name: entry.title for name, entry in services.items() if entry.is_set_up(settings)}
 
 
-def _failed_connection(language: str, title: str, row: Row[*tuple[Any, ...]]) -> Finding:
-    return (problem if row.error_at - row.failing_since >= MAX_OUTAGE else warning)(
+def _failed_connection(language: str, title: str, status: ConnectionStatus) -> Finding:
+    """Return a warning about a failing connection, or a problem if the outage is long."""
+    # An error is always stored with its time and with the start of the outage.
+    assert status.error is not None
+    assert status.error_at is not None
+    assert status.failing_since is not None
+    is_long = status.error_at - status.failing_since >= MAX_OUTAGE
+    return (problem if is_long else warning)(
         "connection_failed",
         CONNECTIONS_PATH,
-        connection=row.name,
+        connection=status.name,
         name=text(language, title),
-        time=format_timestamp(row.failing_since),
-        reason=last_error(language, row),
-        error=row.error["reason"],
+        time=format_timestamp(status.failing_since),
+        reason=format_error(language, status.error),
+        error=status.error["reason"],
     )
 
 
 def check_files(installation: Installation) -> Iterator[Finding]:
+    """Check that the file store is reachable, and that no file in use is marked damaged."""
     settings = installation.settings
     in_database = settings.database_url and not (settings.s3_bucket or settings.files_at)
     if not in_database and not is_available(open_store(settings), installation.office):
@@ -440,7 +472,10 @@ def check_files(installation: Installation) -> Iterator[Finding]:
 
 
 def check_masks(installation: Installation) -> Iterator[Finding]:
-    """Count only old gaps. The number of doubtful words would tell something of a name."""
+    """Warn of old masks that have not been settled.
+
+    Doubtful words are not counted, since their number would tell something of a name.
+    """
     old = select(entries.c.id).where(~entries.c.settled, entries.c.kind != Kind.DOUBT)
     if count := len(installation.office_rows(entries, old)):
         yield warning("masks_telling", count=count)
@@ -449,6 +484,7 @@ def check_masks(installation: Installation) -> Iterator[Finding]:
 
 
 def check_scanner(installation: Installation) -> Iterator[Finding]:
+    """Check that the virus scanner answers, if the installation uses one."""
     settings = installation.settings
     if installation.running:  # `doctor` writes nothing
         viruses.remember_scanner(settings)
@@ -462,6 +498,7 @@ def check_scanner(installation: Installation) -> Iterator[Finding]:
 
 
 def check_certificate(installation: Installation) -> Iterator[Finding]:
+    """Check the hub's certificates, or warn if it is reachable without HTTPS."""
     settings = installation.settings
     if installation.is_trial():
         yield TRIAL
@@ -478,7 +515,10 @@ def check_certificate(installation: Installation) -> Iterator[Finding]:
 
 
 def check_ports(installation: Installation) -> Iterator[Finding]:
-    """The caller adds the ports that are taken: only it knows whether they are its own."""
+    """Check that the configured addresses exist, and that the ports do not clash.
+
+    The caller adds the ports that are taken, since only it knows whether they are its own.
+    """
     settings = installation.settings
     if settings.on_province_server:
         yield PROVINCE

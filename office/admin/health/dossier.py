@@ -46,7 +46,7 @@ RISKS = ("account", "record", "disclosure", "outage", "malware")
 
 
 def dossier(request: PageRequest, installation: Installation, level: LevelReport) -> Printout:
-    """Return the paper, with blanks for what only the council knows."""
+    """Return the dossier as a printout, with blanks for what only the council knows."""
     language = installation.language
     t = partial(text, language)
     settings, council = level.settings, request.site.council()
@@ -77,6 +77,7 @@ def dossier(request: PageRequest, installation: Installation, level: LevelReport
 def _overview(
     t: Translate, council: str, installation: Installation, settings: Settings
 ) -> Iterator[Block]:
+    """Yield the part that describes the system, its users, services and connections."""
     query = select(func.count(account.c.password), func.count(account.c.pin))
     ((staff, seats),) = installation.audit_rows(query.where(~account.c.closed))
     yield Paragraph(t("health.dossier_overview"), Style.PART)
@@ -101,6 +102,7 @@ def _overview(
 
 
 def _services(t: Translate, settings: Settings) -> Iterator[tuple[str, str]]:
+    """Yield the name and address of each service that the installation runs."""
     yield t("health.dossier_hub"), ", ".join(settings.public_origins)
     if settings.behind_proxy:
         yield t("health.dossier_proxy"), ", ".join(settings.trusted_proxies)
@@ -115,6 +117,7 @@ def _services(t: Translate, settings: Settings) -> Iterator[tuple[str, str]]:
 
 
 def _connections(t: Translate, settings: Settings) -> Iterator[tuple[str, str]]:
+    """Yield the name and hosts of each outside service that is set up."""
     for name, service in declared_connections().items():
         if service.is_set_up(settings):
             names = (setting for setting in GROUPS[name] if setting.endswith(ADDRESS_SUFFIXES))
@@ -134,6 +137,7 @@ def _hosts(*addresses: str) -> str:
 
 
 def _level(t: Translate, settings: Settings) -> Iterator[Block]:
+    """Yield the part on the chosen level, the kinds of personal data and the risks."""
     yield Paragraph(t("health.dossier_level"), Style.PART)
     yield from fact_lines(
         [

@@ -38,11 +38,15 @@ class Finding(Struct, frozen=True):
         return self._translate(language, f"health.{self.code}")
 
     def cure(self, language: str) -> str:
+        """Return what to do about the finding."""
         key = "health.tell_province" if self.for_province else f"health.{self.code}_cure"
         return self._translate(language, key)
 
     def _translate(self, language: str, key: str) -> str:
-        """Tolerate missing words, because another version may have stored the finding."""
+        """Fill in a catalogue text.
+
+        Missing words are tolerated, because another version may have stored the finding.
+        """
         return fill(catalogue(language).get(key, ""), defaultdict(str, self.values))
 
 
@@ -64,6 +68,7 @@ def warning(code: str, link: str = "", /, **values: str | int) -> Finding:
 
 
 def flatten(report: Report) -> list[tuple[str, Finding]]:
+    """Return every finding with the name of its check."""
     return [(name, finding) for name, findings in report.items() for finding in findings]
 
 

@@ -34,6 +34,11 @@ SCAN_SECONDS = 2.0
 
 
 class Installation:
+    """Gives the checks an installation's settings, time and databases.
+
+    `running` is true inside a hub, and false for `nghitruong doctor`.
+    """
+
     def __init__(
         self,
         settings: Settings,
@@ -60,12 +65,13 @@ class Installation:
         return bool(self.settings.database_url) or (self.settings.data_dir / name).exists()
 
     def audit_rows(self, query: Select[*tuple[Any, ...]]) -> Sequence[Row[*tuple[Any, ...]]]:
+        """Run a query on the live database. It gives no rows if that has no audit table yet."""
         return _read(self.live, audit, query) if self.has_database() else ()
 
     def office_rows(
         self, table: Table, query: Select[*tuple[Any, ...]]
     ) -> Sequence[Row[*tuple[Any, ...]]]:
-        """Run a query on a table, which a new or older database may lack."""
+        """Run a query on an office table. It gives no rows if the database lacks that table."""
         return _read(self.office, table, query) if self.has_database(OFFICE_FILE) else ()
 
     def effective_settings(self) -> Settings:
@@ -74,6 +80,7 @@ class Installation:
         return with_stored(self.settings, {row.name: row.value for row in rows})
 
     def is_new(self) -> bool:
+        """Return whether the installation is still within its first days of set-up."""
         first = self.audit_rows(select(audit.c.at).order_by(audit.c.number).limit(1))
         return not first or self.now - first[0].at < SET_UP_PERIOD
 

@@ -34,6 +34,7 @@ def check_journal(installation: Installation) -> Iterator[Finding]:
 
 
 def _recent_losses(installation: Installation) -> Iterator[Finding]:
+    """Yield a finding for each loss of events or of a session in the last 30 days."""
     query = select(audit).where(
         audit.c.act.in_((AuditAction.EVENTS_LOST, AuditAction.SESSION_LOST)),
         audit.c.at > installation.now - WARNING_PERIOD,
@@ -62,6 +63,7 @@ def _may_fail_over_to_lagging_replica(installation: Installation) -> bool:
 
 
 def _compare_tails(installation: Installation) -> Iterator[Finding]:
+    """Check that each journal still holds the last events that the hub saved beside it."""
     compared = 0
     for session, tail in saved_tails(installation.settings.data_dir):
         with installation.live.connect() as connection:

@@ -104,14 +104,15 @@ class Facts(NamedTuple):
     settings: Settings  # with those stored from the administrator's pages
     report: Report
 
-    def say(self, code: str, **values: str | int) -> str:
+    def translate(self, code: str, **values: str | int) -> str:
+        """Return the text `health.measure_CODE` in the installation's language."""
         return text(self.installation.language, f"health.measure_{code}", **values)
 
     def met(self, code: str, **values: str | int) -> Assessment:
-        return Assessment(Verdict.MET, self.say(code, **values))
+        return Assessment(Verdict.MET, self.translate(code, **values))
 
     def not_met(self, code: str, link: str = "", **values: str | int) -> Assessment:
-        return Assessment(Verdict.NOT_MET, self.say(code, **values), link)
+        return Assessment(Verdict.NOT_MET, self.translate(code, **values), link)
 
     def live(self) -> Engine:
         """Return the live database, or raise if its check has found a problem."""
@@ -120,12 +121,12 @@ class Facts(NamedTuple):
         return self.installation.live
 
     def office(self) -> Connection:
-        """Connect to the office's database, on the same condition."""
+        """Connect to the office's database, or raise if its check has found a problem."""
         self.live()
         return self.installation.office.connect()
 
     def failed_check(self, name: str, *acceptable: str) -> Assessment | None:
-        """Return the first finding of a health check that is neither good nor acceptable."""
+        """Return "not met" for a check's first finding that is neither good nor acceptable."""
         for finding in self.report[name]:
             if finding.code == "trial":
                 return self.not_met("trial")
@@ -147,17 +148,20 @@ class Requirement(NamedTuple):
 
 
 def _account_rule(facts: Facts, code: str, *names: str, notes: Iterable[str] = ()) -> Assessment:
-    """State a rule's values. It is not met if one is too weak, or while a meeting suspends it."""
+    """Assess a rule for accounts that consists of the settings `names`.
+
+    It is not met if one is too weak for the level, or while a meeting suspends it.
+    """
     installation, settings = facts.installation, facts.settings
     values = structs.asdict(policy_of(settings))
-    sentences = [facts.say(code, password_length=password_length(settings), **values), *notes]
+    sentences = [facts.translate(code, password_length=password_length(settings), **values), *notes]
     link = ""
     if weaker := [name for name in weaker_than_level(settings) if name in names]:
         labels = "; ".join(text(installation.language, f"admin.name_{name}") for name in weaker)
-        sentences.append(facts.say("weaker", names=labels))
+        sentences.append(facts.translate("weaker", names=labels))
         link = f"{SETTINGS_PATH}/sign_in" if weaker == ["password_length"] else SECURITY_PATH
     if held := exemptions.held_today(facts.live(), installation.schedule(), installation.now):
-        sentences.append(facts.say("suspended", meetings=_meeting_names(facts, held)))
+        sentences.append(facts.translate("suspended", meetings=_meeting_names(facts, held)))
     return Assessment(Verdict.NOT_MET if weaker or held else Verdict.MET, " ".join(sentences), link)
 
 
@@ -166,9 +170,13 @@ def _meeting_names(facts: Facts, numbers: Iterable[int]) -> str:
     schedule, names = facts.installation.schedule(), []
     for number in numbers:
         outline = schedule.outlines[number]
-        sittings = (it.title or it.id for it in outline.timetable if it.stage is Stage.OPEN)
+        sittings = (
+            sitting.title or sitting.id
+            for sitting in outline.timetable
+            if sitting.stage is Stage.OPEN
+        )
         if number in schedule.private:
-            names.append(facts.say("private_meeting", number=number))
+            names.append(facts.translate("private_meeting", number=number))
         else:
             names.append(" – ".join((outline.session.name, *sittings)))
     return "; ".join(names)
@@ -181,7 +189,7 @@ def _provider_notes(facts: Facts, code: str) -> list[str]:
         return []
     host = urlsplit(settings.oidc_issuer).hostname or ""
     provider = f"{settings.oidc_name} ({host})" if settings.oidc_name else host
-    return [facts.say(code, provider=provider, values=settings.oidc_mfa_acr)]
+    return [facts.translate(code, provider=provider, values=settings.oidc_mfa_acr)]
 
 
 def _password_strength(facts: Facts) -> Assessment:
@@ -206,14 +214,18 @@ def _idle(facts: Facts) -> Assessment:
 
 
 def _dormancy(facts: Facts) -> Assessment:
-    """Name the sessions that are being prepared, and the unused accounts that could sign in now."""
+    """Assess the closing of unused accounts.
+
+    It is not met if any could sign in now. The description names those accounts, and the sessions
+    that are being prepared.
+    """
     schedule, now = facts.installation.schedule(), facts.installation.now
     spared = exemptions.spared_accounts(facts.live(), facts.settings, schedule, now)
-    notes = [facts.say("dormancy_exceptions", days=exemptions.PREPARATION_DAYS)]
+    notes = [facts.translate("dormancy_exceptions", days=exemptions.PREPARATION_DAYS)]
     if prepared := exemptions.in_preparation(schedule):
-        notes.append(facts.say("dormancy_prepared", meetings=_meeting_names(facts, prepared)))
+        notes.append(facts.translate("dormancy_prepared", meetings=_meeting_names(facts, prepared)))
     if spared:
-        notes.append(facts.say("dormancy_spared", logins=", ".join(spared.values())))
+        notes.append(facts.translate("dormancy_spared", logins=", ".join(spared.values())))
     assessment = _account_rule(facts, "dormancy_is", "dormant_days", notes=notes)
     return assessment._replace(verdict=Verdict.NOT_MET) if spared else assessment
 
@@ -222,12 +234,17 @@ def _second_factor(facts: Facts) -> Assessment:
     if not facts.settings.totp_required:
         return facts.not_met("second_factor_off")
     code = "sso_second_factor" if facts.settings.oidc_mfa_acr.strip() else "sso_own_code"
-    sentences = facts.say("second_factor_on"), *_provider_notes(facts, code)
+    sentences = facts.translate("second_factor_on"), *_provider_notes(facts, code)
     return Assessment(Verdict.MET, " ".join(sentences))
 
 
 def _audit_log(facts: Facts) -> Assessment:
-    refusing = (it.values["place"] for it in facts.report["disk"] if it.code == "disk_refuses")
+    """Assess whether the audit log has entries and can be written."""
+    refusing = (
+        finding.values["place"]
+        for finding in facts.report["disk"]
+        if finding.code == "disk_refuses"
+    )
     if str(facts.settings.data_dir) in refusing:
         return facts.not_met("audit_log_unwritable")
     with facts.live().connect() as connection:
@@ -238,6 +255,7 @@ def _audit_log(facts: Facts) -> Assessment:
 
 
 def _outside_devices(facts: Facts) -> Assessment:
+    """Assess whether the networks that count as the council's own exclude the Internet."""
     networks = facts.settings.council_networks or PRIVATE_NETWORKS
     if covers_internet(networks):
         return facts.not_met("too_wide", SECURITY_PATH, networks=networks)
@@ -245,6 +263,7 @@ def _outside_devices(facts: Facts) -> Assessment:
 
 
 def _admin_networks(facts: Facts) -> Assessment:
+    """Assess whether administration is limited to certain networks."""
     networks = facts.settings.admin_networks
     if not networks:
         return facts.not_met("admin_networks_off", SECURITY_PATH)
@@ -254,16 +273,18 @@ def _admin_networks(facts: Facts) -> Assessment:
 
 
 def _collector(facts: Facts) -> Assessment:
+    """Assess whether the audit log reaches a collector on another machine."""
     installation, settings = facts.installation, facts.settings
     state = forwarding_state(facts.live(), installation.office, settings, installation.now)
     if state == "working" and settings.syslog_host in LOOPBACK:
-        return Assessment(Verdict.COUNCIL, facts.say("collector_local"))
+        return Assessment(Verdict.COUNCIL, facts.translate("collector_local"))
     verdict = Verdict.MET if state == "working" else Verdict.NOT_MET
-    description = facts.say(f"collector_{state}", host=settings.syslog_host)
+    description = facts.translate(f"collector_{state}", host=settings.syslog_host)
     return Assessment(verdict, description, f"{CONNECTIONS_PATH}/syslog")
 
 
 def _transport(facts: Facts) -> Assessment:
+    """Assess whether all connections are encrypted and the certificate is sound."""
     if not facts.settings.secure:
         return facts.not_met("transport_off")
     if names := unencrypted_connections(facts.settings):
@@ -273,6 +294,7 @@ def _transport(facts: Facts) -> Assessment:
 
 
 def _backups(facts: Facts) -> Assessment:
+    """Assess whether backups succeed and are made automatically."""
     return facts.failed_check("backup", *SAVED_BACKUPS) or _backup_evidence(
         facts, "backup_schedule"
     )
@@ -287,7 +309,10 @@ def _encrypted_backups(facts: Facts) -> Assessment:
 
 
 def _backup_evidence(facts: Facts, check: str) -> Assessment:
-    """Report a finding of `backup_evidence`. The council must check a folder that is away."""
+    """Assess by the finding of a check in `backup_evidence.py`.
+
+    If a folder is unplugged, the council must check it itself.
+    """
     finding = facts.report[check][0]
     description = finding.message(facts.installation.language)
     if finding.status is Status.SKIPPED and "folders" in finding.values:
@@ -296,7 +321,10 @@ def _backup_evidence(facts: Facts, check: str) -> Assessment:
 
 
 def _integrity(facts: Facts) -> Assessment:
-    """Rely on the last backup, because it recomputes the chains and no quick check does."""
+    """Assess whether the record is intact and was recently verified.
+
+    That relies on the last backup, because it recomputes the chains and no quick check does.
+    """
     if failed := facts.failed_check("database") or facts.failed_check("files"):
         return failed
     if lost := facts.failed_check("journal", *NO_KNOWN_LOSS):
@@ -312,8 +340,9 @@ def _virus_scan(facts: Facts) -> Assessment:
 
 
 def _data_protection(facts: Facts) -> Assessment:
+    """Assess whether the portal names who is in charge of data protection."""
     if facts.settings.portal == "off":
-        return Assessment(Verdict.COUNCIL, facts.say("data_protection_job"))
+        return Assessment(Verdict.COUNCIL, facts.translate("data_protection_job"))
     with facts.office() as connection:
         name = look_of(connection).data_protection
     if any(map(str.isalpha, name)):
@@ -322,6 +351,7 @@ def _data_protection(facts: Facts) -> Assessment:
 
 
 def _data_requests(facts: Facts) -> Assessment:
+    """Assess whether citizens' requests about their data are answered in time."""
     with facts.office() as connection:
         overdue = count_overdue(connection, localtime(facts.installation.now).date())
     if overdue:
@@ -330,17 +360,20 @@ def _data_requests(facts: Facts) -> Assessment:
 
 
 def _retention(facts: Facts) -> Assessment:
+    """Assess whether recordings are deleted when their period of retention ends."""
     settings, today = facts.settings, localtime(facts.installation.now).date()
     with facts.office() as connection:
         days = retention_days(connection)
         if days is None:
-            return Assessment(Verdict.COUNCIL, facts.say("retention_job"), RECORDINGS_PATH)
+            return Assessment(Verdict.COUNCIL, facts.translate("retention_job"), RECORDINGS_PATH)
         recordings = list(recordings_of(connection, settings, read_meetings(settings), days, today))
     # Without the job, nobody is warned and `delete_on` moves ahead with every day.
     earliest_end = today - timedelta(days) - WARNING
     is_late = [
-        it.hold is not Hold.CHOSEN and it.ended_on is not None and it.ended_on < earliest_end
-        for it in recordings
+        recording.hold is not Hold.CHOSEN
+        and recording.ended_on is not None
+        and recording.ended_on < earliest_end
+        for recording in recordings
     ]
     if any(is_late):
         return facts.not_met("retention_late", RECORDINGS_PATH, count=sum(is_late), days=days)
@@ -398,8 +431,8 @@ def assess_level(installation: Installation, report: Report) -> LevelReport:
         verdict, description, link = _assess(requirement, facts)
         measure = Measure(
             name=requirement.name,
-            title=facts.say(requirement.name),
-            source=facts.say(f"source_{requirement.source}", clause=clause),
+            title=facts.translate(requirement.name),
+            source=facts.translate(f"source_{requirement.source}", clause=clause),
             verdict=verdict,
             description=description,
             link="" if verdict is Verdict.MET else link,
@@ -414,8 +447,9 @@ def _is_readable(report: Report) -> bool:
 
 
 def _assess(requirement: Requirement, facts: Facts) -> Assessment:
+    """Assess one requirement. It is not met if its facts cannot be read."""
     if requirement.assess is None:
-        return Assessment(Verdict.COUNCIL, facts.say(f"{requirement.name}_job"))
+        return Assessment(Verdict.COUNCIL, facts.translate(f"{requirement.name}_job"))
     try:
         return requirement.assess(facts)
     except (SQLAlchemyError, sqlite3.Error, OSError):

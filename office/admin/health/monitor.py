@@ -21,6 +21,8 @@ log = logging.getLogger(__name__)
 
 
 class HealthMonitor:
+    """Runs a hub's checks in the background, and raises and clears its alerts."""
+
     def __init__(self, site: Site) -> None:
         self._site = site
         self._polls = 0
@@ -45,6 +47,10 @@ class HealthMonitor:
                 clear_alerts(site, report)
 
     def _confirm(self, report: Report, checked: set[str]) -> list[tuple[str, Finding]]:
+        """Return the problems that the previous run of their check found too.
+
+        A new problem is logged, and its check is run again at the next poll.
+        """
         earlier = self._seen
         self._seen = earlier | {name: set[str]() for name in checked}
         self._unconfirmed = set()

@@ -29,11 +29,13 @@ def unencrypted_connections(settings: Settings) -> list[str]:
 
 
 def _is_remote(url: str, scheme: str) -> bool:
+    """Return whether a URL has this unencrypted scheme and leads to another machine."""
     parts = urlsplit(url)
     return parts.scheme == scheme and parts.hostname not in LOOPBACK
 
 
 def _is_plain_postgres(url: str) -> bool:
+    """Return whether a PostgreSQL URL leads to another machine without requiring TLS."""
     from psycopg.conninfo import conninfo_to_dict  # not needed with SQLite
 
     values = conninfo_to_dict(url)

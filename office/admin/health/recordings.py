@@ -20,6 +20,7 @@ if TYPE_CHECKING:
 
 
 def check_recordings(installation: Installation) -> Iterator[Finding]:
+    """Check that the recordings are in the encrypted backups, or copied to the backup disk."""
     settings = installation.settings
     folder = settings.recordings_dir
     found = (file.relative_to(folder) for file in folder.rglob("*") if file.is_file())

@@ -64,11 +64,15 @@ def check_site(site: Site, language: str, names: Collection[str] = CHECKS) -> Re
     with closing(installation_of(site, language)) as installation:
         report = run_checks(installation, names, _observed(site, language))
     if site.auth.settings.on_province_server:
-        return {name: [*map(_without_shell, findings)] for name, findings in report.items()}
+        return {name: [*map(_for_hosted_council, findings)] for name, findings in report.items()}
     return report
 
 
-def _without_shell(finding: Finding) -> Finding:
+def _for_hosted_council(finding: Finding) -> Finding:
+    """Adapt a finding for a council on a province's server.
+
+    It loses the links and commands that only the province's technician can use.
+    """
     if finding.is_bad and not finding.code.startswith(COUNCIL_CURES):
         return replace(finding, link="", command="", for_province=True)
     return replace(finding, link="") if finding.link in OWN_PC_PAGES else finding
@@ -81,6 +85,7 @@ def installation_of(site: Site, language: str) -> Installation:
 
 
 def _run_check(name: str, installation: Installation) -> list[Finding]:
+    """Run one check, and return its bad findings or else all. An exception becomes a finding."""
     findings: list[Finding] = []
     try:
         findings += CHECKS[name](installation)
@@ -94,6 +99,7 @@ def _run_check(name: str, installation: Installation) -> list[Finding]:
 
 
 def _observed(site: Site, language: str) -> Iterator[tuple[str, Finding]]:
+    """Yield the faults that the running hub has noticed itself, each with its check's name."""
     faults = site.faults()
     if faults.disk:
         yield "disk", problem("disk_refuses", place=str(site.auth.settings.data_dir))

@@ -37,6 +37,7 @@ PACKAGES = ("nghitruong", "sqlalchemy", "starlette", "uvicorn", "cryptography", 
 
 
 def support_file(installation: Installation, report: Report) -> bytes:
+    """Return the versions, findings, allowed settings and job counts as JSON."""
     settings = installation.settings
     with suppress(SQLAlchemyError):
         settings = installation.effective_settings()
@@ -92,7 +93,10 @@ def _job_counts(installation: Installation) -> dict[str, int]:
 
 
 def _or_none(read: Callable[[], object]) -> object:
-    """The file is needed most when something cannot be read."""
+    """Return what `read` returns, or None if it fails.
+
+    The support file is needed most when something cannot be read.
+    """
     with suppress(OSError, SQLAlchemyError, PackageNotFoundError):
         return read()
     return None

@@ -1,8 +1,11 @@
 """The problems that hubs currently see. The table is not logged."""
 
+from typing import Any
+
 from sqlalchemy import JSON, BigInteger, Column, Table, Text
 
 from db.tables import office
+from office.kit.database.records import Record
 
 health_problem = Table(
     "health_problem",
@@ -13,3 +16,15 @@ health_problem = Table(
     Column("hub", Text, nullable=False),  # that saw it last
     Column("seen_at", BigInteger, nullable=False),
 )
+
+
+class HealthProblem(Record, frozen=True):
+    """A problem that a hub has found and that has not ended yet."""
+
+    stored_in = health_problem
+
+    id: str
+    name: str
+    finding: dict[str, Any]  # the fields of a `Finding`
+    hub: str
+    seen_at: int

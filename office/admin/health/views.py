@@ -17,6 +17,7 @@ from office.official.files import official_docx
 
 
 def show(request: PageRequest) -> Response:
+    """Run all checks, and show their findings with the measures of the security level."""
     from office.admin.health.measures import Verdict, assess_level
     from office.admin.health.runner import check_site, installation_of
 
@@ -44,9 +45,8 @@ def record_scanner_removed(request: PageRequest) -> Response:
     """Take files unscanned from now on, because the scanner was removed on purpose."""
     settings = request.site.auth.settings
     if viruses.is_scanner_gone(settings):
-        log_action(
-            request, "health.scanner_removed", settings.hub
-        )  # first: it must not go unlogged
+        # Log first, so that the change cannot happen without an entry.
+        log_action(request, "health.scanner_removed", settings.hub)
         scanner_memory.note_removed(settings)
     return request.redirect(PATH)
 

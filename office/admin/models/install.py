@@ -39,6 +39,7 @@ CONVERSION_SECONDS = 3600.0
 
 
 def install_choice(settings: Settings, choice: Choice, progress: Progress) -> None:
+    """Download a model from the list and install it."""
     from office.ml_models.download import download  # the HTTP client is slow to load
 
     require_processor()
@@ -72,7 +73,10 @@ def add_upload(
     scratch: Path,
     progress: Progress,
 ) -> bool:
-    """Take one file, with the lock held. Return False if the model needs more files."""
+    """Add one uploaded file, and install the model once it is complete.
+
+    Return False if it needs more files. The caller holds the purpose's lock.
+    """
     require_processor()
     if not (standard := files.standard_name(name)):
         unpack(settings, content, name, scratch, progress)
@@ -105,6 +109,7 @@ def _install(
     progress: Progress,
     name: str = "",
 ) -> None:
+    """Check and convert the files in `source`, try the result, and put it into use."""
     with step("ml_models.converting"):
         for file in sorted(source.iterdir()):
             files.check_file(file, purpose)
@@ -145,7 +150,10 @@ def _identify(source: Path, purpose: str) -> str:
 
 
 def _convert(purpose: str, source: Path, target: Path, progress: Progress) -> None:
-    """Use a child process: conversion takes gigabytes of memory, and a bad file may crash it."""
+    """Convert a model in a child process, and raise its refusal.
+
+    Conversion takes gigabytes of memory, and a bad file may crash it.
+    """
     command = python_command(conversion.__name__, purpose, source, target)
     try:
         with (
@@ -163,6 +171,7 @@ def _convert(purpose: str, source: Path, target: Path, progress: Progress) -> No
 
 
 def _wait(child: Child, progress: Progress) -> bytes:
+    """Wait for the child and return its output, letting `progress` cancel every second."""
     while True:
         progress(0, 0)
         with suppress(TimeoutExpired):

@@ -25,6 +25,7 @@ class DownloadArgs(Struct, frozen=True):
 
 
 def download(job: Job[DownloadArgs]) -> Outcome:
+    """Download and install a model, or try again shortly if another is being installed."""
     choice = choices_for(job.args.purpose)[job.args.model]
     try:
         install.install_choice(job.settings, choice, job.progress)
@@ -34,6 +35,7 @@ def download(job: Job[DownloadArgs]) -> Outcome:
 
 
 def receive(job: Job[UploadArgs]) -> Outcome | None:
+    """Add an uploaded file to its model, and delete the upload's parts."""
     with job.office.connect() as connection:
         upload = connection.execute(select(uploads).filter_by(id=job.args.upload)).first()
     if upload is None:

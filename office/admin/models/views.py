@@ -14,11 +14,12 @@ from office.accounts.reauthentication import is_confirmed
 from office.admin.log import log_action
 from office.admin.models.jobs import DOWNLOAD, RECEIVE, DownloadArgs
 from office.admin.pages import MODELS_PATH, is_open_demonstration, refuse_on_province_server
+from office.kit.database.records import fetch_all
 from office.kit.files.attachments import pending_uploads
 from office.kit.files.uploads import error_response, start_upload
 from office.kit.jobs import enqueue
 from office.kit.jobs.display import describe
-from office.kit.jobs.tables import ACTIVE, State, jobs
+from office.kit.jobs.tables import ACTIVE, State, StoredJob, jobs
 from office.kit.rendering import render
 from office.ml_models import store
 from office.ml_models.archive import pack
@@ -45,11 +46,15 @@ def show(request: PageRequest, error: UserError | None = None) -> Response:
 
 
 def _section(request: PageRequest, purpose: str) -> dict[str, object]:
-    """Read the jobs first: a model installed meanwhile then shows at the next refresh."""
+    """Load what the page shows for one purpose: its jobs, status and choices.
+
+    The jobs are read first, so a model that is installed meanwhile shows at the next refresh.
+    """
     path = f"{MODELS_PATH}/{purpose}"
     unfinished, shown = pending_uploads(request, f"{path}/files")
     with request.site.office.connect() as connection:
-        last = connection.execute(_last_download(purpose).filter_by(owner=request.session.person))
+        query = _last_download(purpose).filter_by(owner=request.session.person)
+        last = fetch_all(connection, StoredJob, query)
         shown += [describe(request, job) for job in last if job.state != State.DONE]
     return {
         "path": path,
@@ -66,6 +71,7 @@ def _last_download(purpose: str) -> Select[*tuple[Any, ...]]:
 
 
 def change(request: PageRequest) -> Response:
+    """Start a model's download, or discard unfinished downloads and uploads."""
     try:
         purpose = _purpose_to_change(request)
         if "discard" in request.form:
@@ -90,6 +96,7 @@ def _start_download(request: PageRequest, purpose: str) -> None:
 
 
 def upload(request: PageRequest) -> Response:
+    """Start the upload of a model's file, if the second factor was given recently."""
     name = safe_name(request.form.get("name", ""))
     try:
         purpose = _purpose_to_change(request)
@@ -107,6 +114,7 @@ def upload(request: PageRequest) -> Response:
 
 
 def export(request: PageRequest) -> Response:
+    """Send the installed model as a ZIP file."""
     if not (folder := store.installed_folder(request.site.auth.settings, _purpose(request))):
         raise UserError("ml_models.not_installed")
     return download(request, pack(folder), f"{folder.name}.zip")
@@ -137,6 +145,7 @@ def remove(request: PageRequest) -> Response:
 
 
 def _purpose(request: PageRequest) -> str:
+    """Return the purpose that the path names, or refuse the request."""
     refuse_on_province_server(request, "models.province")
     if request.path["purpose"] not in PURPOSES:
         raise NotFound
@@ -144,6 +153,7 @@ def _purpose(request: PageRequest) -> str:
 
 
 def _purpose_to_change(request: PageRequest) -> str:
+    """Return the path's purpose, refusing also in an open demonstration."""
     if is_open_demonstration(request):
         raise UserError("admin.open_demonstration")
     return _purpose(request)
