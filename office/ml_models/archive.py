@@ -28,6 +28,7 @@ class _Chunks(RawIOBase):
         return len(content)
 
     def take(self) -> bytes:
+        """Return what was written since the last call."""
         chunks, self._chunks = self._chunks, []
         return b"".join(chunks)
 
@@ -43,6 +44,7 @@ def pack(folder: Path) -> Iterator[bytes]:
 
 
 def _add(archive: ZipFile, info: ZipInfo, file: Path) -> Iterator[int]:
+    """Write a file into the archive, yielding after each chunk so that it can be sent."""
     with file.open("rb") as source, archive.open(info, "w") as target:
         while chunk := source.read(CHUNK_SIZE):
             yield target.write(chunk)
@@ -67,7 +69,10 @@ def unpack(
 
 
 def _model_members(archive: ZipFile, name: str) -> dict[str, ZipInfo]:
-    """Take the topmost folder with model files: a repository has more configurations below."""
+    """Return the model's files in an archive, by their standard names.
+
+    Only the topmost folder that has any counts, since a repository has more configurations below.
+    """
     folders: dict[tuple[str, ...], dict[str, ZipInfo]] = {}
     for info in archive.infolist():
         path = PurePosixPath(info.filename.replace("\\", "/"))

@@ -40,6 +40,7 @@ class RemoteFile(Struct, frozen=True):
     checksum: str  # SHA-256, or Git's SHA-1, which Hugging Face gives for small files
 
     def received(self) -> int:
+        """Return how many bytes of the file are on disk."""
         return self.target.stat().st_size if self.target.exists() else 0
 
 
@@ -62,6 +63,7 @@ def download(settings: Settings, choice: Choice, folder: Path, progress: Progres
 
 
 def _look_up(url: str, target: Path, pinned: str) -> RemoteFile:
+    """Ask the server for a file's size, and for its checksum unless one is `pinned`."""
     with _open("HEAD", url) as response:
         # A redirect describes the file. The storage server behind it has ETags of its own.
         headers = {k: v for hop in (*response.history, response) for k, v in hop.headers.items()}
@@ -90,6 +92,7 @@ def _fetch(file: RemoteFile) -> Iterator[int]:
 
 
 def _verify(file: RemoteFile) -> None:
+    """Check a downloaded file's checksum. Delete it and raise if that is wrong."""
     is_git = len(file.checksum) == 40
     digest = hashlib.sha1(b"blob %d\0" % file.size) if is_git else hashlib.sha256()
     with file.target.open("rb") as content:
@@ -103,7 +106,10 @@ def _verify(file: RemoteFile) -> None:
 def _open(
     method: str, url: str, headers: dict[str, str] | None = None
 ) -> Iterator[httpx2.Response]:
-    """Unlike a service's, these requests hold no secret, so they may follow redirects."""
+    """Stream a response, turning a failure into `Retry` or `UserError`.
+
+    Unlike a service's, these requests hold no secret, so they may follow redirects.
+    """
     try:
         with http.stream(
             method, url, headers=headers, timeout=TIMEOUT, follow_redirects=True
@@ -116,6 +122,7 @@ def _open(
 
 
 def _check_status(response: httpx2.Response) -> None:
+    """Raise if the response is an error, or a web page instead of a file."""
     status = response.status_code
     if status >= 500 or status in (408, 429):
         raise Retry("connections.unavailable", status=status, answer="")

@@ -33,7 +33,7 @@ class Encoder:
         self.dimensions = len(self._mean_states([self._token_ids("a")])[0])
 
     def encode(self, texts: Sequence[str]) -> NDArray[np.float32]:
-        """Return a row of length 1 for each text, of which the first `MAX_TOKENS` count."""
+        """Return a unit vector for each text. Only a text's first `MAX_TOKENS` count."""
         import numpy as np
 
         ids = [self._token_ids(text) for text in texts]
@@ -51,6 +51,7 @@ class Encoder:
         return self._tokenizer.encode(unicodedata.normalize("NFC", text)).ids or [0]
 
     def _mean_states(self, batch: list[list[int]]) -> list[NDArray[np.float32]]:
+        """Run the model, and return each text's mean over the states of its tokens."""
         import numpy as np
 
         states = np.array(self._model.forward_batch(batch).last_hidden_state)

@@ -51,6 +51,7 @@ def weight_files(folder: Path) -> list[Path]:
 
 
 def missing_files(folder: Path, purpose: str) -> list[str]:
+    """Return the names of the files that a folder still needs to be a whole model."""
     if (folder / CONVERTED_WEIGHTS).exists():
         has_vocabulary = any((folder / name).exists() for name in VOCABULARIES)
         needed = COMMON if has_vocabulary else (*COMMON, VOCABULARIES[0])
@@ -60,7 +61,7 @@ def missing_files(folder: Path, purpose: str) -> list[str]:
 
 
 def check_file(file: Path, purpose: str) -> None:
-    """Refuse a file if it shows by itself that it is of no use."""
+    """Raise a `UserError` if a file is only a link, is damaged, or belongs to another model."""
     with file.open("rb") as content:
         start = content.read(64)
     if start.lstrip().lower().startswith((b"<!doctype", b"<html", b"version https://git-lfs")):
@@ -77,6 +78,7 @@ def check_file(file: Path, purpose: str) -> None:
 
 
 def _read_model_type(file: Path) -> str:
+    """Return the `model_type` in `config.json`. Any other JSON file is only checked."""
     try:
         with file.open("rb") as content:
             value = json.loads(content.read(MAX_JSON_BYTES))
@@ -86,7 +88,10 @@ def _read_model_type(file: Path) -> str:
 
 
 def require_space(settings: Settings, size: int) -> None:
-    """Keep the spare space free, because the disk may also hold a sitting's journal."""
+    """Raise a `UserError` unless `size` bytes fit within the quota and above the spare space.
+
+    That must stay free, because the disk may also hold a sitting's journal.
+    """
     require_quota(settings, size)
     needed = size + (settings.files_spare_mb << 20)
     free = shutil.disk_usage(settings.models_dir).free

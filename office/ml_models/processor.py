@@ -22,7 +22,10 @@ except RuntimeError:
 
 @cache
 def processor_is_too_old() -> bool:
-    """Try NumPy, which needs x86-64-v2, in a child process: it may kill whoever imports it."""
+    """Return whether this processor lacks x86-64-v2, which NumPy needs.
+
+    NumPy is tried in a child process, since importing it may kill the importer.
+    """
     environment = python_environment() | {"OPENBLAS_NUM_THREADS": "1"}
     try:
         with (

@@ -58,6 +58,7 @@ def model_folder(settings: Settings, purpose: str) -> Path | None:
 
 
 def installed_folder(settings: Settings, purpose: str) -> Path | None:
+    """Return the folder that `current` names, or None if no model is installed."""
     parent = settings.models_dir / purpose
     try:
         name = (parent / CURRENT).read_text(encoding="utf-8").strip()
@@ -74,6 +75,7 @@ def read_manifest(folder: Path) -> Manifest | None:
 
 
 def describe_file(file: Path) -> ModelFile:
+    """Return a file's size and SHA-256."""
     with file.open("rb") as content:
         return ModelFile(file.stat().st_size, hashlib.file_digest(content, "sha256").hexdigest())
 
@@ -115,7 +117,7 @@ def write_manifest(folder: Path, name: str) -> None:
 
 
 def activate(settings: Settings, purpose: str, converted: Path) -> None:
-    """Move a model with its manifest into use, and delete all else of this purpose."""
+    """Put a converted model into use, and delete this purpose's other models and leftovers."""
     from hub.record.backups import sync_to_disk  # loads the database, which readers do without
 
     manifest = (converted / MANIFEST).read_bytes()
@@ -134,7 +136,7 @@ def activate(settings: Settings, purpose: str, converted: Path) -> None:
 
 
 def remove(settings: Settings, purpose: str, *, keep_installed: bool = False) -> None:
-    """Delete unfinished downloads and uploads, and the installed model."""
+    """Delete unfinished downloads and uploads, and the model unless `keep_installed`."""
     with locked(settings, purpose):
         if not keep_installed:
             (settings.models_dir / purpose / CURRENT).unlink(missing_ok=True)
@@ -150,7 +152,10 @@ def uploads_folder(settings: Settings, purpose: str) -> Path:
 
 
 def _delete_folders(settings: Settings, purpose: str, keep: Path | None) -> None:
-    """Delete only what this module made: a technician may keep other models here."""
+    """Delete a purpose's models, downloads and uploads, except `keep`.
+
+    Only folders that this module made are touched, since a technician may keep other models here.
+    """
     models = (settings.models_dir / purpose).glob("*-" + "[0-9a-f]" * 12)
     folders = {*models, downloads_folder(settings, purpose), uploads_folder(settings, purpose)}
     for folder in folders - {keep, settings.speech_dir}:

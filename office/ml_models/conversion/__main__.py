@@ -10,6 +10,7 @@ from office.kit.priority import lower_priority
 
 
 def main(purpose: str, source: str, target: str) -> None:
+    """Convert a model and try it out, at low priority."""
     lower_priority()
     try:
         from office.ml_models.conversion.convert import convert, try_out
@@ -22,6 +23,7 @@ def main(purpose: str, source: str, target: str) -> None:
 
 
 def _explain(error: Exception) -> UserError:
+    """Turn any failure into an error that the administrator can read."""
     match error:
         case UserError():
             return error

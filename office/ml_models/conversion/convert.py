@@ -39,6 +39,7 @@ def convert(purpose: str, source: Path, target: Path) -> None:
 
 
 def _read(file: Path) -> Weights:
+    """Read one file of weights, or raise a `UserError` if it is damaged or holds code."""
     try:
         return read_pytorch(file) if file.suffix == ".bin" else read_safetensors(file)
     except ForbiddenObject:
@@ -50,7 +51,10 @@ def _read(file: Path) -> Weights:
 
 
 def try_out(purpose: str, folder: Path) -> None:
-    """Refuse a model that cannot work. A speech model is only loaded: a sample follows."""
+    """Load a converted model, and raise if it cannot work.
+
+    A speech model is not run here, since the caller transcribes a sample afterwards.
+    """
     if purpose == "similarity":
         if not np.isfinite(Encoder(folder).encode(["Cử tri đề nghị sửa đường."])).all():
             raise ValueError("its vectors are not numbers")

@@ -30,6 +30,7 @@ class ForbiddenObject(pickle.UnpicklingError):
 
 
 def read_pytorch(file: Path) -> Weights:
+    """Return a file's tensors by name. Raise `ForbiddenObject` if it holds anything else."""
     with ZipFile(file) as archive:
         if sum(info.file_size for info in archive.infolist()) > file.stat().st_size:
             raise ValueError("PyTorch does not compress its files")
@@ -39,6 +40,8 @@ def read_pytorch(file: Path) -> Weights:
 
 
 class _TensorUnpickler(pickle.Unpickler):
+    """An unpickler that can only build tensors, from the storages in the archive."""
+
     def __init__(self, content: IO[bytes], archive: ZipFile, folder: str) -> None:
         super().__init__(content)
         self._archive = archive
@@ -62,7 +65,10 @@ class _TensorUnpickler(pickle.Unpickler):
 def _rebuild_tensor(
     storage: Any, offset: int, shape: tuple[int, ...], strides: tuple[int, ...], *_: object
 ) -> Any:
-    """Unlike `as_strided`, this constructor checks that the tensor lies within its storage."""
+    """Return a copy of the tensor that lies in a storage.
+
+    Unlike `as_strided`, the `ndarray` constructor checks that it lies within the storage.
+    """
     size = storage.itemsize
     steps = [stride * size for stride in strides]
     tensor = np.ndarray(shape, storage.dtype, storage, offset * size, steps)

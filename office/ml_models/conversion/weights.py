@@ -16,12 +16,16 @@ TYPES = {"F32": "<f4", "F16": "<f2", "BF16": "<u2", "I64": "<i8"}
 
 
 def to_array(content: Any, type: str) -> Any:
+    """Read bytes as numbers of one of `TYPES`. NumPy lacks BF16, so that becomes float32."""
     numbers = np.frombuffer(content, TYPES[type])
     return (numbers.astype(np.uint32) << 16).view(np.float32) if type == "BF16" else numbers
 
 
 def read_safetensors(file: Path) -> Weights:
-    """A safetensors file is the length of a JSON index, the index, and the numbers."""
+    """Return a file's tensors by name.
+
+    A safetensors file is the length of a JSON index, the index, and the numbers.
+    """
     whole = np.memmap(file, np.uint8, "c")  # quantisation writes to it
     start = 8 + int.from_bytes(whole[:8].tobytes(), "little")
     if start > len(whole):
@@ -37,11 +41,18 @@ def read_safetensors(file: Path) -> Weights:
 
 
 def set_linear(spec: Any, weights: Weights, *names: str) -> None:
-    """Join projections into one. Whisper's keys have no bias."""
-    own = {name: weights[f"{name}.weight"] for name in names}
-    biases = [weights.get(f"{n}.bias", np.zeros(len(w), w.dtype)) for n, w in own.items()]
-    spec.weight, spec.bias = np.concatenate(list(own.values())), np.concatenate(biases)
+    """Assign the named projections to a linear layer, joined into one.
+
+    A missing bias, as with Whisper's keys, is zero.
+    """
+    matrices = {name: weights[f"{name}.weight"] for name in names}
+    biases = [
+        weights.get(f"{name}.bias", np.zeros(len(matrix), matrix.dtype))
+        for name, matrix in matrices.items()
+    ]
+    spec.weight, spec.bias = np.concatenate(list(matrices.values())), np.concatenate(biases)
 
 
 def set_norm(spec: Any, weights: Weights, name: str) -> None:
+    """Assign the named weight and bias to a layer normalisation."""
     spec.gamma, spec.beta = weights[f"{name}.weight"], weights[f"{name}.bias"]

@@ -34,6 +34,7 @@ def convert(source: Path, weights: Weights, target: Path) -> None:
 
 
 def _spec(config: dict[str, Any], weights: Weights) -> Any:
+    """Build CTranslate2's description of the model, filled with the weights."""
     sizes = (
         "encoder_layers",
         "encoder_attention_heads",
@@ -54,6 +55,7 @@ def _spec(config: dict[str, Any], weights: Weights) -> Any:
 
 
 def _layer(layer: Any, weights: Weights, name: str) -> None:
+    """Assign the weights of the encoder's or decoder's layer `name`."""
     _attention(layer.self_attention, weights, f"{name}.self_attn", ("qkv", ["out"]))
     if name.startswith("decoder"):
         _attention(layer.attention, weights, f"{name}.encoder_attn", ("q", "kv", ["out"]))
@@ -63,13 +65,17 @@ def _layer(layer: Any, weights: Weights, name: str) -> None:
 
 
 def _attention(spec: Any, weights: Weights, name: str, fused: tuple[Any, ...]) -> None:
+    """Assign an attention block's weights. `fused` lists the projections of each linear layer."""
     for linear, parts in zip(spec.linear, fused, strict=True):
         set_linear(linear, weights, *(f"{name}.{part}_proj" for part in parts))
     set_norm(spec.layer_norm, weights, f"{name}_layer_norm")
 
 
 def _configure(result: Any, config: dict[str, Any], vocabulary: list[str]) -> None:
-    """A fine-tuned model's configuration often lacks the alignment heads and the languages."""
+    """Set the alignment heads, suppressed tokens and languages.
+
+    A fine-tuned model's configuration often lacks the heads and the languages, so they are derived.
+    """
     layers, heads = config["decoder_layers"], config["decoder_attention_heads"]
     upper = [(layer, head) for layer in range(layers // 2, layers) for head in range(heads)]
     result.alignment_heads = config.get("alignment_heads") or upper
@@ -79,6 +85,7 @@ def _configure(result: Any, config: dict[str, Any], vocabulary: list[str]) -> No
 
 
 def _vocabulary(tokenizer: dict[str, Any], size: int) -> list[str]:
+    """Return the tokens in the order of their ids, filled up to `size` with timestamps."""
     ids = tokenizer["model"]["vocab"] | {t["content"]: t["id"] for t in tokenizer["added_tokens"]}
     by_id = {id: token for token, id in ids.items()}
     tokens = [by_id.get(id, "") for id in range(min(max(by_id) + 1, size))]
